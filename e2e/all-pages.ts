@@ -2,7 +2,7 @@
 import { CHALLENGES } from '../src/lessons/challenges/catalogue.ts';
 import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
 import { FAQ_QUESTIONS } from '../src/lessons/questions/index.ts';
-import type { Route } from '../src/player/route.ts';
+import type { Route } from '../src/store/route.ts';
 import { randomSample } from '../src/testing/seeded-sample.ts';
 
 const STAGE = '[data-server="1"]';

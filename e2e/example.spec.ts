@@ -1,7 +1,7 @@
 /** "Your own example": typed, clicked, asked about, handed on and presented. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { exampleAddress } from '../src/player/route.ts';
+import { exampleAddress } from '../src/store/route.ts';
 import { emulateReducedMotion, expect, openPage, test } from './helpers.ts';
 
 const QUESTION = `# Mine

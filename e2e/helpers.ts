@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../src/engine/sim';
-import type { Drawer } from '../src/player/store/app-state';
+import type { Drawer } from '../src/store/app-state';
 import { test as base } from './shared-tab-fixture.ts';
 
 /**

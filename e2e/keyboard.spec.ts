@@ -106,12 +106,12 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   const help = page.getByRole('dialog', { name: 'Help' });
   await expect(help).toBeVisible();
   const shown = await help.locator('dt').count();
-  const { LECTURE_COMMANDS: LECTURE_ENTRIES } = await load<
-    typeof import('../src/player/store/commands/lecture-commands')
-  >('./src/player/store/commands/lecture-commands.ts');
+  const { LECTURE_COMMANDS: LECTURE_ENTRIES } = await load<typeof import('../src/store/commands/lecture-commands')>(
+    './src/store/commands/lecture-commands.ts',
+  );
   const { uiCommandById: entry, UI_COMMAND_REGISTRY: REGISTRY } = await load<
-    typeof import('../src/player/store/commands/registry')
-  >('./src/player/store/commands/registry.ts');
+    typeof import('../src/store/commands/registry')
+  >('./src/store/commands/registry.ts');
   expect(shown).toBe(REGISTRY.filter(({ keys }) => keys.length > 0).length + LECTURE_ENTRIES.length);
   expect(entry('help').keys).toContain('?');
   await page.keyboard.press('Escape');

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { build, preview } from 'vite';
-import { EXAMPLE_RECORDING } from '../src/player/views/recording/example-recording.ts';
+import { EXAMPLE_RECORDING } from '../src/tools/recording/example-recording.ts';
 
 const GUIDE = readFileSync('docs/guides/package.md', 'utf8');
 

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { runnerImport } from 'vite';
 import type { Language } from '../src/i18n';
 import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtCue, findCuePositions } from '../src/lessons/chapters';
-import { CHAPTER_SYLLABUS } from '../src/player/texts/syllabus';
+import { CHAPTER_SYLLABUS } from '../src/store/texts/syllabus';
 import { accessibilityViolations } from './axe.ts';
 import {
   emulateReducedMotion,

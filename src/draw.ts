@@ -1,9 +1,9 @@
 /** A scenario's text as SVG, for the package and `raftarium draw`. */
 import { compileLesson } from './engine/scenario-text';
+import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
+import { figureWordsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
 import { figureTextsIn } from './i18n/figure-texts';
-import { drawEachStill, drawStills, type Still } from './player/figure/draw-stills';
-import { figureWordsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './player/figure/figure-content';
-import type { TextStep } from './player/steps/scenario-steps';
+import type { TextStep } from './steps/scenario-steps';
 
 export interface DrawOptions {
   /**

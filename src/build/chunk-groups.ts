@@ -60,7 +60,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'render-app',
       'PageShell',
       'usePageShortcuts',
-      'player/layout/*',
+      'views/layout/*',
       'Field',
       'SegmentedControl',
       'Checkbox',

@@ -1,7 +1,7 @@
 /** Builds the files that other pages load: `embed.html` with its chunks, and the scripts with fixed names. */
 import { readFileSync } from 'node:fs';
 import type { InlineConfig, Plugin, Rolldown } from 'vite';
-import type { PrerenderedEmbeds } from '../player/loading/prerendered.ts';
+import type { PrerenderedEmbeds } from '../store/loading/prerendered.ts';
 import { BROWSER_TARGETS, PREACT_ALIAS, SITE_URL_DEFINE, treeshakeOptions } from './build-options.ts';
 import { bundleScript, viteBuildInMemory } from './bundle-script.ts';
 import { EMBED_CHUNKS } from './chunk-groups.ts';
@@ -22,7 +22,7 @@ const SCRIPTS: Readonly<Record<string, string>> = {
   'embed.js': 'src/embed/element/element-script-entry.ts',
   'embed-deck.js': 'src/embed/slides/deck-script.ts',
   [EMBED_BOOTSTRAP_FILE]: 'src/embed/frame/loader/bootstrap.ts',
-  'old-browser.js': 'src/player/loading/old-browser-warning.ts',
+  'old-browser.js': 'src/embed/frame/old-browser-warning.ts',
 };
 
 /** These must also run in old browsers, to show a message there. */

@@ -12,8 +12,8 @@ import { listedScenariosOf } from '../lessons/scenario-registry';
 import { SCENARIOS } from '../lessons/scenarios';
 import { TOURS } from '../lessons/tours/catalogue';
 import type { Size } from '../picture/primitives/geometry';
-import type { PrerenderedEmbeds } from '../player/loading/prerendered';
-import { parseRoute } from '../player/route';
+import type { PrerenderedEmbeds } from '../store/loading/prerendered';
+import { parseRoute } from '../store/route';
 
 const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, height: 800 } };
 

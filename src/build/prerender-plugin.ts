@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Plugin, Rolldown } from 'vite';
-import { prerenderedFileOf } from '../player/loading/prerendered.ts';
+import { prerenderedFileOf } from '../store/loading/prerendered.ts';
 import { LANGUAGE_FOLDERS } from './build-options.ts';
 import { bundleScript } from './bundle-script.ts';
 import { siteCsp as pagePolicy, withCspMeta } from './content-security-policy.ts';

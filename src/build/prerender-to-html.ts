@@ -3,8 +3,8 @@ import { act, createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { startEmbed } from '../embed/frame/start-embed';
 import type { Size } from '../picture/primitives/geometry';
-import { layoutClassNames, pageLayoutFor } from '../player/layout/window-layout';
 import { App, preloadApp } from '../site';
+import { layoutClassNames, pageLayoutFor } from '../views/layout/window-layout';
 
 /** A page that has not changed for this long is ready. */
 const SETTLE_MS = 10;

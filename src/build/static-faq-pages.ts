@@ -6,7 +6,7 @@ import { LANGUAGES, type Language, LINK_PREVIEW_TEXTS, languageInfo, languageSuf
 import { FAQ_LIST_TEXTS, loadFaqTexts } from '../i18n/faq-text-loaders';
 import { FAQ_TOPICS } from '../lessons/questions';
 import type { FaqQuestion } from '../lessons/questions/faq-types';
-import { loadLinkTitles } from '../player/texts/link-titles';
+import { loadLinkTitles } from '../store/texts/link-titles';
 import { STATIC_PAGE_CSP } from './content-security-policy';
 import {
   type BuildOutputFile,

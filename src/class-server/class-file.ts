@@ -10,8 +10,8 @@ import {
   parsePhoneDisplayState,
   parsePollQuestion,
   pollRoundKey,
-} from '../player/sync/class-messages';
-import { type ClassRoomEvent, ClassRoomModel } from '../player/sync/class-room';
+} from '../lecture/sync/class-messages';
+import { type ClassRoomEvent, ClassRoomModel } from './class-room';
 import { CLASS_IDLE_EXPIRY_SECONDS, type ClassSecrets, newClassSecrets } from './event-log';
 import { fileErrorMessage } from './file-errors';
 

@@ -3,8 +3,8 @@
  * processes that share a log in Redis have equal rooms.
  */
 import { randomBytes, randomInt } from 'node:crypto';
-import type { StorageTrouble } from '../player/sync/class-messages';
-import type { ClassRoomEvent } from '../player/sync/class-room';
+import type { StorageTrouble } from '../lecture/sync/class-messages';
+import type { ClassRoomEvent } from './class-room';
 
 /** Applies an event to the room. Returns whether the room accepted it. */
 export type ClassEventListener = (event: ClassRoomEvent) => boolean;

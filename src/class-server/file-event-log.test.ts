@@ -11,9 +11,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ClassRoomModel } from '../player/sync/class-room';
 import { SAMPLE_POLL_QUESTION as question, testPhoneName } from '../testing/class-server-test-helpers';
 import { type ClassFile, newClassFile, readClassFile, recentClassPaths } from './class-file';
+import { ClassRoomModel } from './class-room';
 import { createFileClassLog } from './file-event-log';
 import { lockFile } from './file-lock';
 

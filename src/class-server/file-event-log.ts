@@ -1,8 +1,8 @@
 /** The log of a class in a file. The process keeps a copy, and writes whatever the file lacks. */
 import { appendFileSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { ClassRoomEvent } from '../player/sync/class-room';
 import { CLASS_FILE_FORMAT, type ClassFile } from './class-file';
+import type { ClassRoomEvent } from './class-room';
 import type { ClassEventListener, ClassEventLog, StorageTroubleListener } from './event-log';
 
 /** How often the file is checked, and a failed write is tried again. */

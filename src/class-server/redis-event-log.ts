@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClassRoomEvent } from '../player/sync/class-room';
+import type { ClassRoomEvent } from './class-room';
 import {
   CLASS_IDLE_EXPIRY_SECONDS,
   type ClassEventListener,

@@ -7,9 +7,9 @@ import {
   pollRoundKey,
   type ServerToLecturerMessage,
   type StorageTrouble,
-} from '../player/sync/class-messages';
-import { type ClassRoomEvent, ClassRoomModel } from '../player/sync/class-room';
-import { SSE_KEEPALIVE_MS } from '../player/sync/server-sent-events';
+} from '../lecture/sync/class-messages';
+import { SSE_KEEPALIVE_MS } from '../lecture/sync/server-sent-events';
+import { type ClassRoomEvent, ClassRoomModel } from './class-room';
 import type { ClassEventLog } from './event-log';
 import { createRateLimit } from './rate-limit';
 

@@ -1,5 +1,6 @@
 /** `raftarium class`: serves the page to a room, where phones answer what the lecture asks. */
 import { renderUnicodeCompact } from 'uqr';
+import { MAX_PHONES } from '../class-server/class-room';
 import { isPrivateAddress, lanAddresses, watchLanAddresses } from '../class-server/network-addresses';
 import { createClassRequestHandler, NEW_NAMES } from '../class-server/request-handler';
 import { simulatePhones } from '../class-server/simulated-phones';
@@ -7,7 +8,6 @@ import { beginsAsScenario, compileLesson } from '../engine/scenario-text';
 import { LECTURE_LIMITS, lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
-import { MAX_PHONES } from '../player/sync/class-room';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
 import { chooseClassStorage } from './class-storage';
 import { DEFAULT_PORT } from './package-info';

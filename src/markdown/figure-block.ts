@@ -1,8 +1,8 @@
 /** What the plugins for Markdown make of a fenced block: a still and the sentences, which `figure.js` brings to life. */
 import { draw } from '../draw';
 import { compileLesson } from '../engine/scenario-text';
+import { stepsOfFigure, wordsOf } from '../figure/figure-content';
 import { figureTextsIn } from '../i18n/figure-texts';
-import { stepsOfFigure, wordsOf } from '../player/figure/figure-content';
 import type { PluginOptions } from './plugin-options';
 
 export const FENCE_LANGUAGE = 'raft';

@@ -16,24 +16,24 @@ import {
   TextsProvider,
   useTexts,
 } from '../i18n';
-import { SandboxProvider } from '../player/hooks/useSandboxContext';
-import { ThemeOverrideProvider, useDocumentSettings } from '../player/layout/document-hooks';
-import { usePageZoom } from '../player/layout/layout-hooks';
-import { HasNavigatedProvider } from '../player/layout/PageHeading';
-import { listenToPrinting } from '../player/layout/print-listener';
-import { bufferKeyPresses, KeyPressBuffer } from '../player/loading/KeyPressBuffer';
-import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../player/loading/lazy-component';
-import { preloadForAddress } from '../player/loading/preload-for-address';
-import { type PageId, parseRoute, type Route } from '../player/route';
-import { StoreProvider } from '../player/store';
-import { rememberLastRun } from '../player/store/address/last-viewed-run';
-import { SummaryPlaceContext } from '../player/summary/PaperCitation';
-import { usePreferredTexts } from '../player/texts/usePreferredTexts';
-import { CurrentProtocolTextsProvider } from '../player/user-protocol/CurrentProtocolTextsProvider';
+import { CurrentProtocolTextsProvider } from '../learn/user-protocol/CurrentProtocolTextsProvider';
+import { StoreProvider } from '../store';
+import { rememberLastRun } from '../store/address/last-viewed-run';
+import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
+import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../store/loading/lazy-component';
+import { preloadForAddress } from '../store/loading/preload-for-address';
+import { type PageId, parseRoute, type Route } from '../store/route';
+import { usePreferredTexts } from '../store/texts/usePreferredTexts';
+import { ThemeOverrideProvider, useDocumentSettings } from '../views/layout/document-hooks';
+import { usePageZoom } from '../views/layout/layout-hooks';
+import { HasNavigatedProvider } from '../views/layout/PageHeading';
+import { SandboxProvider } from '../views/useSandboxContext';
+import { SummaryPlaceContext } from '../views/why/PaperCitation';
 import { loadPageContent, PAGE_IMPORTS } from './page-imports';
 import { createPageStores, type PageStores } from './page-stores';
 import { DropZone } from './shell/DropZone';
 import { ErrorBoundary } from './shell/ErrorBoundary';
+import { listenToPrinting } from './shell/print-listener';
 import { PreloadSandboxContext } from './shell/sandbox-preload';
 import { useScrollRestoration } from './shell/useScrollRestoration';
 

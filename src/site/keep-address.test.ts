@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
-import { replaceAddressUnlessNavigated } from '../player/route';
+import { replaceAddressUnlessNavigated } from '../store/route';
 
 beforeEach(() => {
   window.history.replaceState(null, '', '#story=leader-election&cue=first');

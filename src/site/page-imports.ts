@@ -32,10 +32,10 @@ import {
 } from '../i18n';
 import { GLOSSARY_TEXTS } from '../i18n/faq-text-loaders';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
-import { loadAllScenarios, NON_RAFT_ADDRESS_PATTERN, preloadForAddress } from '../player/loading/preload-for-address';
-import { type PageId, parseRoute, type Route } from '../player/route';
-import { browserStorage } from '../player/store/browser-storage';
-import { loadSettings } from '../player/store/settings-storage';
+import { browserStorage } from '../store/browser-storage';
+import { loadAllScenarios, NON_RAFT_ADDRESS_PATTERN, preloadForAddress } from '../store/loading/preload-for-address';
+import { type PageId, parseRoute, type Route } from '../store/route';
+import { loadSettings } from '../store/settings-storage';
 
 /**
  * Loads a page's component.
@@ -126,6 +126,6 @@ export function prefetchAddress(hash: string): void {
     loadTexts(language),
     preloadForAddress(hash),
     loadPageContent(route, hash, language),
-    route.page === 'play' && settings.drawers.includes('logs') && import('../player/views/LogPane'),
+    route.page === 'play' && settings.drawers.includes('logs') && import('../views/LogPane'),
   ]);
 }

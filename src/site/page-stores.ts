@@ -1,15 +1,9 @@
 /** One store for each page. They live as long as the tab, so that nothing is lost when the user switches pages. */
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import { setServerNames } from '../i18n/server-display-names';
-import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../player/loading/preload-for-address';
-import { parseRoute, type Route, withoutSandboxOrigin, withSandboxOrigin } from '../player/route';
-import {
-  type AppStore,
-  browserEnvironment,
-  createAppStore,
-  type StoreEnvironment,
-  type UserSettings,
-} from '../player/store';
+import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironment, type UserSettings } from '../store';
+import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../store/loading/preload-for-address';
+import { parseRoute, type Route, withoutSandboxOrigin, withSandboxOrigin } from '../store/route';
 
 /** Each taken-over run has its own store, keyed by its back target, so that undo never leads to another task. */
 type StoreId = 'home' | 'story' | 'challenge' | 'lecture' | 'example' | `play${string}`;

@@ -1,15 +1,15 @@
 /** The stills and moves of chapters, as the stage draws them. */
 import { type Language, loadTexts } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
+import { loadStory } from '../learn/chapter/load-story';
 import { CHAPTERS } from '../lessons/chapters';
 import { TOURS } from '../lessons/tours/catalogue';
 import type { Size } from '../picture/primitives/geometry';
 import { stagePicture } from '../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
-import { loadStory } from '../player/chapter/load-story';
-import { type Move, sampleMove } from '../player/steps/move';
-import type { Step } from '../player/steps/step';
-import { stageMoveOf, stillOfStep } from '../player/steps/step-stage';
+import { type Move, sampleMove } from '../steps/move';
+import type { Step } from '../steps/step';
+import { stageMoveOf, stillOfStep } from '../steps/step-stage';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);

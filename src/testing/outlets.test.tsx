@@ -7,28 +7,28 @@ import { compileLesson, LESSON_LABELS } from '../engine/scenario-text';
 import { parseEmbedOptions } from '../engine/share/embed-options';
 import { createTrace } from '../engine/trace/trace-operations';
 import { assert } from '../engine/utils';
+import { drawEachStill } from '../figure/draw-stills';
+import { stepsOfFigure, stillOfFigure } from '../figure/figure-content';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
+import { loadTour } from '../learn/chapter/load-lesson';
+import { loadStory } from '../learn/chapter/load-story';
+import { CueWords } from '../lecture/CueWords';
+import { parseLectureAddress } from '../lecture/lecture-address';
+import { stillOfCue } from '../lecture/PrintedCuePicture';
+import { parseProjectedRunState, projectionOf, writeLook } from '../lecture/phone-mirroring';
+import { loadLecturePlan } from '../lecture/plan/load-plan';
+import { lectureVideoClipsOf } from '../lecture/slides/lecture-video-clips';
+import { revealDeckHtml, withoutAnyNotes } from '../lecture/slides/reveal-deck';
 import { TOURS } from '../lessons/tours/catalogue';
 import { stagePicture } from '../picture/stage/stage-picture';
 import type { StageMoment } from '../picture/stage/stage-view';
-import { loadTour } from '../player/chapter/load-lesson';
-import { loadStory } from '../player/chapter/load-story';
-import { drawEachStill } from '../player/figure/draw-stills';
-import { stepsOfFigure, stillOfFigure } from '../player/figure/figure-content';
-import { CueWords } from '../player/lecture/CueWords';
-import { parseLectureAddress } from '../player/lecture/lecture-address';
-import { stillOfCue } from '../player/lecture/PrintedCuePicture';
-import { parseProjectedRunState, projectionOf, writeLook } from '../player/lecture/phone-mirroring';
-import { loadLecturePlan } from '../player/lecture/plan/load-plan';
-import { lectureVideoClipsOf } from '../player/lecture/slides/lecture-video-clips';
-import { revealDeckHtml, withoutAnyNotes } from '../player/lecture/slides/reveal-deck';
-import { storyOfLesson } from '../player/steps/lesson-story';
-import { SentenceText } from '../player/steps/SentenceText';
-import { type Step, stepsWithWord } from '../player/steps/step';
-import { stillOfStep } from '../player/steps/step-stage';
-import { createFakeEnvironment } from '../player/store/fake-environment';
+import { storyOfLesson } from '../steps/lesson-story';
+import { SentenceText } from '../steps/SentenceText';
+import { type Step, stepsWithWord } from '../steps/step';
+import { stillOfStep } from '../steps/step-stage';
+import { createFakeEnvironment } from '../store/fake-environment';
 
-vi.mock('../player/store/stored-keys', async (original) => ({
+vi.mock('../store/stored-keys', async (original) => ({
   ...(await original<object>()),
   storedWord: () => 'owl',
 }));

@@ -1,8 +1,8 @@
 /** The custom element `<raftarium-figure>`. Its content or its attribute `text` is a scenario's text. */
 import { createRoot, type Root } from 'react-dom/client';
+import { FigureBoundary, FigureView, type KeptPlayer } from '../../figure/FigureView';
+import { figureRootOf } from '../../figure/figure-styles';
 import { figureTextsIn } from '../../i18n/figure-texts';
-import { FigureBoundary, FigureView, type KeptPlayer } from '../../player/figure/FigureView';
-import { figureRootOf } from '../../player/figure/figure-styles';
 import { sourceTextOf } from './fenced-blocks';
 
 /** @param base the address of the sandbox, unless the attribute `base` is set */

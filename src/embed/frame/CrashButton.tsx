@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EMBED_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useAppStore, useFrameSelector } from '../../player/store';
-import { leaderOrCandidate } from '../../player/views/inspector/default-inspected-server';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
+import { leaderOrCandidate } from '../../views/inspector/default-inspected-server';
 import { useEmbedModel } from './embed-context';
 
 const statesOf = ({ servers }: Frame) => servers.map(({ role, status, term }) => `${role} ${status} ${term}`).join();

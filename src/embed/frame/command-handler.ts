@@ -7,8 +7,7 @@ import type { EmbedOptions } from '../../engine/share/embed-options';
 import { embedSnippet } from '../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { clusterHashAt, extendTrace } from '../../engine/trace/trace-operations';
-import { describeClusterForScreenReader } from '../../player/screen-reader/describe-cluster';
-import type { AppStore } from '../../player/store';
+import type { AppStore } from '../../store';
 import { emitClusterEvents } from '../protocol/cluster-events';
 import {
   commandChangesRun,
@@ -17,6 +16,7 @@ import {
   parseHostMessage,
 } from '../protocol/command-parser';
 import type { HostPageConnection } from '../protocol/host-message-queue';
+import { describeClusterForScreenReader } from './describe-cluster';
 import type { EmbedContent } from './embed-content-types';
 import type { EmbedModel } from './embed-state-types';
 import { fullPageUrl, fullPageUrlForEmbed } from './full-page-url';

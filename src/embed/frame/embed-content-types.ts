@@ -4,12 +4,12 @@ import type { EmbedOptions } from '../../engine/share/embed-options';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../lessons/challenges';
 import type { BeAServerLevel } from '../../lessons/levels/level-types';
-import type { ChallengePlayerFactory, LevelPlayerFactory } from '../../player/lazy-embed-parts';
-import type { createBookmarkPlayer } from '../../player/steps/bookmark-player';
-import type { Step, Story } from '../../player/steps/step';
-import type { StepPlayer } from '../../player/steps/step-player';
-import type { AppStore } from '../../player/store';
+import type { Step, Story } from '../../steps/step';
+import type { StepPlayer } from '../../steps/step-player';
+import type { AppStore } from '../../store';
 import type { UserFunctionExercise } from '../../user-code/rules/exercises';
+import type { createBookmarkPlayer } from './bookmark-player';
+import type { ChallengePlayerFactory, LevelPlayerFactory } from './lazy-embed-parts';
 
 /** What could not be opened. The reader gets a message and a new cluster. */
 export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'cue' | 'challenge';

@@ -2,9 +2,9 @@
 
 import { createStore } from 'zustand/vanilla';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
-import type { ExercisePlayer } from '../../player/challenge/challenge-player';
-import type { StepPlayer } from '../../player/steps/step-player';
-import type { AppStore } from '../../player/store';
+import type { ExercisePlayer } from '../../learn/challenge/challenge-player';
+import type { StepPlayer } from '../../steps/step-player';
+import type { AppStore } from '../../store';
 import type { EmbedContent } from './embed-content-types';
 import type { EmbedModel, EmbedState } from './embed-state-types';
 import { createEmbedStore, fetchEmbedContent, showEmbedContent } from './load-content';

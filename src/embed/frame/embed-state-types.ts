@@ -1,9 +1,9 @@
 /** The state of an embed beside its run, and what can be done with it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { EmbedOptions } from '../../engine/share/embed-options';
-import type { ExercisePlayer } from '../../player/challenge/challenge-player';
-import type { StepPlayer } from '../../player/steps/step-player';
-import type { AppStore } from '../../player/store';
+import type { ExercisePlayer } from '../../learn/challenge/challenge-player';
+import type { StepPlayer } from '../../steps/step-player';
+import type { AppStore } from '../../store';
 import type { EmbedContent } from './embed-content-types';
 import type { EmbedVisibility } from './visibility';
 

@@ -1,4 +1,4 @@
-import type { AppStore } from '../../player/store';
+import type { AppStore } from '../../store';
 import type { EmbedContent } from './embed-content-types';
 
 /** The address of the full page, which is in the folder of the embed. */

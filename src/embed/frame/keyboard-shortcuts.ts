@@ -1,7 +1,7 @@
 /** Keyboard shortcuts of the embed. They work while the focus is inside the frame. */
 
-import { type UiCommandId, uiCommandById, uiCommandForKey } from '../../player/store';
-import { uiCommandContextOf } from '../../player/store/commands/command-hooks';
+import { type UiCommandId, uiCommandById, uiCommandForKey } from '../../store';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { navigateSlideDeck } from '../slides/navigate-deck';
 import type { EmbedModel } from './embed-state-types';
 import type { HostPageBridge } from './host-page-bridge';

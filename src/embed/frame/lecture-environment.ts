@@ -1,7 +1,8 @@
 /** What the lecture view needs from the frame and the host page: storage for reloads, windows, and the slide deck. */
-import type { LectureEnvironment } from '../../player/lecture/EmbeddedLecture';
-import { randomWindowId } from '../../player/sync';
+
+import { randomWindowId } from '../../lecture/sync';
 import { navigateSlideDeck, type SlideDeckBridge } from '../slides/navigate-deck';
+import type { LectureEnvironment } from './EmbeddedLecture';
 import type { EmbedModel } from './embed-state-types';
 import { fullPageUrl } from './full-page-url';
 

@@ -6,6 +6,10 @@ import { createRoot } from 'react-dom/client';
 import { withBookmarks } from '../../engine/sim';
 import { isRecord } from '../../engine/utils';
 import { EMBED_TEXTS, type Language, loadTexts, negotiateLanguage, TextsProvider } from '../../i18n';
+import { CurrentProtocolTextsProvider } from '../../learn/user-protocol/CurrentProtocolTextsProvider';
+import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../lecture/sync';
+import type { StepPosition } from '../../steps/step';
+import { StoreProvider, UI_COMMAND_REGISTRY } from '../../store';
 import {
   EmbeddedLecture,
   type EmbeddedLectureRequest,
@@ -13,11 +17,7 @@ import {
   type LectureSession,
   loadKeyMomentCues,
   prepareEmbeddedLecture,
-} from '../../player/lecture/EmbeddedLecture';
-import type { StepPosition } from '../../player/steps/step';
-import { StoreProvider, UI_COMMAND_REGISTRY } from '../../player/store';
-import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../player/sync';
-import { CurrentProtocolTextsProvider } from '../../player/user-protocol/CurrentProtocolTextsProvider';
+} from './EmbeddedLecture';
 import type { EmbedModel } from './embed-state-types';
 import { clearStoredLecture, embedLectureEnvironment, readStoredLecture } from './lecture-environment';
 import { isCommandPermitted } from './permissions';

@@ -1,7 +1,7 @@
 /** Loads challenges. */
 import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
-import { loadChallengePlayer, loadLevelPlayer } from '../../player/lazy-embed-parts';
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
+import { loadChallengePlayer, loadLevelPlayer } from './lazy-embed-parts';
 
 /** The first picture is the paused run. The question and its texts are loaded after it. */
 export async function fetchEmbedChallenge(
@@ -40,7 +40,7 @@ async function fetchExercise(plain: EmbedContent, id: string, packed: string | n
   const [{ exerciseOfChallengeId }, { userFunctionDemoRun }, { sourceIn, userFunctionAddress }] = await Promise.all([
     import('../../user-code/rules/exercises'),
     import('../../user-code/rules/demo-and-fuzz-runs'),
-    import('../../player/code-editor/user-function-link'),
+    import('../../learn/code-editor/user-function-link'),
   ]);
   const exercise = exerciseOfChallengeId(id);
   if (exercise === null) return { ...plain, fault: 'challenge' };

@@ -4,7 +4,7 @@ import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-opti
 import { encodeRun } from '../../engine/share/run-link';
 import { createRaftRun } from '../../engine/sim';
 import { FEATURED_SCENARIOS } from '../../lessons/featured-scenarios';
-import { createFakeEnvironment } from '../../player/store/fake-environment';
+import { createFakeEnvironment } from '../../store/fake-environment';
 import type { EmbedModel } from './embed-state-types';
 import { fetchEmbedContent, showEmbedContent } from './load-content';
 import { pauseAtEnd } from './pause-at-end';

@@ -6,7 +6,7 @@ import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import { type Language, negotiateLanguage } from '../../i18n';
 import { loadScenario } from '../../lessons/load-scenario';
-import type { Story } from '../../player/steps/step';
+import type { Story } from '../../steps/step';
 import {
   type AppStore,
   browserEnvironment,
@@ -14,7 +14,7 @@ import {
   importLinkCodec,
   SERVER_COUNT_RANGE,
   type StoreEnvironment,
-} from '../../player/store';
+} from '../../store';
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
 import type { EmbedVisibility } from './visibility';
 
@@ -33,10 +33,10 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   const { what, run, from, until } = content;
   if (what.run === null || run === null || (run.bookmarks ?? run.text) === undefined) return content;
   const [{ stepsOfBookmarks, createBookmarkPlayer }] = await Promise.all([
-    import('../../player/steps/bookmark-player'),
+    import('./bookmark-player'),
     import('./views/EmbedBookmarkCaption'),
   ]);
-  const story = run.bookmarks ? null : (await import('../../player/chapter/load-lesson')).storyOfRun(run);
+  const story = run.bookmarks ? null : (await import('../../learn/chapter/load-lesson')).storyOfRun(run);
   if (story !== null && needsReader(story)) {
     const [{ withStory }, { encodeRun }] = await Promise.all([import('./load-story'), importLinkCodec()]);
     const scene = [...new Set(story.steps.map((step) => step.run))].find((one) => encodeRun(one) === what.run);

@@ -1,10 +1,10 @@
 /** Loads a tour, a chapter, or a typed lesson. */
 import type { Language } from '../../i18n';
+import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
 import { findChapter } from '../../lessons/chapters/catalogue';
-import { STORY_CACHE, storyKeyOf } from '../../player/chapter/load-story';
-import { type Story, stepsWithWord } from '../../player/steps/step';
-import { createStepPlayer } from '../../player/steps/step-player';
-import { storePlayback } from '../../player/steps/store-playback';
+import { type Story, stepsWithWord } from '../../steps/step';
+import { createStepPlayer } from '../../steps/step-player';
+import { storePlayback } from '../../store/playback/store-playback';
 import type { EmbedContent, EmbedStoryContent } from './embed-content-types';
 
 export async function fetchEmbedStory(plain: EmbedContent, id: string, language: Language): Promise<EmbedContent> {

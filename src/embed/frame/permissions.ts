@@ -1,7 +1,7 @@
 /** What readers may do, as the author allows. */
 import type { EmbedPermission } from '../../engine/share/embed-options';
 import type { AnyAction } from '../../engine/sim';
-import { type UiCommandId, uiCommandById } from '../../player/store';
+import { type UiCommandId, uiCommandById } from '../../store';
 
 /** The permission that each action needs. */
 const PERMISSION_BY_ACTION: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'>, EmbedPermission>> = {

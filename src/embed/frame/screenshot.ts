@@ -1,7 +1,7 @@
 /** Exports the picture at this instant as a file of its own. */
 
 import { cloneWithInlineStyles } from '../../picture/primitives/inline-styles';
-import { drawSvgOnCanvas, standaloneSvgText } from '../../player/views/export/svg-file';
+import { drawSvgOnCanvas, standaloneSvgText } from '../../tools/export/svg-file';
 
 const FONTS = "'Source Sans 3', Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 

@@ -1,5 +1,5 @@
 import { createLazyCache, loadTexts, useLocalizedResource } from '../../i18n';
-import type { UiCommandId } from '../../player/store';
+import type { UiCommandId } from '../../store';
 import { useEmbedState } from './embed-context';
 
 /** Shortcuts and their names are loaded lazily, after the first picture. */

@@ -7,8 +7,8 @@ import {
   useEffect,
   useState,
 } from 'react';
+import { ShadowFigure, type ShadowFigureProps } from '../../figure/ShadowFigure';
 import { figureTextsIn } from '../../i18n/figure-texts';
-import { ShadowFigure, type ShadowFigureProps } from '../../player/figure/ShadowFigure';
 import { DEFAULT_EMBED_BASE } from '../protocol/embed-client';
 
 export interface FigureProps {

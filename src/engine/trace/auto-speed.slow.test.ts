@@ -1,10 +1,10 @@
 /** Nobody waits long for the next event, and every election can be followed: in all scenarios and chapters. */
 import { describe, expect, test } from 'vitest';
+import { stepOfCue } from '../../learn/chapter/chapter-steps';
 import { CHAPTERS, findCuePositions, raftGroupOfCue, runOfChapterAct } from '../../lessons/chapters';
 import { nonRaftScenarioById, SCENARIO_PLANS } from '../../lessons/protocols';
 import { SCENARIOS } from '../../lessons/scenarios';
-import { stepOfCue } from '../../player/chapter/chapter-steps';
-import { elapsedAt, planMove } from '../../player/steps/move';
+import { elapsedAt, planMove } from '../../steps/move';
 import { protocolKitOf } from '../protocols/kit-registry';
 import { type AnyRun, type AnyTransition, isServerToServerPacket, type Microseconds, runOfRaftGroup } from '../sim';
 import { autoSpeedSlowdownWeight, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from './auto-speed';

@@ -10,7 +10,7 @@ import {
   tryItTextAtCue,
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { CORE_CHAPTERS } from '../../player/texts/syllabus';
+import { CORE_CHAPTERS } from '../../store/texts/syllabus';
 import { findContradictedClaims } from '../../testing/find-false-caption-claims';
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
 import { findScenario } from '../scenarios';

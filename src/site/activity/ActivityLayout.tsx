@@ -1,5 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react';
-import { useFooterHeightCssVariable } from '../../player/layout/layout-hooks';
+import { useFooterHeightCssVariable } from '../../views/layout/layout-hooks';
 import { PageHeader } from '../shell/PageHeader';
 
 interface FrameProps extends Pick<ComponentProps<typeof PageHeader>, 'page' | 'sandbox'> {

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { LazyAddChallengeToLecture } from '../../player/lecture/lazy-lecture-components';
-import { hasLecture } from '../../player/store/stored-keys';
+import { LazyAddChallengeToLecture } from '../../lecture/lazy-lecture-components';
+import { hasLecture } from '../../store/stored-keys';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 
 interface ChallengeVariant {

@@ -1,33 +1,33 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, languageInfo, useTexts } from '../../i18n';
+import { ChallengeTimeline } from '../../learn/challenge/ChallengeTimeline';
+import {
+  type ChallengePhase,
+  type ChallengePlayer,
+  createChallengePlayer,
+} from '../../learn/challenge/challenge-player';
+import { PausedAtTimeBadge } from '../../learn/challenge/PausedAtTimeBadge';
+import { choicesMarkedYes, predictionOf } from '../../learn/challenge/prediction';
+import { type ChallengeStageProps, useChallengeStageProps } from '../../learn/challenge/stage-overlay';
+import { useChallengeFrame } from '../../learn/challenge/useChallengeFrame';
+import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
 import {
   type Challenge,
   type ChallengeInstance,
   type ChosenAnswerIndexes,
   challengeInstanceOf,
 } from '../../lessons/challenges';
-import { ChallengeTimeline } from '../../player/challenge/ChallengeTimeline';
-import {
-  type ChallengePhase,
-  type ChallengePlayer,
-  createChallengePlayer,
-} from '../../player/challenge/challenge-player';
-import { PausedAtTimeBadge } from '../../player/challenge/PausedAtTimeBadge';
-import { choicesMarkedYes, predictionOf } from '../../player/challenge/prediction';
-import { type ChallengeStageProps, useChallengeStageProps } from '../../player/challenge/stage-overlay';
-import { useChallengeFrame } from '../../player/challenge/useChallengeFrame';
-import { usePlayer } from '../../player/hooks/usePlayer';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
-import { RaftGroupChooser } from '../../player/raft/RaftGroupChooser';
-import { useRaftGroups } from '../../player/raft/useRaftGroups';
-import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
-import { useAppStore } from '../../player/store';
-import { hasReadChapters } from '../../player/store/stored-keys';
-import { RecentOperations } from '../../player/views/client/RecentOperations';
-import { LiveStage } from '../../player/views/LiveStage';
+import { usePlayer } from '../../steps/usePlayer';
+import { useAppStore } from '../../store';
+import { hasReadChapters } from '../../store/stored-keys';
+import { RecentOperations } from '../../views/client/RecentOperations';
+import { LiveStage } from '../../views/LiveStage';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
+import { useRaftGroups } from '../../views/raft/useRaftGroups';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { ActivityLayout } from './ActivityLayout';
 import { AddQuestionToLecture, usePresentAsLectureShortcut } from './AddQuestionToLecture';
 import { ChallengeBreadcrumb, useSaveAnswerWhenRevealed, useSyncChallengeAddress } from './challenge-parts';

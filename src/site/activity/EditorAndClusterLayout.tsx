@@ -1,14 +1,14 @@
-import '../../player/layout/panes.css';
-import '../../player/code-editor/code-editor.css';
+import '../../views/layout/panes.css';
+import '../../learn/code-editor/code-editor.css';
 import { type ComponentProps, type ReactNode, useEffect, useState } from 'react';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { useAppStore } from '../../player/store';
-import { MobileToolbar } from '../../player/views/MobileToolbar';
-import { PlayerOverlays } from '../../player/views/PlayerOverlays';
-import type { StageContextMenuState } from '../../player/views/StageContextMenu';
-import { StagePane } from '../../player/views/StagePane';
-import { TimelinePane } from '../../player/views/TimelinePane';
-import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
+import { useAppStore } from '../../store';
+import { TimelinePane } from '../../tools/TimelinePane';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { MobileToolbar } from '../../views/MobileToolbar';
+import type { StageContextMenuState } from '../../views/StageContextMenu';
+import { StagePane } from '../../views/StagePane';
+import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
+import { PlayerOverlays } from '../overlays/PlayerOverlays';
 import { ActivityLayout } from './ActivityLayout';
 
 interface EditorAndClusterLayoutProps extends Pick<ComponentProps<typeof ActivityLayout>, 'className' | 'title'> {

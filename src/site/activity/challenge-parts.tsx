@@ -2,12 +2,12 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { CHALLENGE_IDS } from '../../learn/challenge/challenge-ids';
+import type { ChallengePhase } from '../../learn/challenge/challenge-player';
+import { type ChallengePrediction, countCorrectParts } from '../../learn/challenge/prediction';
+import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
 import { type ChallengeInstance, progressWithAnswer } from '../../lessons/challenges';
-import { CHALLENGE_IDS } from '../../player/challenge/challenge-ids';
-import type { ChallengePhase } from '../../player/challenge/challenge-player';
-import { type ChallengePrediction, countCorrectParts } from '../../player/challenge/prediction';
-import { getChallengeProgressStore } from '../../player/challenge/progress-store';
-import { challengeAddress, replaceAddressUnlessNavigated } from '../../player/route';
+import { challengeAddress, replaceAddressUnlessNavigated } from '../../store/route';
 import { BackToListLink } from '../shell/BackToListLink';
 
 interface NumberingProps {

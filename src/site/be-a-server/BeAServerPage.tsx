@@ -1,29 +1,29 @@
-import '../../player/chapter/chapter.css';
-import '../../player/challenge/challenges.css';
-import '../../player/challenge/verdict.css';
+import '../../learn/chapter/chapter.css';
+import '../../learn/challenge/challenges.css';
+import '../../learn/challenge/verdict.css';
 import { useState, useSyncExternalStore } from 'react';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
+import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
+import { LevelDecisionPanel } from '../../learn/level/LevelDecisionPanel';
+import { LevelTimeline } from '../../learn/level/LevelTimeline';
+import { createLevelPlayer, type LevelPlayer } from '../../learn/level/level-player';
+import { levelView } from '../../learn/level/level-view';
+import { useUserServerMarker } from '../../learn/level/useUserServerMarker';
 import { levelChallengeId } from '../../lessons/levels/catalogue';
 import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import { findLevel, LEVELS } from '../../lessons/levels/levels';
 import { passedLevels } from '../../lessons/levels/passed-levels';
-import { getChallengeProgressStore } from '../../player/challenge/progress-store';
-import { usePlayer } from '../../player/hooks/usePlayer';
-import { usePageTitle } from '../../player/layout/document-hooks';
+import { usePlayer } from '../../steps/usePlayer';
+import { useAppStore } from '../../store';
+import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
+import { usePageTitle } from '../../views/layout/document-hooks';
 import {
   layoutClassNames,
   PageLayoutProvider,
   useMeasuredPageLayout,
   usePageLayout,
-} from '../../player/layout/layout-hooks';
-import { LevelDecisionPanel } from '../../player/level/LevelDecisionPanel';
-import { LevelTimeline } from '../../player/level/LevelTimeline';
-import { createLevelPlayer, type LevelPlayer } from '../../player/level/level-player';
-import { levelView } from '../../player/level/level-view';
-import { useUserServerMarker } from '../../player/level/useUserServerMarker';
-import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
-import { useAppStore } from '../../player/store';
-import { LiveStage, type LiveStageProps } from '../../player/views/LiveStage';
+} from '../../views/layout/layout-hooks';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { ActivityLayout } from '../activity/ActivityLayout';
 import { AddQuestionToLecture } from '../activity/AddQuestionToLecture';
 import { BackToListLink } from '../shell/BackToListLink';

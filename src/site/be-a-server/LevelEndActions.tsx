@@ -1,13 +1,13 @@
 import { useEffect } from 'react';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
+import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
+import { runAddress } from '../../learn/challenge/run-address';
+import type { LevelPlayerState } from '../../learn/level/level-player';
 import { progressWithCompletedTask } from '../../lessons/challenges';
 import { levelChallengeId } from '../../lessons/levels/catalogue';
 import type { LevelId } from '../../lessons/levels/level-ids';
 import type { BeAServerLevel } from '../../lessons/levels/level-types';
-import { getChallengeProgressStore } from '../../player/challenge/progress-store';
-import { runAddress } from '../../player/challenge/run-address';
-import type { LevelPlayerState } from '../../player/level/level-player';
-import { levelAddress, withSandboxOrigin } from '../../player/route';
+import { levelAddress, withSandboxOrigin } from '../../store/route';
 
 export interface LevelEndActionsProps {
   readonly level: BeAServerLevel;

@@ -1,14 +1,14 @@
-import '../../player/chapter/chapter.css';
-import '../../player/challenge/list.css';
+import '../../learn/chapter/chapter.css';
+import '../../learn/challenge/list.css';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
+import { useChallengeProgress } from '../../learn/challenge/progress-store';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { passedLevels } from '../../lessons/levels/passed-levels';
-import { useChallengeProgress } from '../../player/challenge/progress-store';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
-import { levelAddress } from '../../player/route';
+import { levelAddress } from '../../store/route';
 import { Icon } from '../../ui';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { OpeningPicture } from '../shell/OpeningPicture';
 import { PageShell } from '../shell/PageShell';
 

@@ -1,6 +1,8 @@
-import '../../player/challenge/list.css';
+import '../../learn/challenge/list.css';
 import { type ReactNode, useId, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { getChallengeProgressStore, useChallengeProgress } from '../../learn/challenge/progress-store';
+import { runAddress } from '../../learn/challenge/run-address';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
@@ -10,13 +12,11 @@ import {
   type SandboxGoalTask,
   serializeChallengeProgress,
 } from '../../lessons/challenges';
-import { getChallengeProgressStore, useChallengeProgress } from '../../player/challenge/progress-store';
-import { runAddress } from '../../player/challenge/run-address';
-import { downloadBlob } from '../../player/files/download';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { challengeAddress, challengeListAddress, withSandboxOrigin } from '../../player/route';
-import { CopyLink } from '../../player/views/CopyLink';
+import { challengeAddress, challengeListAddress, withSandboxOrigin } from '../../store/route';
 import { Button, Icon } from '../../ui';
+import { downloadBlob } from '../../ui/download';
+import { CopyLink } from '../../views/CopyLink';
+import { PageHeading } from '../../views/layout/PageHeading';
 
 export interface ChallengeListProps {
   readonly tasks: readonly SandboxGoalTask[];

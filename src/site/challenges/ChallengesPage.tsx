@@ -1,5 +1,8 @@
 import type { ComponentType } from 'react';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
+import { CHALLENGE_IDS } from '../../learn/challenge/challenge-ids';
+import { loadChallenge } from '../../learn/challenge/load-challenge';
+import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
 import {
   CHALLENGES,
   type Challenge,
@@ -11,19 +14,16 @@ import {
   type SandboxGoalTask,
 } from '../../lessons/challenges';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
-import { CHALLENGE_IDS } from '../../player/challenge/challenge-ids';
-import { loadChallenge } from '../../player/challenge/load-challenge';
-import { getChallengeProgressStore } from '../../player/challenge/progress-store';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
-import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
-import { PageLoadingFallback } from '../../player/loading/lazy-component';
-import type { ChallengeLink } from '../../player/route';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
+import type { ChallengeLink } from '../../store/route';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
+import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
 import { PageShell } from '../shell/PageShell';
 import type { ChallengeListProps } from './ChallengeList';
-import '../../player/chapter/chapter.css';
-import '../../player/challenge/challenges.css';
+import '../../learn/chapter/chapter.css';
+import '../../learn/challenge/challenges.css';
 
 interface ChallengesPageProps {
   readonly place: ChallengeLink | null;

@@ -1,20 +1,20 @@
 import './chapters.css';
 import { type ReactNode, useState } from 'react';
 import { type ChapterListTexts, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
-import { isTour, TOURS } from '../../lessons/tours/catalogue';
-import { useChallengeProgress } from '../../player/challenge/progress-store';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { nextStepOf, resumeAddress } from '../../player/progress/next-step';
+import { useChallengeProgress } from '../../learn/challenge/progress-store';
+import { nextStepOf, resumeAddress } from '../../learn/progress/next-step';
 import {
   isLastChapterStep,
   loadReadingProgress,
   type ReadingPosition,
   type ReadingProgress,
-} from '../../player/progress/reading-progress';
-import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../player/route';
-import { CHAPTER_SYLLABUS, chapterNumberOf, readingMinutesOf, type SyllabusChapter } from '../../player/texts/syllabus';
+} from '../../learn/progress/reading-progress';
+import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
+import { isTour, TOURS } from '../../lessons/tours/catalogue';
+import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
+import { CHAPTER_SYLLABUS, chapterNumberOf, readingMinutesOf, type SyllabusChapter } from '../../store/texts/syllabus';
 import { Icon } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { ChapterThumbnail } from './ChapterThumbnail';
 import { OperatorFaqLinks } from './OperatorFaqLinks';
 import { TourExercises } from './TourExercises';

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { type ChapterListTexts, useTexts } from '../../i18n';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { LazyAddChapterStepToLecture } from '../../player/lecture/lazy-lecture-components';
-import { chapterAddress } from '../../player/route';
-import { hasLecture } from '../../player/store/stored-keys';
-import { CHAPTER_SYLLABUS, chapterNumberOf } from '../../player/texts/syllabus';
+import { LazyAddChapterStepToLecture } from '../../lecture/lazy-lecture-components';
+import { chapterAddress } from '../../store/route';
+import { hasLecture } from '../../store/stored-keys';
+import { CHAPTER_SYLLABUS, chapterNumberOf } from '../../store/texts/syllabus';
 import { MenuButton, type MenuItem } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
 
 interface ChapterMenuProps {
   /** The chapter's id. */

@@ -1,11 +1,11 @@
 import { Fragment, useMemo, useRef } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import type { Step } from '../../player/steps/step';
-import { type StageSelection, useAppStore, useFrameSelector } from '../../player/store';
-import { PaperCitation } from '../../player/summary/PaperCitation';
-import { splitCaption } from '../../player/texts/caption-mentions';
-import { DisabledRulesNote } from '../../player/views/DisabledRulesNote';
+import type { Step } from '../../steps/step';
+import { type StageSelection, useAppStore, useFrameSelector } from '../../store';
+import { splitCaption } from '../../store/texts/caption-mentions';
+import { DisabledRulesNote } from '../../views/DisabledRulesNote';
+import { PaperCitation } from '../../views/why/PaperCitation';
 import { useGlossaryTerms } from '../shell/glossary/GlossaryText';
 
 /** The sentence of a step, with its place in the paper. */

@@ -1,25 +1,25 @@
 /** A step of a chapter: its longer sentence stands beside the picture, with its source and what to try. */
 import { useState, useSyncExternalStore } from 'react';
 import { type ChapterListTexts, useTexts } from '../../i18n';
+import { ChapterFigures } from '../../learn/chapter/ChapterFigures';
+import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
+import { isLastChapterStep, loadReadingProgress } from '../../learn/progress/reading-progress';
+import { focusNext } from '../../learn/reader/ReaderControls';
 import { findChapter, type SideBySideRun } from '../../lessons/chapters';
-import { ChapterFigures } from '../../player/chapter/ChapterFigures';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
-import { isLastChapterStep, loadReadingProgress } from '../../player/progress/reading-progress';
-import { RaftGroupChooser } from '../../player/raft/RaftGroupChooser';
-import { useRaftGroups } from '../../player/raft/useRaftGroups';
-import { focusNext } from '../../player/reader/ReaderControls';
-import { challengeAddress } from '../../player/route';
-import { StepQuestion } from '../../player/steps/StepQuestion';
-import { type Step, showsStage, toldStepIndex } from '../../player/steps/step';
-import type { StepPlayer } from '../../player/steps/step-player';
-import { LiveStage } from '../../player/views/LiveStage';
+import { StepQuestion } from '../../steps/StepQuestion';
+import { type Step, showsStage, toldStepIndex } from '../../steps/step';
+import type { StepPlayer } from '../../steps/step-player';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { challengeAddress } from '../../store/route';
+import { LiveStage } from '../../views/LiveStage';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
+import { useRaftGroups } from '../../views/raft/useRaftGroups';
 import { ChapterMenu } from './ChapterMenu';
 import { ChapterNarration } from './ChapterNarration';
 
 const ClientWaitLanes = lazyComponent(
-  async () => (await import('../../player/chapter/side-by-side/ClientWaitLanes')).ClientWaitLanes,
+  async () => (await import('./ClientWaitLanes')).ClientWaitLanes,
   ({ children }) => <div style={{ height: 78 }}>{children}</div>,
 );
 

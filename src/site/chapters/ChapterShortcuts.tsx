@@ -1,6 +1,6 @@
 /** The chapter's shortcuts other than Back and Next: S presents it, ? lists them all. */
 import { useState } from 'react';
-import { lazyComponent } from '../../player/loading/lazy-component';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 import type { ShortcutListProps } from './ShortcutList';
 

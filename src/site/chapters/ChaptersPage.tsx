@@ -1,10 +1,10 @@
-import '../../player/chapter/chapter.css';
+import '../../learn/chapter/chapter.css';
 import './chapter-reader.css';
 import { useLocalizedResource, useTexts } from '../../i18n';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
-import { PageLoadingFallback } from '../../player/loading/lazy-component';
-import type { ChapterLink } from '../../player/route';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
+import type { ChapterLink } from '../../store/route';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageShell } from '../shell/PageShell';
 import { CHAPTERS_PAGE_CACHE, chaptersPageKey } from './load-chapters';
 

@@ -1,4 +1,4 @@
-import '../../player/layout/panels.css';
+import '../../views/layout/panels.css';
 import { Fragment } from 'react';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { Dialog } from '../../ui';

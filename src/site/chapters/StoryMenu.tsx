@@ -1,13 +1,11 @@
 import { useState } from 'react';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { type ChapterLink, chapterLectureAddress, exampleAddress, handoutAddress } from '../../player/route';
-import type { Story } from '../../player/steps/step';
+import type { Story } from '../../steps/step';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { type ChapterLink, chapterLectureAddress, exampleAddress, handoutAddress } from '../../store/route';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 
-const DownloadsDialog = lazyComponent(
-  async () => (await import('../../player/lecture/DownloadsDialog')).DownloadsDialog,
-);
+const DownloadsDialog = lazyComponent(async () => (await import('../../lecture/DownloadsDialog')).DownloadsDialog);
 
 interface StoryMenuProps {
   readonly story: Story;

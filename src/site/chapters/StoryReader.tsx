@@ -1,34 +1,34 @@
 /** The page of a tour, a chapter or a typed lesson. They differ only in how a step is laid out. */
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
+import { LAZY_COMPARISONS } from '../../learn/chapter/lazy-pictures';
+import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
+import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../learn/progress/reading-progress';
+import { LessonScene } from '../../learn/reader/LessonScene';
+import { ReaderControls } from '../../learn/reader/ReaderControls';
+import { runToTakeOver } from '../../learn/reader/take-over';
 import type { SideBySideRun } from '../../lessons/chapters';
 import { isTour, TOURS } from '../../lessons/tours/catalogue';
-import { LAZY_COMPARISONS } from '../../player/chapter/lazy-pictures';
-import { usePlayer } from '../../player/hooks/usePlayer';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { layoutClassNames, useFooterHeightCssVariable, usePageLayout } from '../../player/layout/layout-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
-import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../player/progress/reading-progress';
-import { LessonScene } from '../../player/reader/LessonScene';
-import { ReaderControls } from '../../player/reader/ReaderControls';
-import { runToTakeOver } from '../../player/reader/take-over';
+import { type Step, type Story, stepsWithWord, toldStepIndex } from '../../steps/step';
+import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { usePlayer } from '../../steps/usePlayer';
+import { useAppStore } from '../../store';
+import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import { storePlayback } from '../../store/playback/store-playback';
 import {
   type ChapterLink,
   chapterAddress,
   chapterLectureAddress,
   replaceAddressUnlessNavigated,
   summaryAddress,
-} from '../../player/route';
-import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
-import { type Step, type Story, stepsWithWord, toldStepIndex } from '../../player/steps/step';
-import { createStepPlayer, type StepPlayer } from '../../player/steps/step-player';
-import { storePlayback } from '../../player/steps/store-playback';
-import { useAppStore } from '../../player/store';
-import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
-import { storedWord, storeWord } from '../../player/store/stored-keys';
-import { endsCore, nextChapterOf } from '../../player/texts/syllabus';
+} from '../../store/route';
+import { storedWord, storeWord } from '../../store/stored-keys';
+import { endsCore, nextChapterOf } from '../../store/texts/syllabus';
 import { Button, Icon } from '../../ui';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { layoutClassNames, useFooterHeightCssVariable, usePageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { PageHeader } from '../shell/PageHeader';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterMenu } from './ChapterMenu';
@@ -204,7 +204,7 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
     const open = async () => {
       if (back === null || !isTour(story.id) || step !== player.steps.at(-1))
         return continueInSandbox(beside ? { run: beside.run, time } : runToTakeOver(story, step, time), back);
-      const { handOver } = await import('../../player/raft/hand-over');
+      const { handOver } = await import('./hand-over');
       return handOver({ run: step.run, time, words: step.picture?.words }, back);
     };
     preloadSandbox(language)

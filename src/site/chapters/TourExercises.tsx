@@ -1,10 +1,10 @@
 import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { useChallengeProgress } from '../../learn/challenge/progress-store';
 import { latestAnswerOf } from '../../lessons/challenges/challenge-progress';
 import { variantToPractise } from '../../lessons/challenges/self-test';
 import { TOUR_EXERCISES } from '../../lessons/core-topics';
 import { passedLevels } from '../../lessons/levels/passed-levels';
-import { useChallengeProgress } from '../../player/challenge/progress-store';
-import { challengeAddress, levelAddress } from '../../player/route';
+import { challengeAddress, levelAddress } from '../../store/route';
 import { Icon } from '../../ui';
 
 interface Exercise {

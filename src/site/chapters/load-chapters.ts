@@ -10,9 +10,9 @@ import {
   TOUR_TEXTS,
 } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
+import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
 import { isTour } from '../../lessons/tours/catalogue';
-import { STORY_CACHE, storyKeyOf } from '../../player/chapter/load-story';
-import type { ChapterLink } from '../../player/route';
+import type { ChapterLink } from '../../store/route';
 
 const OWN = 'run=';
 
@@ -55,7 +55,7 @@ async function loadReader(language: Language, key: string) {
 async function loadOwnStory(link: string) {
   const [{ decodeRun }, { storyOfRun }] = await Promise.all([
     import('../../engine/share/run-link'),
-    import('../../player/chapter/load-lesson'),
+    import('../../learn/chapter/load-lesson'),
   ]);
   const run = decodeRun(link);
   return run.ok ? storyOfRun(run.value) : null;

@@ -1,5 +1,5 @@
-import '../../player/chapter/chapter.css';
-import '../../player/challenge/challenges.css';
+import '../../learn/chapter/chapter.css';
+import '../../learn/challenge/challenges.css';
 import './class.css';
 import { useEffect, useState } from 'react';
 import {
@@ -10,26 +10,26 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { findChallenge } from '../../lessons/challenges';
-import { loadChallenge } from '../../player/challenge/load-challenge';
-import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { ClassConnectionWarning } from '../../player/lecture/ClassConnectionWarning';
-import { LoadBoundary, LoadErrorFallback } from '../../player/loading/LoadBoundary';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { loadedLinkCodec } from '../../player/loading/preload-for-address';
-import { QrCode } from '../../player/qr/QrCode';
-import { replaceAddressUnlessNavigated } from '../../player/route';
-import { sandboxAddressAtInstant } from '../../player/store/address/continue-in-sandbox';
-import type { ActivePollQuestion, PollBallot } from '../../player/sync/class-messages';
+import { loadChallenge } from '../../learn/challenge/load-challenge';
+import { ClassConnectionWarning } from '../../lecture/ClassConnectionWarning';
+import { QrCode } from '../../lecture/qr/QrCode';
+import type { ActivePollQuestion, PollBallot } from '../../lecture/sync/class-messages';
 import {
   displayUrl,
   lecturerPageAddress,
   savedLecturerKey,
   saveLecturerKey,
   useLecturerState,
-} from '../../player/sync/lecturer-client';
+} from '../../lecture/sync/lecturer-client';
+import { findChallenge } from '../../lessons/challenges';
+import { sandboxAddressAtInstant } from '../../store/address/continue-in-sandbox';
+import { LoadBoundary, LoadErrorFallback } from '../../store/loading/LoadBoundary';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { loadedLinkCodec } from '../../store/loading/preload-for-address';
+import { replaceAddressUnlessNavigated } from '../../store/route';
 import { Button } from '../../ui';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
 import { PageShell } from '../shell/PageShell';
 import type { ClassRolePlayProjectorProps } from './ClassRolePlayProjector';

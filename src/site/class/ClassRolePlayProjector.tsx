@@ -1,27 +1,27 @@
 /** The projector of a class whose groups are the servers of one cluster. */
 import { subscribeToNothing } from '../../ui/useStoreSelector';
-import '../../player/chapter/chapter.css';
-import '../../player/challenge/challenges.css';
-import '../../player/level/level.css';
-import '../../player/lecture/class-poll.css';
+import '../../learn/chapter/chapter.css';
+import '../../learn/challenge/challenges.css';
+import '../../learn/level/level.css';
+import '../../lecture/class-poll.css';
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { ClassConnectionWarning } from '../../player/lecture/ClassConnectionWarning';
-import { mirrorToPhones, parseProjectedRunState } from '../../player/lecture/phone-mirroring';
-import { decisionAnswerText, decisionPromptContent } from '../../player/level/decision-texts';
-import { LastLevelDecision } from '../../player/level/LevelDecisionPanel';
-import { replaceAddressUnlessNavigated } from '../../player/route';
-import { type AppStore, useAppStore } from '../../player/store';
-import type { PhoneDisplayState } from '../../player/sync/class-messages';
+import { decisionAnswerText, decisionPromptContent } from '../../learn/level/decision-texts';
+import { LastLevelDecision } from '../../learn/level/LevelDecisionPanel';
+import { ClassConnectionWarning } from '../../lecture/ClassConnectionWarning';
+import { mirrorToPhones, parseProjectedRunState } from '../../lecture/phone-mirroring';
+import type { PhoneDisplayState } from '../../lecture/sync/class-messages';
 import {
   displayUrl,
   lecturerPageAddress,
   saveLecturerKey,
   sendPhoneDisplayState,
   useLecturerState,
-} from '../../player/sync/lecturer-client';
+} from '../../lecture/sync/lecturer-client';
+import { type AppStore, useAppStore } from '../../store';
+import { replaceAddressUnlessNavigated } from '../../store/route';
 import { Button } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
 import { type ClassRolePlay, createClassRolePlay } from './class-role-play';

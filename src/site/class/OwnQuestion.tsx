@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { QuestionOptions } from '../../player/steps/StepQuestion';
-import { plainSentence, type Voice } from '../../player/steps/step';
-import type { OwnPollWording, PollBallot } from '../../player/sync/class-messages';
+import type { OwnPollWording, PollBallot } from '../../lecture/sync/class-messages';
+import { QuestionOptions } from '../../steps/StepQuestion';
+import { plainSentence, type Voice } from '../../steps/step';
 
 interface OwnQuestionProps {
   readonly wording: OwnPollWording;

@@ -1,14 +1,14 @@
 /** A phone whose group is a server of the cluster on the projector. */
-import '../../player/level/level.css';
+import '../../learn/level/level.css';
 import { useMemo, useState } from 'react';
 import type { Run } from '../../engine/sim';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
+import { decisionPromptContent } from '../../learn/level/decision-texts';
+import { LastLevelDecision, LevelDecisionPrompt } from '../../learn/level/LevelDecisionPanel';
+import type { ActivePollQuestion, PhoneDisplayState, PollBallot } from '../../lecture/sync/class-messages';
 import type { JudgedLevelDecision } from '../../lessons/levels/judge-decisions';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { decisionPromptContent } from '../../player/level/decision-texts';
-import { LastLevelDecision, LevelDecisionPrompt } from '../../player/level/LevelDecisionPanel';
-import type { ActivePollQuestion, PhoneDisplayState, PollBallot } from '../../player/sync/class-messages';
 import { Button } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { nextDecisionForServers } from './class-role-play';
 import { PhoneStageWithMarker, useProjectedRunState } from './PhoneStage';
 

@@ -1,17 +1,17 @@
 /** What the projector shows, on a phone. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { MILLISECOND, SECOND } from '../../engine/sim';
+import { useUserServerMarker } from '../../learn/level/useUserServerMarker';
 import {
   PHONE_UPDATE_INTERVAL_MS,
   type ProjectedRunState,
   parseProjectedRunState,
-} from '../../player/lecture/phone-mirroring';
-import { useUserServerMarker } from '../../player/level/useUserServerMarker';
-import { SentenceText } from '../../player/steps/SentenceText';
-import { longestLogUntil } from '../../player/steps/step-stage';
-import { useAppStore } from '../../player/store';
-import { DisabledRulesNote } from '../../player/views/DisabledRulesNote';
-import { LiveStage, type LiveStageProps } from '../../player/views/LiveStage';
+} from '../../lecture/phone-mirroring';
+import { SentenceText } from '../../steps/SentenceText';
+import { longestLogUntil } from '../../steps/step-stage';
+import { useAppStore } from '../../store';
+import { DisabledRulesNote } from '../../views/DisabledRulesNote';
+import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 
 interface DisplayedRun extends ProjectedRunState {
   readonly address: string;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { ClassRoomModel } from '../../class-server/class-room';
 import * as links from '../../engine/protocols/run-link';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { levelTexts } from '../../i18n/en/site/levels';
 import { classPollTexts } from '../../i18n/en/teaching/class-poll';
-import type { LinkCodec } from '../../player/store';
-import { ClassRoomModel } from '../../player/sync/class-room';
+import type { LinkCodec } from '../../store';
 import { readableAnswersCsv } from './answers-csv';
 
 test('answers are saved with their words, and whether they are right', async () => {

@@ -1,10 +1,10 @@
 /** The answers of a class as a readable table: the server knows only the indexes of the chosen options. */
 import { type ClassPollTexts, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
-import { downloadBlobWithSafeName } from '../../player/files/download';
-import { createLectureStepLoader } from '../../player/lecture/plan/custom-lecture-plan';
-import { importLinkCodec, type LinkCodec } from '../../player/store';
-import type { PollCounts } from '../../player/sync/class-messages';
-import { loadClassAnswers } from '../../player/sync/lecturer-client';
+import { createLectureStepLoader } from '../../lecture/plan/custom-lecture-plan';
+import type { PollCounts } from '../../lecture/sync/class-messages';
+import { loadClassAnswers } from '../../lecture/sync/lecturer-client';
+import { importLinkCodec, type LinkCodec } from '../../store';
+import { downloadBlobWithSafeName } from '../../ui/download';
 
 export async function downloadClassAnswers(
   key: string,

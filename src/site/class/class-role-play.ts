@@ -1,6 +1,7 @@
 /** Plays a cluster whose servers are groups of a class: it stops at each decision that is up to a group. */
 import type { ServerId } from '../../engine/cluster-model';
 import { createRaftRun, type Microseconds, type Run, SECOND } from '../../engine/sim';
+import type { ProjectedRunState } from '../../lecture/phone-mirroring';
 import {
   type JudgedLevelDecision,
   levelRunWithAnswers,
@@ -10,8 +11,7 @@ import {
 } from '../../lessons/levels/judge-decisions';
 import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import { randomTimeoutConfig } from '../../lessons/scenarios';
-import type { ProjectedRunState } from '../../player/lecture/phone-mirroring';
-import type { AppStore } from '../../player/store';
+import type { AppStore } from '../../store';
 
 /** One server times out well before the others, so the first election is uncontested. */
 export const CLASS_ROLE_PLAY_RUN: Run = createRaftRun(3, randomTimeoutConfig());

@@ -1,8 +1,8 @@
 /** A phone's saved state for its class. All its tabs share it, so they have one vote. */
 import { useCallback, useEffect, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { browserStorage, saveToStorage } from '../../player/store/browser-storage';
-import { isPhoneName, type PollBallot } from '../../player/sync/class-messages';
+import { isPhoneName, type PollBallot } from '../../lecture/sync/class-messages';
+import { browserStorage, saveToStorage } from '../../store/browser-storage';
 import { useStoreSelector } from '../../ui';
 
 const KEY = 'raftarium.phone';

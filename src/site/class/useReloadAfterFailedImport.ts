@@ -1,8 +1,8 @@
 /** Browsers remember a failed import until the page is reloaded. A phone has stored its answer, so it reloads itself. */
 
 import { useEffect } from 'react';
-import { canReload } from '../../player/loading/retry-download';
-import { browserStorage, saveToStorage } from '../../player/store/browser-storage';
+import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { canReload } from '../../store/loading/retry-download';
 
 const KEY = 'raftarium.reloaded';
 

@@ -17,10 +17,10 @@ import {
 } from '../../engine/share/embed-snippet';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { preloadForAddress } from '../../player/loading/preload-for-address';
-import { toPublicUrl } from '../../player/qr/public-url';
-import { protocolAddress, scenarioAddress } from '../../player/route';
-import { lastRunAddress } from '../../player/store/address/last-viewed-run';
+import { toPublicUrl } from '../../lecture/qr/public-url';
+import { lastRunAddress } from '../../store/address/last-viewed-run';
+import { preloadForAddress } from '../../store/loading/preload-for-address';
+import { protocolAddress, scenarioAddress } from '../../store/route';
 import { Checkbox, SegmentedControl, useSize } from '../../ui';
 import { CopyButton } from './CopyButton';
 import { EmbedOptionsForm, SCENARIO_CHOICES } from './EmbedOptionsForm';

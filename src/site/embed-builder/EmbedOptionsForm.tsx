@@ -24,8 +24,8 @@ import {
 import { levelChallengeId } from '../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
-import { SERVER_COUNT_RANGE } from '../../player/store';
-import { chapterNumberOf, TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
+import { SERVER_COUNT_RANGE } from '../../store';
+import { chapterNumberOf, TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
 import { Button, Checkbox, FieldGroup, NumberField, SelectField, TextField } from '../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import {

@@ -1,10 +1,10 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { FIGURE_MARKS, type FigureOptions, parseScenario } from '../../engine/scenario-text';
+import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useTexts } from '../../i18n';
-import { ShadowFigure } from '../../player/figure/ShadowFigure';
-import { toPublicUrl } from '../../player/qr/public-url';
-import { exampleAddress } from '../../player/route';
+import { toPublicUrl } from '../../lecture/qr/public-url';
+import { exampleAddress } from '../../store/route';
 import { Checkbox, SegmentedControl } from '../../ui';
 import { CopyButton } from './CopyButton';
 import { CheckboxGroup } from './EmbedOptionsForm';

@@ -8,8 +8,8 @@ import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { createRaftRun, SECOND, withBookmarks } from '../../engine/sim';
 import { clusterAt, createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { resolveScenarioByName } from '../../lessons/scenario-registry';
-import { loadAllScenarios } from '../../player/loading/preload-for-address';
-import { createNewClusterRun } from '../../player/store';
+import { createNewClusterRun } from '../../store';
+import { loadAllScenarios } from '../../store/loading/preload-for-address';
 import {
   DEFAULT_EMBED_DRAFT,
   draftFieldsFromPastedRunLink,

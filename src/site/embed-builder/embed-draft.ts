@@ -16,9 +16,9 @@ import { findChapter } from '../../lessons/chapters/catalogue';
 import { levelChallengeId, levelIdOfChallenge } from '../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { isTour } from '../../lessons/tours/catalogue';
-import { loadedScenario } from '../../player/loading/preload-for-address';
-import { challengeAddress, chapterAddress, levelAddress, scenarioAddress } from '../../player/route';
-import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../player/store';
+import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../store';
+import { loadedScenario } from '../../store/loading/preload-for-address';
+import { challengeAddress, chapterAddress, levelAddress, scenarioAddress } from '../../store/route';
 import { exerciseChallengeId, exerciseOfChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 
 export type EmbedContentKind = 'fresh' | 'scenario' | 'story' | 'challenge' | 'link';

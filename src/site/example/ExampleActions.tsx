@@ -2,16 +2,16 @@
 import { useState } from 'react';
 import type { Lesson } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
-import { withLabelLines } from '../../player/example/insert-labels';
-import { downloadBlobWithSafeName } from '../../player/files/download';
-import { availablePages } from '../../player/layout/site-sections';
-import { DownloadsDialog } from '../../player/lecture/DownloadsDialog';
-import { LazyAddScenarioToLecture } from '../../player/lecture/lazy-lecture-components';
-import { handoutAddress, slidesAddress } from '../../player/route';
-import { hasLecture } from '../../player/store/stored-keys';
-import { CopyLink } from '../../player/views/CopyLink';
+import { DownloadsDialog } from '../../lecture/DownloadsDialog';
+import { LazyAddScenarioToLecture } from '../../lecture/lazy-lecture-components';
+import { handoutAddress, slidesAddress } from '../../store/route';
+import { hasLecture } from '../../store/stored-keys';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
+import { CopyLink } from '../../views/CopyLink';
+import { availablePages } from '../../views/layout/site-sections';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
+import { withLabelLines } from './insert-labels';
 import { addressOfExample, runFieldOf } from './useExampleText';
 
 interface ExampleActionsProps {

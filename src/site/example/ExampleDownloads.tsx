@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Lesson } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
-import { downloadBlobWithSafeName } from '../../player/files/download';
-import { useAppStore } from '../../player/store';
+import { useAppStore } from '../../store';
 import { Button } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
 import type { ExampleFormat } from './example-files';
 
 /** The example as a picture or a film, for places without scripts. `whole` is null while its text has an error. */

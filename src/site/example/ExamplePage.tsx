@@ -1,16 +1,16 @@
 /** "Your own example": a scenario's text beside its picture. */
-import '../../player/code-editor/code-editor.css';
+import '../../learn/code-editor/code-editor.css';
 import './example.css';
 import { useDeferredValue, useState } from 'react';
 import { withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
-import { LazyScenarioEditor } from '../../player/example/LazyScenarioEditor';
-import { stepIndexOfLine } from '../../player/example/preview';
-import { usePreview } from '../../player/example/usePreview';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import type { ExampleLink } from '../../player/route';
+import { LazyScenarioEditor } from '../../learn/example/LazyScenarioEditor';
+import { stepIndexOfLine } from '../../learn/example/preview';
+import { usePreview } from '../../learn/example/usePreview';
+import type { ExampleLink } from '../../store/route';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
 import { ExampleActions } from './ExampleActions';
 import { ExampleDownloads } from './ExampleDownloads';

@@ -10,30 +10,24 @@ import {
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
-import { LogQuestions } from '../../player/example/LogQuestions';
-import {
-  hasCutLink,
-  previewOf,
-  type ScenarioPreview,
-  stepIndexOfLine,
-  tableAtStep,
-} from '../../player/example/preview';
-import { impossibilityIn, useLogAnswers } from '../../player/example/useLogAnswers';
-import { useTableEditor } from '../../player/example/useTableEditor';
-import { useSandboxContext } from '../../player/hooks/useSandboxContext';
-import { preloadForAddress } from '../../player/loading/preload-for-address';
-import { SentenceText } from '../../player/steps/SentenceText';
-import { StepQuestion } from '../../player/steps/StepQuestion';
-import type { TextStep } from '../../player/steps/scenario-steps';
-import { plainSentence, toldStepIndex } from '../../player/steps/step';
-import { createStepPlayer, type StepPlayer } from '../../player/steps/step-player';
-import { traceOfStep } from '../../player/steps/step-stage';
-import { storePlayback } from '../../player/steps/store-playback';
-import { useAppStore } from '../../player/store';
-import { unclaimedShortcutKey } from '../../player/store/commands/shortcuts';
-import { LiveStage } from '../../player/views/LiveStage';
-import { CurrentViolationBadge } from '../../player/views/safety/CurrentViolationBadge';
+import { LogQuestions } from '../../learn/example/LogQuestions';
+import { hasCutLink, previewOf, type ScenarioPreview, stepIndexOfLine, tableAtStep } from '../../learn/example/preview';
+import { impossibilityIn, useLogAnswers } from '../../learn/example/useLogAnswers';
+import { useTableEditor } from '../../learn/example/useTableEditor';
+import { SentenceText } from '../../steps/SentenceText';
+import { StepQuestion } from '../../steps/StepQuestion';
+import type { TextStep } from '../../steps/scenario-steps';
+import { plainSentence, toldStepIndex } from '../../steps/step';
+import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { traceOfStep } from '../../steps/step-stage';
+import { useAppStore } from '../../store';
+import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
+import { preloadForAddress } from '../../store/loading/preload-for-address';
+import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon } from '../../ui';
+import { LiveStage } from '../../views/LiveStage';
+import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
+import { useSandboxContext } from '../../views/useSandboxContext';
 import { Happenings } from './Happenings';
 
 interface ExamplePictureProps {

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { happeningsOf } from '../../engine/log-questions';
 import { ANSWER_TEXTS, useTexts } from '../../i18n';
-import type { TextStep } from '../../player/steps/scenario-steps';
+import type { TextStep } from '../../steps/scenario-steps';
 
 /** Of a longer table only the end is shown. */
 const MOST_ROWS = 200;

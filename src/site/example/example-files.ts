@@ -1,13 +1,13 @@
 /** An example as a file for places without scripts. It is dark on light, as most of them are. */
 import type { Lesson } from '../../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../../engine/sim';
+import { drawFrames, drawStills } from '../../figure/draw-stills';
+import { stepsOfFigure, stillOfFigure } from '../../figure/figure-content';
+import { framesOfFigure } from '../../figure/figure-film';
 import type { StageTexts } from '../../picture/stage/stage-types';
-import { drawFrames, drawStills } from '../../player/figure/draw-stills';
-import { stepsOfFigure, stillOfFigure } from '../../player/figure/figure-content';
-import { framesOfFigure } from '../../player/figure/figure-film';
-import { renderGif } from '../../player/views/export/render-gif';
-import { renderVideo } from '../../player/views/export/render-video';
-import { svgToPng } from '../../player/views/export/svg-file';
+import { renderGif } from '../../tools/export/render-gif';
+import { renderVideo } from '../../tools/export/render-video';
+import { svgToPng } from '../../tools/export/svg-file';
 
 export type ExampleFormat = 'png' | 'gif' | 'video';
 

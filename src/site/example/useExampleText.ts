@@ -3,8 +3,8 @@ import { useEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Lesson } from '../../engine/scenario-text';
 import { formatLinkTime } from '../../engine/share/link-time-format';
-import { exampleDraft, saveExampleDraft } from '../../player/example/example-draft';
-import { type ExampleLink, exampleAddress, replaceAddressUnlessNavigated } from '../../player/route';
+import { exampleDraft, saveExampleDraft } from '../../learn/example/example-draft';
+import { type ExampleLink, exampleAddress, replaceAddressUnlessNavigated } from '../../store/route';
 
 /** Browsers refuse to change the address with every key. */
 const ADDRESS_DELAY_MS = 150;

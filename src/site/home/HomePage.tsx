@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
-import { openAsLectureOrHandout } from '../../player/files/open-as-lecture';
-import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
-import { useAppStore } from '../../player/store';
+import { useAppStore } from '../../store';
+import { openAsLectureOrHandout } from '../../store/address/open-as-lecture';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { PageShell } from '../shell/PageShell';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 import { Hero } from './Hero';

@@ -1,8 +1,8 @@
 /** Drives the home page's cluster: opens its run, narrates it, and sets the speed. */
 import { type RefObject, useEffect, useMemo, useState } from 'react';
 import type { Run } from '../../engine/sim';
-import { loadedLinkCodec } from '../../player/loading/preload-for-address';
-import { type AppStore, useAppState, useAppStore } from '../../player/store';
+import { type AppStore, useAppState, useAppStore } from '../../store';
+import { loadedLinkCodec } from '../../store/loading/preload-for-address';
 import { createHomeNarrator, type HomeWordLogEntry, type NarratedHomeEvent, storedWordsOf } from './home-narration';
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, wordWrittenByAction } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';

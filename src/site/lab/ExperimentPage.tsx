@@ -1,9 +1,9 @@
 import { useCallback, useDeferredValue, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import { type Experiment, seriesResultsOf } from '../../lab';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { replaceAddressUnlessNavigated } from '../../player/route';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { replaceAddressUnlessNavigated } from '../../store/route';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { ExperimentConclusion, ExperimentFindings } from './ExperimentFindings';
 import { ExperimentRunControls } from './ExperimentRunControls';

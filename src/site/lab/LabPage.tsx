@@ -1,8 +1,8 @@
 import './lab.css';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import { EXPERIMENT_IDS } from '../../lab';
-import { PageHeading } from '../../player/layout/PageHeading';
 import { Icon } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { OpeningPicture } from '../shell/OpeningPicture';
 import { PageShell } from '../shell/PageShell';
 import { ExperimentPage } from './ExperimentPage';

@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import type { Experiment, SeriesResult } from '../../lab';
-import { usePageLayout } from '../../player/layout/layout-hooks';
 import { SegmentedControl, useSize } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
 import { CumulativePlot } from './CumulativePlot';
 import { DotPlot } from './DotPlot';
 import { matchesPaperSetup } from './paper-comparison';

@@ -7,7 +7,7 @@ import {
   type TrialBatch,
   type TrialOutcome,
 } from '../../lab';
-import { browserStorage } from '../../player/store/browser-storage';
+import { browserStorage } from '../../store/browser-storage';
 import type { RunningJob, WorkerPool } from '../../workers';
 import { contiguousTrialOutcomes, loadExperimentResults, saveExperimentResults } from './saved-results';
 

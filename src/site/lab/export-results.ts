@@ -2,8 +2,8 @@
 import type { LabTexts } from '../../i18n';
 import { type Experiment, type ExperimentResults, resultsMetadataLines, resultsToCsv } from '../../lab';
 import { cloneWithInlineStyles } from '../../picture/primitives/inline-styles';
-import { downloadBlob } from '../../player/files/download';
-import { createSvgElement, standaloneSvgText, svgToPng } from '../../player/views/export/svg-file';
+import { createSvgElement, standaloneSvgText, svgToPng } from '../../tools/export/svg-file';
+import { downloadBlob } from '../../ui/download';
 
 const LINE = 16;
 const MARGIN = 20;

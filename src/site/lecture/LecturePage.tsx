@@ -1,13 +1,12 @@
-import '../../player/lecture/lecture.css';
+import '../../lecture/lecture.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
-import { findChapter } from '../../lessons/chapters/catalogue';
-import { ClassConnectionWarning } from '../../player/lecture/ClassConnectionWarning';
-import { usePollRemoteControl } from '../../player/lecture/class-poll-state';
-import { useIdlePointer, useWakeLock } from '../../player/lecture/idle-hooks';
-import { LectureSlide } from '../../player/lecture/LectureSlide';
-import { type LectureAddress, parseLectureAddress } from '../../player/lecture/lecture-address';
+import { ClassConnectionWarning } from '../../lecture/ClassConnectionWarning';
+import { usePollRemoteControl } from '../../lecture/class-poll-state';
+import { useIdlePointer, useWakeLock } from '../../lecture/idle-hooks';
+import { LectureSlide } from '../../lecture/LectureSlide';
+import { type LectureAddress, parseLectureAddress } from '../../lecture/lecture-address';
 import {
   LecturePermissionsProvider,
   LectureSessionProvider,
@@ -15,19 +14,20 @@ import {
   useLectureKeys,
   useLectureSession,
   useLectureState,
-} from '../../player/lecture/lecture-hooks';
-import { type LectureEnvironment, LectureSession } from '../../player/lecture/lecture-session';
-import { usePhoneMirroring } from '../../player/lecture/phone-mirroring';
-import type { LectureCue, LecturePlan } from '../../player/lecture/plan/lecture-plan';
-import { loadLecturePlan } from '../../player/lecture/plan/load-plan';
-import { KeyPressBuffer } from '../../player/loading/KeyPressBuffer';
-import { LoadBoundary } from '../../player/loading/LoadBoundary';
-import { retryDownload } from '../../player/loading/retry-download';
-import { chapterAddress } from '../../player/route';
-import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppStore } from '../../player/store';
-import { useLecturerState } from '../../player/sync/lecturer-client';
-import { OpenPanel } from '../../player/views/panels/OpenPanel';
+} from '../../lecture/lecture-hooks';
+import { type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
+import { usePhoneMirroring } from '../../lecture/phone-mirroring';
+import type { LectureCue, LecturePlan } from '../../lecture/plan/lecture-plan';
+import { loadLecturePlan } from '../../lecture/plan/load-plan';
+import { useLecturerState } from '../../lecture/sync/lecturer-client';
+import { findChapter } from '../../lessons/chapters/catalogue';
+import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppStore } from '../../store';
+import { KeyPressBuffer } from '../../store/loading/KeyPressBuffer';
+import { LoadBoundary } from '../../store/loading/LoadBoundary';
+import { retryDownload } from '../../store/loading/retry-download';
+import { chapterAddress } from '../../store/route';
 import { Button } from '../../ui';
+import { OpenPanel } from '../overlays/OpenPanel';
 import { PresenterView } from './PresenterView';
 
 // Starts to load the chapter right away if the page was reloaded during a lecture.
@@ -225,7 +225,7 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
   const href = wayBack(address.source, plan, plan.cues[place.index]);
   const { source } = address;
   const keep = async (steps: string) => {
-    const id = (await import('../../player/lecture/saved-lectures')).saveLectureFromLink(steps);
+    const id = (await import('../../lecture/saved-lectures')).saveLectureFromLink(steps);
     if (id !== null) window.location.hash = `teach=${id}`;
   };
   return (

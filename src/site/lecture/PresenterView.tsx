@@ -1,17 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
-import { AskClassButtons } from '../../player/lecture/ClassPoll';
-import { LectureSlide } from '../../player/lecture/LectureSlide';
-import {
-  useCurrentCue,
-  useLecturePermissions,
-  useLectureSession,
-  useLectureState,
-} from '../../player/lecture/lecture-hooks';
-import { formatElapsed } from '../../player/lecture/overlay-state';
-import { countLectureSteps, plannedMinutesUntil } from '../../player/lecture/plan/lecture-plan';
-import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
+import { AskClassButtons } from '../../lecture/ClassPoll';
+import { LectureSlide } from '../../lecture/LectureSlide';
+import { useCurrentCue, useLecturePermissions, useLectureSession, useLectureState } from '../../lecture/lecture-hooks';
+import { formatElapsed } from '../../lecture/overlay-state';
+import { countLectureSteps, plannedMinutesUntil } from '../../lecture/plan/lecture-plan';
 import { Button, Icon } from '../../ui';
+import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 
 /** The presenter view: the current slide, the next cue, notes, timer and explanations. */
 export function PresenterView() {

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import type { FaqListTexts } from '../../i18n/faq-text-loaders';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { chapterAddress } from '../../player/route';
+import { chapterAddress } from '../../store/route';
 import { Button, Icon } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { GlossaryText } from '../shell/glossary/GlossaryText';
 import { FurtherReading } from './FurtherReading';

@@ -1,6 +1,6 @@
 import type { FaqListTexts, FaqTexts } from '../../i18n/faq-text-loaders';
 import { FAQ_TOPICS } from '../../lessons/questions';
-import { PageHeading } from '../../player/layout/PageHeading';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { OpeningPicture } from '../shell/OpeningPicture';
 
 interface FaqListProps {

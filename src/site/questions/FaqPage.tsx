@@ -1,8 +1,8 @@
 import { useLocalizedResource } from '../../i18n';
-import '../../player/chapter/chapter.css';
+import '../../learn/chapter/chapter.css';
 import './questions.css';
 import { useEffect } from 'react';
-import { PageLoadingFallback } from '../../player/loading/lazy-component';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { PageShell } from '../shell/PageShell';
 import { FaqAnswerPage } from './FaqAnswerPage';
 import { FaqList } from './FaqList';

@@ -1,8 +1,8 @@
 import { type Language, useLocalizedResource } from '../../i18n';
 import { findFaqQuestion } from '../../lessons/questions';
 import type { FaqQuestion } from '../../lessons/questions/faq-types';
-import { LoadErrorFallback } from '../../player/loading/LoadBoundary';
-import { loadLinkTitles } from '../../player/texts/link-titles';
+import { LoadErrorFallback } from '../../store/loading/LoadBoundary';
+import { loadLinkTitles } from '../../store/texts/link-titles';
 
 const loadPlaces = (language: Language, id: string) => loadLinkTitles(language, findFaqQuestion(id)?.next ?? []);
 

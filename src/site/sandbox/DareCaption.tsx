@@ -2,10 +2,10 @@ import './dare.css';
 import { useCallback, useEffect } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import { actionsOfDare, dareAt } from '../../player/raft/dare';
-import { useAppState, useAppStore, useFrameSelector } from '../../player/store';
-import { shallowEqual } from '../../player/store/shallow-equal';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { shallowEqual } from '../../store/shallow-equal';
 import { Button } from '../../ui';
+import { actionsOfDare, dareAt } from '../../views/raft/dare';
 
 /** Dares the reader to lose a committed word, and says what came of it. */
 export function DareCaption() {

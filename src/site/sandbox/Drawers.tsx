@@ -1,14 +1,14 @@
 import { useTexts } from '../../i18n';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { ClientPane } from '../../player/views/client/ClientPane';
-import { Inspector } from '../../player/views/inspector/Inspector';
-import { LazyLogPane } from '../../player/views/LazyLogPane';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { useFocusableScroll } from '../../ui';
+import { ClientPane } from '../../views/client/ClientPane';
+import { Inspector } from '../../views/inspector/Inspector';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { LazyLogPane } from './LazyLogPane';
 import { DrawerBox, useTools } from './tools';
 
 const Diagram = lazyComponent<object>(
-  async () => (await import('../../player/views/diagram/SpacetimeDiagram')).SpacetimeDiagram,
+  async () => (await import('../../tools/diagram/SpacetimeDiagram')).SpacetimeDiagram,
   ({ children }) => <section className="diagram">{children}</section>,
 );
 

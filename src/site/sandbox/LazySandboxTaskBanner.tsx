@@ -1,4 +1,4 @@
-import { lazyComponent } from '../../player/loading/lazy-component';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import type { SandboxTaskBannerProps } from './SandboxTaskBanner';
 
 /** The task to solve in the sandbox. */

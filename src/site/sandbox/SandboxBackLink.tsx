@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n';
-import { type SandboxOrigin, sandboxOriginAddress } from '../../player/route';
+import { type SandboxOrigin, sandboxOriginAddress } from '../../store/route';
 import { Icon } from '../../ui';
 
 /** The link back to where the reader took over. */

@@ -2,9 +2,6 @@ import './sandbox-bar.css';
 import { useCallback, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useScenarioName, useTexts } from '../../i18n';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { exampleAddress, type SandboxOrigin } from '../../player/route';
 import {
   commandSuitsProtocol,
   SERVER_COUNT_RANGE,
@@ -12,11 +9,14 @@ import {
   useAppState,
   useAppStore,
   useFrameSelector,
-} from '../../player/store';
-import { uiCommandContextOf, useIsViewingRecording } from '../../player/store/commands/command-hooks';
-import { useRuleNames } from '../../player/views/DisabledRulesNote';
-import { useIsScenarioModified } from '../../player/views/useIsScenarioModified';
+} from '../../store';
+import { uiCommandContextOf, useIsViewingRecording } from '../../store/commands/command-hooks';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { exampleAddress, type SandboxOrigin } from '../../store/route';
 import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
+import { useRuleNames } from '../../views/DisabledRulesNote';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { useIsScenarioModified } from '../../views/useIsScenarioModified';
 import { PageHeader } from '../shell/PageHeader';
 import { protocolMenuItems } from './protocol-menu-items';
 import { SandboxBackLink } from './SandboxBackLink';
@@ -256,6 +256,6 @@ function HelpButton() {
 
 /** Shows that this is a recording, with its file name. */
 const RecordingBadge = lazyComponent<object>(
-  async () => (await import('../../player/views/recording/RecordingPane')).RecordingSourceBadge,
+  async () => (await import('../../tools/recording/RecordingPane')).RecordingSourceBadge,
   () => null,
 );

@@ -9,25 +9,25 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { LoadBoundary } from '../../player/loading/LoadBoundary';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { protocolAddress, type SandboxOrigin, scenarioAddress } from '../../player/route';
-import { useAppState, useAppStore, useFrameSelector } from '../../player/store';
-import { useIsViewingRecording } from '../../player/store/commands/command-hooks';
-import { BookmarkCaptionPane } from '../../player/views/bookmarks/BookmarkCaptionPane';
-import { OperationInput } from '../../player/views/client/ClientPane';
-import { Inspector } from '../../player/views/inspector/Inspector';
-import { BriefPlaybackControls } from '../../player/views/PlaybackControls';
-import { ClusterActions, QuickActions, RestartButton } from '../../player/views/QuickActions';
-import { ScenarioClimaxCaption } from '../../player/views/ScenarioClimaxCaption';
-import { StagePane, type StagePaneProps } from '../../player/views/StagePane';
-import { TimelinePane, TimelinePicture } from '../../player/views/TimelinePane';
-import { BreakpointBar } from '../../player/views/time/BreakpointBar';
-import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
+import { LoadBoundary } from '../../store/loading/LoadBoundary';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { protocolAddress, type SandboxOrigin, scenarioAddress } from '../../store/route';
+import { BookmarkCaptionPane } from '../../tools/bookmarks/BookmarkCaptionPane';
+import { BreakpointBar } from '../../tools/breakpoints/BreakpointBar';
+import { TimelinePane, TimelinePicture } from '../../tools/TimelinePane';
 import { Button, markOverflowingTextRef } from '../../ui';
+import { OperationInput } from '../../views/client/ClientPane';
+import { Inspector } from '../../views/inspector/Inspector';
+import { BriefPlaybackControls } from '../../views/PlaybackControls';
+import { ClusterActions, QuickActions, RestartButton } from '../../views/QuickActions';
+import { StagePane, type StagePaneProps } from '../../views/StagePane';
+import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 import { Drawers } from './Drawers';
 import { isDared } from './dare-origin';
 import { SandboxBackLink } from './SandboxBackLink';
+import { ScenarioClimaxCaption } from './ScenarioClimaxCaption';
 import { DrawerBox, ToolButtons, useTools } from './tools';
 
 interface SandboxMainProps extends StagePaneProps {
@@ -97,7 +97,7 @@ function Task({ back }: Pick<SandboxMainProps, 'back'>) {
 
 /** The details of a recording, and the way back. */
 const Recording = lazyComponent<object>(
-  async () => (await import('../../player/views/recording/RecordingPane')).RecordingPane,
+  async () => (await import('../../tools/recording/RecordingPane')).RecordingPane,
   ({ children }) => <section className="client">{children}</section>,
 );
 

@@ -1,10 +1,10 @@
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { availablePages } from '../../player/layout/site-sections';
-import { commandSuitsProtocol, type UiCommandId, uiCommandById, uiCommandLabel, useAppStore } from '../../player/store';
-import { uiCommandContextOf } from '../../player/store/commands/command-hooks';
-import { hasLecture } from '../../player/store/stored-keys';
+import { commandSuitsProtocol, type UiCommandId, uiCommandById, uiCommandLabel, useAppStore } from '../../store';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
+import { hasLecture } from '../../store/stored-keys';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { availablePages } from '../../views/layout/site-sections';
 import { protocolMenuItems } from './protocol-menu-items';
 
 const ENTRIES: readonly (UiCommandId | null)[] = [

@@ -1,23 +1,13 @@
-import '../../player/layout/panes.css';
+import '../../views/layout/panes.css';
 import './narrow.css';
 import './sandbox.css';
 import './task-bar.css';
-import '../../player/views/client/operations.css';
+import '../../views/client/operations.css';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/stage/stage-view';
-import { ChapterSandbox } from '../../player/chapter/ChapterSandbox';
-import {
-  layoutClassNames,
-  PageLayoutProvider,
-  useFooterHeightCssVariable,
-  useMeasuredPageLayout,
-  usePageLayout,
-} from '../../player/layout/layout-hooks';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import type { ChapterLink, SandboxOrigin } from '../../player/route';
-import { pictureOfRun } from '../../player/steps/step-stage';
+import { pictureOfRun } from '../../steps/step-stage';
 import {
   type AppState,
   isComparingBranches,
@@ -25,24 +15,34 @@ import {
   useAppState,
   useAppStore,
   useFrameSelector,
-} from '../../player/store';
-import { useIsViewingRecording } from '../../player/store/commands/command-hooks';
-import type { ChapterSandboxSettings } from '../../player/views/chapter-sandbox-settings';
-import { MobileToolbar } from '../../player/views/MobileToolbar';
-import { PlayerOverlays } from '../../player/views/PlayerOverlays';
-import { isModalPanel } from '../../player/views/panels/is-modal-panel';
-import { originHasTask } from '../../player/views/ScenarioClimaxCaption';
-import { SelectionActionBar } from '../../player/views/SelectionActionBar';
-import type { StageContextMenuState } from '../../player/views/StageContextMenu';
-import type { StagePaneProps } from '../../player/views/StagePane';
-import { TimelinePane } from '../../player/views/TimelinePane';
-import { hasBreakpointsOrLoop } from '../../player/views/time/BreakpointBar';
+} from '../../store';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import type { ChapterLink, SandboxOrigin } from '../../store/route';
+import { hasBreakpointsOrLoop } from '../../tools/breakpoints/BreakpointBar';
+import { isModalPanel } from '../../tools/panels/is-modal-panel';
+import { TimelinePane } from '../../tools/TimelinePane';
 import { Button } from '../../ui';
+import {
+  layoutClassNames,
+  PageLayoutProvider,
+  useFooterHeightCssVariable,
+  useMeasuredPageLayout,
+  usePageLayout,
+} from '../../views/layout/layout-hooks';
+import { MobileToolbar } from '../../views/MobileToolbar';
+import { SelectionActionBar } from '../../views/SelectionActionBar';
+import type { StageContextMenuState } from '../../views/StageContextMenu';
+import type { StagePaneProps } from '../../views/StagePane';
+import { PlayerOverlays } from '../overlays/PlayerOverlays';
+import { ChapterSandbox } from './ChapterSandbox';
+import type { ChapterSandboxSettings } from './chapter-sandbox-settings';
 import { Drawers, useSideTools } from './Drawers';
 import { isDared } from './dare-origin';
 import { LazySandboxTaskBanner } from './LazySandboxTaskBanner';
 import { SandboxHeader } from './SandboxHeader';
 import { PhoneMain, SandboxMain, TimeBar } from './SandboxMain';
+import { originHasTask } from './ScenarioClimaxCaption';
 import { ToolsProvider, useTools } from './tools';
 import { useCommandShortcuts } from './useCommandShortcuts';
 
@@ -50,7 +50,7 @@ import { useCommandShortcuts } from './useCommandShortcuts';
 export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
   const store = useAppStore();
   useEffect(() => {
-    const keeping = import('../../player/views/branches/saved-branches').then(
+    const keeping = import('../../tools/branches/saved-branches').then(
       ({ persistBranches }) => persistBranches(store),
       () => undefined,
     );
@@ -216,12 +216,12 @@ function UnlessSelected({ children }: { readonly children: ReactNode }) {
 
 /** Two branches side by side. */
 const ComparePane = lazyComponent<object>(
-  async () => (await import('../../player/views/branches/ComparePane')).ComparePane,
+  async () => (await import('../../tools/branches/ComparePane')).ComparePane,
   ({ children }) => <section className="beside-pane">{children}</section>,
 );
 
 const Found = lazyComponent<{ readonly opened: OpenedLogReport }>(
-  async () => (await import('../../player/views/log-report/LogReportDialog')).LogReportDialog,
+  async () => (await import('../../tools/log-report/LogReportDialog')).LogReportDialog,
   () => null,
 );
 

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Run } from '../../engine/sim';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useLocalizedResource } from '../../i18n';
+import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
 import {
   loadSandboxTasks,
   progressWithCompletedTask,
@@ -8,11 +9,10 @@ import {
   type SandboxGoalTask,
   type SandboxGoalTracker,
 } from '../../lessons/challenges';
-import { getChallengeProgressStore } from '../../player/challenge/progress-store';
-import { useAppStore } from '../../player/store';
-import { shallowEqual } from '../../player/store/shallow-equal';
-import { CopyLink } from '../../player/views/CopyLink';
+import { useAppStore } from '../../store';
+import { shallowEqual } from '../../store/shallow-equal';
 import { Icon } from '../../ui';
+import { CopyLink } from '../../views/CopyLink';
 
 export interface SandboxTaskBannerProps {
   readonly id: string;

@@ -1,5 +1,5 @@
 import { isTour } from '../../lessons/tours/catalogue';
-import type { SandboxOrigin } from '../../player/route';
+import type { SandboxOrigin } from '../../store/route';
 
 /** The first page and the tours hand over a cluster that stores words, with the dare to lose one. */
 export const isDared = (back: SandboxOrigin | null): boolean =>

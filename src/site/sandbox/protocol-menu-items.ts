@@ -1,4 +1,4 @@
-import { protocolAddress } from '../../player/route';
+import { protocolAddress } from '../../store/route';
 import type { MenuItem } from '../../ui';
 
 /** The protocols to choose from, given their names by id. */

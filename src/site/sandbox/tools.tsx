@@ -1,9 +1,9 @@
 /** Which tools are open beside the stage, and the controls that open them. */
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { useTexts } from '../../i18n';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { DRAWERS, type Drawer, useAppState, useAppStore } from '../../player/store';
+import { DRAWERS, type Drawer, useAppState, useAppStore } from '../../store';
 import { Button, Icon, MenuButton, usePanelMotion } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
 
 /** The settings remember the drawers, and the address the diagram. */
 export type Tool = Drawer | 'diagram';

@@ -1,8 +1,8 @@
 import { useLayoutEffect } from 'react';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { leaderWhoseIndexesAreShown } from '../../picture/primitives/geometry';
-import { type AppStore, type StageSelection, uiCommandForKey, useAppStore } from '../../player/store';
-import { uiCommandContextOf } from '../../player/store/commands/command-hooks';
+import { type AppStore, type StageSelection, uiCommandForKey, useAppStore } from '../../store';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
 
 /** Shortcuts that work while a modal dialog is open. */
 const IN_DIALOGS = ['close', 'help', 'palette'];

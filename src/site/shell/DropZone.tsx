@@ -1,10 +1,10 @@
 import './drop-zone.css';
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
-import { captureDropData, type DroppedData, takeBufferedDrop } from '../../player/files/buffer-early-drops';
-import { droppedFiles, openFiles, openPastedText, openScenario } from '../../player/files/open-file';
-import { useSandboxContext } from '../../player/hooks/useSandboxContext';
-import { useAppStore } from '../../player/store';
+import { useAppStore } from '../../store';
+import { captureDropData, type DroppedData, takeBufferedDrop } from '../../tools/files/buffer-early-drops';
+import { droppedFiles, openFiles, openPastedText, openScenario } from '../../tools/files/open-file';
+import { useSandboxContext } from '../../views/useSandboxContext';
 
 interface DropZoneProps {
   /** Other pages open the sandbox for dropped files, and ignore links, because their own links can be dragged. */

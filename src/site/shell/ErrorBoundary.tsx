@@ -1,8 +1,8 @@
 import { Component, type ReactNode } from 'react';
 import { useTexts } from '../../i18n';
-import { watchOwnErrors } from '../../player/loading/own-errors';
-import { parseRoute } from '../../player/route';
-import { type AppStore, useAppStore } from '../../player/store';
+import { type AppStore, useAppStore } from '../../store';
+import { watchOwnErrors } from '../../store/loading/own-errors';
+import { parseRoute } from '../../store/route';
 import { Button } from '../../ui';
 
 interface BoundaryProps {

@@ -1,5 +1,5 @@
-import { NoticeBox } from '../../player/notices/NoticeBox';
-import '../../player/notices/notices.css';
+import { NoticeBox } from '../../views/notices/NoticeBox';
+import '../../views/notices/notices.css';
 import './version.css';
 import { useEffect, useState } from 'react';
 import { NEW_VERSION_TEXTS, useLocalizedResource } from '../../i18n';

@@ -2,8 +2,8 @@ import './opening-picture.css';
 import type { ReactNode } from 'react';
 import { useTexts } from '../../i18n';
 import type { ChapterCueRef } from '../../lessons/questions/faq-types';
-import { CueStill } from '../../player/chapter/CueStill';
-import { chapterAddress } from '../../player/route';
+import { chapterAddress } from '../../store/route';
+import { CueStill } from './CueStill';
 
 /** The step of a chapter that each page opens with. */
 const OPENING_STEPS = {

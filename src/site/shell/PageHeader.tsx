@@ -1,11 +1,11 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { availablePages, sectionOfPage, siteSections } from '../../player/layout/site-sections';
-import type { PageId } from '../../player/route';
-import { useAppStore } from '../../player/store';
+import { useAppStore } from '../../store';
+import type { PageId } from '../../store/route';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { availablePages, sectionOfPage, siteSections } from '../../views/layout/site-sections';
 import { LanguageButton, ThemeButton } from './PreferenceButtons';
 import { SkipLink } from './SkipLink';
 import { SearchField } from './search/SearchField';

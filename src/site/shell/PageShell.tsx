@@ -1,5 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react';
-import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeader } from './PageHeader';
 
 interface PageShellProps extends ComponentProps<typeof PageHeader> {

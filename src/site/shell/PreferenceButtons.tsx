@@ -1,7 +1,7 @@
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
-import { useTheme } from '../../player/layout/document-hooks';
-import { type UserSettings, useAppState, useAppStore } from '../../player/store';
+import { type UserSettings, useAppState, useAppStore } from '../../store';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { useTheme } from '../../views/layout/document-hooks';
 
 /** Switches to the other language. The label is in that language. */
 export function LanguageButton() {

@@ -1,7 +1,7 @@
 /** Opens the files that `raftarium open` offers. */
 
-import { openFiles } from '../../player/files/open-file';
-import type { AppStore } from '../../player/store';
+import type { AppStore } from '../../store';
+import { openFiles } from '../../tools/files/open-file';
 
 /** A folder on the page's own host: files of other hosts are never read. */
 const OFFER = /^#play&file=(opened\/[\w-]+)$/;

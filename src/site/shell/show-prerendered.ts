@@ -3,12 +3,12 @@
  * and window, until React has rendered the page itself.
  */
 import { negotiateLanguage, preferredLanguages } from '../../i18n/language';
-import { bufferEarlyDrops } from '../../player/files/buffer-early-drops';
-import { layoutClassNames, pageLayoutFor } from '../../player/layout/window-layout';
-import { type HtmlRootAttributes, prerenderedFileOf, showPrerendered } from '../../player/loading/prerendered';
-import { parseRoute } from '../../player/route';
-import { browserStorage } from '../../player/store/browser-storage';
-import { loadSettings } from '../../player/store/settings-storage';
+import { browserStorage } from '../../store/browser-storage';
+import { type HtmlRootAttributes, prerenderedFileOf, showPrerendered } from '../../store/loading/prerendered';
+import { parseRoute } from '../../store/route';
+import { loadSettings } from '../../store/settings-storage';
+import { bufferEarlyDrops } from '../../tools/files/buffer-early-drops';
+import { layoutClassNames, pageLayoutFor } from '../../views/layout/window-layout';
 
 /** Inserted by the build: the first words of the addresses that it has prerendered, such as `play`. */
 declare const PRERENDERED: readonly string[];

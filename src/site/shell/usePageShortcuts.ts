@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { type UiCommandId, useAppStore } from '../../player/store';
-import { uiCommandForKey } from '../../player/store/commands/shortcuts';
+import { type UiCommandId, useAppStore } from '../../store';
+import { uiCommandForKey } from '../../store/commands/shortcuts';
 
 /** Keys of the sandbox that mean the same on another page, such as S for what the page can present. */
 export function usePageShortcuts(actions: Partial<Readonly<Record<UiCommandId, () => void>>>): void {

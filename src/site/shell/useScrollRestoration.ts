@@ -1,7 +1,7 @@
 /** Restores the scroll position when going back. The browser cannot: all pages share one document. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import type { Route } from '../../player/route';
-import { browserStorage } from '../../player/store/browser-storage';
+import { browserStorage } from '../../store/browser-storage';
+import type { Route } from '../../store/route';
 
 const KEY = 'raftarium.places';
 

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { FigureView, LiveFigure } from '../../figure/FigureView';
+import { ShadowHost } from '../../figure/ShadowFigure';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { summaryFigureText } from '../../lessons/summary/summary-figures';
 import type { KnownLine, SummarySwitch } from '../../lessons/summary/summary-lines';
-import { FigureView, LiveFigure } from '../../player/figure/FigureView';
-import { ShadowHost } from '../../player/figure/ShadowFigure';
-import { scenarioAddress } from '../../player/route';
+import { scenarioAddress } from '../../store/route';
 import { useSize } from '../../ui';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 

@@ -1,18 +1,18 @@
-import '../../player/chapter/chapter.css';
+import '../../learn/chapter/chapter.css';
 import './summary-page.css';
 import { useEffect, useState } from 'react';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import { GLOSSARY_TERMS } from '../../lessons/questions/glossary';
 import { findSummaryLine, type KnownLine, SUMMARY_PARTS } from '../../lessons/summary/summary-lines';
-import { useSandboxContext } from '../../player/hooks/useSandboxContext';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
-import { chapterAddress, replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../player/route';
-import { SummaryLines } from '../../player/summary/SummaryLines';
+import { chapterAddress, replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
+import { SummaryLines } from '../../tools/summary/SummaryLines';
 import { Button } from '../../ui';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
+import { useSandboxContext } from '../../views/useSandboxContext';
 import { PageShell } from '../shell/PageShell';
 import { SummaryFigure } from './SummaryFigure';
 

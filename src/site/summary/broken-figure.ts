@@ -5,7 +5,7 @@ import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { assert } from '../../engine/utils';
 import { RULE_COUNTEREXAMPLES } from '../../lessons/scenarios/shortest';
 import type { SummarySwitch } from '../../lessons/summary/summary-lines';
-import { violationAt } from '../../player/steps/violation-at';
+import { violationAt } from '../../steps/violation-at';
 
 export function counterexampleOf(rule: SummarySwitch) {
   const found = RULE_COUNTEREXAMPLES.find(({ breaking }) => breaking?.rule === rule);

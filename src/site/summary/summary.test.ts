@@ -6,7 +6,7 @@ import { createTrace, extendTrace, simulateRun } from '../../engine/trace/trace-
 import { LANGUAGES, SUMMARY_TEXTS } from '../../i18n';
 import { SUMMARY_FIGURES, type SummaryFigureId, summaryFigureText } from '../../lessons/summary/summary-figures';
 import { findSummaryLine, SUMMARY_LINES } from '../../lessons/summary/summary-lines';
-import { violationAt } from '../../player/steps/violation-at';
+import { violationAt } from '../../steps/violation-at';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 
 const { figures } = await SUMMARY_TEXTS.load('en');

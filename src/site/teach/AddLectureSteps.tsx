@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
+import { lectureStepsOfLinkOrText } from '../../lecture/plan/create-lecture-steps';
+import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import { loadStoryPlan } from '../../lecture/plan/story-plan';
 import { CHALLENGES } from '../../lessons/challenges/catalogue';
-import { lectureStepsOfLinkOrText } from '../../player/lecture/plan/create-lecture-steps';
-import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
-import { loadStoryPlan } from '../../player/lecture/plan/story-plan';
-import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
+import { TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
 import { Button, SelectField, TextField } from '../../ui';
 import { lectureFileErrorText } from './LectureList';
 

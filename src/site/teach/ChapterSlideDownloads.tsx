@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { LazyLectureDownloads } from '../../player/lecture/lazy-lecture-components';
-import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
+import { LazyLectureDownloads } from '../../lecture/lazy-lecture-components';
+import { TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
 import { SelectField } from '../../ui';
 
 /** A chapter as slides. Saved lectures offer theirs in the editor. */

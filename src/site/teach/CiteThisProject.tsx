@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import citation from '../../../CITATION.cff?raw';
 import type { TeachPageTexts } from '../../i18n';
-import { downloadBlob } from '../../player/files/download';
 import { Button, Icon } from '../../ui';
+import { downloadBlob } from '../../ui/download';
 
 interface CiteProps {
   readonly texts: TeachPageTexts;

@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { runAddress } from '../../learn/challenge/run-address';
 import { findSandboxGoalTask } from '../../lessons/challenges/sandbox-tasks';
 import { parseWorksheet } from '../../lessons/challenges/worksheet-items';
 import { COURSES, type CourseItem, courseItemAddress } from '../../lessons/courses';
-import { runAddress } from '../../player/challenge/run-address';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { withSandboxOrigin } from '../../player/route';
+import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 
 interface CourseProps {
   readonly id: keyof typeof COURSES;

@@ -1,5 +1,5 @@
-import '../../player/chapter/chapter.css';
-import '../../player/lecture/handout.css';
+import '../../learn/chapter/chapter.css';
+import '../../lecture/handout.css';
 import { Suspense, useEffect, useMemo } from 'react';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import {
@@ -11,10 +11,9 @@ import {
   type TeachPageTexts,
   useLocalizedResource,
 } from '../../i18n';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { CueWords } from '../../player/lecture/CueWords';
-import { type LectureAddress, parseLectureAddress } from '../../player/lecture/lecture-address';
-import { PrintedCuePicture, stillOfCue } from '../../player/lecture/PrintedCuePicture';
+import { CueWords } from '../../lecture/CueWords';
+import { type LectureAddress, parseLectureAddress } from '../../lecture/lecture-address';
+import { PrintedCuePicture, stillOfCue } from '../../lecture/PrintedCuePicture';
 import {
   countLectureSteps,
   cueNeedsFullWidth,
@@ -22,12 +21,13 @@ import {
   type LecturePlan,
   withoutRepeatedNotes,
   withoutSolutions,
-} from '../../player/lecture/plan/lecture-plan';
-import { loadLecturePlan } from '../../player/lecture/plan/load-plan';
-import { SlidePicture } from '../../player/lecture/slides/SlidePicture';
-import { PageLoadingFallback } from '../../player/loading/lazy-component';
-import { importLinkCodec } from '../../player/store';
+} from '../../lecture/plan/lecture-plan';
+import { loadLecturePlan } from '../../lecture/plan/load-plan';
+import { SlidePicture } from '../../lecture/slides/SlidePicture';
+import { importLinkCodec } from '../../store';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Button, Checkbox } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 
 interface HandoutContent {
   readonly texts: TeachPageTexts;

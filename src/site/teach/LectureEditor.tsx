@@ -2,15 +2,15 @@ import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { LazyLectureDownloads } from '../../player/lecture/lazy-lecture-components';
-import { createLectureStepLoader } from '../../player/lecture/plan/custom-lecture-plan';
-import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
-import { getSavedLectureStore } from '../../player/lecture/saved-lectures';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { handoutAddress } from '../../player/route';
-import { importLinkCodec } from '../../player/store';
+import { LazyLectureDownloads } from '../../lecture/lazy-lecture-components';
+import { createLectureStepLoader } from '../../lecture/plan/custom-lecture-plan';
+import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import { getSavedLectureStore } from '../../lecture/saved-lectures';
+import { importLinkCodec } from '../../store';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { handoutAddress } from '../../store/route';
 import { Button, Icon, IconButton, TextField, useStoreSelector } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { AddLectureSteps } from './AddLectureSteps';
 import {
@@ -29,9 +29,9 @@ import { type LectureFileActions, lectureAddress, useLectureFileActions } from '
 import './lectures.css';
 import { markdownOf } from '../../engine/scenario-text/sentences';
 import { TOUR_TEXTS, useLocalizedResource } from '../../i18n';
+import { STORY_CACHE } from '../../learn/chapter/load-story';
 import { isTour } from '../../lessons/tours/catalogue';
-import { STORY_CACHE } from '../../player/chapter/load-story';
-import { exampleAddress } from '../../player/route';
+import { exampleAddress } from '../../store/route';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {

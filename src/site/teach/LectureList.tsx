@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, useTexts } from '../../i18n';
-import { lectureStepsOfFile } from '../../player/lecture/plan/create-lecture-steps';
-import { getSavedLectureStore, type SavedLecture } from '../../player/lecture/saved-lectures';
-import { handoutAddress } from '../../player/route';
+import { lectureStepsOfFile } from '../../lecture/plan/create-lecture-steps';
+import { getSavedLectureStore, type SavedLecture } from '../../lecture/saved-lectures';
+import { handoutAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
 import { EXAMPLE_LECTURE } from './example-lecture';
 import { plannedLectureMinutes } from './lecture-edits';

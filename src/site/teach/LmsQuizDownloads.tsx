@@ -1,11 +1,11 @@
 /** Exports a worksheet's questions for learning management systems. */
 import { useRef, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
-import { downloadBlobWithSafeName } from '../../player/files/download';
-import { challengeCueTexts } from '../../player/lecture/plan/challenge-cue-texts';
-import { pngOfElement } from '../../player/lecture/slides/element-to-png';
-import { OnRendered } from '../../player/lecture/slides/SlidePicture';
+import { challengeCueTexts } from '../../lecture/plan/challenge-cue-texts';
+import { pngOfElement } from '../../lecture/slides/element-to-png';
+import { OnRendered } from '../../lecture/slides/SlidePicture';
 import { Button, Icon } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
 import { canvasQtiZip, type LmsQuizItem, moodleQuizXml } from './lms-quiz-export';
 import { WorksheetPictures } from './WorksheetPictures';
 import type { WorksheetQuestion } from './worksheet-questions';

@@ -1,15 +1,15 @@
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts, WORKSHEET_TEXTS } from '../../i18n';
+import { useChallengeProgress } from '../../learn/challenge/progress-store';
+import { NextStepLink } from '../../learn/progress/NextStepLink';
 import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../lessons/challenges';
 import { answerTo, mistakesToAskAgain } from '../../lessons/challenges/self-test';
 import { type WorksheetItem, worksheetQuizAddress } from '../../lessons/challenges/worksheet-items';
 import { CHAPTERS } from '../../lessons/chapters/catalogue';
 import { coreTopicOf } from '../../lessons/core-topics';
-import { useChallengeProgress } from '../../player/challenge/progress-store';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { NextStepLink } from '../../player/progress/NextStepLink';
-import { type ChapterLink, challengeAddress, chapterAddress } from '../../player/route';
-import { hasReadChapters } from '../../player/store/stored-keys';
+import { type ChapterLink, challengeAddress, chapterAddress } from '../../store/route';
+import { hasReadChapters } from '../../store/stored-keys';
 import { Icon } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
 
 /** The step that teaches a challenge; beyond the core, the chapter that ends with it. */
 function lessonOf(challenge: string): ChapterLink | undefined {

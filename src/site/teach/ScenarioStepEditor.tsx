@@ -1,15 +1,15 @@
 /** A step of a lecture that is a scenario: its text, and its table to click. */
-import '../../player/code-editor/code-editor.css';
+import '../../learn/code-editor/code-editor.css';
 import { useState } from 'react';
 import { withTable } from '../../engine/scenario-text';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
+import { LazyScenarioEditor } from '../../learn/example/LazyScenarioEditor';
+import { stepIndexOfLine } from '../../learn/example/preview';
+import { usePreview } from '../../learn/example/usePreview';
+import { useTableEditor } from '../../learn/example/useTableEditor';
 import { Stage } from '../../picture/stage/Stage';
-import { LazyScenarioEditor } from '../../player/example/LazyScenarioEditor';
-import { stepIndexOfLine } from '../../player/example/preview';
-import { usePreview } from '../../player/example/usePreview';
-import { useTableEditor } from '../../player/example/useTableEditor';
-import { stillOfStep } from '../../player/steps/step-stage';
+import { stillOfStep } from '../../steps/step-stage';
 
 export interface ScenarioStepEditorProps {
   readonly text: string;

@@ -1,7 +1,7 @@
 import { useInView } from 'framer-motion';
 import { useRef } from 'react';
-import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
-import { LoadBoundary } from '../../player/loading/LoadBoundary';
+import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { ThumbnailPicture } from './ThumbnailPicture';
 
 /** A small picture of a step. It is drawn when it first comes into sight, because a lecture may have 200. */

@@ -1,11 +1,11 @@
-import '../../player/chapter/chapter.css';
+import '../../learn/chapter/chapter.css';
 import './teach.css';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { COURSES } from '../../lessons/courses';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
-import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
+import { TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { OpeningPicture } from '../shell/OpeningPicture';
 import { PageShell } from '../shell/PageShell';
 import { ChapterSlideDownloads } from './ChapterSlideDownloads';

@@ -1,7 +1,7 @@
-import '../../player/lecture/handout.css';
+import '../../lecture/handout.css';
 import { memo, Suspense } from 'react';
-import { PrintedCuePicture, stillOfCue } from '../../player/lecture/PrintedCuePicture';
-import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
+import { PrintedCuePicture, stillOfCue } from '../../lecture/PrintedCuePicture';
+import type { LectureCue } from '../../lecture/plan/lecture-plan';
 
 const WIDTH = 110;
 

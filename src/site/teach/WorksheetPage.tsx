@@ -1,8 +1,10 @@
-import '../../player/challenge/challenges.css';
-import '../../player/lecture/handout.css';
+import '../../learn/challenge/challenges.css';
+import '../../lecture/handout.css';
 import './worksheet.css';
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
+import { PublicUrlPrompt } from '../../lecture/qr/CurrentStateQrCode';
+import { publicPageUrl } from '../../lecture/qr/public-url';
 import { CHALLENGE_TOPICS, CHALLENGES, MAX_CHALLENGE_VARIANTS } from '../../lessons/challenges';
 import {
   parseWorksheet,
@@ -11,13 +13,11 @@ import {
   worksheetHasUnknownChallenge,
   worksheetQuizAddress,
 } from '../../lessons/challenges/worksheet-items';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { lazyComponent } from '../../player/loading/lazy-component';
-import { retryDownload } from '../../player/loading/retry-download';
-import { PublicUrlPrompt } from '../../player/qr/CurrentStateQrCode';
-import { publicPageUrl } from '../../player/qr/public-url';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { retryDownload } from '../../store/loading/retry-download';
 import { Button, Checkbox } from '../../ui';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
 import type { LmsQuizDownloadsProps } from './LmsQuizDownloads';
 import { QuestionWorksheet, SolutionWorksheet } from './Worksheets';
 import { loadWorksheetQuestions, type WorksheetQuestion } from './worksheet-questions';

@@ -5,15 +5,15 @@ import { runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../learn/challenge/stage-overlay';
 import type { ChallengeInstance } from '../../lessons/challenges';
 import { LogTable } from '../../picture/logs/LogTable';
 import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
 import { Stage } from '../../picture/stage/Stage';
-import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../player/challenge/stage-overlay';
-import { ProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
-import { latestOperations } from '../../player/views/client/latest-operations';
-import { OperationList } from '../../player/views/client/RecentOperations';
-import { minReadableLogHeight } from '../../player/views/log-pane-height';
+import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
+import { latestOperations } from '../../views/client/latest-operations';
+import { OperationList } from '../../views/client/RecentOperations';
+import { minReadableLogHeight } from '../../views/log-pane-height';
 
 const STAGE = { width: 352, height: 256 };
 /** The width of the paper between its margins. */

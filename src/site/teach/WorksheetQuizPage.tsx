@@ -1,6 +1,6 @@
-import '../../player/chapter/chapter.css';
-import '../../player/challenge/challenges.css';
-import '../../player/challenge/list.css';
+import '../../learn/chapter/chapter.css';
+import '../../learn/challenge/challenges.css';
+import '../../learn/challenge/list.css';
 import './quiz.css';
 import { useEffect, useState } from 'react';
 import {
@@ -11,17 +11,17 @@ import {
   useTexts,
   WORKSHEET_TEXTS,
 } from '../../i18n';
+import { loadChallenge } from '../../learn/challenge/load-challenge';
+import { useChallengeProgress } from '../../learn/challenge/progress-store';
+import { NextStepLink } from '../../learn/progress/NextStepLink';
 import { findChallenge } from '../../lessons/challenges';
 import { answerTo, currentSelfTest, mistakesToAskAgain } from '../../lessons/challenges/self-test';
 import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../lessons/challenges/worksheet-items';
-import { loadChallenge } from '../../player/challenge/load-challenge';
-import { useChallengeProgress } from '../../player/challenge/progress-store';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { HasNavigatedProvider, PageHeading } from '../../player/layout/PageHeading';
-import { PageLoadingFallback } from '../../player/loading/lazy-component';
-import { NextStepLink } from '../../player/progress/NextStepLink';
-import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../player/route';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
+import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
 import { Button } from '../../ui';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
 import { PageShell } from '../shell/PageShell';
 import { QuizResult } from './QuizResult';

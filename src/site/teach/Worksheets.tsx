@@ -2,14 +2,14 @@
 import { useMemo } from 'react';
 import { RAFT_RULES } from '../../engine/raft';
 import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
-import type { ChallengeQuestionPart } from '../../lessons/challenges';
 import {
   type ChallengeTextFormatter,
   createChallengeTextFormatter,
-} from '../../player/challenge/challenge-text-formatter';
-import { AnswerChoiceContent } from '../../player/challenge/QuestionPartField';
-import { QrCode } from '../../player/qr/QrCode';
-import { challengeAddress, withSandboxOrigin } from '../../player/route';
+} from '../../learn/challenge/challenge-text-formatter';
+import { AnswerChoiceContent } from '../../learn/challenge/QuestionPartField';
+import { QrCode } from '../../lecture/qr/QrCode';
+import type { ChallengeQuestionPart } from '../../lessons/challenges';
+import { challengeAddress, withSandboxOrigin } from '../../store/route';
 import { WorksheetPictures } from './WorksheetPictures';
 import type { WorksheetQuestion, WorksheetQuestionVariant, WorksheetVersion } from './worksheet-questions';
 

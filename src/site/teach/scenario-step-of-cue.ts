@@ -3,10 +3,10 @@ import { printTable } from '../../engine/scenario-text';
 import { markdownOf } from '../../engine/scenario-text/sentences';
 import type { LectureScenarioStep, LectureStep } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
-import { withoutUsualTerms } from '../../player/example/table-edits';
-import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
-import { showsStage } from '../../player/steps/step';
-import { traceOfStep } from '../../player/steps/step-stage';
+import { withoutUsualTerms } from '../../learn/example/table-edits';
+import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import { showsStage } from '../../steps/step';
+import { traceOfStep } from '../../steps/step-stage';
 
 /** The step with its cluster as a table that can be edited, and the same words. Null if no table can hold the cluster. */
 export function scenarioStepOfCue({ minutes, notes }: LectureStep, cue: LectureCue): LectureScenarioStep | null {

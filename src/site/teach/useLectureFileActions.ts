@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { encodeLecture, type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { downloadBlobWithSafeName } from '../../player/files/download';
-import { getSavedLectureStore } from '../../player/lecture/saved-lectures';
+import { getSavedLectureStore } from '../../lecture/saved-lectures';
+import { downloadBlobWithSafeName } from '../../ui/download';
 
 /** The lecture view of a lecture, from `#` on. */
 export const lectureAddress = (lecture: Lecture, step = 0): string =>

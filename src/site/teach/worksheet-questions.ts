@@ -1,11 +1,11 @@
 /** The questions of a sheet, with all that their pages need. */
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { ChallengeTexts, Language } from '../../i18n';
+import { loadChallenge } from '../../learn/challenge/load-challenge';
+import { runAddress } from '../../learn/challenge/run-address';
 import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../lessons/challenges';
 import { variantForNeighbouringStudent, type WorksheetItem } from '../../lessons/challenges/worksheet-items';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
-import { loadChallenge } from '../../player/challenge/load-challenge';
-import { runAddress } from '../../player/challenge/run-address';
 
 /** Neighbouring students get different versions. */
 export type WorksheetVersion = 'a' | 'b';

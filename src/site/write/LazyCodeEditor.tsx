@@ -1,7 +1,7 @@
-import type { CodeEditorProps } from '../../player/code-editor/CodeEditor';
-import { lazyComponent } from '../../player/loading/lazy-component';
+import type { CodeEditorProps } from '../../learn/code-editor/CodeEditor';
+import { lazyComponent } from '../../store/loading/lazy-component';
 
 export const LazyCodeEditor = lazyComponent<CodeEditorProps>(
-  async () => (await import('../../player/code-editor/CodeEditor')).CodeEditor,
+  async () => (await import('../../learn/code-editor/CodeEditor')).CodeEditor,
   ({ source, children }) => <div className="write__editor">{children ?? <pre translate="no">{source}</pre>}</div>,
 );

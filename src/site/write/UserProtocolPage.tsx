@@ -3,13 +3,8 @@ import { consoleOutputIn, recordedCallsOf } from '../../engine/protocols/user-de
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { PROTOCOL_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
-import { actionSentence } from '../../picture/texts/protocol-sentences';
-import { UserCodeConsole } from '../../player/code-editor/UserCodeConsole';
-import { createUserCodeWorker, userCodeWorkerFaultOf } from '../../player/code-editor/user-code-worker';
-import { downloadBlob } from '../../player/files/download';
-import { usePageTitle } from '../../player/layout/document-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
-import { useAppState, useAppStore } from '../../player/store';
+import { UserCodeConsole } from '../../learn/code-editor/UserCodeConsole';
+import { createUserCodeWorker, userCodeWorkerFaultOf } from '../../learn/code-editor/user-code-worker';
 import {
   allowUserCode,
   isUserCodeAllowed,
@@ -17,9 +12,12 @@ import {
   saveProtocolDraft,
   type UserProtocolFault,
   userProtocolStore,
-} from '../../player/user-protocol/draft-and-consent';
-import { validateProtocolFuzzResult } from '../../player/user-protocol/validate-worker-output';
+} from '../../learn/user-protocol/draft-and-consent';
+import { validateProtocolFuzzResult } from '../../learn/user-protocol/validate-worker-output';
+import { actionSentence } from '../../picture/texts/protocol-sentences';
+import { useAppState, useAppStore } from '../../store';
 import { Button, SelectField, useStoreSelector } from '../../ui';
+import { downloadBlob } from '../../ui/download';
 import {
   counterexampleSentences,
   createUserProtocolRun,
@@ -29,6 +27,8 @@ import {
   protocolErrorSentence,
   protocolFuzzSentence,
 } from '../../user-code/protocols';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
 import { LazyCodeEditor } from './LazyCodeEditor';

@@ -1,6 +1,6 @@
 /** Drafts of user code, saved on this device. */
 
-import { browserStorage, saveToStorage } from '../../player/store/browser-storage';
+import { browserStorage, saveToStorage } from '../../store/browser-storage';
 import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules';
 
 const KEY = 'raftarium.written';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 
 const SRC = join(import.meta.dirname, '../..');
 
-const BELOW_PLAYER = [
+const BASE = [
   'engine',
   'diagnose',
   'lessons',
@@ -20,6 +20,9 @@ const BELOW_PLAYER = [
   'zustand',
 ];
 
+/** Each builds on the base, and on those before it. */
+const LAYERS = ['steps', 'figure', 'store', 'views', 'tools', 'learn', 'lecture'];
+
 /** What each folder may import. Those that are not here may import everything. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   engine: [],
@@ -31,14 +34,14 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   i18n: ['engine', 'diagnose', 'react'],
   ui: ['react'],
   picture: ['engine', 'i18n', 'ui', 'react', 'd3'],
-  player: BELOW_PLAYER,
-  site: [...BELOW_PLAYER, 'player'],
-  embed: [...BELOW_PLAYER, 'player'],
-  'class-server': ['engine', 'player', 'node'],
+  ...Object.fromEntries(LAYERS.map((layer, i) => [layer, [...BASE, ...LAYERS.slice(0, i)]])),
+  site: [...BASE, ...LAYERS],
+  embed: [...BASE, ...LAYERS],
+  'class-server': ['engine', 'lecture', 'node'],
 };
 
 /** The folders of `site` that pages build on. All others are pages, and none imports another. */
-const SITE_PARTS = ['shell', 'activity'];
+const SITE_PARTS = ['shell', 'activity', 'overlays'];
 
 /** Raft itself knows no network, no time and no past. */
 const RAFT = ['engine/raft', 'engine/utils'];
@@ -66,6 +69,7 @@ function mayImport(file: string, from: string): boolean {
 }
 
 test('the rule catches imports that run upward or between pages', () => {
+  expect(mayImport('views/StagePane.tsx', 'tools/TimelinePane')).toBe(false);
   expect(mayImport('embed/frame/main.tsx', 'site/shell/PageHeader')).toBe(false);
   expect(mayImport('site/chapters/Chapter.tsx', 'site/sandbox/SandboxPage')).toBe(false);
   expect(mayImport('site/chapters/Chapter.tsx', 'site/shell/PageHeader')).toBe(true);

@@ -17,17 +17,17 @@ const BRANCH = new RegExp(
 const EXCEPTIONS = {
   // Links, scenario names and slide footers leave out the default protocol. Most are made before a kit is loaded.
   'lessons/load-scenario.ts': 1,
-  'player/lecture/SlideFooter.tsx': 1,
-  'player/route.ts': 1,
-  'player/store/address/parse-address.ts': 1,
-  'player/store/address/serialize-address.ts': 2,
-  'player/store/store-internals.ts': 1,
+  'lecture/SlideFooter.tsx': 1,
+  'store/route.ts': 1,
+  'store/address/parse-address.ts': 1,
+  'store/address/serialize-address.ts': 2,
+  'store/store-internals.ts': 1,
   'site/embed-builder/embed-draft.ts': 1,
   // Raft's servers have fields of their own in the inspector, and in the state that an embed reports.
   'embed/frame/command-handler.ts': 1,
-  'player/views/inspector/ServerInspector.tsx': 1,
+  'views/inspector/ServerInspector.tsx': 1,
   // This test double provides Raft's monitor without a dynamic import.
-  'player/store/fake-environment.ts': 1,
+  'store/fake-environment.ts': 1,
 };
 
 const countBranches = (source: string): number => source.match(BRANCH)?.length ?? 0;

@@ -5,7 +5,7 @@ import { EXPERIMENTS } from '../../lab/experiments/catalogue';
 import { CHALLENGES } from '../../lessons/challenges/catalogue';
 import { LESSON_COUNTS } from '../../lessons/lesson-counts';
 import { FAQ_QUESTIONS } from '../../lessons/questions';
-import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
+import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
 
 const readme = readFileSync('README.md', 'utf8');
 

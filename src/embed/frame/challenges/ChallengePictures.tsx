@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { useAppState } from '../../../player/store';
-import { RecentOperations } from '../../../player/views/client/RecentOperations';
+import { useAppState } from '../../../store';
+import { RecentOperations } from '../../../views/client/RecentOperations';
 import { StackOrTabs } from '../views/StackOrTabs';
 import { minViewHeight } from '../views/view-layout';
 

@@ -1,13 +1,13 @@
 import { useTexts } from '../../../i18n';
+import { useAppStore } from '../../../store';
+import { LiveStage } from '../../../views/LiveStage';
 import {
   type ChallengeStageProps,
   RaftGroupChooser,
   shortServerNotes,
   useChallengeStageProps,
   useRaftGroups,
-} from '../../../player/challenge/lazy-embed-exports';
-import { useAppStore } from '../../../player/store';
-import { LiveStage } from '../../../player/views/LiveStage';
+} from './lazy-embed-exports';
 
 /** The paused cluster, in which the reader may choose a server. */
 export function ChallengeStage(props: ChallengeStageProps) {

@@ -1,8 +1,18 @@
 import './challenge.css';
 import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, EMBED_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
+import type { ChallengePlayer, ExercisePlayer } from '../../../learn/challenge/challenge-player';
+import type { LevelPlayer } from '../../../learn/level/level-player';
 import { MAX_CHALLENGE_VARIANTS } from '../../../lessons/challenges';
-import type { ChallengePlayer, ExercisePlayer } from '../../../player/challenge/challenge-player';
+import { retryDownload } from '../../../store/loading/retry-download';
+import { Button } from '../../../ui';
+import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
+import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';
+import type { EmbedModel } from '../embed-state-types';
+import { fullPageUrl } from '../full-page-url';
+import { FullPageLink } from '../views/EmbedControlBar';
+import { ChallengePictures } from './ChallengePictures';
+import { ChallengeStage } from './ChallengeStage';
 import {
   type ChallengePhase,
   type ChallengePrediction,
@@ -13,17 +23,7 @@ import {
   loadTextsOfChallenge,
   PausedAtTimeBadge,
   useChallengeFrame,
-} from '../../../player/challenge/lazy-embed-exports';
-import type { LevelPlayer } from '../../../player/level/level-player';
-import { retryDownload } from '../../../player/loading/retry-download';
-import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
-import { Button } from '../../../ui';
-import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';
-import type { EmbedModel } from '../embed-state-types';
-import { fullPageUrl } from '../full-page-url';
-import { FullPageLink } from '../views/EmbedControlBar';
-import { ChallengePictures } from './ChallengePictures';
-import { ChallengeStage } from './ChallengeStage';
+} from './lazy-embed-exports';
 import { challengeAnswerEventPayload, challengePredictEventPayload, type ReportedPrediction } from './xapi-statements';
 
 const Level = lazy(async () => ({ default: (await import('./EmbedLevel')).EmbedLevel }));

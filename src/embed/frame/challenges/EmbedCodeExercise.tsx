@@ -1,17 +1,17 @@
 import './challenge.css';
 import { type ReactNode, useState } from 'react';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../../i18n';
-import { CodeExercise } from '../../../player/code-editor/CodeExercise';
-import { PlainTextEditor } from '../../../player/code-editor/PlainTextEditor';
-import { userFunctionAddress } from '../../../player/code-editor/user-function-link';
-import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
+import { CodeExercise } from '../../../learn/code-editor/CodeExercise';
+import { userFunctionAddress } from '../../../learn/code-editor/user-function-link';
 import { Button } from '../../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
+import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
 import type { EmbedCodeExerciseContent } from '../embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { InteractiveEmbedCluster } from '../views/EmbedCluster';
 import { EmbedControlBar } from '../views/EmbedControlBar';
 import { ChallengePictures } from './ChallengePictures';
+import { PlainTextEditor } from './PlainTextEditor';
 
 export interface EmbedCodeExerciseProps {
   readonly embed: EmbedModel;

@@ -1,7 +1,7 @@
 /** Runs first in `embed.html`, as a classic script: loads the embed, and shows a prerendered placeholder. */
-import '../../../player/loading/old-browser-warning';
+import '../old-browser-warning';
 import { negotiateLanguage } from '../../../i18n/language';
-import { type PrerenderedEmbeds, showPrerendered } from '../../../player/loading/prerendered';
+import { type PrerenderedEmbeds, showPrerendered } from '../../../store/loading/prerendered';
 import { cspMetaTag, embedCsp } from './content-security-policy';
 import { loadEmbedChunk, requireEmbedChunk } from './module-loader';
 

@@ -1,6 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
 import { createRaftRun } from '../../../engine/sim';
-import { createFakeEnvironment } from '../../../player/store/fake-environment';
 import {
   createWindowSync,
   hashStoreState,
@@ -9,8 +8,9 @@ import {
   type SyncRole,
   syncStoreAcrossWindows,
   type WindowSync,
-} from '../../../player/sync';
-import { createFakeChannel } from '../../../player/sync/fake-channel';
+} from '../../../lecture/sync';
+import { createFakeChannel } from '../../../lecture/sync/fake-channel';
+import { createFakeEnvironment } from '../../../store/fake-environment';
 import { createAudienceSync, isPlaybackContinuation } from './receive-only-sync';
 
 const open: WindowSync[] = [];

@@ -15,7 +15,7 @@ import {
   type SyncValueParser,
   syncStoreAcrossWindows,
   type WindowSync,
-} from '../../../player/sync';
+} from '../../../lecture/sync';
 import { filterHostMessages, refuseHostCommands } from '../../protocol/host-message-filter';
 import type { HostMessageQueue } from '../../protocol/host-message-queue';
 import { detectSpeakerWindow } from '../../slides/speaker-window';

@@ -1,9 +1,9 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { SECOND } from '../../../engine/sim';
-import { lazyComponent } from '../../../player/loading/lazy-component';
-import { SentenceText } from '../../../player/steps/SentenceText';
-import type { StepPlayer } from '../../../player/steps/step-player';
-import { useAppState } from '../../../player/store';
+import { SentenceText } from '../../../steps/SentenceText';
+import type { StepPlayer } from '../../../steps/step-player';
+import { useAppState } from '../../../store';
+import { lazyComponent } from '../../../store/loading/lazy-component';
 
 export interface EmbedBookmarkCaptionProps {
   /** Goes through the bookmarks. */
@@ -37,5 +37,5 @@ export function EmbedBookmarkCaption({ player, otherwise }: EmbedBookmarkCaption
 }
 
 const Question = lazyComponent<{ readonly player: StepPlayer }>(
-  async () => (await import('../../../player/steps/StepQuestion')).StepQuestion,
+  async () => (await import('../../../steps/StepQuestion')).StepQuestion,
 );

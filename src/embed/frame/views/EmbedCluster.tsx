@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import type { StageView } from '../../../picture/stage/stage-view';
-import { lazyComponent } from '../../../player/loading/lazy-component';
-import type { Step } from '../../../player/steps/step';
-import { pictureOfRun } from '../../../player/steps/step-stage';
-import { useAppState, useAppStore } from '../../../player/store';
-import { LiveStage, type LiveStageProps } from '../../../player/views/LiveStage';
-import type { StageContextMenuState } from '../../../player/views/StageContextMenu';
+import type { Step } from '../../../steps/step';
+import { pictureOfRun } from '../../../steps/step-stage';
+import { useAppState, useAppStore } from '../../../store';
+import { lazyComponent } from '../../../store/loading/lazy-component';
+import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
+import type { StageContextMenuState } from '../../../views/StageContextMenu';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import type { EmbedContextMenuProps } from './EmbedContextMenu';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';

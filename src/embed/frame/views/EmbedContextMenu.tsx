@@ -1,4 +1,4 @@
-import { StageContextMenu, type StageContextMenuProps } from '../../../player/views/StageContextMenu';
+import { StageContextMenu, type StageContextMenuProps } from '../../../views/StageContextMenu';
 import { useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
 

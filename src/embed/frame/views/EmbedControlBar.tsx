@@ -1,7 +1,7 @@
 import { type MouseEvent, type SVGProps, useEffect, useRef } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { lazyComponent } from '../../../player/loading/lazy-component';
-import { useAppState, useAppStore } from '../../../player/store';
+import { useAppState, useAppStore } from '../../../store';
+import { lazyComponent } from '../../../store/loading/lazy-component';
 import { IconButton } from '../../../ui';
 import { CrashButton } from '../CrashButton';
 import { useEmbedModel, useEmbedState } from '../embed-context';

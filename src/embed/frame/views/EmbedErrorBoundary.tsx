@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { retryDownload } from '../../../player/loading/retry-download';
+import { retryDownload } from '../../../store/loading/retry-download';
 import { Button } from '../../../ui';
 import { useEmbedModel } from '../embed-context';
 import type { EmbedModel } from '../embed-state-types';

@@ -1,9 +1,9 @@
 import { useRef } from 'react';
 import { LogTable } from '../../../picture/logs/LogTable';
-import { useDecisionToShow } from '../../../player/hooks/useDecisionToShow';
-import { useAppState, useAppStore, useSettledFrame } from '../../../player/store';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-pane-height';
+import { useAppState, useAppStore, useSettledFrame } from '../../../store';
 import { useSize } from '../../../ui';
+import { minMobileLogHeight, mobileLogHeight } from '../../../views/log-pane-height';
+import { useDecisionToShow } from '../../../views/useDecisionToShow';
 
 /** The logs of all servers, as wide as the embed. Rows are lower where views share a low frame. */
 export function EmbedLogs() {

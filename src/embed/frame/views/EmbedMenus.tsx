@@ -13,10 +13,10 @@ import {
   useAppState,
   useAppStore,
   useFrameSelector,
-} from '../../../player/store';
-import { uiCommandContextOf } from '../../../player/store/commands/command-hooks';
-import { leaderOrCandidate } from '../../../player/views/inspector/default-inspected-server';
+} from '../../../store';
+import { uiCommandContextOf } from '../../../store/commands/command-hooks';
 import { MenuButton, type MenuItem } from '../../../ui';
+import { leaderOrCandidate } from '../../../views/inspector/default-inspected-server';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { fetchEmbedContent } from '../load-content';
 import { isCommandPermitted } from '../permissions';

@@ -1,11 +1,11 @@
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
 import { EMBED_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
-import { useDocumentSettings } from '../../../player/layout/document-hooks';
-import { lazyComponent } from '../../../player/loading/lazy-component';
-import { useAppState, useLatestViolation } from '../../../player/store';
-import { DisabledRulesNote } from '../../../player/views/DisabledRulesNote';
-import { LiveStage } from '../../../player/views/LiveStage';
-import { LazyExplanationPane } from '../../../player/views/why/LazyExplanationPane';
+import { useAppState, useLatestViolation } from '../../../store';
+import { lazyComponent } from '../../../store/loading/lazy-component';
+import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
+import { LiveStage } from '../../../views/LiveStage';
+import { useDocumentSettings } from '../../../views/layout/document-hooks';
+import { LazyExplanationPane } from '../../../views/why/LazyExplanationPane';
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
 import { useEmbedModel, useEmbedState } from '../embed-context';
@@ -20,7 +20,7 @@ import type { EmbedViolationBannerProps } from './EmbedViolationBanner';
 import { logsOnStageHeight, separateViews, useViewArrangement } from './view-layout';
 
 const ScreenReaderText = lazyComponent(
-  async () => (await import('../../../player/screen-reader/ScreenReaderText')).ScreenReaderText,
+  async () => (await import('../../../views/screen-reader/ScreenReaderText')).ScreenReaderText,
 );
 const LectureButton = lazyComponent(async () => (await import('./LectureButton')).LectureButton);
 export const LazyEmbedStory = lazyComponent<EmbedStoryProps>(

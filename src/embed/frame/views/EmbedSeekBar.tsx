@@ -4,7 +4,7 @@ import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
 import { RoleBadge } from '../../../picture/primitives/badges';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
-import { useAppState, useAppStore, useFrameSelector } from '../../../player/store';
+import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { useSize } from '../../../ui';
 import type { EmbedContent } from '../embed-content-types';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';

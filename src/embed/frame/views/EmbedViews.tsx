@@ -1,8 +1,8 @@
 import type { EmbedView } from '../../../engine/share/embed-options';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { type LazyPlaceholder, lazyComponent } from '../../../player/loading/lazy-component';
-import { useAppState } from '../../../player/store';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-pane-height';
+import { useAppState } from '../../../store';
+import { type LazyPlaceholder, lazyComponent } from '../../../store/loading/lazy-component';
+import { minMobileLogHeight, mobileLogHeight } from '../../../views/log-pane-height';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { type EmbedPane, EmbedViewPane } from './EmbedViewPane';
 import type { LazyEmbedViewProps } from './LazyEmbedView';

@@ -1,6 +1,6 @@
 import type { Violation } from '../../../engine/invariants/safety-property';
 import { NOTICE_TEXTS, useTexts } from '../../../i18n';
-import { violationSentence } from '../../../player/texts/violation-text';
+import { violationSentence } from '../../../store/texts/violation-text';
 
 export interface EmbedViolationBannerProps {
   readonly violation: Violation<string>;

@@ -2,13 +2,13 @@ import { type ReactNode, useCallback } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
 import { Timeline } from '../../../picture/timeline/Timeline';
 import { rateForTimeWindowSpan } from '../../../picture/timeline/timeline-lanes';
-import { SafetyPane } from '../../../player/lazy-embed-parts';
-import { type UiCommandId, useAppState, useAppStore } from '../../../player/store';
-import { AllowedCommandsProvider } from '../../../player/store/commands/command-hooks';
-import { RecentOperations } from '../../../player/views/client/RecentOperations';
-import { Inspector } from '../../../player/views/inspector/Inspector';
-import { LazyExplanationPane } from '../../../player/views/why/LazyExplanationPane';
+import { type UiCommandId, useAppState, useAppStore } from '../../../store';
+import { AllowedCommandsProvider } from '../../../store/commands/command-hooks';
+import { RecentOperations } from '../../../views/client/RecentOperations';
+import { Inspector } from '../../../views/inspector/Inspector';
+import { LazyExplanationPane } from '../../../views/why/LazyExplanationPane';
 import { useEmbedState } from '../embed-context';
+import { SafetyPane } from '../lazy-embed-parts';
 import { isCommandPermitted } from '../permissions';
 
 const VIEWS: Partial<Record<EmbedView, () => ReactNode>> = {

@@ -1,7 +1,7 @@
 /** Decides whether the views fit below one another, or have to go side by side or take turns. */
 import { useState, useSyncExternalStore } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
-import { mobileLogHeight } from '../../../player/views/log-pane-height';
+import { mobileLogHeight } from '../../../views/log-pane-height';
 
 /** The least useful height of each view, in pixels. */
 const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {

@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 import { useLocalizedResource, useTexts } from '../../../i18n';
 import { GLOSSARY_TEXTS, type GlossaryTermId } from '../../../i18n/faq-text-loaders';
 import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
-import { chapterAddress } from '../../../player/route';
+import { chapterAddress } from '../../../store/route';
 import { positionBesideAnchor } from '../../../ui/place-menu';
 import { useClosedFromOutside } from '../../../ui/useClosedFromOutside';
 import { type GlossaryMatch, markGlossaryTerms } from './find-terms';

@@ -1,17 +1,11 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { createLazyCache, LANGUAGES, useLocalizedResource, useTexts } from '../../../i18n';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
-import { useSandboxContext } from '../../../player/hooks/useSandboxContext';
-import type { PageId } from '../../../player/route';
-import {
-  type UiCommandContext,
-  type UiCommandId,
-  uiCommandById,
-  uiCommandLabel,
-  useAppStore,
-} from '../../../player/store';
-import { uiCommandContextOf } from '../../../player/store/commands/command-hooks';
+import { type UiCommandContext, type UiCommandId, uiCommandById, uiCommandLabel, useAppStore } from '../../../store';
+import { uiCommandContextOf } from '../../../store/commands/command-hooks';
+import type { PageId } from '../../../store/route';
 import { Dialog, Icon, IconButton } from '../../../ui';
+import { useSandboxContext } from '../../../views/useSandboxContext';
 import { loadSearchDocuments, type SearchDocument } from './search-documents';
 import { createSearchIndex, type SearchIndex } from './search-index';
 

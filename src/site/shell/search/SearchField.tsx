@@ -1,13 +1,13 @@
 import './search.css';
 import { useEffect } from 'react';
 import { useTexts } from '../../../i18n';
-import { usePageLayout } from '../../../player/layout/layout-hooks';
-import { isSearchShortcut } from '../../../player/loading/KeyPressBuffer';
-import { lazyComponent } from '../../../player/loading/lazy-component';
-import { OverlayFallback } from '../../../player/loading/OverlayFallback';
-import type { PageId } from '../../../player/route';
-import { useAppState, useAppStore } from '../../../player/store';
+import { useAppState, useAppStore } from '../../../store';
+import { isSearchShortcut } from '../../../store/loading/KeyPressBuffer';
+import { lazyComponent } from '../../../store/loading/lazy-component';
+import { OverlayFallback } from '../../../store/loading/OverlayFallback';
+import type { PageId } from '../../../store/route';
 import { Icon } from '../../../ui';
+import { usePageLayout } from '../../../views/layout/layout-hooks';
 import type { SearchDialogProps } from './SearchDialog';
 
 /** Opens the search, by click or Ctrl+K on every page. */

@@ -22,9 +22,9 @@ import { FAQ_TOPICS } from '../../../lessons/questions';
 import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
 import { SUMMARY_PARTS, type SummaryPartId } from '../../../lessons/summary/summary-lines';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
-import { chapterAddress, levelAddress, scenarioAddress, summaryAddress } from '../../../player/route';
-import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../player/store';
-import { CHAPTER_SYLLABUS } from '../../../player/texts/syllabus';
+import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
+import { chapterAddress, levelAddress, scenarioAddress, summaryAddress } from '../../../store/route';
+import { CHAPTER_SYLLABUS } from '../../../store/texts/syllabus';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 
 export type SearchDocumentKind =

@@ -1,0 +1,127 @@
+import { type ReactNode, useSyncExternalStore } from 'react';
+import type { ServerId } from '../engine/cluster-model';
+import { formatLinkTime } from '../engine/share/link-time-format';
+import { encodeRun } from '../engine/share/run-link';
+import { frameAt } from '../engine/trace/frame-at';
+import type { FigureWords } from '../i18n/figure-texts';
+import type { FigurePlayer, FigureState } from './figure-player';
+
+interface FigureButtonsProps {
+  readonly player: FigurePlayer;
+  readonly state: FigureState;
+  /** The server that the buttons of a sandbox act on. */
+  readonly selected: ServerId;
+  /** The address of the sandbox. */
+  readonly base: string;
+  readonly texts: FigureWords;
+  /** Then it needs no Back and Next. */
+  readonly isSteppedByDeck: boolean;
+}
+
+/** What plays the steps, and what the reader may do. */
+export function FigureButtons(props: FigureButtonsProps) {
+  const { player, state, texts, isSteppedByDeck } = props;
+  const { buttons, figure } = state.step.scene;
+  const play = player.steps.length === 1 || isSteppedByDeck ? 'still' : player.steps[0].scene.figure.play;
+  const mayAct = figure.sandbox || buttons.length > 0;
+  const hasActed = state.step !== player.steps[state.index];
+  const last = player.steps.length - 1;
+  if (play === 'still' && !mayAct) return null;
+  return (
+    <div className="figure__buttons">
+      {play === 'steps' && (
+        <>
+          <Button isOff={state.index === 0 && !hasActed} onClick={() => player.back()}>
+            {texts.back}
+          </Button>
+          <Button isMain={state.index < last} onClick={() => player.next()}>
+            {state.index < last ? (state.step.next ?? texts.next) : texts.again}
+          </Button>
+          <Button isOff={state.index === 0 && !hasActed} label={texts.replay} onClick={() => player.again()}>
+            <svg className="figure__icon" viewBox="0 0 16 16" aria-hidden="true">
+              <path d="M3 8a5 5 0 1 0 1.6-3.7M4.2 1.4v3.2h3.2" />
+            </svg>
+          </Button>
+          <span className="figure__count" dir="ltr" aria-hidden="true">
+            {player.steps[state.index].number} / {player.steps[last].number}
+          </span>
+        </>
+      )}
+      {play === 'loop' && (
+        <Button onClick={() => player.setLooping(!state.isLooping)}>
+          {state.isLooping ? texts.pause : texts.play}
+        </Button>
+      )}
+      {buttons.map(({ line, label, action }) => (
+        <Button key={line} isMain onClick={() => player.act(action)}>
+          {label}
+        </Button>
+      ))}
+      {figure.sandbox && <SandboxButtons {...props} />}
+      {mayAct && (
+        <Button isOff={!hasActed} onClick={() => player.reset()}>
+          {texts.reset}
+        </Button>
+      )}
+      {figure.sandbox && (
+        <a href={`${props.base}#run=${encodeRun(state.step.run)}&t=${formatLinkTime(state.step.time)}`}>{texts.open}</a>
+      )}
+    </div>
+  );
+}
+
+function SandboxButtons({ state, player, selected, texts }: FigureButtonsProps) {
+  const { trace, time } = useSyncExternalStore(player.subscribe, player.picture, player.picture);
+  const { servers, network } = frameAt(trace, time);
+  const { status, role } = servers[selected - 1];
+  const names = state.step.scene.table.rows.map(({ name }) => name);
+  const name = names[selected - 1];
+  const verb = ({ up: 'crash', crashed: 'restart', paused: 'resume' } as const)[status];
+  const isCut = new Set(network.groups).size > 1;
+  const others = names.filter((other) => other !== name).join(' ');
+  const value = 1 + Math.max(...servers.map(({ log }) => log.index));
+  return (
+    <>
+      <Button isMain onClick={() => player.act(`${verb} ${name}`)}>
+        {texts[verb](name)}
+      </Button>
+      <Button isOff={status !== 'up' || role === 'leader'} onClick={() => player.act(`${name} times out`)}>
+        {texts.timeOut}
+      </Button>
+      <Button onClick={() => player.act(isCut ? 'heal' : `cut ${name} | ${others}`)}>
+        {isCut ? texts.heal : texts.cut}
+      </Button>
+      <Button
+        onClick={() => player.act(`write x←${value} at ${role === 'leader' && status === 'up' ? name : 'leader'}`)}
+      >
+        {texts.write}
+      </Button>
+    </>
+  );
+}
+
+interface ButtonProps {
+  readonly isMain?: boolean;
+  /** It keeps the focus, which a disabled button would lose. */
+  readonly isOff?: boolean;
+  /** Names a button that shows only an icon. */
+  readonly label?: string;
+  readonly onClick: () => void;
+  readonly children: ReactNode;
+}
+
+function Button({ isMain, isOff, label, onClick, children }: ButtonProps) {
+  return (
+    <button
+      type="button"
+      part="button"
+      className={isMain ? 'is-main' : undefined}
+      aria-label={label}
+      title={label}
+      aria-disabled={isOff || undefined}
+      onClick={isOff ? undefined : onClick}
+    >
+      {children}
+    </button>
+  );
+}

@@ -1,0 +1,185 @@
+/** A scenario's text as a figure: what stands in the shadow root. */
+import {
+  Component,
+  type CSSProperties,
+  type KeyboardEvent,
+  type ReactNode,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react';
+import type { ServerId } from '../engine/cluster-model';
+import { compileLesson, type Lesson, type ScenarioError } from '../engine/scenario-text';
+import { linesOf } from '../engine/scenario-text/parse-lesson';
+import { clamp } from '../engine/utils';
+import type { FigureWords } from '../i18n/figure-texts';
+import { StageDrawing } from '../picture/stage/Stage';
+import { stagePicture } from '../picture/stage/stage-picture';
+import { browserAnimationFrames } from '../steps/animation-clock';
+import type { TextStep } from '../steps/scenario-steps';
+import { stillOfStep } from '../steps/step-stage';
+import { violationAt } from '../steps/violation-at';
+import { useSize } from '../ui/useSize';
+import { FigureButtons } from './FigureButtons';
+import { FigureCaption } from './FigureCaption';
+import { figureWordsFor, stageHeightOf, USUAL_WIDTH } from './figure-content';
+import { FigurePlayer } from './figure-player';
+import { prefersReducedMotion, useHostPage } from './useHostPage';
+import { usePageColours } from './usePageColours';
+
+export interface FigureViewProps {
+  readonly text: string;
+  readonly texts: FigureWords;
+  /** The address of the sandbox. */
+  readonly base: string;
+}
+
+/** Holds the player of a text beyond the life of its view. */
+export interface KeptPlayer {
+  text?: string;
+  player?: FigurePlayer;
+}
+
+const playerOf = (lesson: Lesson) => new FigurePlayer(lesson, { ...browserAnimationFrames(), prefersReducedMotion });
+
+export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: KeptPlayer }) {
+  const compiled = useMemo(() => compileLesson(text), [text]);
+  if (!compiled.ok) return <FaultyFigure text={text} error={compiled.error} {...props} />;
+  if (kept !== undefined && kept.text !== text) Object.assign(kept, { text, player: playerOf(compiled.value) });
+  return <LiveFigure key={text} lesson={compiled.value} player={kept?.player} {...props} />;
+}
+
+interface BoundaryProps {
+  readonly text: string;
+  readonly children: ReactNode;
+}
+
+/** No fault of a figure may take its page down. Readers then get its text, as they do without scripts. */
+export class FigureBoundary extends Component<BoundaryProps, { readonly text: string; readonly hasFailed: boolean }> {
+  override state = { text: this.props.text, hasFailed: false };
+
+  static getDerivedStateFromProps({ text }: BoundaryProps, state: { readonly text: string }) {
+    return text === state.text ? null : { text, hasFailed: false };
+  }
+
+  static getDerivedStateFromError() {
+    return { hasFailed: true };
+  }
+
+  override render(): ReactNode {
+    return this.state.hasFailed ? <pre translate="no">{this.props.text}</pre> : this.props.children;
+  }
+}
+
+function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error: ScenarioError }) {
+  const figure = useRef<HTMLElement>(null);
+  return (
+    <figure className="figure is-faulty" ref={figure} style={usePageColours(figure)}>
+      <p>{texts.errors.error(error)}</p>
+      <code translate="no">{linesOf(text)[error.line - 1]?.trim().slice(0, 200)}</code>
+    </figure>
+  );
+}
+
+interface LiveFigureProps extends Omit<FigureViewProps, 'text'> {
+  readonly lesson: Lesson;
+  readonly player?: FigurePlayer;
+}
+
+export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFigureProps) {
+  const texts = useMemo(() => figureWordsFor(lesson, usual), [lesson, usual]);
+  const figure = useRef<HTMLElement>(null);
+  const [player] = useState(() => given ?? playerOf(lesson));
+  const { isOnSlide, isSteppedByDeck } = useHostPage(figure, lesson, player, texts);
+  const state = useSyncExternalStore(player.subscribe, player.state, player.state);
+  const [clicked, setSelected] = useState<ServerId>(1);
+  const selected = clicked <= state.step.scene.table.rows.length ? clicked : 1;
+  const colours = usePageColours(figure);
+  const { play } = lesson.scenes[0].figure;
+  const { sandbox } = state.step.scene.figure;
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (play !== 'steps' || isSteppedByDeck || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (!/^Arrow(Left|Right)$/.test(event.key)) return;
+    // Some pages turn on the same keys.
+    event.preventDefault();
+    event.stopPropagation();
+    if (event.key === 'ArrowLeft') player.back();
+    else if (state.index < player.steps.length - 1) player.next();
+  };
+  const height = Math.max(
+    ...lesson.scenes.map((scene) => stageHeightOf(scene.table.rows.length, scene.figure.arrangement)),
+  );
+  const { step, isLooping, refusal } = state;
+  const told = useMemo(() => describe(step, player.steps, texts), [step, player, texts]);
+  return (
+    <figure
+      ref={figure}
+      className={`figure${sandbox ? ' is-sandbox' : ''}${isOnSlide ? ' is-slide' : ''}`}
+      style={{ ...colours, '--stage-height': `${height}px` } as CSSProperties}
+      lang={lesson.language ?? undefined}
+      aria-label={lesson.title ?? texts.stage.name}
+      onKeyDown={onKeyDown}
+    >
+      <FigureStage {...{ player, texts, height, isOnSlide }} {...(sandbox && { selected, onSelect: setSelected })} />
+      <FigureCaption steps={player.steps} step={step} isLive={!isLooping} texts={texts} />
+      <FigureButtons {...{ player, state, selected, base, texts, isSteppedByDeck }} />
+      <p className={refusal === null ? 'figure__unseen' : 'figure__words'} aria-live={isLooping ? 'off' : 'polite'}>
+        {refusal === null ? told : texts.errors.problem(refusal)}
+      </p>
+      <div className="figure__sheet" />
+    </figure>
+  );
+}
+
+/** For screen readers: the number of a step, and where a silent one leaves the servers. */
+function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords): string {
+  const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
+  if (step.sentence.text !== '' || step.id === '0') return place.join();
+  const size = { width: USUAL_WIDTH, height: USUAL_WIDTH };
+  const { marks } = stagePicture(stillOfStep(step, steps), null, { size, texts: texts.stage });
+  return [...place, ...marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []))].join('. ');
+}
+
+interface FigureStageProps {
+  readonly player: FigurePlayer;
+  readonly texts: FigureWords;
+  /** Until it has been measured. */
+  readonly height: number;
+  readonly isOnSlide: boolean;
+  readonly selected?: ServerId;
+  readonly onSelect?: (server: ServerId) => void;
+}
+
+/** A narrower stage is laid out at this width, and shrunk. */
+const LEAST_WIDTH = 320;
+
+/** On a slide the stage is magnified until it has only this much room: a part of its usual height, and its logs' width. */
+const SLIDE_ROOM = {
+  height: (usual: number) => Math.min(usual, Math.max(250, 0.85 * usual)),
+  width: (entries = 0) => clamp(380 + 50 * entries, 560, 860),
+};
+
+function FigureStage({ player, texts, height, isOnSlide, selected, onSelect }: FigureStageProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const measured = useSize(box);
+  const size = measured?.width && measured.height ? measured : { width: USUAL_WIDTH, height };
+  const picture = useSyncExternalStore(player.subscribe, player.picture, player.picture);
+  const scale = isOnSlide
+    ? Math.min(size.height / SLIDE_ROOM.height(height), size.width / SLIDE_ROOM.width(picture.view.entries))
+    : Math.min(1, size.width / LEAST_WIDTH);
+  return (
+    <div className="figure__stage" ref={box}>
+      <StageDrawing
+        {...picture}
+        size={size}
+        scale={scale}
+        texts={texts.stage}
+        broken={violationAt(picture.trace, picture.time)}
+        selection={selected === undefined ? null : { type: 'server', id: selected }}
+        onSelect={onSelect && ((target) => target?.type === 'server' && onSelect(target.id))}
+      />
+    </div>
+  );
+}

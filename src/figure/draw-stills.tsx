@@ -1,0 +1,196 @@
+/** Stills of the stage as a file: cut to what is drawn, without heading or footer. */
+import type { Violation } from '../engine/invariants/safety-property';
+import { type Box, estimateTextWidth } from '../picture/primitives/geometry';
+import { boxAround } from '../picture/primitives/label-placer';
+import { viewBoxOf } from '../picture/stage/camera';
+import { logBoxes } from '../picture/stage/free-space';
+import { MarkView } from '../picture/stage/MarkView';
+import type { Mark } from '../picture/stage/marks';
+import { isolationWallRadius } from '../picture/stage/partition-walls';
+import { stagePicture } from '../picture/stage/stage-picture';
+import type { StageTexts } from '../picture/stage/stage-types';
+import type { StageMoment, StageMove } from '../picture/stage/stage-view';
+import { stageHeightOf, USUAL_WIDTH } from './figure-content';
+import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
+
+export interface Still extends StageMoment {
+  readonly broken: Violation<string> | null;
+  /** Written below it. Without one, nothing recedes: nobody could tell why. */
+  readonly sentence?: string;
+  /** In a film: how far it has come from the still before. */
+  readonly move?: StageMove | null;
+}
+
+export interface DrawingOptions {
+  readonly texts: StageTexts;
+  readonly theme: DrawingTheme;
+  /** The room for the layout, in pixels. The picture may need less. */
+  readonly width?: number;
+  /** Names the picture for screen readers. */
+  readonly title?: string | null;
+  /** A picture that adapts always has one, since the page around it may not. */
+  readonly hasBackground?: boolean;
+}
+
+export interface Drawing {
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** LibreOffice and PowerPoint try only the first. Every system has Arial, or a font of its widths in its place. */
+const FONTS = "Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
+const MARGIN = 6;
+const SENTENCE = { font: 15, leading: 21, gap: 26 };
+
+/** Arial is a little wider than the font that the layout reckons with. */
+const WIDER = 1.08;
+
+function boxesOf(mark: Mark): Box[] {
+  switch (mark.type) {
+    case 'server':
+      return [boxAround(mark, 2.6 * mark.r + 8)];
+    case 'text': {
+      const width = estimateTextWidth(mark.text, mark.font) * WIDER;
+      const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
+      return [{ x, y: mark.y - mark.font * 0.85, width, height: mark.font * 1.1 }];
+    }
+    case 'entry':
+    case 'box':
+      return [boxAround(mark, mark.width + 4, mark.height + 4)];
+    case 'envelope':
+      return [boxAround(mark, mark.width + 18, mark.height + 18)];
+    case 'tally':
+      return [boxAround(mark, mark.shape.width, mark.shape.height + 4)];
+    case 'card':
+      return [mark.card.box];
+    case 'glyph':
+      return [boxAround(mark, 36 * mark.scale)];
+    case 'path':
+    case 'walls':
+      return [];
+    default:
+      return [boxAround(mark, 2 * mark.r)];
+  }
+}
+
+function around(boxes: readonly Box[]): Box {
+  const x = Math.floor(Math.min(...boxes.map((box) => box.x))) - MARGIN;
+  const y = Math.floor(Math.min(...boxes.map((box) => box.y))) - MARGIN;
+  const right = Math.ceil(Math.max(...boxes.map((box) => box.x + box.width))) + MARGIN;
+  const bottom = Math.ceil(Math.max(...boxes.map((box) => box.y + box.height))) + MARGIN;
+  return { x, y, width: right - x, height: bottom - y };
+}
+
+/** Breaks at spaces, and before Chinese characters. */
+function linesOf(sentence: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const paragraph of sentence.match(/.+/g) ?? []) {
+    lines.push('');
+    for (const word of paragraph.split(/(?<= )|(?=\p{sc=Han})/u)) {
+      if (estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width) lines.push('');
+      lines[lines.length - 1] += word;
+    }
+  }
+  return lines.map((line) => line.trim());
+}
+
+function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
+  const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement);
+  const view = still.sentence || still.move !== undefined ? still.view : { ...still.view, subject: undefined };
+  const { marks, layout, camera, walls } = stagePicture({ ...still, view }, still.move ?? null, {
+    size: { width, height },
+    texts,
+    broken: still.broken,
+  });
+  // A straight wall ends with the picture; a closed one goes around servers.
+  const enclosed = walls.closed.flat().map((point) => boxAround(point, 2 * isolationWallRadius(layout) + 10));
+  const closeUp = camera.width < layout.size.width - 0.5 ? { camera, size: layout.size } : null;
+  const boxes = closeUp
+    ? [{ x: 0, y: 0, ...layout.size }]
+    : [...marks.flatMap(boxesOf), ...enclosed, ...logBoxes(layout)];
+  return { still, marks, closeUp, box: around(boxes) };
+}
+
+type Panel = ReturnType<typeof layOut>;
+
+/** The stills below each other, in one picture. */
+export const drawStills = (stills: readonly Still[], options: DrawingOptions): Drawing =>
+  drawPanels(panelsOf(stills, options), options);
+
+/** A picture of each still. All are cut alike, so that nothing moves from one slide to the next. */
+export const drawEachStill = (stills: readonly Still[], options: DrawingOptions): Drawing[] =>
+  panelsOf(stills, options).map((panel) => drawPanels([panel], options));
+
+/** The frames of a film, all of one size. Each is drawn when it is asked for. */
+export function drawFrames(frames: readonly Still[], options: DrawingOptions) {
+  // Every few frames are enough to find how far things fly.
+  const [{ box }] = panelsOf([...new Set(frames.filter((_, n) => n % 5 === 0))], options);
+  const sentences = [...new Set(frames.map(({ sentence }) => sentence ?? ''))];
+  const lines = Math.max(...sentences.map((sentence) => linesOf(sentence, box.width - 2 * MARGIN).length));
+  const height = box.height + heightOfLines(lines);
+  let drawn = { still: null as Still | null, svg: '' };
+  const frame = (n: number) => {
+    const still = frames[n];
+    if (still !== drawn.still)
+      drawn = { still, svg: drawPanels([{ ...layOut(still, options), box }], options, height).svg };
+    return drawn.svg;
+  };
+  return { width: box.width, height, frame };
+}
+
+const heightOfLines = (count: number) => count * SENTENCE.leading + (count > 0 ? MARGIN : 0);
+
+function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
+  const panels = stills.map((still) => layOut(still, options));
+  const { x, y, width, height } = around(panels.map(({ box }) => box));
+  const box = { x: x + MARGIN, y: y + MARGIN, width: width - 2 * MARGIN, height: height - 2 * MARGIN };
+  return panels.map((panel) => ({ ...panel, box }));
+}
+
+const viewsOf = (marks: readonly Mark[]) =>
+  marks.map((mark) => <MarkView key={mark.key} mark={mark} isSelected={false} reach="none" />);
+
+function drawPanels(
+  panels: readonly Panel[],
+  { texts, theme, title, hasBackground }: DrawingOptions,
+  leastHeight = 0,
+): Drawing {
+  const { width } = panels[0].box;
+  let height = -SENTENCE.gap;
+  const drawn = panels.map(({ still: { sentence }, marks, closeUp, box }) => {
+    const top = height + SENTENCE.gap;
+    const lines = linesOf(sentence ?? '', width - 2 * MARGIN);
+    height = top + box.height + heightOfLines(lines.length);
+    const said = lines.map((text, i): Mark => {
+      const place = { x: box.x + MARGIN, y: box.y + box.height + SENTENCE.font + i * SENTENCE.leading };
+      const look = { font: SENTENCE.font, anchor: 'start', look: 'plain', layer: 0, opacity: 1 } as const;
+      return { type: 'text', key: `sentence ${i}`, text, ...place, ...look };
+    });
+    return (
+      <g key={top} transform={`translate(${-box.x} ${top - box.y})`}>
+        {closeUp === null ? (
+          viewsOf(marks)
+        ) : (
+          // biome-ignore lint/a11y/noSvgWithoutTitle: the picture around it has the title.
+          <svg {...closeUp.size} viewBox={viewBoxOf(closeUp.camera)}>
+            {viewsOf(marks)}
+          </svg>
+        )}
+        {viewsOf(said)}
+      </g>
+    );
+  });
+  height = Math.max(height, leastHeight);
+  const background = <rect {...{ width, height }} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
+  const content = [(hasBackground || theme === 'auto') && background, drawn];
+  const described = panels[panels.length - 1].marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []));
+  const svg = [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${FONTS}">`,
+    `<title>${escapeXml(title ?? texts.name)}</title>`,
+    `<desc>${escapeXml(described.join('\n'))}</desc>`,
+    svgMarkup(content, ['stage-svg', `is-${panels[0].still.view.arrangement}`], theme),
+    '</svg>\n',
+  ];
+  return { svg: svg.join('\n'), width, height };
+}

@@ -1,0 +1,51 @@
+import type { CompiledScenario, Lesson } from '../engine/scenario-text';
+import { type FigureWords, figureTextsIn } from '../i18n/figure-texts';
+import type { Arrangement } from '../picture/stage/stage-view';
+import { voiceOf } from '../steps/lesson-voice';
+import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
+import { SILENCE, type StepPicture } from '../steps/step';
+import { stillOfStep } from '../steps/step-stage';
+import { violationAt } from '../steps/violation-at';
+
+/** The width of a figure that cannot be measured: on a server, or in a file. */
+export const USUAL_WIDTH = 680;
+
+function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: CompiledScenario): StepPicture {
+  const expectsClient = sandbox || buttons.some(({ action }) => /^(?:write|read)\b/i.test(action));
+  return { arrangement, without, expectsClient };
+}
+
+/** The page around a figure has its title. */
+export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
+  stepsOfLesson(lesson, { usual: usualPictureOf }).map((step) =>
+    step.id === '0' ? { ...step, sentence: SILENCE } : step,
+  );
+
+/** The index of the step with this name or number; 0 is the start. */
+export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
+  name === '0' ? 0 : steps.findIndex(({ id, number }) => id === name || `${number}` === name);
+
+/** In pixels. It depends on neither the width nor the step, so the page around a figure stays put. */
+export function stageHeightOf(servers: number, arrangement: Arrangement): number {
+  if (arrangement === 'rows') return 40 + servers * (servers > 5 ? 56 : 68);
+  return servers > 5 ? 480 : servers > 3 ? 400 : 320;
+}
+
+export function stillOfFigure(step: TextStep, steps: readonly TextStep[]) {
+  const still = stillOfStep(step, steps);
+  return { ...still, broken: violationAt(still.trace, still.time) };
+}
+
+/** The sentence of a step, or its question with a line for each answer. */
+export const wordsOf = ({ sentence, question }: TextStep): string =>
+  [sentence.text, question?.sentence?.text ?? [], (question?.options ?? []).map(({ text }) => `○ ${text}`)]
+    .flat()
+    .join('\n');
+
+/** A text that names its language goes before the page around it. */
+export function figureWordsFor(lesson: Lesson, usual: FigureWords): FigureWords {
+  const { language, labels, isForeign } = voiceOf(lesson);
+  const texts = language === undefined || isForeign ? usual : figureTextsIn(language);
+  const { next, back, right, wrong } = { ...texts, ...labels };
+  return { ...texts, next, back, right, wrong, ...(isForeign && { again: '⇤', play: '▶', pause: '❚❚' }) };
+}

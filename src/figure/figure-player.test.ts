@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest';
+import { compileLesson } from '../engine/scenario-text';
+import { frameAt } from '../engine/trace/frame-at';
+import { FigurePlayer } from './figure-player';
+
+const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
+
+/** A figure in sight, with frames that the test grants. */
+function figureOf(text: string, isMotionReduced = false) {
+  const compiled = compileLesson(text);
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+  let now = 0;
+  let pending: ((now: number) => void) | null = null;
+  const player = new FigurePlayer(compiled.value, {
+    now: () => now,
+    requestFrame: (callback) => {
+      pending = callback;
+      return 1;
+    },
+    cancelFrame: () => {
+      pending = null;
+    },
+    prefersReducedMotion: () => isMotionReduced,
+  });
+  player.setSeen(true);
+  /** Returns the ids of the steps that were told. */
+  const run = (seconds = 30) => {
+    const told = [player.state().step.id];
+    for (const end = now + seconds * 1000; now < end && pending !== null; ) {
+      const frame = pending;
+      pending = null;
+      now += 50;
+      frame(now);
+      if (told.at(-1) !== player.state().step.id) told.push(player.state().step.id);
+    }
+    return told;
+  };
+  const leaders = () => {
+    const { trace, time } = player.picture();
+    return frameAt(trace, time).servers.flatMap(({ id, role, status }) =>
+      role === 'leader' && status === 'up' ? id : [],
+    );
+  };
+  return { player, run, leaders, isIdle: () => pending === null };
+}
+
+test('a step plays, and then the figure is idle', () => {
+  const { player, run, leaders, isIdle } = figureOf(STEPS);
+  expect(isIdle()).toBe(true);
+  player.next();
+  run(1);
+  expect([player.picture().move === null, leaders()]).toEqual([false, []]);
+  run();
+  expect([player.picture().move, leaders(), isIdle()]).toEqual([null, [1], true]);
+});
+
+test('with reduced motion a step fades in', () => {
+  const { player, leaders } = figureOf(STEPS, true);
+  player.next();
+  expect([leaders(), player.picture().reducedMotion]).toEqual([[1], true]);
+});
+
+test('out of sight, prose puts a figure at its step without a move', () => {
+  const { player, leaders } = figureOf(STEPS);
+  player.setSeen(false);
+  player.playStep(1);
+  expect([leaders(), player.picture().move]).toEqual([[1], null]);
+});
+
+test('a loop begins again, and does nothing while it is paused or out of sight', () => {
+  const { player, run, isIdle } = figureOf(STEPS);
+  player.setLooping(true);
+  expect(run(40).slice(0, 6)).toEqual(['0', '1', '2', '3', '0', '1']);
+  player.setSeen(false);
+  expect(isIdle()).toBe(true);
+  player.setSeen(true);
+  expect(isIdle()).toBe(false);
+  player.setLooping(false);
+  expect(isIdle()).toBe(true);
+  player.setLooping(true);
+  expect(run(20).length).toBeGreaterThan(2);
+});
+
+test('prose reaches any step from any other, also in the middle of a move', () => {
+  const { player, run } = figureOf(STEPS);
+  for (const from of player.steps.keys()) {
+    for (const to of player.steps.keys()) {
+      for (const seconds of [0.7, 30]) {
+        player.playStep(from);
+        run(seconds);
+        player.playStep(to);
+        run();
+        expect([player.state().index, player.picture().time]).toEqual([to, player.steps[to].time]);
+      }
+    }
+  }
+});
+
+test("the reader's action plays on until the cluster rests, and can be undone", () => {
+  const { player, run, leaders } = figureOf(`figure still\n${STEPS}`);
+  const counts = [1, 2, 3].map(() => {
+    player.act('crash leader');
+    run();
+    return leaders().length;
+  });
+  expect(counts).toEqual([1, 1, 0]);
+  player.act('crash leader');
+  expect(player.state().refusal?.type).toBe('noLeader');
+  player.reset();
+  expect([leaders(), player.state().refusal, player.state().step.id]).toEqual([[1], null, '3']);
+});
+
+test('"speed 2" plays a step in half the time', () => {
+  const framesOf = (options: string) => {
+    const { player, run, isIdle } = figureOf(`${options}\n${STEPS}`);
+    player.next();
+    let frames = 0;
+    for (; !isIdle(); frames++) run(0.05);
+    return frames;
+  };
+  expect(framesOf('figure speed 2') / framesOf('')).toBeCloseTo(0.5, 1);
+});
+
+test('a step plays again from its beginning', () => {
+  const { player, run, leaders } = figureOf(STEPS);
+  player.next();
+  run();
+  player.again();
+  expect(leaders()).toEqual([]);
+  expect([run(), leaders()]).toEqual([['1'], [1]]);
+});

@@ -1,0 +1,51 @@
+/** The one style sheet of all figures on a page. */
+import { tolerateTranslation } from '../ui/tolerate-translation';
+import figure from './figure.css?inline';
+import { coloursOf, STAGE_CSS } from './stage-styles';
+
+/** Our colours, each under the name `--usual-…`, for `figure.css` to fall back on. */
+function palette(): string {
+  const [light, dark] = [coloursOf('light'), coloursOf('dark')];
+  const names = Object.keys(light).filter((name) => name.startsWith('--') && name in dark);
+  const usual = (colourOf: (name: string) => string) =>
+    names.map((name) => `--usual${name.slice(1)}:${colourOf(name)};`).join('');
+  const used = names.map((name) => `${name}:var(--usual${name.slice(1)});`);
+  const terms = names.flatMap((name) => /^--term-(\d)-line$/.exec(name)?.[1] ?? []).map(termColours);
+  // `light-dark` is right before any script has run. Without it, the style of `usePageColours` tells.
+  return `.figure{${usual((name) => `light-dark(${light[name]},${dark[name]})`)}${used.join('')}${terms.join('')}}
+  @supports not (color:light-dark(red,red)){
+    .figure{${usual((name) => light[name])}}
+    .figure[style*="color-scheme: dark"]{${usual((name) => dark[name])}}
+  }`;
+}
+
+/** A mix with a property that is not set is invalid, so the usual colour stands in. */
+const termColours = (term: string) => `
+  --own-${term}-fill: color-mix(in srgb, var(--raft-term-${term}) 24%, var(--surface));
+  --own-${term}-ink: color-mix(in srgb, var(--raft-term-${term}) 35%, currentColor);
+  --term-${term}-line: var(--raft-term-${term}, var(--usual-term-${term}-line));
+  --term-${term}-fill: var(--own-${term}-fill, var(--usual-term-${term}-fill));
+  --term-${term}-ink: var(--own-${term}-ink, var(--usual-term-${term}-ink));`;
+
+export const figureCss = (): string => `${STAGE_CSS}${palette()}${figure}`;
+
+/** A sheet works only in the document whose window has made it. */
+const sheets = new WeakMap<Document, CSSStyleSheet>();
+
+/** An empty shadow root with the styles. Strict policies allow a constructed sheet, and no `<style>`. */
+export function figureRootOf(host: HTMLElement): ShadowRoot {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  if (root.adoptedStyleSheets.length > 0) return root;
+  const page = host.ownerDocument;
+  let sheet = sheets.get(page);
+  if (sheet === undefined) {
+    sheet = new (page.defaultView ?? window).CSSStyleSheet();
+    sheet.replaceSync(figureCss());
+    sheets.set(page, sheet);
+  }
+  // A server may have rendered a still into it.
+  root.replaceChildren();
+  root.adoptedStyleSheets = [sheet];
+  tolerateTranslation(root);
+  return root;
+}

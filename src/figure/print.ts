@@ -1,0 +1,92 @@
+/** On paper a figure is all its steps with their sentences, dark on light. */
+
+import type { StageTexts } from '../picture/stage/stage-types';
+import type { TextStep } from '../steps/scenario-steps';
+import { drawEachStill } from './draw-stills';
+import { stillOfFigure, wordsOf } from './figure-content';
+import { figureRootOf } from './figure-styles';
+
+/** Width by height of what a slide leaves below its heading. */
+const SLIDE_ASPECT = 2;
+
+/** As many columns as make the pictures on a slide largest. `picture`: width by height of one. */
+function columnsFor(count: number, picture: number): number {
+  const widthWith = (columns: number) => Math.min(SLIDE_ASPECT / columns, picture / Math.ceil(count / columns));
+  return Array.from({ length: count }, (_, i) => i + 1).reduce((a, b) => (widthWith(b) > widthWith(a) ? b : a));
+}
+
+/** Draws steps into a box. It does without React, which need not have rendered by the time the browser prints. */
+export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: readonly TextStep[], texts: StageTexts) {
+  const drawings = drawEachStill(
+    shown.map((step) => stillOfFigure(step, all)),
+    { texts, theme: 'light' },
+  );
+  const { width, height } = drawings[0];
+  box.style.setProperty('--columns', String(columnsFor(shown.length, width / (height * 1.25))));
+  box.style.setProperty('--width', `${width}px`);
+  box.replaceChildren(
+    ...drawings.map(({ svg }, i) => {
+      const panel = box.ownerDocument.createElement('div');
+      panel.innerHTML = svg;
+      panel.appendChild(box.ownerDocument.createElement('p')).textContent = wordsOf(shown[i]);
+      return panel;
+    }),
+  );
+}
+
+/** More steps than these cannot be read on one slide. */
+const MOST_ON_A_SLIDE = 4;
+
+/** The steps for a slide that gets only one page: the last few, and none that answers a question. */
+export function stepsForOnePage(steps: readonly TextStep[]): readonly TextStep[] {
+  const question = steps.find((step) => step.question?.options.length);
+  return question === undefined ? steps.slice(-MOST_ON_A_SLIDE) : [question];
+}
+
+/** A copy of a slide as it looks now. Its figures are plain elements, which no script brings to life again. */
+function stillCopyOf(slide: Element): Element {
+  const copy = slide.cloneNode(true) as Element;
+  const copies = copy.querySelectorAll('raftarium-figure');
+  for (const [i, { shadowRoot }] of slide.querySelectorAll('raftarium-figure').entries()) {
+    const still = slide.ownerDocument.createElement('div');
+    still.dataset.raftSlide = '';
+    figureRootOf(still).append(...[...(shadowRoot?.children ?? [])].map((child) => child.cloneNode(true)));
+    copies[i].replaceWith(still);
+  }
+  for (const source of copy.querySelectorAll('[data-raft-source], script')) source.remove();
+  return copy;
+}
+
+/** Marp prints each slide once. So while it prints, a copy of the slide stands before it for each step but the last. */
+export function printPageForEachStep(host: Element, steps: readonly TextStep[], draw: (step: TextStep) => void): void {
+  const slide = host.closest('svg[data-marpit-svg]');
+  if (slide === null) return;
+  for (const step of steps) {
+    draw(step);
+    if (step === steps.at(-1)) return;
+    const copy = stillCopyOf(slide);
+    slide.before(copy);
+    host.ownerDocument.defaultView?.addEventListener('afterprint', () => copy.remove(), { once: true });
+  }
+}
+
+/**
+ * Calls `fill` when a page is about to be printed, and `empty` afterwards. Returns a function that ends it.
+ * `hasPages` is false where a tool only takes pictures of the page in its styles for print.
+ */
+export function whilePrinting(page: Window, fill: (hasPages: boolean) => void, empty: () => void): () => void {
+  const paper = page.matchMedia('print');
+  const listening = new AbortController();
+  let isPrinting = false;
+  const follow = ({ type }: Event) => {
+    if (isPrinting && type !== 'afterprint') return;
+    isPrinting = type === 'beforeprint';
+    if (isPrinting || paper.matches) fill(isPrinting);
+    else empty();
+  };
+  page.addEventListener('beforeprint', follow, listening);
+  page.addEventListener('afterprint', follow, listening);
+  paper.addEventListener('change', follow, listening);
+  if (paper.matches) fill(false);
+  return () => listening.abort();
+}

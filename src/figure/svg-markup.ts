@@ -1,0 +1,139 @@
+/**
+ * Marks as SVG text, without a browser. Their styles become attributes, because Inkscape, LaTeX and PowerPoint know
+ * neither custom properties nor today's selectors.
+ */
+import { isValidElement, type ReactNode } from 'react';
+import { estimateTextWidth } from '../picture/primitives/geometry';
+import { coloursOf, declarationsIn, STAGE_CSS, withoutComments } from './stage-styles';
+
+type Style = Readonly<Record<string, string>>;
+
+/** What a selector can ask about. */
+interface Place {
+  readonly tag: string;
+  readonly classes: readonly string[];
+  readonly parent: Place | null;
+}
+
+interface Rule {
+  /** Compound selectors and `>`, the subject first. */
+  readonly parts: readonly string[];
+  readonly style: Style;
+}
+
+/** `a :is(b, c)` is `a b` and `a c`. */
+function spelledOut(selector: string): string[] {
+  const [, before, choices, after] = /^(.*?):is\(([^()]*)\)(.*)$/s.exec(selector) ?? [];
+  if (choices === undefined) return [selector.trim()];
+  return choices.split(',').flatMap((choice) => spelledOut(before + choice.trim() + after));
+}
+
+/** The rules of tags and classes, weakest first. The others are about pointer, focus and screen, which a file lacks. */
+function rulesOf(css: string): Rule[] {
+  const plain = withoutComments(css).replace(/@media[^{]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g, '');
+  const rules = [...plain.matchAll(/([^{};]+)\{([^{}]*)\}/g)].flatMap(([, selectors, block]) =>
+    selectors
+      .split(/,(?![^(]*\))/)
+      .flatMap(spelledOut)
+      .filter((selector) => !/[:[*]/.test(selector))
+      .map((selector) => ({ parts: (selector.match(/>|[^\s>]+/g) ?? []).toReversed(), style: declarationsIn(block) })),
+  );
+  const weight = ({ parts }: Rule) =>
+    parts.reduce((sum, part) => sum + 10 * (part.split('.').length - 1) + (/^\w/.test(part) ? 1 : 0), 0);
+  return rules.sort((a, b) => weight(a) - weight(b));
+}
+
+function matches([part, ...rest]: readonly string[], place: Place | null): boolean {
+  if (place === null) return false;
+  const [tag, ...classes] = part.split('.');
+  if ((tag !== '' && tag !== place.tag) || !classes.every((name) => place.classes.includes(name))) return false;
+  if (rest[0] === '>') return matches(rest.slice(1), place.parent);
+  for (let above = place.parent; rest.length > 0 && above !== null; above = above.parent)
+    if (matches(rest, above)) return true;
+  return rest.length === 0;
+}
+
+/** Follows `var()` to a value, or to the name of one of the theme's colours. */
+function resolved(value: string, variables: Style): string {
+  const [, name, fallback] = /^var\((--[\w-]+)(?:,\s*(.*))?\)$/.exec(value) ?? [];
+  if (name === undefined) return value;
+  const next = variables[name] ?? fallback;
+  return next === undefined ? name : resolved(next, variables);
+}
+
+export const escapeXml = (text: string): string =>
+  text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[^\P{Cc}\n\t]|[\ufffe\uffff]/gu, '\ufffd');
+
+const PAINTED = /^(?:fill|stroke|opacity|paint-order|text-anchor|font-(?:size|weight|style))/;
+/** Preact adds `class` beside `className`. */
+const PAGE_ONLY = /^(?:aria-|data-|role$|tabindex$|class$)/i;
+
+const attributeOf = (prop: string) => (prop === 'viewBox' ? prop : prop.replace(/[A-Z]/g, '-$&').toLowerCase());
+
+const kebab = (props: object): Style =>
+  Object.fromEntries(
+    Object.entries(props).flatMap(([name, value]) =>
+      value == null || PAGE_ONLY.test(name) ? [] : [[attributeOf(name), String(value)]],
+    ),
+  );
+
+/** Holds words to the width that the layout has reckoned with, in whatever font the viewer has. */
+function lengthOf(words: ReactNode, style: Style): string {
+  const size = Number.parseFloat(style['font-size']);
+  if (typeof words !== 'string' || words.length < 4 || Number.isNaN(size)) return '';
+  return ` textLength="${estimateTextWidth(words, size).toFixed(1)}" lengthAdjust="spacingAndGlyphs"`;
+}
+
+/** `auto` is light, and dark where the viewer asks for that. */
+export type DrawingTheme = 'auto' | 'light' | 'dark';
+
+let rules: readonly Rule[] | undefined;
+
+/** The content of an `<svg>` of these classes. Its components must be functions of their props, without hooks. */
+export function svgMarkup(content: ReactNode, classes: readonly string[], theme: DrawingTheme): string {
+  rules ??= rulesOf(STAGE_CSS);
+  const colours = coloursOf(theme === 'dark' ? 'dark' : 'light');
+  const dark = coloursOf('dark');
+  const darkRules = new Set<string>();
+
+  const attributesOf = (style: Style, variables: Style) => {
+    const switches: string[] = [];
+    const written = Object.entries(style).map(([name, given]) => {
+      const value = resolved(given, variables);
+      if (theme === 'auto' && Object.hasOwn(dark, value) && value.startsWith('--')) {
+        switches.push(name + value);
+        // LibreOffice applies the rules of any `@media`, but skips a selector that it does not know.
+        darkRules.add(`:is(.${name}${value}){${name}:${dark[value]}}`);
+      }
+      const plain = value.startsWith('--') ? colours[value] : value;
+      return plain === undefined ? '' : ` ${name}="${escapeXml(plain)}"`;
+    });
+    return written.join('') + (switches.length > 0 ? ` class="${switches.join(' ')}"` : '');
+  };
+
+  const write = (node: ReactNode, parent: Place, inherited: Style): string => {
+    if (Array.isArray(node)) return node.map((child) => write(child, parent, inherited)).join('');
+    if (!isValidElement<{ children?: ReactNode; className?: string; style?: object }>(node))
+      return typeof node === 'string' || typeof node === 'number' ? escapeXml(String(node)) : '';
+    // `memo` keeps its component under `type`.
+    const type = (node.type as { type?: unknown }).type ?? node.type;
+    if (typeof type === 'function') return write(type(node.props), parent, inherited);
+    const { children, className = '', style: inline = {}, ...props } = node.props;
+    if (typeof type !== 'string') return write(children, parent, inherited);
+    const place = { tag: type, classes: className.split(' '), parent };
+    const matching = rules?.filter(({ parts }) => matches(parts, place)) ?? [];
+    const style: Style = Object.assign({}, ...matching.map((rule) => rule.style), kebab(inline));
+    if (style.visibility === 'hidden' || place.classes.includes('hit')) return '';
+    const only = (names: RegExp) => Object.fromEntries(Object.entries(style).filter(([name]) => names.test(name)));
+    const variables = { ...inherited, ...only(/^--/) };
+    const painted = { ...kebab(props), ...only(PAINTED) };
+    const attributes = attributesOf(painted, variables) + (type === 'text' ? lengthOf(children, painted) : '');
+    const inside = write(children, place, variables);
+    return inside === '' ? `<${type}${attributes}/>` : `<${type}${attributes}>${inside}</${type}>`;
+  };
+
+  const markup = write(content, { tag: 'svg', classes, parent: null }, {});
+  return theme === 'auto'
+    ? `<style>@media (prefers-color-scheme:dark){${[...darkRules].join('')}}</style>${markup}`
+    : markup;
+}

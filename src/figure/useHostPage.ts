@@ -1,0 +1,76 @@
+import { type RefObject, useState } from 'react';
+import type { Lesson } from '../engine/scenario-text';
+import type { FigureWords } from '../i18n/figure-texts';
+import { useBrowserLayoutEffect } from '../ui/useBrowserLayoutEffect';
+import { indexOfStep } from './figure-content';
+import type { FigurePlayer } from './figure-player';
+import { drawSheet, printPageForEachStep, stepsForOnePage, whilePrinting } from './print';
+import { letProseDrive } from './prose';
+import { fillSlide, hasPageForEachStep, isExportOfSlidev, letDeckDrive, slideOf } from './slides';
+
+export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+
+/** The step that scrolling last chose. A figure that is moved hears it again, though the reader has not scrolled. */
+const scrolledTo = new WeakMap<FigurePlayer, string>();
+
+/** Lets the page around a figure drive it, size it and print it. */
+export function useHostPage(
+  figure: RefObject<HTMLElement | null>,
+  lesson: Lesson,
+  player: FigurePlayer,
+  texts: FigureWords,
+) {
+  const [isOnSlide, setOnSlide] = useState(false);
+  const [isSteppedByDeck, setSteppedByDeck] = useState(false);
+  useBrowserLayoutEffect(() => {
+    const element = figure.current as HTMLElement;
+    const { host } = element.getRootNode() as ShadowRoot;
+    const { play } = lesson.scenes[0].figure;
+    const { steps } = player;
+    const slide = slideOf(host);
+    setOnSlide(slide !== null);
+    host.toggleAttribute('data-raft-slide', slide !== null);
+
+    const sight = new IntersectionObserver((entries) => player.setSeen(entries[entries.length - 1].isIntersecting));
+    sight.observe(element);
+    if (play === 'loop' && steps.length > 1 && !prefersReducedMotion()) player.setLooping(true);
+
+    const sheet = element.querySelector('.figure__sheet') as HTMLElement;
+    const draw = (...shown: typeof steps) => drawSheet(sheet, shown, steps, texts.stage);
+    const print = (hasPages = false) => {
+      if (play === 'still' || hasPageForEachStep(host)) return draw(player.state().step);
+      draw(...(slide === null ? steps : stepsForOnePage(steps)));
+      if (hasPages) printPageForEachStep(host, steps, draw);
+    };
+    if (isExportOfSlidev(host)) {
+      sheet.classList.add('is-shown');
+      print();
+    }
+
+    const ends = [
+      letProseDrive({
+        host,
+        title: lesson.title,
+        play: (id, isPressed) => {
+          if (isPressed) player.setSeen(true);
+          else if (scrolledTo.get(player) === id) return;
+          else scrolledTo.set(player, id);
+          const index = indexOfStep(steps, id);
+          if (index < 0) console.warn(`Raftarium: ${texts.noStep(id, steps[steps.length - 1].number)}`);
+          else if (isPressed || player.state().step !== steps[index]) player.playStep(index);
+        },
+      }),
+      whilePrinting(host.ownerDocument.defaultView ?? window, print, () => {
+        if (!isExportOfSlidev(host)) sheet.replaceChildren();
+      }),
+      slide && fillSlide(slide),
+      slide && play === 'steps' ? letDeckDrive(host, player, () => setSteppedByDeck(true)) : null,
+    ];
+    return () => {
+      for (const end of ends) end?.();
+      sight.disconnect();
+      player.setSeen(false);
+    };
+  }, [player, lesson, texts]);
+  return { isOnSlide, isSteppedByDeck };
+}

@@ -1,0 +1,24 @@
+import { describe, expect, test } from 'vitest';
+import { planMove, planRewind } from '../../steps/move';
+import {
+  CORE_CHAPTER_IDS,
+  LAPTOP_STAGE,
+  motionFaultsOfChapter,
+  PHONE_STAGE,
+  STAGED_CHAPTER_IDS,
+} from '../../testing/chapter-films';
+
+describe.each(STAGED_CHAPTER_IDS)('every step of %s can be followed', (id) => {
+  // The quick tests play the core chapters on a laptop.
+  test.runIf(!CORE_CHAPTER_IDS.includes(id))('on a laptop', async () => {
+    expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
+  });
+
+  test('on a phone', async () => {
+    expect(await motionFaultsOfChapter(id, PHONE_STAGE, planMove)).toEqual([]);
+  });
+
+  test('backwards', async () => {
+    expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, (step, next) => planRewind(next, step))).toEqual([]);
+  });
+});

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import type { Mark } from '../../picture/stage/marks';
+import { planMove } from '../../steps/move';
+import type { Step } from '../../steps/step';
+import {
+  CORE_CHAPTER_IDS,
+  filmOf,
+  LAPTOP_STAGE,
+  motionFaultsOfChapter,
+  stepsOfChapter,
+} from '../../testing/chapter-films';
+import { type Film, findMotionFaults } from '../../testing/find-motion-faults';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
+
+test.each(sampleUnlessFull(CORE_CHAPTER_IDS, 1))('every step of %s can be followed frame by frame', async (id) => {
+  expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
+});
+
+test.each(sampleUnlessFull(['log-replication', 'partition'], 1))(
+  'a frame of %s does not depend on the frames before it',
+  async (id) => {
+    const steps = await stepsOfChapter(id);
+    for (const [i, step] of steps.slice(1).entries()) {
+      const move = planMove(steps[i], step);
+      const played = filmOf(move, steps, LAPTOP_STAGE);
+      for (let frame = 0; frame * 20 < move.duration; frame++) {
+        const marks = played(frame * 20);
+        if (frame % 17 !== 16) continue;
+        // A copy of the run has a trace of its own, of which nothing is remembered.
+        const run = { ...step.run };
+        const copies = steps.map((other) => (other.run === step.run ? { ...other, run } : other));
+        const alone = filmOf({ ...move, from: copies[i], to: copies[i + 1] }, copies, LAPTOP_STAGE);
+        expect(marks, `${step.id} at ${frame * 20} ms`).toEqual(alone(frame * 20));
+      }
+    }
+  },
+);
+
+test('heartbeats are slow enough to be followed where a step is about them', async () => {
+  const steps = await stepsOfChapter('log-replication');
+  const at = steps.findIndex(({ id }) => id === 'pulse');
+  const durationOf = (about: Step['about']) => planMove(steps[at - 1], { ...steps[at], about }).duration;
+  expect(durationOf({ heartbeats: true })).toBeGreaterThan(durationOf({}) + 500);
+});
+
+function squeezed<M extends Mark>(mark: M): M {
+  if (mark.type === 'envelope') return { ...mark, entries: mark.entries.map(squeezed) };
+  return mark.type === 'entry' ? { ...mark, width: 14 } : mark;
+}
+
+test.each<[string, (mark: Mark) => Mark[]]>([
+  ['tally 1 copies 2 is in both stills, but not between them', (mark) => (mark.type === 'tally' ? [] : [mark])],
+  ['server 2 jumps', (mark) => [mark.key === 'server 2' ? { ...mark, x: mark.x + 40 } : mark]],
+  ['x←1 travels, but cannot be read', (mark) => [squeezed(mark)]],
+])('the check finds that %s', async (fault, spoil) => {
+  const steps = await stepsOfChapter('log-replication');
+  const at = steps.findIndex(({ id }) => id === 'check');
+  const move = planMove(steps[at - 1], steps[at]);
+  const film = filmOf(move, steps, LAPTOP_STAGE);
+  const spoilt: Film = (elapsed) => (elapsed > 600 && elapsed < 700 ? film(elapsed).flatMap(spoil) : film(elapsed));
+  expect(findMotionFaults(spoilt, move.duration, LAPTOP_STAGE)).toEqual([fault]);
+});

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { SECOND } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { CHAPTER_LIST_TEXTS } from '../../i18n';
+import { TOURS } from '../../lessons/tours/catalogue';
+import { planMove } from '../../steps/move';
+import { readingTimeOf } from '../../steps/pacing';
+import { stepsWithWord } from '../../steps/step';
+import { stillsOfChapter } from '../../testing/chapter-films';
+import { runToTakeOver } from '../reader/take-over';
+import { loadTour } from './load-lesson';
+
+const tour = await loadTour('en', 'tour');
+const stepWith = (word: string, cue: string) => stepsWithWord(tour, word).filter(({ id }) => id === cue)[0];
+
+test.each(TOURS)('the catalogue tells the truth about $id', async ({ id, steps: count, thumbnailCue }) => {
+  for (const language of ['en', 'zh-CN']) {
+    const { title, steps } = await loadTour(language, id);
+    expect([title, steps.length]).toEqual([(await CHAPTER_LIST_TEXTS.load(language))[id].title, count]);
+    expect(steps.map((step) => step.id)).toContain(thumbnailCue);
+  }
+});
+
+test.each(['en', 'zh-CN'])('in %s the first tour plays by itself in less than ten minutes', async (language) => {
+  const { steps } = await loadTour(language, 'tour');
+  const lengths = steps.map(
+    (step, i) => readingTimeOf(step.sentence.text) + (i === 0 ? 0 : planMove(steps[i - 1], step).duration),
+  );
+  expect(lengths.reduce((sum, ms) => sum + ms)).toBeLessThan(10 * 60_000);
+});
+
+test('the candidate that refuses its vote says so, and why', async () => {
+  const still = (await stillsOfChapter('tour', 'en')).find(({ id }) => id === 'refused');
+  const cards = still?.marks.flatMap((mark) => (mark.type === 'card' ? `${mark.card.title}: ${mark.card.reason}` : []));
+  expect(cards).toEqual(['S2 denies S3 its vote: S3’s log ends at entry 1, mine at 2']);
+});
+
+test('the reader’s word takes the place of the tea, and trades places with a word of the story', () => {
+  expect(stepWith(' $& ', 'remembers').sentence.text).toBe('The server remembers “$&”.');
+  const { sentence, picture } = stepWith('milk', 'overwritten');
+  expect(picture?.words).toEqual({ tea: 'milk', milk: 'tea' });
+  expect(sentence.text).toMatch(/“milk” replaces .*“tea”/);
+});
+
+test('whoever takes over in the middle of the split vote gets a cluster that elects a leader', () => {
+  const tie = stepWith('', 'tie');
+  const { servers } = frameAt(createTrace(runToTakeOver(tour, tie, tie.time).run), tie.time + 3 * SECOND);
+  expect(servers.slice(1).map(({ role }) => role)).toEqual(['leader', 'follower']);
+});

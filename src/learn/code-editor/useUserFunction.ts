@@ -1,0 +1,84 @@
+/** Runs and fuzzes a user function, and holds the outcome. */
+import { useEffect, useState } from 'react';
+import { useAppStore } from '../../store';
+import {
+  type ConsoleLine,
+  type FunctionFuzzResult,
+  type UserFunctionSource,
+  userFunctionDemoRun,
+} from '../../user-code/rules';
+import type { UserFunctionOutcome } from './UserFunctionOutcomeMessage';
+import { createUserCodeWorker } from './user-code-worker';
+import { createUserFunctionCluster, toUserFunctionFault } from './user-function-cluster';
+import { validateFuzzResult } from './validate-worker-output';
+
+/** The number of random runs when fuzzing. */
+const RUNS = 1000;
+
+/**
+ * Runs the code: in the cluster on stage, or in a thousand others.
+ *
+ * @param isTrusted it plays at once; code from a link waits for a click
+ */
+export function useUserFunction(written: UserFunctionSource, isTrusted: boolean, onJudged: (isRight: boolean) => void) {
+  const store = useAppStore();
+  const [result, setResult] = useState<UserFunctionOutcome | null>(null);
+  const [printed, setPrinted] = useState<readonly ConsoleLine[]>([]);
+  const [thread] = useState(createUserCodeWorker);
+  const [cluster] = useState(() =>
+    createUserFunctionCluster(store, thread, { onFault: setResult, onPrinted: setPrinted }),
+  );
+  const [job, setJob] = useState<{ cancel(): void } | null>(null);
+  useEffect(() => {
+    const stop = cluster.start();
+    return () => {
+      stop();
+      thread.close();
+      store.pause();
+    };
+  }, [cluster, thread, store]);
+  const play = () =>
+    void cluster.play(written).then((started) => started && setResult({ type: 'playing', ...started }));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the page opens.
+  useEffect(() => {
+    // The stage may still have the run of the page before.
+    store.openRun(userFunctionDemoRun(written.id), 0);
+    store.setAuto(true);
+    if (isTrusted) play();
+  }, []);
+  const stop = () => {
+    job?.cancel();
+    setJob(null);
+    setResult(null);
+  };
+  // A verdict on the earlier text would be taken for one on the new text.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: when the text changes.
+  useEffect(() => {
+    if (job !== null) stop();
+  }, [written.source]);
+  /** Plays what the search found, or a new cluster in which nothing goes wrong. */
+  const watch = (found: FunctionFuzzResult) => {
+    if (found.type === 'failed') return;
+    const run = 'run' in found ? found.run : undefined;
+    const from = 'because' in found ? Math.max(0, found.because.at - 40_000) : 0;
+    void cluster.play(written, run, from);
+  };
+  const hunt = () => {
+    cluster.reset(written);
+    setResult({ type: 'searching', done: 0, all: RUNS });
+    const search = thread.start('fuzzUserFunction', [{ ...written, seed: 1, runs: RUNS }], {
+      watch: (done) => setResult({ type: 'searching', done, all: RUNS }),
+    });
+    setJob(search);
+    search.result
+      .then(([told]) => {
+        const found = validateFuzzResult(told);
+        setJob(null);
+        setResult(found);
+        onJudged(found.type === 'right');
+        watch(found);
+      })
+      .catch((error: Error) => error.name !== 'Cancelled' && setResult(toUserFunctionFault(error)));
+  };
+  return { result, printed, hunt, stop, watch, play };
+}

@@ -1,0 +1,73 @@
+/** What an editor shows of a text while it is being typed. */
+import { type NotApplicable, tableOfFrame } from '../../engine/log-questions';
+import {
+  compileLesson,
+  type Lesson,
+  type LogTable,
+  linesOf,
+  parseLesson,
+  type ScenarioError,
+} from '../../engine/scenario-text';
+import { isLinkCut } from '../../engine/sim/cluster-state';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
+import { stepsOfLesson, type TextStep } from '../../steps/scenario-steps';
+import { plainSentence } from '../../steps/step';
+import { traceOfStep } from '../../steps/step-stage';
+
+export interface ScenarioPreview {
+  readonly lesson: Lesson;
+  /** The first of each scene shows its table as it is typed. */
+  readonly steps: readonly TextStep[];
+}
+
+export interface ReadText {
+  /** If a line cannot be carried out, what happens before it. Null if the text cannot be read. */
+  readonly preview: ScenarioPreview | null;
+  readonly error: ScenarioError | null;
+}
+
+export function previewOf(text: string): ReadText {
+  const whole = compileLesson(text);
+  if (whole.ok) return { preview: withSteps(whole.value), error: null };
+  const { error } = whole;
+  const beginning = linesOf(text)
+    .slice(0, error.line - 1)
+    .join('\n');
+  const before = parseLesson(text).ok ? compileLesson(beginning) : null;
+  return { preview: before?.ok ? withSteps(before.value) : null, error };
+}
+
+function withSteps(lesson: Lesson): ScenarioPreview {
+  const parsed = parseLesson(lesson.text);
+  const all = stepsOfLesson(lesson);
+  const steps = lesson.scenes.flatMap((scene, i): TextStep[] => {
+    const [first, ...rest] = all.filter((step) => step.scene === scene);
+    const setup = parsed.ok ? parsed.value.scenes[i].setup.at(0) : undefined;
+    const line = i === 0 ? null : scene.line;
+    if (setup === undefined) return [{ ...first, line }, ...rest];
+    const { run, picture, number } = first;
+    const sentence = plainSentence(lesson.title ?? '');
+    const table = { id: 'table', run, scene, number, picture, line, sentence, time: scene.tableAt };
+    return [table, { ...first, line: setup.line }, ...rest];
+  });
+  return { lesson, steps };
+}
+
+/** The step that a line belongs to. */
+export const stepIndexOfLine = (steps: readonly TextStep[], line: number): number =>
+  Math.max(
+    0,
+    steps.findLastIndex((step) => step.line !== null && step.line <= line),
+  );
+
+/** The questions ignore cuts, which must be said where the picture shows one. */
+export const hasCutLink = ({ servers, network }: Frame): boolean =>
+  servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));
+
+/** What the questions are about at a step. A typed table leaves terms and votes open; a cluster that has run does not. */
+export function tableAtStep(step: TextStep): LogTable | NotApplicable {
+  const { table: typed, tableAt } = step.scene;
+  const table = tableOfFrame(frameAt(traceOfStep(step), step.time));
+  return typeof table !== 'string' && step.time === tableAt ? typed : table;
+}

@@ -1,0 +1,80 @@
+/** A step of a lesson: one large picture, one sentence below it, and what the reader may do. */
+import './reader.css';
+import { type ReactNode, useSyncExternalStore } from 'react';
+import { TOUR_TEXTS, useTexts } from '../../i18n';
+import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
+import { SentenceText } from '../../steps/SentenceText';
+import { StepQuestion } from '../../steps/StepQuestion';
+import { toldStepIndex } from '../../steps/step';
+import type { StepPlayer } from '../../steps/step-player';
+import { MAX_WORD_LENGTH } from '../../store/stored-keys';
+import { DisabledRulesNote } from '../../views/DisabledRulesNote';
+import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
+import { focusNext } from './ReaderControls';
+import { useInvitation } from './useInvitation';
+
+interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
+  readonly player: StepPlayer;
+  readonly word: string;
+  readonly onWord: (word: string) => void;
+  /** Below the sentence. */
+  readonly children?: ReactNode;
+}
+
+export function LessonScene({ player, view, word, onWord, children }: LessonSceneProps) {
+  const { app, pages } = useTexts();
+  const texts = useTexts(TOUR_TEXTS);
+  const position = useSyncExternalStore(player.subscribe, player.position);
+  const { id, sentence, question, usualWord, voice } = player.steps[toldStepIndex(position)];
+  const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
+  const spans = sentence.spans.map((span) => ({ ...span, text: withUnbrokenNumbers(span.text) }));
+  const goOn = () => {
+    player.next();
+    focusNext();
+  };
+  const { hint, ...handlers } = useInvitation(player, goOn);
+  return (
+    <div className="tour__main" lang={voice?.language}>
+      <section className={`tour__stage${handlers.onCut ? ' is-cutting' : ''}`} aria-label={app.regions.stage}>
+        <LiveStage {...{ player, view }} selection={null} onSelect={undefined} {...handlers} />
+      </section>
+      {player.steps.some(({ run }) => run.config.options.off.length > 0) && (
+        <div className="tour__rules">
+          <DisabledRulesNote className="tour__off" voice={voice} />
+        </div>
+      )}
+      <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
+        <p className="tour__sentence" data-longest={longest} aria-live="polite" aria-atomic="true">
+          <span key={id}>
+            <SentenceText sentence={{ ...sentence, spans }} target="_blank" />
+            {question?.sentence && <span className="unseen"> {question.sentence.text}</span>}
+          </span>
+        </p>
+        <div className="tour__hand">
+          <StepQuestion player={player} onAnswered={focusNext} />
+          {usualWord !== undefined && (
+            <input
+              className="input"
+              translate="no"
+              aria-label={texts.word}
+              placeholder={usualWord}
+              value={word}
+              maxLength={MAX_WORD_LENGTH}
+              autoComplete="off"
+              enterKeyHint="send"
+              onChange={({ target }) => onWord(target.value)}
+              // No form: a sandboxed frame may not submit one.
+              onKeyDown={(event) => {
+                if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+                event.preventDefault();
+                goOn();
+              }}
+            />
+          )}
+          {hint !== undefined && !voice?.isForeign && <p role="status">{hint}</p>}
+          {children}
+        </div>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+import { useCallback, useSyncExternalStore } from 'react';
+import { useAppStore } from '../../store';
+import { type OwnTextsProps, ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
+import { LazyUserProtocolRunner } from './LazyUserProtocolRunner';
+
+/** Provides texts in the wording of the current run's protocol, and runs it if a reader wrote it. */
+export function CurrentProtocolTextsProvider({ children, first }: OwnTextsProps) {
+  const store = useAppStore();
+  // Pages open their run during render, when other components must not be updated.
+  const subscribe = useCallback((listener: () => void) => store.subscribe(() => queueMicrotask(listener)), [store]);
+  const protocol = useSyncExternalStore(subscribe, () => store.getState().session.trace.kit.id);
+  return (
+    <ProtocolTextsProvider protocol={protocol} first={first}>
+      {children}
+      {protocol === 'own' ? <LazyUserProtocolRunner /> : null}
+    </ProtocolTextsProvider>
+  );
+}

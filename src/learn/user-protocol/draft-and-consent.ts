@@ -1,0 +1,39 @@
+/** The draft of the user protocol, saved on the device, and which code the reader has allowed to run. */
+import { createStore } from 'zustand/vanilla';
+import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
+import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import type { UserCodeError } from '../../user-code/rules';
+
+const KEY = 'raftarium.protocol';
+
+export function loadProtocolDraft(): string | null {
+  try {
+    return browserStorage('localStorage')?.getItem(KEY) ?? null;
+  } catch {
+    return null;
+  }
+}
+
+export const saveProtocolDraft = (source: string): void => saveToStorage('localStorage', KEY, source);
+
+/** What is wrong with the code; `lost`: it did not answer. */
+export type UserProtocolFault = UserCodeError | 'lost';
+
+interface ConsentState {
+  /** The compressed sources that the reader has allowed to run, until the tab closes. */
+  readonly allowed: readonly string[];
+  /** Why the current run cannot continue. */
+  readonly fault: UserProtocolFault | null;
+}
+
+export const userProtocolStore = createStore<ConsentState>(() => ({ allowed: [], fault: null }));
+
+/** Allows a source to run, and returns it compressed. */
+export function allowUserCode(source: string): string {
+  const code = compressUserCode(source);
+  userProtocolStore.setState(({ allowed }) => ({ allowed: [...allowed, code], fault: null }));
+  return code;
+}
+
+export const isUserCodeAllowed = (code: string, { allowed }: Pick<ConsentState, 'allowed'>): boolean =>
+  allowed.includes(code) || decompressUserCode(code) === loadProtocolDraft();

@@ -1,0 +1,75 @@
+/** Drives the current run and the compared branch with the user protocol, recording again after each change. */
+
+import { cacheRecordedCalls, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-call-cache';
+import { hasServerStarted } from '../../engine/protocols/user-defined/user-protocol-kit';
+import { decompressUserCode } from '../../engine/share/compress-text';
+import { type AnyRun, type Microseconds, SECOND } from '../../engine/sim';
+import type { AppState, AppStore } from '../../store';
+import type { WorkerPool } from '../../workers';
+import { userCodeWorkerFaultOf } from '../code-editor/user-code-worker';
+import type { UserProtocolFault } from './draft-and-consent';
+import { validateUserProtocolWorkerOutput } from './validate-worker-output';
+
+/** How far ahead of the play head to record, and when to record more: a video needs the next eight seconds. */
+const LOOKAHEAD = 12 * SECOND;
+const NEAR = 8 * SECOND;
+
+/** Returns a function that ends it. */
+export function runUserProtocolInStore(
+  store: AppStore,
+  thread: WorkerPool,
+  onFault: (fault: UserProtocolFault) => void,
+): () => void {
+  let isBusy = false;
+  /** Runs whose code has failed, so there is nothing more to record. */
+  const ended = new Set<AnyRun>();
+
+  const tell = async (run: AnyRun, until: Microseconds): Promise<UserProtocolFault | null> => {
+    const since = recordedCallsOf(run).until;
+    const source = decompressUserCode(run.config.code ?? '') ?? '';
+    const [told] = await thread.start('recordUserProtocol', [{ run, source, since, until }]).result;
+    const { error, ...known } = validateUserProtocolWorkerOutput(run, told);
+    cacheRecordedCalls(known, since);
+    return error;
+  };
+
+  /** What needs further recording. Only the current run's code has the reader's consent. */
+  const nextOf = ({ session: { run, branches }, view }: AppState): AnyRun | undefined => {
+    const time = store.goal() ?? store.time();
+    const beside = branches.filter(({ id }) => id === view.comparedTo).map((branch) => branch.run);
+    return [run, ...beside].find(
+      (one) =>
+        run.config.code !== undefined &&
+        one.config.code === run.config.code &&
+        !ended.has(one) &&
+        time >= recordedCallsOf(one).until - NEAR,
+    );
+  };
+
+  const follow = () => {
+    const { run, trace } = store.getState().session;
+    // Undoing an early action returns to a run from before its start was recorded.
+    if (trace.horizon === 0 && recordedCallsOf(run).until >= 0 && !hasServerStarted(trace.head.hosts[0] as never))
+      store.amend(run);
+    const next = isBusy ? undefined : nextOf(store.getState());
+    if (next === undefined) return;
+    isBusy = true;
+    const go = (fault: UserProtocolFault | null) => {
+      isBusy = false;
+      if (fault !== null) ended.add(next);
+      // The reader may have gone on meanwhile.
+      if (store.getState().session.run !== run) follow();
+      else {
+        store.amend(run);
+        if (fault !== null) onFault(fault);
+      }
+    };
+    tell(next, (store.goal() ?? store.time()) + LOOKAHEAD).then(
+      go,
+      (error: Error) => error.name !== 'Cancelled' && go(userCodeWorkerFaultOf(error)),
+    );
+  };
+  const stop = store.subscribe(follow);
+  follow();
+  return stop;
+}

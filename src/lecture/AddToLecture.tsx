@@ -1,0 +1,174 @@
+/** “Add to a lecture”, offered in a chapter, at a challenge and in the sandbox. */
+import '../views/layout/panels.css';
+import { type ReactNode, useState } from 'react';
+import { LECTURE_LIMITS, type LectureStep } from '../engine/share/lecture-file';
+import { LECTURE_EDITOR_TEXTS, useTexts } from '../i18n';
+import { useAppState, useAppStore } from '../store';
+import { useIsViewingRecording } from '../store/commands/command-hooks';
+import { parseRoute } from '../store/route';
+import { Button, Dialog, FieldGroup, SelectField, useStoreSelector } from '../ui';
+import { lectureStepOfRun, lectureStepsOfBookmarks, lectureStepsOfChapter } from './plan/create-lecture-steps';
+import { getSavedLectureStore } from './saved-lectures';
+
+interface StepsOffered {
+  readonly label: string;
+  /** Rejects if they cannot be loaded. */
+  readonly steps: () => Promise<readonly LectureStep[]>;
+}
+
+interface AddToLectureProps {
+  readonly onClose: () => void;
+}
+
+/** The step that the page shows, or its whole chapter. */
+export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps & { readonly chapter: string }) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const [cue] = useState(cueOfPage);
+  const whole = async () => lectureStepsOfChapter(chapter);
+  const one = async () => (await whole()).filter((step, i) => (cue === null ? i === 0 : step.cue === cue));
+  return (
+    <Framed onClose={onClose}>
+      <AddToLectureForm
+        offers={[
+          { label: texts.thisStep, steps: one },
+          { label: texts.wholeChapter, steps: whole },
+        ]}
+        onClose={onClose}
+      />
+    </Framed>
+  );
+}
+
+/** The address always names the step on stage. */
+function cueOfPage(): string | null {
+  const route = parseRoute(window.location.hash);
+  return route?.page === 'story' ? route.cue : null;
+}
+
+interface AddChallengeProps extends AddToLectureProps {
+  readonly challenge: string;
+  readonly variant: number;
+}
+
+export function AddChallengeToLecture({ challenge, variant, onClose }: AddChallengeProps) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const steps = async () => [{ type: 'challenge', challenge, variant } as const];
+  return (
+    <Framed onClose={onClose}>
+      <AddToLectureForm offers={[{ label: texts.thisChallenge, steps }]} onClose={onClose} />
+    </Framed>
+  );
+}
+
+export function AddScenarioToLecture({ text, onClose }: AddToLectureProps & { readonly text: string }) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const steps = async () => [{ type: 'scenario', text } as const];
+  return (
+    <Framed onClose={onClose}>
+      <AddToLectureForm offers={[{ label: texts.thisExample, steps }]} onClose={onClose} />
+    </Framed>
+  );
+}
+
+/** The instant of the sandbox, or all of its bookmarks. */
+export function AddRunToLecture({ onClose }: AddToLectureProps) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const store = useAppStore();
+  const time = useAppState((state) => state.playback.time);
+  const marks = useAppState((state) => state.session.run.bookmarks?.length ?? 0);
+  if (useIsViewingRecording()) return <p>{texts.recorded}</p>;
+  const run = () => store.getState().session.run;
+  const here = async () => [lectureStepOfRun(run(), store.time(), store.getState().session.group)];
+  const all = { label: texts.allBookmarks(marks), steps: async () => lectureStepsOfBookmarks(run()) };
+  return (
+    <AddToLectureForm
+      offers={[{ label: texts.thisMoment(time), steps: here }, ...(marks === 0 ? [] : [all])]}
+      onClose={onClose}
+    />
+  );
+}
+
+function Framed({ onClose, children }: AddToLectureProps & { readonly children: ReactNode }) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const { app } = useTexts();
+  return (
+    <Dialog title={texts.addTo} closeLabel={app.close} onClose={onClose}>
+      <div className="panel-body">{children}</div>
+    </Dialog>
+  );
+}
+
+const NEW = '';
+
+interface ChoosingProps extends AddToLectureProps {
+  readonly offers: readonly StepsOffered[];
+}
+
+/** A form to choose what to add, and to which lecture. It preselects the lecture added to last. */
+function AddToLectureForm({ offers, onClose }: ChoosingProps) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const { app } = useTexts();
+  const shelf = getSavedLectureStore();
+  const all = useStoreSelector(shelf);
+  const [chosen, setWhat] = useState(0);
+  // The bookmarks may be gone by now, with the run that had them.
+  const what = chosen < offers.length ? chosen : 0;
+  const [where, setWhere] = useState(() => all[0]?.id ?? NEW);
+  const [said, say] = useState('');
+  const [added, setAdded] = useState<{ readonly id: string; readonly label: string } | null>(null);
+  const { label, steps: loadSteps } = offers[what];
+  /** The confirmation stays until the selection changes. */
+  const isAdded = added !== null && added.id === where && added.label === label;
+  const add = async () => {
+    const steps = await loadSteps();
+    const id = where === NEW ? shelf.add({ name: texts.unnamed(all.length + 1), steps: [] }) : where;
+    const isDone = shelf.append(id, steps);
+    const lecture = shelf.getState().find((kept) => kept.id === id)?.lecture;
+    setWhere(id);
+    setAdded(isDone ? { id, label } : null);
+    if (!isDone || lecture === undefined) say(texts.faults.full(LECTURE_LIMITS.steps));
+    else say(texts.added(lecture.name, lecture.steps.length));
+  };
+  return (
+    <form
+      className="panel-stack"
+      onSubmit={(event) => {
+        event.preventDefault();
+        add().catch(() => say(app.missing.text));
+      }}
+    >
+      {offers.length === 1 ? (
+        <p>{offers[0].label}</p>
+      ) : (
+        <FieldGroup label={texts.what}>
+          {offers.map(({ label }, i) => (
+            <label key={label}>
+              <input type="radio" name="what" checked={i === what} onChange={() => setWhat(i)} /> {label}
+            </label>
+          ))}
+        </FieldGroup>
+      )}
+      <SelectField
+        label={texts.where}
+        value={where}
+        choices={[
+          ...all.map(({ id, lecture }) => ({ value: id, label: lecture.name })),
+          { value: NEW, label: texts.toNew },
+        ]}
+        onChange={setWhere}
+      />
+      <div className="wrap">
+        {/* One button, so that it keeps the focus. */}
+        <Button type={isAdded ? 'button' : 'submit'} variant="primary" onClick={isAdded ? onClose : undefined}>
+          {isAdded ? texts.goOn : texts.addLink}
+        </Button>
+        {isAdded ? (
+          <a className="button" href={`#teach=${where}`}>
+            {texts.edit}
+          </a>
+        ) : null}
+      </div>
+      <p role="status">{isAdded || added === null ? said : ''}</p>
+    </form>
+  );
+}

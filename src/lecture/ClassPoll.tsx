@@ -1,0 +1,208 @@
+/** Asks the class a question of a lecture: by phone, or by counting hands. Then shows who thinks what. */
+import './class-poll.css';
+import { useEffect, useState } from 'react';
+import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
+import { LoadBoundary } from '../store/loading/LoadBoundary';
+import { Button } from '../ui';
+import { CueLines } from './CueWords';
+import { classPollStateOf } from './class-poll-state';
+import { useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
+import { projectionOf } from './phone-mirroring';
+import { type ClassPollQuestion, pollBarLengths } from './poll';
+import type { PollTally } from './sync/class-messages';
+import { displayUrl, useLecturerState } from './sync/lecturer-client';
+
+interface HallProps {
+  readonly poll: ClassPollQuestion;
+  /** The slide's default lines, shown while there are no votes. */
+  readonly lines: readonly string[];
+  /** The answer is revealed: bars mark it, and phones show the run. */
+  readonly isRevealed: boolean;
+}
+
+/** The hall sees these, so they follow the labels of a lesson. */
+function usePollWords(): ClassPollTexts {
+  const words = useTexts(CLASS_POLL_TEXTS);
+  const { labels = {}, isForeign = false } = useToldCue().voice ?? {};
+  const { ask = words.ask, hands = words.hands, results: show = words.show } = labels;
+  const signs = {
+    again: `↻ ${ask}`,
+    vote: (round: number) => `${round}.`,
+    answered: (count: number, all: number) => `${count} / ${all}`,
+  };
+  return { ...words, ask, hands, show, ...(isForeign && signs) };
+}
+
+/** What there is to choose from, or who chose what. */
+export const ClassPoll = (props: HallProps) => (
+  <LoadBoundary fallback={() => <CueLines lines={props.lines} />}>
+    <HallContent {...props} />
+  </LoadBoundary>
+);
+
+function useVotes(poll: ClassPollQuestion) {
+  const desk = useLecturerState();
+  const { place, show } = useLectureState();
+  const { cues } = useLectureSession().plan;
+  return {
+    desk,
+    isReachable: desk?.outage === null,
+    ...classPollStateOf(poll, projectionOf(cues[place.index], cues), desk, show.hands),
+  };
+}
+
+function HallContent({ poll, lines, isRevealed }: HallProps) {
+  const words = usePollWords();
+  const { isReachable, asked, close, rounds } = useVotes(poll);
+  const mustShow = isReachable && isRevealed && asked !== null && !asked.isShown;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the answer is told.
+  useEffect(() => {
+    if (mustShow) close(true);
+  }, [mustShow]);
+  if (rounds.length === 0 || (asked?.isOpen && !isRevealed)) return <CueLines lines={lines} />;
+  return <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} words={words} />;
+}
+
+/** The buttons to ask the class, on the slide or in the presenter window. */
+export const AskClassButtons = ({ poll }: { readonly poll: ClassPollQuestion }) => (
+  <LoadBoundary fallback={(failure) => failure}>
+    <AskContent poll={poll} />
+  </LoadBoundary>
+);
+
+function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
+  const words = usePollWords();
+  const session = useLectureSession();
+  const { desk, isReachable, asked, answered, isByPhone, rounds, ask, close } = useVotes(poll);
+  const [isCounting, setCounting] = useState(false);
+  const isOpen = isReachable && asked?.isOpen === true;
+  const count = (tally: PollTally) => {
+    session.count(poll.question, tally);
+    setCounting(false);
+  };
+  if (isCounting) return <HandCountForm poll={poll} words={words} onDone={count} />;
+  return (
+    <div className="hall__acts wrap">
+      {isOpen ? (
+        <>
+          <output>{words.answered(answered, desk?.phones ?? 0)}</output>
+          <Button onClick={() => close(false)}>{words.show}</Button>
+          {desk === null ? null : <span className="hall__address">{displayUrl(desk.address)}</span>}
+        </>
+      ) : (
+        <>
+          {!isReachable ? null : (
+            <Button variant={rounds.length === 0 ? 'primary' : 'outline'} onClick={ask}>
+              {isByPhone ? words.again : words.ask}
+            </Button>
+          )}
+          {isByPhone ? null : (
+            <Button onClick={() => setCounting(true)}>{rounds.length === 0 ? words.hands : words.again}</Button>
+          )}
+        </>
+      )}
+    </div>
+  );
+}
+
+/** More choices than this leave little room for the logs. */
+const CHOICES_MOST = 7;
+
+const longOf = ({ parts }: ClassPollQuestion): string =>
+  parts.flatMap(({ choices }) => choices).length > CHOICES_MOST ? ' is-long' : '';
+
+interface BarsProps extends Pick<HallProps, 'poll' | 'isRevealed'> {
+  readonly rounds: readonly PollTally[];
+  readonly words: ClassPollTexts;
+}
+
+/** How many chose what; two votes side by side. */
+function Bars({ poll, rounds, isRevealed, words }: BarsProps) {
+  const shown = rounds.slice(-2);
+  return (
+    <div className={`hall__bars${longOf(poll)}`}>
+      {poll.parts.map(({ label, choices, answer }, part) => (
+        <table key={label}>
+          <caption>{label}</caption>
+          {shown.length < 2 ? null : (
+            <thead>
+              <tr>
+                <td />
+                {shown.map((_, i) => {
+                  const round = rounds.length - shown.length + i + 1;
+                  return (
+                    <th key={round} scope="col">
+                      {words.vote(round)}
+                    </th>
+                  );
+                })}
+              </tr>
+            </thead>
+          )}
+          <tbody>
+            {choices.map((choice, place) => (
+              <tr key={choice} className={isRevealed && answer.includes(place) ? 'is-right' : undefined}>
+                <th scope="row">
+                  {choice}
+                  {isRevealed && answer.includes(place) ? <span className="unseen"> {words.right}</span> : null}
+                </th>
+                {pollBarLengths(shown.map((tally) => tally[part])).map((bars, round) => (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: rounds keep their order.
+                  <td key={round}>
+                    <span className="hall__bar">
+                      <span style={{ width: `${80 * bars[place]}%` }} />
+                      {shown[round][part][place]}
+                    </span>
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </div>
+  );
+}
+
+interface HandCountFormProps extends Pick<BarsProps, 'poll' | 'words'> {
+  readonly onDone: (tally: PollTally) => void;
+}
+
+/** Without a network the lecturer types the hands that they counted. */
+function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
+  return (
+    <form
+      className={`hall__hands${longOf(poll)}`}
+      onSubmit={(event) => {
+        event.preventDefault();
+        const fields = new FormData(event.currentTarget);
+        onDone(
+          poll.parts.map(({ choices }, part) => choices.map((_, place) => Number(fields.get(`${part}.${place}`)))),
+        );
+      }}
+    >
+      {poll.parts.map(({ label, choices }, part) => (
+        <fieldset key={label}>
+          <legend>{label}</legend>
+          {choices.map((choice, place) => (
+            <label key={choice}>
+              {choice}
+              <input
+                className="input"
+                type="number"
+                name={`${part}.${place}`}
+                aria-label={words.handsFor(choice)}
+                min={0}
+                max={9999}
+                defaultValue={0}
+              />
+            </label>
+          ))}
+        </fieldset>
+      ))}
+      <Button type="submit" variant="primary">
+        {words.show}
+      </Button>
+    </form>
+  );
+}

@@ -1,0 +1,26 @@
+import { LECTURE_TEXTS, useTexts } from '../i18n';
+import { useToldCue } from './lecture-hooks';
+import { CurrentStateQrCode } from './qr/CurrentStateQrCode';
+import { QrCode } from './qr/QrCode';
+import { displayUrl, useLecturerState } from './sync/lecturer-client';
+
+/** A QR code with which the audience can open this instant. In a class they join it, which shows the same. */
+export function LectureQrOverlay() {
+  const words = useTexts(LECTURE_TEXTS);
+  const room = useLecturerState()?.address;
+  const isForeign = useToldCue().voice?.isForeign;
+  const title = room === undefined ? words.qrTitle : words.qrRoom;
+  return (
+    <div className="slide__qr" role="status" aria-label={title}>
+      {room === undefined ? (
+        <CurrentStateQrCode tooLong={words.qrTooLong} />
+      ) : (
+        <div className="qr-place">
+          <QrCode text={room} tooLong="" />
+          <p className="slide__room">{displayUrl(room)}</p>
+        </div>
+      )}
+      {isForeign ? null : <p>{title}</p>}
+    </div>
+  );
+}

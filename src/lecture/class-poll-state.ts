@@ -1,0 +1,86 @@
+/** A class poll on a question of a lecture, and how a presenter's remote steps through it. */
+import { useLayoutEffect } from 'react';
+import type { LectureSession } from './lecture-session';
+import type { LectureOverlayState } from './overlay-state';
+import { type ProjectedRunState, projectionOf, writeLook } from './phone-mirroring';
+import type { ClassPollQuestion } from './poll';
+import { type ActivePollQuestion, LOOK_MAX, OWN_POLL_LIMITS, type OwnPollWording } from './sync/class-messages';
+import { type LecturerState, sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
+
+/** What the class has been asked, and its votes so far: by phone, or else by hand. */
+export function classPollStateOf(
+  poll: ClassPollQuestion,
+  slide: ProjectedRunState,
+  desk: LecturerState | null,
+  hands: LectureOverlayState['hands'],
+) {
+  const { question, parts } = poll;
+  const asked = desk?.steering.question?.id === question ? desk.steering.question : null;
+  const begun = desk?.votes[question] ?? [];
+  // A round without an answer was no vote, and may be held again.
+  const votes = begun.filter(({ answered }) => answered > 0);
+  const steerTo = (change: Pick<ActivePollQuestion, 'round' | 'isOpen' | 'isShown'>) => {
+    const sizes = parts.map(({ choices }) => choices.length);
+    const next = { id: question, parts: sizes, ...change, wording: wordingOf(poll, change.isShown) };
+    const tell = async () => {
+      // Phones draw the run of a challenge by themselves.
+      const look = poll.text === undefined ? null : await writeLook(slide);
+      await sendPhoneDisplayState({ question: next, look: look !== null && look.length <= LOOK_MAX ? look : null });
+    };
+    tell().catch(() => undefined);
+  };
+  return {
+    asked,
+    answered: begun.at(-1)?.answered ?? 0,
+    isByPhone: votes.length > 0,
+    rounds: votes.length > 0 ? votes.map(({ tally }) => tally) : (hands[question] ?? []),
+    /** Asks for the first time, or once more. */
+    ask: () => steerTo({ round: votes.length + 1, isOpen: true, isShown: false }),
+    close: (isShown: boolean) => steerTo({ round: begun.length, isOpen: false, isShown }),
+  };
+}
+
+/** Phones get the right answer only when it is told. */
+function wordingOf(
+  { text, parts: [{ choices, answer }] }: ClassPollQuestion,
+  isShown: boolean,
+): OwnPollWording | undefined {
+  if (text === undefined) return undefined;
+  return {
+    text: text.slice(0, OWN_POLL_LIMITS.text),
+    choices: choices.map((choice) => choice.slice(0, OWN_POLL_LIMITS.choice)),
+    isMultiple: answer.length > 1,
+    ...(isShown && { answer }),
+  };
+}
+
+/** In a class, the next step first closes the QR code. At a question it asks, then shows the bars, and only then goes on. */
+export function usePollRemoteControl(session: LectureSession): void {
+  const desk = useLecturerState();
+  useLayoutEffect(() => {
+    // An unreachable class server must not block the lecture.
+    if (desk?.outage !== null) return undefined;
+    session.divert(() => {
+      const { place, show, side, improvised } = session.state();
+      if (show.qr) {
+        session.controls.qr();
+        return true;
+      }
+      const cue = session.plan.cues[place.index];
+      const { poll, isQuestion } = cue;
+      if (poll === undefined || !isQuestion) return false;
+      const { asked, rounds, ask, close } = classPollStateOf(
+        poll,
+        projectionOf(cue, session.plan.cues),
+        desk,
+        show.hands,
+      );
+      const isAtQuestion = side === 0 && place.goal === null && !improvised;
+      if (asked?.isOpen) close(false);
+      else if (isAtQuestion && asked === null && rounds.length === 0) ask();
+      else return false;
+      return true;
+    });
+    return () => session.divert(null);
+  }, [session, desk]);
+}

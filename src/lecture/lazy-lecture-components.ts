@@ -1,0 +1,17 @@
+import { lazyComponent } from '../store/loading/lazy-component';
+
+// The forms of “Add to a lecture”.
+const loadForms = () => import('./AddToLecture');
+
+export const LazyAddChapterStepToLecture = lazyComponent(async () => (await loadForms()).AddChapterStepToLecture);
+export const LazyAddChallengeToLecture = lazyComponent(async () => (await loadForms()).AddChallengeToLecture);
+export const LazyAddRunToLecture = lazyComponent(async () => (await loadForms()).AddRunToLecture);
+
+/** Downloads of a lecture. */
+export const LazyLectureDownloads = lazyComponent(
+  async () => (await import('./slides/LectureDownloads')).LectureDownloads,
+);
+
+export const LazyAddScenarioToLecture = lazyComponent(
+  async () => (await import('./AddToLecture')).AddScenarioToLecture,
+);

@@ -1,0 +1,84 @@
+/**
+ * The address of a lecture names the plan, the cue, and the exact instant, so that a reload restores everything:
+ * `#lecture=<chapter>&cue=<id>&t=<ms>`, `#lecture=own&run=<run>&cue=<number>&t=<ms>` for the bookmarks of a run, or
+ * `#lecture=named&steps=<lecture>&cue=<number>&t=<ms>` for a lecture with a name. `now` is the
+ * improvised run on stage, `until` the end of the automatic cues for a run without bookmarks, `of` its scenario, `with` the channel that
+ * syncs the windows, and `role` the view of this window.
+ */
+import { formatLinkTime, parseLinkTime } from '../engine/share/link-time-format';
+import { RUN_LIMITS } from '../engine/share/run-limits';
+import type { Microseconds } from '../engine/sim';
+
+export interface LectureAddress {
+  readonly source:
+    | { readonly type: 'chapter'; readonly id: string }
+    /** A run, encoded as in a link, and the scenario that it began as. */
+    | { readonly type: 'own'; readonly run: string; readonly of?: string }
+    /** As `encodeLecture` writes it. */
+    | { readonly type: 'named'; readonly steps: string };
+  /** A cue of the chapter, or the number of a bookmark or step from 1; null: the first. */
+  readonly cue: string | null;
+  /** Null: the time of the cue. */
+  readonly time: Microseconds | null;
+  readonly now: string | null;
+  /** For a run without bookmarks; null: not set yet. */
+  readonly until: Microseconds | null;
+  readonly channel: string | null;
+  readonly role: 'presenter' | 'audience';
+}
+
+const NAME = /^[a-z0-9-]{1,60}$/;
+const CUE = /^[\p{L}\d-]{1,60}$/u;
+const SCENARIO = /^[a-z0-9/-]{1,120}$/;
+const RUN = /^[\w-]+$/;
+
+/** Returns null if the address names no lecture. Other invalid fields are ignored. */
+export function parseLectureAddress(hash: string): LectureAddress | null {
+  if (hash.length > 2 * RUN_LIMITS.link) return null;
+  const fields = new URLSearchParams(hash.replace(/^#/, ''));
+  const of = (name: string, shape: RegExp) => {
+    const text = fields.get(name);
+    return text !== null && shape.test(text) ? text : null;
+  };
+  const id = of('lecture', NAME);
+  const source = sourceOf(id, of('run', RUN), of('steps', RUN), of('of', SCENARIO));
+  if (source === null) return null;
+  return {
+    source,
+    cue: of('cue', CUE),
+    time: fields.has('t') ? parseLinkTime(fields.get('t')) : null,
+    now: of('now', RUN),
+    until: fields.has('until') ? parseLinkTime(fields.get('until')) : null,
+    channel: of('with', NAME),
+    role: fields.get('role') === 'presenter' ? 'presenter' : 'audience',
+  };
+}
+
+function sourceOf(
+  id: string | null,
+  run: string | null,
+  steps: string | null,
+  of: string | null,
+): LectureAddress['source'] | null {
+  if (id === 'own') return run === null ? null : { type: 'own', run, ...(of !== null && { of }) };
+  if (id === 'named') return steps === null ? null : { type: 'named', steps };
+  return id === null ? null : { type: 'chapter', id };
+}
+
+const firstFieldOf = (source: LectureAddress['source']): string => {
+  if (source.type === 'own') return `lecture=own&run=${source.run}${source.of === undefined ? '' : `&of=${source.of}`}`;
+  return source.type === 'named' ? `lecture=named&steps=${source.steps}` : `lecture=${source.id}`;
+};
+
+export function serializeLectureAddress({ source, cue, time, now, until, channel, role }: LectureAddress): string {
+  const fields = [
+    firstFieldOf(source),
+    cue === null ? null : `cue=${cue}`,
+    time === null ? null : `t=${formatLinkTime(time)}`,
+    now === null ? null : `now=${now}`,
+    until === null ? null : `until=${formatLinkTime(until)}`,
+    channel === null ? null : `with=${channel}`,
+    role === 'audience' ? null : `role=${role}`,
+  ];
+  return `#${fields.filter((field) => field !== null).join('&')}`;
+}

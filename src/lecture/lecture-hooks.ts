@@ -1,0 +1,125 @@
+/** React hooks for lectures: session, shortcuts, idle pointer, wake lock and title. */
+import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
+import { lectureCommandForKey, useAppStore } from '../store';
+import { uiCommandContextOf } from '../store/commands/command-hooks';
+import { toggleFullScreen } from '../ui/full-screen';
+import type { LectureSession, LectureState } from './lecture-session';
+import type { LectureCue } from './plan/lecture-plan';
+
+const SessionContext = createContext<LectureSession | null>(null);
+
+export const LectureSessionProvider = SessionContext.Provider;
+
+export function useLectureSession(): LectureSession {
+  const session = useContext(SessionContext);
+  if (session === null) throw new Error('There is no SessionProvider above this component.');
+  return session;
+}
+
+export function useLectureState(): LectureState {
+  const session = useLectureSession();
+  return useSyncExternalStore(session.subscribe, session.state);
+}
+
+/** The cue at the current instant. */
+interface CurrentCue {
+  /** Null before the first cue of the run. */
+  readonly cue: LectureCue | null;
+  /** The number of cues reached, including this one. */
+  readonly reached: number;
+  /** The run has moved on from the cue. */
+  readonly isPast: boolean;
+}
+
+export function useCurrentCue(): CurrentCue {
+  const { plan } = useLectureSession();
+  const { place, side, improvised } = useLectureState();
+  // A rewind belongs to the cue that it goes to.
+  if (place.goal !== null && place.goal < place.index)
+    return { cue: plan.cues[place.goal], reached: place.goal + 1, isPast: true };
+  const isAhead = side < 0 && !improvised;
+  return { cue: isAhead ? null : plan.cues[place.index], reached: place.index + (isAhead ? 0 : 1), isPast: side > 0 };
+}
+
+/** The cue that is being played to, if its caption comes first. An answer waits until the run has given it. */
+function useAnnouncedCue(): LectureCue | null {
+  const { cues } = useLectureSession().plan;
+  const { index, goal } = useLectureState().place;
+  return goal === null || (goal > index && cues[index].isQuestion) ? null : cues[goal];
+}
+
+/** The cue whose caption is on the slide. */
+export function useCueOfShownCaption(): Pick<CurrentCue, 'cue' | 'isPast'> {
+  const announced = useAnnouncedCue();
+  const current = useCurrentCue();
+  return announced === null ? current : { cue: announced, isPast: false };
+}
+
+/** The cue that the slide is about, even before its instant. */
+export function useToldCue(): LectureCue {
+  const { plan } = useLectureSession();
+  const { place } = useLectureState();
+  return useAnnouncedCue() ?? plan.cues[place.index];
+}
+
+const always = () => true;
+
+const AllowsContext = createContext<(id: string) => boolean>(always);
+
+export const LecturePermissionsProvider = AllowsContext.Provider;
+
+/** Whether an action is allowed here. */
+export const useLecturePermissions = () => useContext(AllowsContext);
+
+/**
+ * Handles the shortcuts of a lecture, wherever the focus is.
+ *
+ * @param allows whether an action is allowed here
+ */
+export function useLectureKeys(session: LectureSession, allows: (id: string) => boolean = always): void {
+  const store = useAppStore();
+  // Before the slide is painted, so that no key comes too early.
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const found = lectureCommandForKey(event, store.getState().settings.shortcuts);
+      if (found === null || !allows(found.entry.id)) return;
+      const isPress =
+        event.key === 'Enter' && event.target instanceof Element && event.target.closest('button, a[href]');
+      // An open panel has the keys, but for those of a remote.
+      const isInPanel = store.getState().view.panel !== null && !/^(Escape|Page)/.test(found.key);
+      if (isPress || isInPanel) return;
+      const context = { ...uiCommandContextOf(store), toggleFullScreen: fullScreen, lecture: session.controls };
+      event.preventDefault();
+      if (found.entry.enabled(context)) found.entry.run(context, found.key);
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [session, store, allows]);
+}
+
+interface KeyboardLock {
+  lock?(keys: readonly string[]): Promise<void>;
+}
+
+/**
+ * In full screen, the Keyboard Lock API delivers short presses of Esc, which some remotes send. A long press always
+ * exits.
+ */
+function fullScreen(): void {
+  toggleFullScreen();
+  const { keyboard } = navigator as Navigator & { readonly keyboard?: KeyboardLock };
+  keyboard?.lock?.(['Escape']).catch(() => undefined);
+}
+
+export function useDocumentTitle(title: string): void {
+  useEffect(() => {
+    document.title = title;
+  }, [title]);
+}
+
+/** Whether the slide asks a question, whose answer its pictures must not give away. */
+export function useIsQuestionOpenOnSlide(): boolean {
+  const { side, improvised } = useLectureState();
+  const { cue } = useCurrentCue();
+  return cue?.isQuestion === true && side === 0 && !improvised;
+}

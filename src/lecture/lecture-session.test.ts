@@ -1,0 +1,369 @@
+import fc from 'fast-check';
+import { afterEach, describe, expect, test } from 'vitest';
+import { decodeRun, encodeRun } from '../engine/share/run-link';
+import { validateAction } from '../engine/share/validate-run';
+import { createRaftRun, type Run, SECOND, withBookmarks } from '../engine/sim';
+import { createTrace, extendTrace } from '../engine/trace/trace-operations';
+import { EMBED_TEXTS } from '../i18n';
+import { polylinePath } from '../picture/primitives/polyline';
+import { stepIndexAt } from '../steps/step';
+import { createFakeEnvironment } from '../store/fake-environment';
+import { parseLectureAddress } from './lecture-address';
+import { LectureSession } from './lecture-session';
+import {
+  formatElapsed,
+  LECTURE_SYNC_PARSERS,
+  NO_LECTURE_OVERLAYS,
+  parseLectureOverlays,
+  slidePointUnderPointer,
+} from './overlay-state';
+import { loadKeyMomentCues } from './plan/auto-captions';
+import {
+  automaticCuesEndTime,
+  cueIndexAt,
+  type LecturePlan,
+  lecturePlanOfBookmarks,
+  lecturePlanOfKeyMoments,
+  withoutRepeatedNotes,
+} from './plan/lecture-plan';
+import { loadStoryPlan } from './plan/story-plan';
+import { hashStoreState } from './sync';
+
+const open: LectureSession[] = [];
+
+afterEach(() => {
+  for (const session of open.splice(0)) session.dispose();
+});
+
+/** A window opened at an address, with the history state that the browser restored. */
+function begin(plan: LecturePlan, address: string, { kept = null as unknown, reduced = false } = {}) {
+  const { store, page } = createFakeEnvironment({ hash: '#seed=0&t=0.001', reduced });
+  const around = { state: kept, address };
+  const found = parseLectureAddress(address);
+  if (found === null) throw new Error('no lecture');
+  const session = new LectureSession(
+    store,
+    plan,
+    found,
+    {
+      hidden: () => page.hidden,
+      clock: () => 1_700_000_000_000 + page.now,
+      token: () => 'abc',
+      kept,
+      replaceState: (state, next) => {
+        around.state = structuredClone(state);
+        around.address = next;
+      },
+      openWindow: () => undefined,
+      onLeave: () => () => undefined,
+    },
+    { encodeRun, decodeRun, validateAction },
+  );
+  open.push(session);
+  const digest = () => hashStoreState(store);
+  /** Reloads: only the address and its history state survive. */
+  const reload = () => begin(plan, around.address, { kept: around.state });
+  return { store, page, session, digest, around, reload, index: () => session.state().place.index };
+}
+
+async function chapterPlan(id: string): Promise<LecturePlan> {
+  const plan = await loadStoryPlan(id, 'en');
+  if (plan === null) throw new Error('no chapter');
+  return plan;
+}
+
+const marked: Run = {
+  ...createRaftRun(7),
+  bookmarks: [
+    { at: 700_000, name: 'Later', caption: 'This is told first.', notes: 'Ask the audience.' },
+    { at: 200_000, name: '', caption: 'And this after it.', notes: '' },
+    { at: 400_000, name: 'Last', caption: '', notes: '' },
+  ],
+};
+const own = lecturePlanOfBookmarks(marked, 'Mine', (name, place) => name || `Bookmark ${place}`);
+const ownAddress = `#lecture=own&run=${encodeRun(marked)}`;
+
+describe('with the four buttons of a remote', () => {
+  test('the next step waits for what comes first', async () => {
+    const { session, index } = begin(await chapterPlan('leader-election'), '#lecture=leader-election', {
+      reduced: true,
+    });
+    let votes = 1;
+    session.divert(() => votes-- > 0);
+    session.controls.next();
+    expect(index()).toBe(0);
+    session.controls.next();
+    expect(index()).toBe(1);
+  });
+
+  test('on paper, the notes of a section stand at its first step', async () => {
+    const { cues } = await chapterPlan('leader-election');
+    const [first, second, third] = cues.slice(0, 3).map((cue, i) => withoutRepeatedNotes(cue, cues[i - 1]));
+    expect(first).toBe(cues[0].notes);
+    expect(second).toBe('Raft paper, §5.2');
+    expect(third).toBe(cues[2].notes);
+  });
+
+  test('a chapter can be presented forward and back, with every cue exactly restored', async () => {
+    const plan = await chapterPlan('log-replication');
+    const lecture = begin(plan, '#lecture=log-replication');
+    const seen = [lecture.digest()];
+    const arrive = () => {
+      while (lecture.session.state().place.goal !== null) lecture.page.pass(100);
+    };
+    // To another run it cuts at once.
+    const isPlayed = (n: number) => plan.cues[n].run === plan.cues[n - 1].run;
+    for (let n = 1; n < plan.cues.length; n++) {
+      lecture.session.controls.next();
+      expect(lecture.session.state().place.goal).toBe(isPlayed(n) ? n : null);
+      arrive();
+      seen.push(lecture.digest());
+      expect(lecture.store.time()).toBe(plan.cues[n].time);
+    }
+    lecture.session.controls.next();
+    expect(lecture.index()).toBe(plan.cues.length - 1);
+    for (let n = plan.cues.length - 2; n >= 0; n--) {
+      lecture.session.controls.back();
+      arrive();
+      expect([lecture.index(), lecture.digest()]).toEqual([n, seen[n]]);
+    }
+    lecture.session.controls.back();
+    expect(lecture.index()).toBe(0);
+  });
+
+  test('it plays to the next cue and pauses exactly there', async () => {
+    const plan = await chapterPlan('log-replication');
+    const lecture = begin(plan, '#lecture=log-replication&cue=redirect');
+    lecture.session.controls.next();
+    for (let n = 0; n < 400 && lecture.session.state().place.goal !== null; n++) lecture.page.pass(16);
+    expect(lecture.store.getState().playback.playing).toBe(false);
+    expect(lecture.store.time()).toBe(plan.cues[3].time);
+  });
+
+  test('a press on the black screen only brings the picture back', () => {
+    const lecture = begin(own, ownAddress);
+    lecture.session.controls.black();
+    lecture.session.controls.next();
+    expect([lecture.session.state().show.black, lecture.index()]).toEqual([false, 0]);
+    lecture.session.controls.close();
+    expect(lecture.index()).toBe(0);
+  });
+});
+
+describe('bookmarks', () => {
+  test('are presented in their order, whatever their time', () => {
+    const lecture = begin(own, ownAddress, { reduced: true });
+    const times = [lecture.store.time()];
+    for (let n = 0; n < 2; n++) {
+      lecture.session.controls.next();
+      times.push(lecture.store.time());
+    }
+    expect(times).toEqual([700_000, 200_000, 400_000]);
+    expect(own.cues.map(({ name }) => name)).toEqual(['Later', 'Bookmark 2', 'Last']);
+  });
+
+  test('may be missing: the key moments become cues, a little beyond what was seen', async () => {
+    const run = createRaftRun(1);
+    const end = automaticCuesEndTime(run, 2 * SECOND);
+    const trace = createTrace(run);
+    extendTrace(trace, end);
+    const plan = lecturePlanOfKeyMoments(run, 'Mine', await loadKeyMomentCues(run, trace.marks, [0, end], 'en'));
+    const times = plan.cues.map(({ time }) => time);
+    expect(end).toBeGreaterThan(2 * SECOND);
+    expect(times).toEqual([0, ...new Set(trace.marks.map(({ at }) => at))]);
+    expect(plan.cues.map(({ name }) => name)).toContain((await EMBED_TEXTS.load('en')).marks.leader);
+    expect(plan.cues.every(({ explains }) => explains)).toBe(true);
+  });
+});
+
+describe('the current cue follows the play head', () => {
+  const inOrder = { ...marked, bookmarks: marked.bookmarks?.toSorted((a, b) => a.at - b.at) };
+  const plan = lecturePlanOfBookmarks(inOrder, 'Mine', (name) => name);
+  const address = `#lecture=own&run=${encodeRun(inOrder)}`;
+
+  test('during playback and after seeking', () => {
+    const { session, store, page, index } = begin(plan, address);
+    store.setRate(1);
+    store.play();
+    for (let n = 0; n < 99 && store.time() < 750_000; n++) {
+      page.pass(16);
+      expect(index()).toBe(cueIndexAt(plan.cues, store.time()));
+    }
+    expect([index(), session.state().place.goal]).toEqual([2, null]);
+    store.pause();
+    for (const time of [450_000, 200_000, 900_000, 399_999]) {
+      store.seek(time);
+      page.pass(16);
+      expect(index()).toBe(cueIndexAt(plan.cues, time));
+    }
+    session.controls.next();
+    session.controls.next();
+    expect([index(), store.time()]).toEqual([1, 400_000]);
+  });
+
+  test('back rewinds to the cue that the play head has passed', () => {
+    const { session, store, page } = begin(plan, address);
+    store.seek(300_000);
+    page.pass(16);
+    session.controls.back();
+    for (let n = 0; n < 25; n++) page.pass(16);
+    expect(store.time()).toBeGreaterThan(200_000);
+    expect(store.time()).toBeLessThan(300_000);
+    for (let n = 0; n < 25; n++) page.pass(16);
+    expect([session.state().place, store.time()]).toEqual([{ index: 0, goal: null }, 200_000]);
+  });
+
+  test('a crash on the way to a cue stays', () => {
+    const { session, store, page } = begin(plan, address);
+    session.controls.next();
+    for (let n = 0; n < 50; n++) page.pass(16);
+    store.act({ type: 'crash', server: 3 });
+    for (let n = 0; n < 600; n++) page.pass(16);
+    expect(session.state()).toMatchObject({ place: { index: 0, goal: null }, improvised: true });
+  });
+
+  test('when the lecture starts in the middle of the run', () => {
+    const from = (t: number) => {
+      const { index, store } = begin(plan, `${address}&t=${t}`);
+      return [index(), store.time()];
+    };
+    expect(from(450)).toEqual([1, 450_000]);
+    expect(from(5000)).toEqual([2, 5_000_000]);
+    // There is nothing to present before the first cue, so it starts there.
+    expect(from(100)).toEqual([0, 200_000]);
+  });
+
+  test('in presentation order, even if that differs from the order in time', () => {
+    const { cues } = own;
+    expect(cues.map(({ time }) => time)).toEqual([700_000, 200_000, 400_000]);
+    expect([300_000, 800_000].map((time) => stepIndexAt(cues, 1, time))).toEqual([1, 2]);
+    expect([650_000, 750_000].map((time) => stepIndexAt(cues, 0, time))).toEqual([0, 0]);
+    expect([300_000, 100_000].map((time) => stepIndexAt(cues, 2, time))).toEqual([1, 0]);
+  });
+});
+
+test('a run still matches the plan without its bookmarks', () => {
+  const lecture = begin(own, ownAddress, { reduced: true });
+  lecture.store.openRun(withBookmarks(marked, []), 200_000);
+  expect(lecture.session.state().improvised).toBe(false);
+  lecture.store.act({ type: 'crash', server: 3 });
+  expect(lecture.session.state().improvised).toBe(true);
+});
+
+test('it reaches a cue without animation frames', () => {
+  const lecture = begin(own, `${ownAddress}&cue=2`);
+  lecture.session.controls.next();
+  lecture.page.setHidden(true);
+  lecture.session.look();
+  expect(lecture.session.state().place).toEqual({ index: 1, goal: 2 });
+  lecture.store.seek(450_000);
+  lecture.session.look();
+  expect([lecture.session.state().place, lecture.store.time()]).toEqual([{ index: 2, goal: null }, 400_000]);
+});
+
+describe('a reload during the lecture', () => {
+  test('restores the exact instant between cues, the screen and the timer', () => {
+    const lecture = begin(own, `${ownAddress}&cue=2`);
+    lecture.session.controls.next();
+    for (let n = 0; n < 40; n++) lecture.page.pass(16);
+    lecture.store.pause();
+    lecture.session.controls.qr();
+    const again = lecture.reload();
+    expect(again.digest()).toBe(lecture.digest());
+    expect(again.store.time()).toBe(lecture.store.time());
+    expect(again.store.time()).toBeGreaterThan(200_000);
+    expect(again.index()).toBe(1);
+    expect(again.session.state().show).toEqual(lecture.session.state().show);
+    expect(again.session.state().timer.since).toBe(lecture.session.state().timer.since);
+  });
+
+  test('restores the improvised run and the way back to the plan', () => {
+    const lecture = begin(own, ownAddress, { reduced: true });
+    lecture.session.controls.next();
+    const planned = lecture.digest();
+    lecture.store.act({ type: 'crash', server: 3 });
+    lecture.store.seek(300_000);
+    expect(lecture.session.state().improvised).toBe(true);
+    const again = lecture.reload();
+    expect(again.digest()).toBe(lecture.digest());
+    expect(again.session.state().improvised).toBe(true);
+    again.session.controls.back();
+    expect([again.index(), again.digest(), again.session.state().improvised]).toEqual([1, planned, false]);
+    again.session.controls.next();
+    again.session.controls.next();
+    expect(again.store.time()).toBe(400_000);
+  });
+
+  test('ignores invalid history state', () => {
+    const kept = { lecture: { show: { black: 'yes', focus: 77, qr: false }, timer: { since: -1 } } };
+    const lecture = begin(own, `${ownAddress}&cue=77&t=900000`, { kept });
+    expect(lecture.session.state()).toMatchObject({ show: { black: false, focus: null }, timer: { since: null } });
+    expect(lecture.store.time()).toBe(700_000);
+  });
+});
+
+describe('overlays', () => {
+  test('drawings are limited in size and erased at the next cue', () => {
+    const lecture = begin(own, ownAddress, { reduced: true });
+    for (let n = 0; n < 300; n++) lecture.session.draw([[n, n]], true);
+    expect(lecture.session.state().ink.length).toBe(200);
+    lecture.session.draw(
+      [
+        [0, 0],
+        [9, 9],
+      ],
+      false,
+    );
+    expect(polylinePath(lecture.session.state().ink[199])).toBe('M0,0L9,9');
+    expect(LECTURE_SYNC_PARSERS.ink(lecture.session.state().ink)).toBeDefined();
+    lecture.session.controls.next();
+    expect(lecture.session.state().ink).toEqual([]);
+  });
+
+  test('the selected server or the leader can be enlarged', () => {
+    const lecture = begin(own, ownAddress, { reduced: true });
+    const leader = lecture.store.frame().servers.find(({ role }) => role === 'leader')?.id;
+    lecture.session.controls.focus();
+    expect(lecture.session.state().show.focus).toBe(leader);
+    lecture.session.controls.focus();
+    lecture.store.select({ type: 'server', id: 2 });
+    lecture.session.controls.focus();
+    expect(lecture.session.state().show.focus).toBe(2);
+  });
+
+  test('are validated when they come from another window', () => {
+    fc.assert(
+      fc.property(fc.anything(), (value) => {
+        for (const read of Object.values(LECTURE_SYNC_PARSERS)) read(value);
+      }),
+    );
+    const show = { black: true, focus: 3, qr: false };
+    expect(parseLectureOverlays({ ...show, more: 1 })).toEqual({ ...show, hands: {} });
+    const hands = { 'near-tie.1': [[[3, 0, 12]]] };
+    expect(parseLectureOverlays({ ...show, hands })).toEqual({ ...show, hands });
+    expect(parseLectureOverlays({ ...show, hands: { x: [[['3']]] } })).toEqual({ ...show, hands: { x: [] } });
+    expect(LECTURE_SYNC_PARSERS.place({ index: 2, goal: 'x' })).toBeUndefined();
+    expect(LECTURE_SYNC_PARSERS.ink([[[0, 1e9]]])).toBeUndefined();
+    expect(LECTURE_SYNC_PARSERS.laser([1, 2, 3])).toBeUndefined();
+  });
+
+  test('can be changed by another window, like the position; the next cue erases them', () => {
+    const lecture = begin(own, ownAddress, { reduced: true });
+    const { session } = lecture;
+    session.applyOverlays({ show: { ...NO_LECTURE_OVERLAYS, black: true, focus: 2 }, ink: [[[1, 2]]], laser: [5, 6] });
+    expect(session.state()).toMatchObject({ show: { black: true, focus: 2 }, ink: [[[1, 2]]], laser: [5, 6] });
+    session.follow({ index: 0, goal: 1 });
+    expect(session.state().ink).toEqual([[[1, 2]]]);
+    session.follow({ index: 1, goal: null });
+    expect([session.state().ink, lecture.index()]).toEqual([[], 1]);
+    // Another window controls the store.
+    expect(lecture.store.time()).toBe(700_000);
+  });
+
+  test('use coordinates relative to the picture', () => {
+    expect(slidePointUnderPointer({ left: 100, top: 50, width: 500, height: 281 }, 350, 190.5)).toEqual([500, 281]);
+    expect(slidePointUnderPointer({ left: 0, top: 0, width: 1000, height: 562 }, -5, 9999)).toEqual([0, 562]);
+    expect(polylinePath([])).toBe('');
+    expect([0, 61_000, 3_725_000, -5].map(formatElapsed)).toEqual(['00:00', '01:01', '1:02:05', '00:00']);
+  });
+});

@@ -1,0 +1,434 @@
+/**
+ * A running lecture: its position, its overlays, and its sync with other windows. A reload restores the position from
+ * the address, and the rest from the history state or another window.
+ */
+
+import { type AnyRun, type Microseconds, withBookmarks } from '../engine/sim';
+import { isRecord } from '../engine/utils';
+import type { StepPosition } from '../steps/step';
+import { createStepPlayer, type StepPlayer } from '../steps/step-player';
+import { type AppStore, type LectureControls, type LinkCodec, seekSynchronously } from '../store';
+import { storePlayback } from '../store/playback/store-playback';
+import { type LectureAddress, serializeLectureAddress } from './lecture-address';
+import {
+  LECTURE_SYNC_PARSERS,
+  type LectureOverlayState,
+  type LectureTimer,
+  MAX_PEN_STROKES,
+  MAX_STROKE_POINTS,
+  NO_LECTURE_OVERLAYS,
+  type PenStroke,
+  parseLectureOverlays,
+  type SlidePoint,
+} from './overlay-state';
+import { cueIndexAt, type LectureCue, type LecturePlan, upgradeCueAddress } from './plan/lecture-plan';
+import type { StoreSync, WindowSync } from './sync';
+import type { PollTally } from './sync/class-messages';
+
+/** The state shared by all windows besides the position. */
+interface LectureOverlays {
+  readonly show: LectureOverlayState;
+  readonly ink: readonly PenStroke[];
+  readonly laser: SlidePoint | null;
+  readonly timer: LectureTimer;
+}
+
+export interface LectureState extends LectureOverlays {
+  readonly place: StepPosition;
+  /** Whether the play head is before the cue, at it, or after it. */
+  readonly side: -1 | 0 | 1;
+  /** The active pointer tool of this window. */
+  readonly tool: 'laser' | 'ink' | null;
+  /** The run on stage differs from the plan. */
+  readonly improvised: boolean;
+  /** Whether other windows are connected, and whether they show the same. */
+  readonly others: 'none' | 'apart' | 'same';
+}
+
+/** The shortest intervals for updates of the address during playback and of the laser pointer, in real milliseconds. */
+const ADDRESS_INTERVAL = 500;
+const LASER_INTERVAL = 30;
+
+/** Browser services, which tests replace. */
+export interface LectureEnvironment {
+  readonly hidden: () => boolean;
+  /** Milliseconds since 1970. */
+  readonly clock: () => number;
+  readonly token: () => string;
+  readonly replaceState: (state: unknown, address: string) => void;
+  /** The history state from before a reload. */
+  readonly kept: unknown;
+  readonly openWindow: (address: string, name: string) => void;
+  /** Whether this window decides when a cue is reached, if windows outside the lecture follow it too. */
+  readonly drivesPlayback?: () => boolean;
+  /** Called when there is no further cue in that direction. */
+  readonly onEnd?: (direction: -1 | 1) => void;
+  /** Opens the next chapter in this window, with the history state that goes on there. */
+  readonly openChapter?: (address: string, state: unknown) => void;
+  /** Adds a listener for leaving or reloading the page; returns a function that removes it. */
+  readonly onLeave: (listener: () => void) => () => void;
+}
+
+export class LectureSession {
+  readonly plan: LecturePlan;
+  readonly source: LectureAddress['source'];
+  /** Pictures read its progress. Move it through `controls`. */
+  readonly player: StepPlayer<LectureCue>;
+  private readonly store: AppStore;
+  private readonly address: LectureAddress;
+  private readonly environment: LectureEnvironment;
+  private readonly runs: ReturnType<typeof runTexts>;
+  private readonly listeners = new Set<() => void>();
+  private readonly endings: readonly (() => void)[];
+  private current: LectureState;
+  /** The name of the sync channel of this lecture's windows; null: there is only this one. */
+  private channel: string | null;
+  private sync: WindowSync | null = null;
+  private following: StoreSync | null = null;
+  private detour: (() => boolean) | null = null;
+  private addressedAt = Number.NEGATIVE_INFINITY;
+  private laserAt = Number.NEGATIVE_INFINITY;
+  private isOver = false;
+
+  constructor(
+    store: AppStore,
+    plan: LecturePlan,
+    address: LectureAddress,
+    environment: LectureEnvironment,
+    links: LinkCodec,
+  ) {
+    this.store = store;
+    this.plan = plan;
+    this.source = address.source;
+    this.address = address;
+    this.environment = environment;
+    this.channel = address.channel;
+    this.runs = runTexts(links.encodeRun);
+    const first = firstPlace(plan, address, links);
+    this.player = createStepPlayer(storePlayback(store, this.runs.isSame), plan.cues, {
+      first: first.index,
+      tracksPlayhead: true,
+      drivesPlayback: () => (this.following?.drivesPlayback() ?? true) && (environment.drivesPlayback?.() ?? true),
+    });
+    if (first.now !== null) store.openRun(first.now, 0);
+    if (first.time !== null) seekSynchronously(store, first.time);
+    const saved = readSaved(environment.kept);
+    this.current = { ...saved, ...this.position(), ink: [], laser: null, tool: null, others: 'none' };
+    this.endings = [
+      store.subscribeTime(() => this.put(this.position())),
+      environment.onLeave(() => this.sync?.leave()),
+      this.player.subscribe((own) => this.moved(own)),
+      store.subscribe(({ playback }) => {
+        this.put(this.position());
+        if (!playback.playing || store.now() - this.addressedAt >= ADDRESS_INTERVAL) this.save();
+      }),
+    ];
+    this.connect().catch(() => undefined);
+    this.save();
+  }
+
+  readonly state = (): LectureState => this.current;
+
+  readonly subscribe = (listener: () => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
+
+  private position(): Pick<LectureState, 'place' | 'side' | 'improvised'> {
+    const place = this.player.position();
+    return {
+      place,
+      side: Math.sign(this.store.time() - this.plan.cues[place.index].time) as LectureState['side'],
+      improvised: this.isImprovised(),
+    };
+  }
+
+  private isImprovised(): boolean {
+    return !this.runs.isSame(this.store.getState().session.run, this.plan.cues[this.player.position().index].run);
+  }
+
+  private put(fields: Partial<LectureState>): void {
+    const before = this.current;
+    const names = Object.keys(fields) as (keyof LectureState)[];
+    if (names.every((name) => fields[name] === before[name])) return;
+    this.current = { ...before, ...fields };
+    for (const listener of this.listeners) listener();
+  }
+
+  /** Changes what all windows show. */
+  private share(fields: Partial<LectureOverlays>): void {
+    this.put(fields);
+    this.sync?.set(fields);
+    this.save();
+  }
+
+  private setShow(fields: Partial<LectureOverlayState>): void {
+    this.share({ show: { ...this.current.show, ...fields } });
+  }
+
+  private addressNow(role = this.address.role): string {
+    const { index, goal } = this.current.place;
+    // A reload does not go on with a rewind.
+    const rewound = goal !== null && goal < index ? this.plan.cues[goal] : null;
+    return serializeLectureAddress({
+      ...this.address,
+      cue: (rewound ?? this.plan.cues[index]).id,
+      time: rewound?.time ?? this.store.time(),
+      now: this.isImprovised() ? this.runs.textOf(this.store.getState().session.run) : null,
+      channel: this.channel,
+      role,
+    });
+  }
+
+  /** For a reload. */
+  private save(): void {
+    const { show, timer } = this.current;
+    this.addressedAt = this.store.now();
+    this.environment.replaceState({ lecture: { show, timer } }, this.addressNow());
+  }
+
+  /** Called after the position changes. `own`: the change was made in this window. */
+  private moved(own: boolean): void {
+    this.put(this.position());
+    if (own) this.sync?.set({ place: this.player.position() });
+    if (own && this.current.ink.length > 0) this.share({ ink: [] });
+    this.save();
+  }
+
+  // Other windows
+
+  private async connect(): Promise<void> {
+    if (this.channel === null) return;
+    const name = `lecture.${this.channel}`;
+    // The sync code loads only when there may be another window.
+    const { createWindowSync, hashStoreState, STORE_SYNC_PARSERS, syncStoreAcrossWindows, openWindowChannel } =
+      await import('./sync');
+    const wire = this.isOver ? null : openWindowChannel(name);
+    if (wire === null) return;
+    const { store, environment } = this;
+    const sync = createWindowSync({
+      id: environment.token(),
+      role: this.address.role,
+      wire,
+      readers: { ...STORE_SYNC_PARSERS, ...LECTURE_SYNC_PARSERS, chapter: readChapter },
+      digest: () => hashStoreState(store),
+      now: () => store.now(),
+    });
+    this.sync = sync;
+    // Shares overlays and timer with a window that joins a lecture in progress.
+    const { show, timer, ink } = this.current;
+    if (timer.since !== null) sync.offer({ show, timer, ink });
+    sync.subscribe((changed) => this.handleRemoteChange(sync, changed, hashStoreState(store)));
+    this.following = syncStoreAcrossWindows(store, sync, environment.hidden);
+  }
+
+  private handleRemoteChange(sync: WindowSync, changed: readonly string[], digest: string): void {
+    const overlays = changed.filter((name) => name !== 'place' && name in LECTURE_SYNC_PARSERS);
+    this.put({
+      ...Object.fromEntries(overlays.map((name) => [name, sync.value(name)])),
+      others: othersOf(sync, digest),
+    });
+    if (changed.includes('place')) this.player.follow(sync.value('place') as StepPosition);
+    if (changed.includes('show') || changed.includes('timer')) this.save();
+    if (changed.includes('chapter')) this.turnTo(String(sync.value('chapter')));
+  }
+
+  /**
+   * Opens another chapter, at its end if the name says so. The windows switch to that chapter's channel, so that
+   * neither applies the other's stale position.
+   */
+  private turnTo(name: string): void {
+    const [id, cue = null] = name.split('/');
+    const [token, count = '0'] = this.channel?.split('-turn') ?? [];
+    const channel = token === undefined ? null : `${token}-turn${Number(count) + 1}`;
+    const there = { source: { type: 'chapter', id }, cue, time: null, now: null, until: null, channel } as const;
+    this.environment.openChapter?.(serializeLectureAddress({ ...this.address, ...there }), {
+      lecture: { show: NO_LECTURE_OVERLAYS, timer: this.current.timer },
+    });
+  }
+
+  /** The step after the last cue, or before the first. */
+  private end(direction: -1 | 1): void {
+    this.environment.onEnd?.(direction);
+    const chapter = direction > 0 ? this.plan.next?.id : this.plan.before && `${this.plan.before}/${END}`;
+    if (chapter === undefined || this.environment.openChapter === undefined) return;
+    this.sync?.set({ chapter });
+    this.turnTo(chapter);
+  }
+
+  // Keys and buttons
+
+  /** The first step starts the timer, and a step ends the black screen. */
+  private step(move: () => unknown): void {
+    if (this.current.timer.since === null) this.restartTimer();
+    if (this.current.show.black) this.setShow({ black: false });
+    else move();
+  }
+
+  readonly goTo = (index: number) => this.step(() => this.player.goTo(index));
+
+  readonly controls: LectureControls = {
+    next: () => this.step(() => this.detour?.() || this.player.next() || this.end(1)),
+    back: () => this.step(() => this.player.back() || this.end(-1)),
+    again: () => this.step(() => this.player.again()),
+    first: () => this.goTo(0),
+    last: () => this.goTo(this.plan.cues.length - 1),
+    black: () => this.setShow({ black: !this.current.show.black }),
+    presenter: () => this.openOther(),
+    focus: () => this.enlarge(),
+    laser: () => this.take('laser'),
+    ink: () => this.take('ink'),
+    wipe: () => this.share({ ink: [] }),
+    qr: () => this.setShow({ qr: !this.current.show.qr }),
+    close: () => {
+      if (this.current.tool !== null) this.take(this.current.tool);
+      if (this.current.show.qr) this.setShow({ qr: false });
+    },
+  };
+
+  /** Opens the window for the presenter, or for the audience. */
+  private openOther(): void {
+    const { address, environment } = this;
+    // The other window opens at an instant, and cannot join a move.
+    if (this.current.place.goal !== null) this.store.finishCourse();
+    if (this.sync === null) {
+      this.channel ??= environment.token();
+      this.connect().catch(() => undefined);
+      this.save();
+    }
+    const role = address.role === 'audience' ? 'presenter' : 'audience';
+    environment.openWindow(this.addressNow(role), `raftarium-${role}-${this.channel?.split('-next')[0]}`);
+  }
+
+  /** Enlarges the selected server, or else the leader; again: none. */
+  private enlarge(): void {
+    const { selection } = this.store.getState().view;
+    const { focus } = this.current.show;
+    const chosen = selection?.type === 'server' ? selection.id : null;
+    const leader = this.store.frame().servers.find(({ role, status }) => role === 'leader' && status === 'up');
+    const id = chosen ?? leader?.id ?? 1;
+    this.setShow({ focus: focus === null || (chosen !== null && focus !== id) ? id : null });
+  }
+
+  /** Toggles a pointer tool. */
+  private take(tool: 'laser' | 'ink'): void {
+    const { tool: held } = this.current;
+    if (tool === 'laser' && held === 'laser') this.share({ laser: null });
+    this.put({ tool: held === tool ? null : tool });
+  }
+
+  /** Updates the position after another window has moved; the store syncs separately. */
+  readonly follow = (place: StepPosition) => {
+    const { index } = this.current.place;
+    this.player.follow(place);
+    if (place.index !== index && this.current.ink.length > 0) this.share({ ink: [] });
+  };
+
+  /** Applies overlays from another window. */
+  readonly applyOverlays = (fields: Partial<LectureOverlays>) => {
+    this.put(fields);
+    this.sync?.set({ ...fields });
+    if (fields.show !== undefined || fields.timer !== undefined) this.save();
+  };
+
+  /** Updates the current cue; needed where no animation frames arrive. */
+  readonly look = () => {
+    this.store.stopIfArrived();
+    this.player.look();
+  };
+
+  /** Moves the laser pointer; null hides it. */
+  readonly point = (laser: SlidePoint | null) => {
+    if (laser !== null && this.store.now() - this.laserAt < LASER_INTERVAL) return;
+    this.laserAt = this.store.now();
+    this.put({ laser });
+    this.sync?.set({ laser });
+  };
+
+  /** Adds a stroke, or replaces the last one while it is being drawn. */
+  readonly draw = (stroke: PenStroke, begins: boolean) => {
+    const { ink } = this.current;
+    const before = begins ? ink.slice(1 - MAX_PEN_STROKES) : ink.slice(0, -1);
+    this.put({ ink: [...before, stroke.slice(0, MAX_STROKE_POINTS)] });
+    this.sync?.set({ ink: this.current.ink });
+  };
+
+  /** Intercepts the next step for as long as the callback returns true; null removes it. */
+  readonly divert = (detour: (() => boolean) | null) => {
+    this.detour = detour;
+  };
+
+  /** Adds the hands that were counted for a question. */
+  readonly count = (question: string, tally: PollTally) => {
+    const { hands } = this.current.show;
+    this.setShow({ hands: { ...hands, [question]: [...(hands[question] ?? []), tally] } });
+  };
+
+  readonly restartTimer = () => this.share({ timer: { since: this.environment.clock() } });
+
+  readonly dispose = () => {
+    this.isOver = true;
+    for (const end of this.endings) end();
+    this.following?.end();
+    this.sync?.close();
+    this.player.dispose();
+  };
+}
+
+interface FirstPlace {
+  readonly index: number;
+  /** The position of the play head; null: at the cue. */
+  readonly time: Microseconds | null;
+  /** The improvised run; null: none. */
+  readonly now: AnyRun | null;
+}
+
+/** Where the lecture begins: at the cue in the address, at the play head if it comes from the run itself, or at the start. */
+function firstPlace({ cues }: LecturePlan, { now, ...address }: LectureAddress, { decodeRun }: LinkCodec): FirstPlace {
+  const { cue, time } = upgradeCueAddress(cues, address);
+  const named = cues.findIndex(({ id }) => id === cue);
+  const found = named < 0 && cue === END ? cues.length - 1 : named;
+  const isFromRun = cue === null && time !== null;
+  const index = isFromRun ? cueIndexAt(cues, time) : Math.max(0, found);
+  const isReached = found >= 0 || (isFromRun && cues[index].time <= time);
+  const improvised = now === null ? null : decodeRun(now);
+  return { index, time: isReached ? time : null, now: improvised?.ok ? improvised.value : null };
+}
+
+/** A cue id in the address that stands for the last cue. */
+const END = 'end';
+
+const readChapter = (value: unknown) =>
+  typeof value === 'string' && /^[a-z0-9-]{1,60}(\/end)?$/.test(value) ? value : undefined;
+
+function othersOf(sync: WindowSync, digest: string): LectureState['others'] {
+  const peers = [...sync.peers().values()];
+  if (peers.length === 0) return 'none';
+  return peers.every((peer) => peer.digest === digest) ? 'same' : 'apart';
+}
+
+function readSaved(kept: unknown): { readonly show: LectureOverlayState; readonly timer: LectureTimer } {
+  const lecture = isRecord(kept) ? kept.lecture : null;
+  const show = isRecord(lecture) ? parseLectureOverlays(lecture.show) : undefined;
+  const timer = isRecord(lecture) ? (LECTURE_SYNC_PARSERS.timer(lecture.timer) as LectureTimer | undefined) : undefined;
+  return { show: show ?? NO_LECTURE_OVERLAYS, timer: timer ?? { since: null } };
+}
+
+// Caches the encoded text of each run.
+
+function runTexts(encodeRun: (run: AnyRun) => string) {
+  const texts = new WeakMap<AnyRun, string>();
+  const bares = new WeakMap<AnyRun, AnyRun>();
+  const textOf = (run: AnyRun): string => {
+    const known = texts.get(run) ?? encodeRun(run);
+    texts.set(run, known);
+    return known;
+  };
+  /** Compares runs without their bookmarks, which do not affect the simulation. */
+  const bare = (run: AnyRun): AnyRun => {
+    const known = bares.get(run) ?? (run.bookmarks === undefined ? run : withBookmarks(run, []));
+    bares.set(run, known);
+    return known;
+  };
+  return { textOf, isSame: (a: AnyRun, b: AnyRun): boolean => a === b || textOf(bare(a)) === textOf(bare(b)) };
+}

@@ -1,0 +1,38 @@
+/** What a lecture says of a challenge: first the question with its choices, then what happened. */
+import type { ChallengeListTexts, ChallengeTexts, Texts } from '../../i18n';
+import { createChallengeTextFormatter } from '../../learn/challenge/challenge-text-formatter';
+import type { ChallengeInstance, ChallengeQuestionPart } from '../../lessons/challenges';
+import { plainSentence } from '../../steps/step';
+import type { ClassPollQuestion } from '../poll';
+import type { LectureCue } from './lecture-plan';
+
+type CueWords = Pick<LectureCue, 'sentence' | 'lines' | 'notes' | 'name'>;
+
+export function challengeCueTexts(
+  situation: ChallengeInstance,
+  words: ChallengeTexts,
+  contents: ChallengeListTexts,
+  texts: Texts,
+): { readonly question: CueWords; readonly answer: CueWords; readonly parts: ClassPollQuestion['parts'] } {
+  const { parts, outcome } = situation;
+  const wording = createChallengeTextFormatter(situation, words, contents, texts);
+  const { asked, labelled } = texts.common;
+  const labelOf = (part: ChallengeQuestionPart) => wording.fill(words.parts[part.id]);
+  const answers = parts.map((part) => labelled(labelOf(part), wording.answer(part, part.answer)));
+  const why = wording.fill(words.why[outcome]);
+  const { question } = wording;
+  return {
+    question: {
+      sentence: plainSentence(question),
+      lines: parts.map((part) => asked(labelOf(part), part.choices.map(wording.choice))),
+      notes: [...answers, why].join('\n'),
+      name: question,
+    },
+    answer: { sentence: plainSentence(why), lines: answers, notes: '', name: why },
+    parts: parts.map((part) => ({
+      label: labelOf(part),
+      choices: part.choices.map(wording.choice),
+      answer: part.answer,
+    })),
+  };
+}

@@ -1,0 +1,191 @@
+/** Turns a saved lecture into the plan that the lecture view plays. */
+
+import { protocolInLink } from '../../engine/protocols/detect-protocol';
+import { loadProtocol } from '../../engine/protocols/kit-registry';
+import type { Sentence } from '../../engine/scenario-text';
+import {
+  decodeLecture,
+  encodeLecture,
+  type Lecture,
+  type LectureChallengeStep,
+  type LectureChapterStep,
+  type LectureRunStep,
+  type LectureScenarioStep,
+  type LectureStep,
+} from '../../engine/share/lecture-file';
+import { createRaftRun, defaultRunConfig } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { CHALLENGE_LIST_TEXTS, formatInstant, type Texts } from '../../i18n';
+import { loadChallenge } from '../../learn/challenge/load-challenge';
+import { serverNoteValues } from '../../learn/challenge/stage-overlay';
+import { storyKeyOf } from '../../learn/chapter/load-story';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../lessons/challenges';
+import { loadLevel } from '../../lessons/levels/catalogue';
+import type { StepPicture } from '../../steps/step';
+import { pictureOfRun } from '../../steps/step-stage';
+import type { LinkCodec } from '../../store';
+import { mentionsInCaption } from '../../store/texts/caption-mentions';
+import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
+import { getSavedLectureStore } from '../saved-lectures';
+import { loadAutoCaptioner } from './auto-captions';
+import { challengeCueTexts } from './challenge-cue-texts';
+import { createLectureCue, type LectureCue, type LecturePlan } from './lecture-plan';
+import { loadStoryPlan, planOfStory } from './story-plan';
+
+interface PlanContext {
+  readonly texts: Texts;
+  readonly links: Pick<LinkCodec, 'decodeRun'>;
+}
+
+/** Every cue has a run. That of a text is never drawn. */
+const NO_CLUSTER = createRaftRun(0, defaultRunConfig(3));
+
+/** The plan of a lecture in a link; null if it cannot be read or has no step. Rejects when loading fails. */
+export async function loadLinkedLecturePlan(link: string, context: PlanContext): Promise<LecturePlan | null> {
+  const found = decodeLecture(link);
+  const plan = found.ok ? await loadCustomLecturePlan(found.value, context) : null;
+  if (plan === null || plan.cues.length === 0) return null;
+  const kept = getSavedLectureStore()
+    .getState()
+    .find(({ lecture }) => encodeLecture(lecture) === link);
+  return kept === undefined ? plan : { ...plan, home: `#teach=${kept.id}` };
+}
+
+/** Steps that are not known here are left out. Rejects when loading fails. */
+export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
+  const load = createLectureStepLoader(context);
+  const all = await Promise.all(steps.map(load));
+  return { title: name, cues: all.flat().map(withoutLonePrediction) };
+}
+
+/** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
+function withoutLonePrediction(cue: LectureCue, i: number, cues: readonly LectureCue[]): LectureCue {
+  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = cue;
+  const isPaired = cues[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
+  return asks === undefined || cue.origin?.story === null || isPaired ? cue : plain;
+}
+
+/** The cues of a step: one, two for each question, those of a scenario, none if it is not known here. */
+type StepLoader = (step: LectureStep, index: number) => Promise<readonly LectureCue[]>;
+
+export function createLectureStepLoader(context: PlanContext): StepLoader {
+  const chapters = new Map<string, ReturnType<typeof loadStoryPlan>>();
+  const runs = new Map<string, ReturnType<typeof loadRun>>();
+  const scenarios = new Map<string, ReturnType<typeof loadScenario>>();
+  return async (step, index) => {
+    const id = String(index + 1);
+    const cues = await cuesOf(step, id);
+    const sentence = (await import('../../engine/scenario-text/sentences')).parseSentence(step.caption ?? '');
+    // A scenario has steps of its own, which count.
+    const further = step.type === 'scenario' ? {} : ({ continues: true } as const);
+    return cues.map((cue, i) => (i === 0 ? withWords(cue, step, sentence) : { ...cue, ...further }));
+  };
+
+  async function cuesOf(step: LectureStep, id: string): Promise<readonly LectureCue[]> {
+    switch (step.type) {
+      case 'chapter':
+        return cuesOfChapter(step, id);
+      case 'challenge':
+        return cuesOfChallenge(step, id, context.texts);
+      case 'run':
+        return cuesOfRun(step, id);
+      case 'scenario':
+        return cuesOfScenario(step, id);
+      case 'text':
+        return [{ ...createLectureCue(NO_CLUSTER, { at: 0, name: step.title }, 0), id, heading: step.title }];
+    }
+  }
+
+  async function loadScenario(text: string): Promise<readonly LectureCue[]> {
+    const [{ compileLesson }, { storyOfLesson }] = await Promise.all([
+      import('../../engine/scenario-text'),
+      import('../../steps/lesson-story'),
+    ]);
+    const compiled = compileLesson(text);
+    return compiled.ok ? (await planOfStory(storyOfLesson(compiled.value), context.texts.language)).cues : [];
+  }
+
+  async function cuesOfScenario({ text }: LectureScenarioStep, id: string): Promise<readonly LectureCue[]> {
+    const known = scenarios.get(text) ?? loadScenario(text);
+    scenarios.set(text, known);
+    return (await known).map((cue, i) => ({ ...cue, id: i === 0 ? id : `${id}-${cue.id}` }));
+  }
+
+  async function cuesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly LectureCue[]> {
+    // Cues of one run share it, so that the cluster plays from one to the next.
+    const key = storyKeyOf(chapter, cue);
+    const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, cue);
+    chapters.set(key, known);
+    return ((await known)?.cues ?? []).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
+  }
+
+  async function loadRun(link: string): Promise<ReturnType<LinkCodec['decodeRun']>> {
+    const protocol = protocolInLink(link);
+    if (protocol !== null) await loadProtocol(protocol);
+    return context.links.decodeRun(link);
+  }
+
+  async function cuesOfRun({ run: link, at, group = 1 }: LectureRunStep, id: string): Promise<readonly LectureCue[]> {
+    const known = runs.get(link) ?? loadRun(link);
+    runs.set(link, known);
+    const found = await known;
+    if (!found.ok) return [];
+    const run = found.value;
+    const said = (await loadAutoCaptioner(run, context.texts.language))(at);
+    return [{ ...createLectureCue(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
+  }
+}
+
+/** The lecturer's own words replace the caption and come before the other notes. */
+function withWords(cue: LectureCue, step: LectureStep, sentence: Sentence): LectureCue {
+  const { caption = '', notes = '', minutes } = step;
+  // A question is about all servers, whichever it names.
+  const named = cue.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
+  const name = (step.type === 'run' && step.name) || cue.heading || sentence.text || cue.name;
+  return {
+    ...cue,
+    name,
+    minutes,
+    notes: [notes, cue.notes].filter((text) => text !== '').join('\n\n'),
+    ...(caption !== '' && { sentence, about: { ...cue.about, ...named }, explains: false }),
+  };
+}
+
+/** The question on a cluster that stands still, then what happened. */
+async function cuesOfChallenge(
+  { challenge: name, variant }: LectureChallengeStep,
+  id: string,
+  texts: Texts,
+): Promise<readonly LectureCue[]> {
+  const level = await loadLevel(name);
+  if (level !== null) return (await import('./level-cues')).lectureCuesOfLevel(level, id, texts);
+  const exercise = exerciseOfChallengeId(name);
+  if (exercise !== null) return (await import('./exercise-cues')).lectureCuesOfExercise(exercise, id, texts);
+  const entry = findChallenge(name);
+  if (entry === null) return [];
+  const [{ challenge, words }, contents] = await Promise.all([
+    loadChallenge(entry, texts.language),
+    CHALLENGE_LIST_TEXTS.load(texts.language),
+  ]);
+  const situation = challengeInstanceOf(challenge, variant);
+  const { question, answer, parts } = challengeCueTexts(situation, words, contents, texts);
+  const { run, instant, play, notes } = situation;
+  const poll = { question: `${entry.id}.${variant}`, parts };
+  const base = { poll, picture: pictureOfRun(run, challenge.logs) };
+  const serverNotes = besideServers(situation, notes?.type === 'timers' ? contents.timeLeft : contents.roundTrip);
+  const asked = { ...base.picture, notes: serverNotes, isQuestion: true };
+  return [
+    { ...base, ...question, id, run, time: instant, picture: asked, isQuestion: true },
+    { ...base, ...answer, id: `${id}-answer`, run: play.run, time: play.until },
+  ];
+}
+
+function besideServers(
+  { run, instant, notes }: ChallengeInstance,
+  word: (value: number) => string,
+): StepPicture['notes'] {
+  if (notes === undefined) return undefined;
+  const values = serverNoteValues(notes, frameAt(createTrace(run), instant));
+  return values.map((value) => (value === null ? null : word(value)));
+}

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
+import { compileScenario } from '../../engine/scenario-text';
+import { decodeLecture, encodeLecture, type Lecture, lectureToJson } from '../../engine/share/lecture-file';
+import { type Run, withRecordedAction } from '../../engine/sim';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { revealDeckHtml } from '../slides/reveal-deck';
+import { lectureStepsOfFile, lectureStepsOfLinkOrText } from './create-lecture-steps';
+import { loadCustomLecturePlan } from './custom-lecture-plan';
+import { countLectureSteps, withoutSolutions } from './lecture-plan';
+import { loadLecturePlan } from './load-plan';
+
+const TEXT = `# Mine
+S1: 1 1 1 / S2: 1 2 / S3: 1 2
+? Can S1 <b>win</b>?
+- [ ] Yes
+- [x] No
+> Both **refuse**.
+S1 times out
+? Did you like it?
+- [ ] Yes
+- [ ] No
+`;
+const texts = loadAllTextsSync('en');
+const links = { decodeRun: decodeAnyRun };
+const compiled = compileScenario(TEXT);
+if (!compiled.ok) throw new Error(compiled.error.type);
+const { run, end } = compiled.value;
+
+async function planOf(presented: Run) {
+  const source = { type: 'own', run: encodeAnyRun(presented) } as const;
+  return (await loadLecturePlan({ source, cue: null, time: null, until: null }, texts, links))?.plan;
+}
+
+test('a scenario is a lecture, and each question has a cue that answers it', async () => {
+  const { title = '', cues = [] } = (await planOf(run)) ?? {};
+  expect(title).toBe('Mine');
+  expect(cues.map(({ id, sentence, lines, isQuestion }) => [id, sentence.text, lines, isQuestion])).toEqual([
+    ['1', 'Can S1 <b>win</b>?', ['A. Yes', 'B. No'], true],
+    ['2', 'Both refuse.', ['Right answer: B. No'], undefined],
+    ['3', 'Did you like it?', ['A. Yes', 'B. No'], true],
+    ['3-answer', 'Did you like it?', [], undefined],
+  ]);
+  expect(cues[1].poll).toEqual(cues[0].poll);
+  expect(cues[2].poll?.question).not.toBe(cues[0].poll?.question);
+  expect(withoutSolutions(cues).map(({ id, notes }) => id + notes)).toEqual(['1', '3']);
+  expect(revealDeckHtml({ title, cues }, 'en', false)).toContain('Can S1 &lt;b&gt;win&lt;/b&gt;?');
+});
+
+test('a scenario that somebody went on with is presented by its key moments', async () => {
+  const plan = await planOf(withRecordedAction(run, end + 1, { type: 'crash', server: 2 }));
+  expect(plan?.cues.some(({ poll }) => poll !== undefined)).toBe(false);
+});
+
+test('a file, a text and both links of a scenario are one step', async () => {
+  const step = { ok: true, steps: [{ type: 'scenario', text: TEXT }] };
+  expect(await lectureStepsOfFile(TEXT)).toMatchObject(step);
+  for (const given of [TEXT, `#example&run=${encodeAnyRun(run)}`, `#example&${new URLSearchParams({ text: TEXT })}`])
+    expect(await lectureStepsOfLinkOrText(given)).toMatchObject(step);
+});
+
+test('texts and scenarios make a lecture of version 3, which skips a faulty scenario', async () => {
+  const lecture: Lecture = {
+    name: 'Week 5',
+    steps: [
+      { type: 'text', title: 'Elections', caption: 'Who may lead?' },
+      { type: 'scenario', text: 'S1: 2 1' },
+      { type: 'scenario', text: TEXT, minutes: 3 },
+    ],
+  };
+  expect(JSON.parse(lectureToJson(lecture)).version).toBe(3);
+  expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
+  const { cues } = await loadCustomLecturePlan(lecture, { texts, links });
+  expect(cues.map(({ id }) => id)).toEqual(['1', '3', '3-2', '3-3', '3-3-answer']);
+  expect(countLectureSteps(cues)).toBe(4);
+  expect(cues[0]).toMatchObject({ heading: 'Elections', name: 'Elections', sentence: { text: 'Who may lead?' } });
+});

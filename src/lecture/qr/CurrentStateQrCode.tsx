@@ -1,0 +1,90 @@
+import './qr.css';
+import { type FormEvent, useEffect, useId, useState } from 'react';
+import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import { LECTURE_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useFrameSelector } from '../../store';
+import { Button } from '../../ui';
+import { useLecturerState } from '../sync/lecturer-client';
+import { publicPageUrl, setPublicPageUrl, toPublicUrl } from './public-url';
+import { QrCode } from './QrCode';
+
+const timeOf = (frame: Frame) => frame.time;
+
+/** Longer addresses are shortened in the text, because nobody types them. */
+const LETTERS_MOST = 160;
+
+interface CurrentStateQrCodeProps {
+  readonly tooLong: string;
+  /** From `#` on; by default that of the run on stage. */
+  readonly address?: string;
+}
+
+/** A QR code of the current instant, with its address as text. Hidden during playback. */
+export function CurrentStateQrCode({ tooLong, address }: CurrentStateQrCodeProps) {
+  const run = useAppState((state) => state.session.run);
+  const playing = useAppState((state) => state.playback.playing);
+  const time = useFrameSelector(timeOf);
+  const [known, setPage] = useState(() => publicPageUrl());
+  // Phones that are in the room have its address.
+  const room = useLecturerState()?.address;
+  const page = (room === undefined ? null : toPublicUrl(new URL('.', room).href)) ?? known;
+  useEffect(() => {
+    // The presenter may have entered the address in the other window.
+    const onStorage = () => setPage(publicPageUrl());
+    window.addEventListener('storage', onStorage);
+    return () => window.removeEventListener('storage', onStorage);
+  }, []);
+  if (page === null) return <PublicUrlPrompt onKnown={() => setPage(publicPageUrl())} />;
+  if (playing) return <div className="qr-place" />;
+  const link = address === undefined ? linkOfInstant(page, run, time) : `${page}${address}`;
+  return (
+    <div className="qr-place">
+      <QrCode text={link} tooLong={tooLong} />
+      <p className="qr-letters">{link.length > LETTERS_MOST ? `${link.slice(0, LETTERS_MOST)}…` : link}</p>
+    </div>
+  );
+}
+
+/** Asks for the public address when the page is opened from a file or localhost. */
+export function PublicUrlPrompt({ onKnown }: { readonly onKnown: () => void }) {
+  const words = useTexts(LECTURE_TEXTS);
+  const id = useId();
+  const [typed, setTyped] = useState('');
+  const [isWrong, setWrong] = useState(false);
+  const onSubmit = (event: FormEvent) => {
+    event.preventDefault();
+    const isPublic = setPublicPageUrl(typed);
+    setWrong(!isPublic);
+    if (isPublic) onKnown();
+  };
+  return (
+    <form className="qr-ask" onSubmit={onSubmit}>
+      <label htmlFor={id}>{words.qrAsk}</label>
+      <input
+        id={id}
+        className="input"
+        inputMode="url"
+        autoComplete="url"
+        placeholder="raftarium.example.org"
+        value={typed}
+        aria-invalid={isWrong}
+        aria-describedby={`${id}-wrong`}
+        onChange={(event) => setTyped(event.target.value)}
+      />
+      <p id={`${id}-wrong`} role="status">
+        {isWrong ? words.qrWrong : ''}
+      </p>
+      <Button type="submit" variant="primary">
+        {words.qrUse}
+      </Button>
+    </form>
+  );
+}
+
+// The link to the instant, without the presenter's notes
+
+const linkOfInstant = (page: string, run: AnyRun, time: Microseconds): string =>
+  `${page}#run=${encodeAnyRun(withBookmarks(run, []))}&t=${formatLinkTime(time)}`;

@@ -1,0 +1,138 @@
+/** The lectures saved on this device, in localStorage if available. Never throws. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import {
+  decodeLecture,
+  encodeLecture,
+  LECTURE_LIMITS,
+  type Lecture,
+  type LectureStep,
+  lectureFromJson,
+  lectureToJson,
+} from '../engine/share/lecture-file';
+import { isRecord } from '../engine/utils';
+import { browserStorage } from '../store/browser-storage';
+import { LECTURES_KEY as KEY } from '../store/stored-keys';
+import { randomWindowId } from './sync/window-id';
+
+export interface SavedLecture {
+  readonly id: string;
+  readonly lecture: Lecture;
+}
+
+interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'getState' | 'subscribe'> {
+  /** Puts a new lecture first, and returns its id. */
+  add(lecture: Lecture): string;
+  change(id: string, change: (lecture: Lecture) => Lecture): void;
+  /** Appends steps, and puts the lecture first, because the next step goes there too. Returns false if it is full. */
+  append(id: string, steps: readonly LectureStep[]): boolean;
+  remove(id: string): void;
+  /** Takes back the latest removal. */
+  restore(): void;
+  /** Whether the last change was saved. */
+  isSaved(): boolean;
+}
+
+/** @param storage null where it is blocked; methods may throw */
+export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setItem'> | null): SavedLectureStore {
+  const load = (): StoredLectures | null => {
+    try {
+      return storage && readShelf(storage.getItem(KEY));
+    } catch {
+      return null;
+    }
+  };
+  const first = load();
+  let saved = first !== null;
+  let removed: { readonly place: number; readonly kept: SavedLecture } | null = null;
+  const store = createStore(() => first?.lectures ?? []);
+  const set = (change: (all: readonly SavedLecture[]) => readonly SavedLecture[]) => {
+    // Another tab may have changed something.
+    const there = load();
+    const all = change(saved && there !== null ? there.lectures : store.getState());
+    try {
+      if (there !== null) storage?.setItem(KEY, writeShelf({ ...there, lectures: all }));
+      saved = there !== null;
+    } catch {
+      // Storage is full or blocked: the lectures last as long as the page.
+      saved = false;
+    }
+    store.setState(all, true);
+  };
+  return {
+    getState: store.getState,
+    subscribe: store.subscribe,
+    add: (lecture) => {
+      const id = randomWindowId();
+      set((all) => [{ id, lecture }, ...all]);
+      return id;
+    },
+    change: (id, change) =>
+      set((all) => all.map((kept) => (kept.id === id ? { id, lecture: change(kept.lecture) } : kept))),
+    append: (id, steps) => {
+      const found = store.getState().find((kept) => kept.id === id);
+      if (found === undefined || found.lecture.steps.length + steps.length > LECTURE_LIMITS.steps) return false;
+      set((all) => {
+        const { name, steps: before } = (all.find((kept) => kept.id === id) ?? found).lecture;
+        return [{ id, lecture: { name, steps: [...before, ...steps] } }, ...all.filter((kept) => kept.id !== id)];
+      });
+      return true;
+    },
+    remove: (id) =>
+      set((all) => {
+        const place = all.findIndex((kept) => kept.id === id);
+        if (place >= 0) removed = { place, kept: all[place] };
+        return all.filter((kept) => kept.id !== id);
+      }),
+    restore: () => {
+      if (removed === null) return;
+      const { place, kept } = removed;
+      removed = null;
+      set((all) => all.toSpliced(place, 0, kept));
+    },
+    isSaved: () => saved,
+  };
+}
+
+interface StoredLectures {
+  readonly lectures: readonly SavedLecture[];
+  /** What only a newer version can read, as it was saved. */
+  readonly others: readonly unknown[];
+}
+
+const writeShelf = ({ lectures, others }: StoredLectures): string =>
+  JSON.stringify([...lectures.map(({ id, lecture }) => ({ id, file: lectureToJson(lecture) })), ...others]);
+
+/** Throws if the text is no list. */
+function readShelf(text: string | null): StoredLectures {
+  const all: unknown = JSON.parse(text ?? '[]');
+  if (!Array.isArray(all)) throw new Error('not a list');
+  const read = all.map((item: unknown) => readKept(item) ?? { other: item });
+  const lectures = read.filter((one) => 'lecture' in one);
+  return {
+    // Older versions could not read runs of all protocols, and left an outdated copy behind with each change.
+    lectures: lectures.filter(({ id }, i) => lectures.findIndex((one) => one.id === id) === i),
+    others: read.flatMap((one) => ('other' in one ? [one.other] : [])),
+  };
+}
+
+function readKept(item: unknown): SavedLecture | null {
+  if (!isRecord(item) || typeof item.id !== 'string' || typeof item.file !== 'string') return null;
+  const found = lectureFromJson(item.file);
+  return found.ok ? { id: item.id, lecture: found.value } : null;
+}
+
+/** The id of the lecture in a link, which is saved unless it already is. Null if it cannot be parsed. */
+export function saveLectureFromLink(steps: string, shelf = getSavedLectureStore()): string | null {
+  const same = shelf.getState().find(({ lecture }) => encodeLecture(lecture) === steps);
+  if (same !== undefined) return same.id;
+  const read = decodeLecture(steps);
+  return read.ok ? shelf.add(read.value) : null;
+}
+
+let shared: SavedLectureStore | null = null;
+
+/** The store shared by the page. */
+export function getSavedLectureStore(): SavedLectureStore {
+  shared ??= createSavedLectureStore(browserStorage('localStorage'));
+  return shared;
+}

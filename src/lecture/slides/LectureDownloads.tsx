@@ -1,0 +1,151 @@
+/** Downloads of a lecture: slides for reveal.js, pictures for other programs, and a video. */
+import { useEffect, useRef, useState } from 'react';
+import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
+import { importLinkCodec } from '../../store';
+import { slidesAddress } from '../../store/route';
+import { canEncodeVideo, renderVideo } from '../../tools/export/render-video';
+import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
+import { Button, Checkbox, Icon } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
+import { parseLectureAddress } from '../lecture-address';
+import { type CueStill, stillOfCue } from '../PrintedCuePicture';
+import { cueNeedsFullWidth, type LectureCue, type LecturePlan } from '../plan/lecture-plan';
+import { loadLecturePlan } from '../plan/load-plan';
+import { pngOfElement } from './element-to-png';
+import { lectureVideoClipsOf } from './lecture-video-clips';
+import { withoutAnyNotes } from './reveal-deck';
+import { SLIDE_PIXEL_RATIO, SlidePicture } from './SlidePicture';
+import { zipRevealDeck, zipSlideImages } from './zip-slides';
+
+interface Shot {
+  readonly cue: LectureCue;
+  readonly still: CueStill;
+  readonly done: () => void;
+}
+
+/** The size of the video, before its own scale of 4 : 3, and of its frames. */
+const FILM = { width: 960, height: 540 };
+const FILM_SCALE = 2;
+
+/** Diagrams measure their place before they draw themselves. In milliseconds. */
+const SETTLED = 40;
+
+/** @param address of the lecture, from `#` on */
+export function LectureDownloads({ address }: { readonly address: string }) {
+  const all = useTexts();
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const studio = useRef<HTMLDivElement>(null);
+  const [shot, setShot] = useState<Shot | null>(null);
+  const [said, say] = useState('');
+  // The notes of a chapter are ours; those of a lecture may be private.
+  const [withNotes, setWithNotes] = useState(() => parseLectureAddress(address)?.source.type === 'chapter');
+  const [isBusy, setBusy] = useState(false);
+  const [isFilming, setFilming] = useState(false);
+  /** False once the video export, which takes minutes, is cancelled. */
+  const isWanted = useRef(false);
+  useEffect(
+    () => () => {
+      isWanted.current = false;
+    },
+    [],
+  );
+  const draw = async (parts: Omit<Shot, 'done'>, scale = SLIDE_PIXEL_RATIO) => {
+    await new Promise<void>((done) => setShot({ ...parts, done }));
+    if (cueNeedsFullWidth(parts.cue)) await new Promise((done) => setTimeout(done, SETTLED));
+    if (studio.current === null) throw new Error('The page was left.');
+    return pngOfElement(studio.current, scale);
+  };
+  const film = async ({ title, cues }: LecturePlan) => {
+    const shots = lectureVideoClipsOf(cues);
+    const frames = shots.flatMap(({ frames }, i) => Array<number>(frames).fill(i));
+    let drawn: { readonly shot: number; readonly picture: Uint8Array } | null = null;
+    isWanted.current = true;
+    const made = await renderVideo({
+      ...FILM,
+      count: frames.length,
+      frame: async (n) => {
+        const shot = frames[n];
+        if (drawn?.shot !== shot) {
+          const { cue, motion } = shots[shot];
+          drawn = { shot, picture: await draw({ cue, still: stillOfCue(cue, cues, motion) }, FILM_SCALE) };
+        }
+        return drawn.picture;
+      },
+      progress: (part) => {
+        say(texts.filming(Math.round(part * 100)));
+        return isWanted.current;
+      },
+    });
+    if (made !== null) downloadBlobWithSafeName(made.blob, title, made.ending);
+    say(made === null ? '' : made.ending.endsWith('zip') ? texts.framesMade(VIDEO_FRAME_MS) : texts.filmMade);
+  };
+  const make = async (what: 'slides' | 'pictures' | 'film') => {
+    const source = parseLectureAddress(address);
+    const links = await importLinkCodec();
+    const loaded = source === null ? null : await loadLecturePlan(source, all, links);
+    if (loaded === null) throw new Error('There is no such lecture.');
+    const { plan } = loaded;
+    if (what === 'film') return film(plan);
+    const pictures: Uint8Array[] = [];
+    for (const [i, cue] of plan.cues.entries()) {
+      say(texts.making(i + 1, plan.cues.length));
+      pictures.push(await draw({ cue, still: stillOfCue(cue, plan.cues) }));
+    }
+    const deck =
+      what === 'slides' ? await zipRevealDeck(withNotes ? plan : withoutAnyNotes(plan), pictures, all.language) : null;
+    const zip = deck?.zip ?? zipSlideImages(pictures);
+    downloadBlobWithSafeName(new Blob([zip as BlobPart], { type: 'application/zip' }), plan.title, `${what}.zip`);
+    const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
+    say(deck === null ? texts.picturesMade : `${deck.isLive ? texts.slidesMade : texts.slidesStill} ${aboutNotes}`);
+  };
+  const begin = (what: 'slides' | 'pictures' | 'film') => {
+    if (isBusy) return;
+    setBusy(true);
+    setFilming(what === 'film');
+    make(what)
+      .catch(() => say(texts.notMade))
+      .finally(() => {
+        setBusy(false);
+        setFilming(false);
+        setShot(null);
+      });
+  };
+  return (
+    <>
+      <div className="wrap">
+        <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('slides')}>
+          {texts.slides}
+        </Button>
+        <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('pictures')}>
+          {texts.pictures}
+        </Button>
+        <a className="button" href={slidesAddress(address)}>
+          {texts.pdf}
+        </a>
+        {isFilming ? (
+          <Button
+            onClick={() => {
+              isWanted.current = false;
+            }}
+          >
+            {texts.stopFilm}
+          </Button>
+        ) : (
+          <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('film')}>
+            {canEncodeVideo() ? texts.film : texts.frames}
+          </Button>
+        )}
+        <Checkbox label={texts.withNotes} checked={withNotes} onChange={setWithNotes} />
+      </div>
+      <p className="take-away" role="status">
+        {said || texts.slidesAbout}
+      </p>
+      {canEncodeVideo() ? null : <p className="take-away">{texts.cannotRecord}</p>}
+      {shot === null ? null : (
+        <div aria-hidden="true" inert>
+          <SlidePicture ref={studio} cue={shot.cue} still={shot.still} onDrawn={shot.done} />
+        </div>
+      )}
+    </>
+  );
+}

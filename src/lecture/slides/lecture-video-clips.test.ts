@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { loadTexts } from '../../i18n';
+import { importLinkCodec } from '../../store';
+import { parseLectureAddress } from '../lecture-address';
+import { loadLecturePlan } from '../plan/load-plan';
+import { lectureVideoClipsOf } from './lecture-video-clips';
+
+test('a film shows each step in order, and plays what lies between', async () => {
+  const address = parseLectureAddress('#lecture=leader-election');
+  if (address === null) throw new Error('There is no such chapter.');
+  const found = await loadLecturePlan(address, await loadTexts('en'), await importLinkCodec());
+  const cues = found?.plan.cues ?? [];
+  const shots = lectureVideoClipsOf(cues);
+  const standing = shots.filter(({ frames }) => frames > 1);
+  expect(standing.map(({ cue }) => cue)).toEqual(cues);
+  const moving = shots.filter(({ frames }) => frames === 1).map(({ cue }) => cue);
+  expect(moving.length).toBeGreaterThan(100);
+  for (const [i, cue] of moving.slice(1).entries()) {
+    if (cue.run === moving[i].run) expect(cue.time).toBeGreaterThanOrEqual(moving[i].time);
+  }
+  // A caption without motion is read for a few seconds.
+  expect(Math.min(...standing.map(({ frames }) => frames))).toBeGreaterThan(30);
+});

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { decodeRun } from '../../engine/share/run-link';
+import { createRaftRun } from '../../engine/sim';
+import { createLectureCue } from '../plan/lecture-plan';
+import { revealDeckHtml, withoutAnyNotes } from './reveal-deck';
+
+const run = createRaftRun(7);
+const cue = createLectureCue(run, { at: 260_500, name: 'One' }, 0, 'Is 1 < 2 & "so"?', 'Ask <b>first</b>.\nThen wait.');
+
+test('a slide has its words as text, the notes for the speaker, and the run at its instant', () => {
+  const text = revealDeckHtml({ title: 'Raft </title>', cues: [cue, { ...cue, notes: '' }] }, 'zh-CN', true);
+  expect(text).toContain('<html lang="zh-CN">');
+  expect(text).toContain('<title>Raft &lt;/title&gt;</title>');
+  expect(text).toContain('<h2>Is 1 &lt; 2 &amp; &quot;so&quot;?</h2>');
+  expect(text.match(/<aside class="notes">.*<\/aside>/g)).toEqual([
+    '<aside class="notes">Ask &lt;b&gt;first&lt;/b&gt;.<br />Then wait.</aside>',
+  ]);
+  expect(text).toContain('src="pictures/02.png"');
+  const fields = new URLSearchParams(
+    /data-live="raftarium\/embed\.html#([^"]*)"/.exec(text)?.[1].replaceAll('&amp;', '&'),
+  );
+  const [time, shown] = [fields.get('t'), fields.get('run') ?? ''];
+  expect(time).toBe('260.5');
+  expect(decodeRun(shown)).toEqual({ ok: true, value: run });
+});
+
+test('slides without notes have none, not even in the runs of their clusters', () => {
+  const marked = { ...run, bookmarks: [{ at: 0, name: '', caption: '', notes: 'Private' }] };
+  const text = revealDeckHtml(withoutAnyNotes({ title: '', cues: [{ ...cue, run: marked }] }), 'en', true);
+  expect(text).not.toContain('Then wait');
+  const shown = decodeRun(/[#;]run=([\w-]+)/.exec(text)?.[1] ?? '');
+  expect(shown).toEqual({ ok: true, value: run });
+});
+
+test('without the program of the clusters, slides keep their pictures', () => {
+  const text = revealDeckHtml({ title: '', cues: [cue] }, 'en', false);
+  expect(text).not.toContain('data-live="');
+  expect(text).toContain('src="pictures/01.png"');
+});
+
+test('a question keeps its picture, which has the times that it asks about', () => {
+  const text = revealDeckHtml({ title: '', cues: [{ ...cue, isQuestion: true }, cue] }, 'en', true);
+  expect(text.match(/class="picture"( data-live)?/g)).toEqual(['class="picture"', 'class="picture" data-live']);
+});
+
+test('no question has a live cluster, which could play the answer', () => {
+  expect(revealDeckHtml({ title: '', cues: [{ ...cue, isQuestion: true }] }, 'en', true)).not.toContain('data-live="');
+});

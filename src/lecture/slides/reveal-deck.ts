@@ -1,0 +1,88 @@
+/** A lecture as slides for reveal.js: a page that opens from its folder, without a server. */
+
+import { encodeAnyRun } from '../../engine/protocols/run-link';
+import type { Sentence } from '../../engine/scenario-text';
+import { withoutNoteLines } from '../../engine/share/note-lines';
+import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
+import { escapeHtml } from '../../engine/share/text-encoding';
+import { runOfRaftGroup, withBookmarks } from '../../engine/sim';
+import type { Language } from '../../i18n';
+import { cueNeedsFullWidth, type LectureCue, type LecturePlan, printedSentenceOf } from '../plan/lecture-plan';
+import template from './deck.html?raw';
+
+/** The picture of a slide, in the folder of the deck. */
+export const slideImageName = (place: number): string => `pictures/${String(place + 1).padStart(2, '0')}.png`;
+
+/** Longer captions get smaller letters. A CJK character counts as two. */
+export const isLongCaption = ({ sentence, asks }: LectureCue): boolean =>
+  [...sentence.text, ...(asks?.text ?? '')].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0) > 130;
+
+/** Also without the notes in bookmarks and texts, which live clusters would carry in their addresses. */
+export const withoutAnyNotes = (plan: LecturePlan): LecturePlan => ({
+  ...plan,
+  cues: plan.cues.map((cue) => ({
+    ...cue,
+    notes: '',
+    run: { ...withBookmarks(cue.run, []), text: cue.run.text && withoutNoteLines(cue.run.text) },
+  })),
+});
+
+/** @param isLive whether the folder has what live clusters need */
+export function revealDeckHtml(
+  { title, cues }: Pick<LecturePlan, 'title' | 'cues'>,
+  language: Language,
+  isLive: boolean,
+): string {
+  const slides = cues.map((cue, i) => slideOf(cue, i, language, isLive)).join('\n');
+  const parts: Readonly<Record<string, string>> = { title: escapeHtml(title), slides };
+  const page = template.replace('lang="en"', `lang="${cues[0]?.voice?.language ?? language}"`);
+  return page.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => parts[name]);
+}
+
+function slideOf(cue: LectureCue, place: number, language: Language, isLive: boolean): string {
+  const { asks, lines = [], notes, source } = cue;
+  const said = printedSentenceOf(cue);
+  const isWhole = cueNeedsFullWidth(cue);
+  // A live cluster would give an answer away.
+  const canRun = !isWhole && !cue.isQuestion;
+  const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
+  return [
+    '        <section>',
+    `          <div class="picture${isWhole ? ' is-whole' : ''}"${live}><img src="${slideImageName(place)}" alt="${escapeHtml(said.text)}" /></div>`,
+    `          <div class="${isWhole ? 'unseen' : 'words'}">`,
+    `            <h2${isLongCaption(cue) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`,
+    asks === undefined ? '' : `            <h3>${htmlOf(asks)}</h3>`,
+    lines.length === 0 ? '' : `            <ul>${lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('')}</ul>`,
+    source === undefined ? '' : `            <small>${escapeHtml(source.text)}</small>`,
+    '          </div>',
+    notes === '' ? '' : `          <aside class="notes">${escapeHtml(notes).replaceAll('\n', '<br />')}</aside>`,
+    '        </section>',
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
+}
+
+const htmlOf = ({ spans }: Sentence): string =>
+  spans
+    .map(({ text, bold, italic, code, href }) => {
+      const tags = [code && 'code', italic && 'em', bold && 'strong'].filter((tag) => tag !== undefined);
+      const marked = tags.reduce((inner, tag) => `<${tag}>${inner}</${tag}>`, escapeHtml(text));
+      return href === undefined ? marked : `<a href="${escapeHtml(href)}">${marked}</a>`;
+    })
+    .join('');
+
+/** The embed address for a slide. It is scaled by two, so that no text is below 24 pixels. */
+function liveAddress({ run, group = 1, time, picture, origin }: LectureCue, language: Language): string {
+  const address = embedRelativeUrl({
+    ...(origin?.story ? { story: origin.story } : { run: encodeAnyRun(runOfRaftGroup(run, group)) }),
+    t: origin ? { type: 'cue', id: origin.cue } : { type: 'time', at: time },
+    word: origin?.word || null,
+    views: picture?.without?.includes('logs') && !picture.isChosen ? ['cluster'] : ['cluster', 'log'],
+    narration: 'off',
+    controls: origin ? 'none' : 'min',
+    theme: 'light',
+    scale: 2,
+    lang: language,
+  });
+  return `raftarium/${address}`;
+}

@@ -1,0 +1,66 @@
+/** Packs slides and pictures of a lecture for the lecturer's own computer. */
+import { type ZipEntry, zipFiles } from '../../engine/share/zip';
+import type { Language } from '../../i18n';
+import type { LecturePlan } from '../plan/lecture-plan';
+import { revealDeckHtml, slideImageName } from './reveal-deck';
+
+/** The pictures alone, in the order of the slides. */
+export const zipSlideImages = (pictures: readonly Uint8Array[]): Uint8Array =>
+  zipFiles(pictures.map((picture, i) => [slideImageName(i).replace('pictures/', ''), picture]));
+
+interface Deck {
+  readonly zip: Uint8Array;
+  /** Whether the deck has live embeds. Their code is fetched from the site, which may be unreachable. */
+  readonly isLive: boolean;
+}
+
+/** A reveal.js deck that works without a network. Rejects if reveal.js cannot be loaded. */
+export async function zipRevealDeck(
+  plan: LecturePlan,
+  pictures: readonly Uint8Array[],
+  language: Language,
+): Promise<Deck> {
+  const [live, { default: reveal }, { default: style }, { default: notes }, { default: revealLicence }, licence] =
+    await Promise.all([
+      loadLive().catch(() => null),
+      import('../../../node_modules/reveal.js/dist/reveal.js?raw'),
+      import('../../../node_modules/reveal.js/dist/reveal.css?raw'),
+      import('../../../node_modules/reveal.js/dist/plugin/notes.js?raw'),
+      import('../../../node_modules/reveal.js/LICENSE?raw'),
+      import('../../../LICENSE?raw'),
+    ]);
+  const files: readonly ZipEntry[] = [
+    ['index.html', revealDeckHtml(plan, language, live !== null)],
+    ...pictures.map((picture, i) => [slideImageName(i), picture] as const),
+    ['LICENSE', licence.default],
+    ['reveal/reveal.js', reveal],
+    ['reveal/reveal.css', style],
+    ['reveal/notes.js', notes],
+    ['reveal/LICENSE', revealLicence],
+    ...(live ?? []),
+  ];
+  return { zip: zipFiles(files), isLive: live !== null };
+}
+
+/** The embed with all its files, which also runs from a folder. */
+async function loadLive(): Promise<readonly ZipEntry[]> {
+  const [{ default: styles }, page, names] = await Promise.all([
+    import('./live.css?raw'),
+    textOf('embed.html'),
+    textOf('embed-files.json'),
+  ]);
+  const files = ['embed-start.js', ...JSON.parse(names)].map(
+    async (name: string) => [`raftarium/${name}`, await textOf(name)] as const,
+  );
+  return [
+    ['raftarium/embed.html', page.replace('</head>', (end) => `  <link rel="stylesheet" href="live.css" />\n  ${end}`)],
+    ['raftarium/live.css', styles],
+    ...(await Promise.all(files)),
+  ];
+}
+
+async function textOf(name: string): Promise<string> {
+  const response = await fetch(name);
+  if (!response.ok) throw new Error(`${name} is missing.`);
+  return response.text();
+}

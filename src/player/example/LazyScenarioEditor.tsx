@@ -1,7 +1,0 @@
-import { lazyComponent } from '../loading/lazy-component';
-import type { ScenarioEditorProps } from './ScenarioEditor';
-
-export const LazyScenarioEditor = lazyComponent<ScenarioEditorProps>(
-  async () => (await import('./ScenarioEditor')).ScenarioEditor,
-  ({ source, children }) => <div className="write__editor">{children ?? <pre translate="no">{source}</pre>}</div>,
-);

@@ -1,7 +1,0 @@
-import { lazyComponent } from '../loading/lazy-component';
-import type { NextStepLinkProps } from './NextStepLink';
-
-/** For pages that show it only to somebody who has begun the chapters. */
-export const LazyNextStepLink = lazyComponent<NextStepLinkProps>(
-  async () => (await import('./NextStepLink')).NextStepLink,
-);

@@ -1,0 +1,106 @@
+// @vitest-environment happy-dom
+
+import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { emptyRun } from '../../engine/protocols/default-config';
+import { loadProtocol } from '../../engine/protocols/kit-registry';
+import { createRaftRun } from '../../engine/sim';
+import { DIALOG_TEXTS, LECTURE_EDITOR_TEXTS, NOTICE_TEXTS, TextsProvider } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { createFakeEnvironment } from '../../store/fake-environment';
+import { StoreProvider } from '../../store/store-hooks';
+import { createStrictRoot } from '../../testing/strict-root';
+import { violationSearchStore } from '../../tools/violation-search/search-store';
+import { ActivePanel } from './ActivePanel';
+
+const { store } = createFakeEnvironment({ reduced: true });
+const host = document.body.appendChild(document.createElement('div'));
+const root = createStrictRoot(host);
+
+beforeEach(async () => {
+  document.documentElement.dataset.motion = 'reduce';
+  await Promise.all([LECTURE_EDITOR_TEXTS, DIALOG_TEXTS, NOTICE_TEXTS].map((part) => part.load('en')));
+  store.openRun(createRaftRun(7), 0);
+  root.render(
+    <TextsProvider value={loadAllTextsSync('en')}>
+      <StoreProvider value={store}>
+        <ActivePanel onDrawCut={() => undefined} onClose={() => store.showPanel(null)} />
+      </StoreProvider>
+    </TextsProvider>,
+  );
+});
+
+afterEach(() => store.showPanel(null));
+
+afterAll(() => {
+  root.unmount();
+  store.dispose();
+});
+
+const namesSides = (servers: number) =>
+  vi.waitFor(() => expect(host.querySelectorAll('.sides li')).toHaveLength(servers), 20_000);
+
+test('a partition is made of the servers that there are', async () => {
+  store.showPanel('partition');
+  await namesSides(5);
+  store.act({ type: 'addServer' });
+  await namesSides(6);
+  store.newCluster(3);
+  await namesSides(3);
+});
+
+test('a panel closes if the next protocol has no use for it', async () => {
+  await loadProtocol('paxos');
+  store.showPanel('members');
+  await vi.waitFor(() => expect(host.querySelector('.members')).not.toBeNull(), 20_000);
+  store.openRun(emptyRun('paxos', 7, 5), 0);
+  await vi.waitFor(() => expect(store.getState().view.panel).toBeNull());
+});
+
+test('where one value is chosen once, the load of clients leads to a cluster that takes many', async () => {
+  await loadProtocol('paxos');
+  const run = emptyRun('paxos', 7, 3);
+  const options = { off: [], mode: 'one' };
+  store.openRun({ ...run, config: { ...run.config, options } }, 0);
+  store.showPanel('clients');
+  await vi.waitFor(() => expect(host.textContent).toContain('refuses every write after that'), 20_000);
+  [...host.querySelectorAll('button')].find(({ textContent }) => textContent.includes('many values'))?.click();
+  await vi.waitFor(() => expect(host.textContent).not.toContain('refuses'));
+  expect(store.getState().session.run).toMatchObject({
+    protocol: 'paxos',
+    config: { servers: 3, options: { mode: null } },
+  });
+});
+
+test('rules are named in words, without the names that they have in the code', async () => {
+  store.showPanel('rules');
+  await vi.waitFor(() => expect(host.querySelector('input[type="checkbox"]')).not.toBeNull(), 20_000);
+  const { switches } = store.getState().session.trace.kit;
+  expect(switches.filter((id) => host.textContent.includes(id))).toEqual([]);
+});
+
+test('bookmarks are offered to a lecture as long as there are any', async () => {
+  store.openRun({ ...createRaftRun(7), bookmarks: [{ at: 0, name: 'Start', caption: '', notes: '' }] }, 0);
+  store.showPanel('addToLecture');
+  const choices = () => host.querySelectorAll<HTMLInputElement>('input[type="radio"]');
+  await vi.waitFor(() => expect(choices()).toHaveLength(2), 20_000);
+  choices()[1].click();
+  await vi.waitFor(() => expect(choices()[1].checked).toBe(true));
+  store.newCluster(3);
+  await vi.waitFor(() => expect(choices()).toHaveLength(0));
+  expect(host.textContent).toContain('This moment');
+});
+
+test('a search that finds nothing leads to the prepared run', async () => {
+  const off = ['voteTwice'];
+  store.setDisabledRules(off);
+  const spies = [
+    vi.spyOn(violationSearchStore, 'searched').mockReturnValue({ protocol: 'raft', off, seed: 1 }),
+    vi.spyOn(violationSearchStore, 'state').mockReturnValue({ phase: 'none', moves: 10 }),
+  ];
+  onTestFinished(() => {
+    for (const spy of spies) spy.mockRestore();
+  });
+  store.showPanel('rules');
+  const link = () => host.querySelector('.break a')?.getAttribute('href');
+  await vi.waitFor(() => expect(link()).toBe('#scenario=break-voteTwice'), 20_000);
+});

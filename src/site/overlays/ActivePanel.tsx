@@ -1,0 +1,176 @@
+import '../../views/layout/panels.css';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import { LazyAddRunToLecture } from '../../lecture/lazy-lecture-components';
+import { StageLegend } from '../../picture/stage/StageLegend';
+import { TimelineLegend } from '../../picture/timeline/TimelineParts';
+import { commandSuitsProtocol, type PanelId, UI_COMMAND_REGISTRY, useAppState, useAppStore } from '../../store';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { BookmarksPanel } from '../../tools/bookmarks/BookmarksPanel';
+import { BranchesPanel } from '../../tools/branches/BranchesPanel';
+import { BreakpointsPanel } from '../../tools/breakpoints/BreakpointsPanel';
+import { ClientsPanel } from '../../tools/panels/ClientsPanel';
+import { ClockAndDiskPanel } from '../../tools/panels/ClockAndDiskPanel';
+import { GoToTimePanel } from '../../tools/panels/GoToTimePanel';
+import { HelpPanel } from '../../tools/panels/HelpPanel';
+import { isModalPanel } from '../../tools/panels/is-modal-panel';
+import { MembersPanel } from '../../tools/panels/MembersPanel';
+import { NetworkPanel } from '../../tools/panels/NetworkPanel';
+import { NewClusterPanel } from '../../tools/panels/NewClusterPanel';
+import { NewOperationPanel } from '../../tools/panels/NewOperationPanel';
+import { OpenRunPanel } from '../../tools/panels/OpenRunPanel';
+import { PartitionPanel } from '../../tools/panels/PartitionPanel';
+import { RaftOptionsPanel } from '../../tools/panels/RaftOptionsPanel';
+import { RulesPanel } from '../../tools/panels/RulesPanel';
+import { SafetyPanel } from '../../tools/panels/SafetyPanel';
+import { ScenariosPanel } from '../../tools/panels/ScenariosPanel';
+import { SettingsPanel } from '../../tools/panels/SettingsPanel';
+import { TimingPanel } from '../../tools/panels/TimingPanel';
+import { TraceFormatPanel } from '../../tools/recording/TraceFormatPanel';
+import { Dialog, PanelBody, SideSheet } from '../../ui';
+import { Inspector } from '../../views/inspector/Inspector';
+import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
+import { SharePanel } from './SharePanel';
+
+export interface ActivePanelProps {
+  /** Turns on cut mode on the stage, if it has one. */
+  readonly onDrawCut?: () => void;
+  readonly onClose: () => void;
+}
+
+/** The open panel. Sheets leave the cluster usable; help and palette are modal. */
+export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
+  const store = useAppStore();
+  const { app } = useTexts();
+  const { panels } = useTexts(DIALOG_TEXTS).app;
+  const panel = useAppState((state) => state.view.panel);
+  const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
+  const task = useAppState(({ view }) => view.task);
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const isRecorded = useIsViewingRecording();
+  const cluster = useClusterNumber();
+  const command = UI_COMMAND_REGISTRY.find((one) => one.panel === panel);
+  const acts = command !== undefined && command.acts.length > 0;
+  const isIdle = acts && (isRecorded || !commandSuitsProtocol(command, kit));
+  useEffect(() => {
+    if (isIdle) store.showPanel(null);
+  }, [isIdle, store]);
+  // The page's header has the search field.
+  if (panel === null || panel === 'palette' || isIdle) return null;
+  const title = panel === 'machine' ? panels.machine(server) : panel === 'why' ? app.regions.why : panels[panel];
+  const frame = { title, closeLabel: app.close, onClose };
+  // What was chosen for one cluster may not be there in the next.
+  const body = (
+    <Content key={acts ? `${panel} ${cluster}` : panel} panel={panel} onClose={onClose} onDrawCut={onDrawCut} />
+  );
+  if (isModalPanel(panel)) {
+    return (
+      <Dialog {...frame} shape="wide">
+        <PanelBody label={title}>{body}</PanelBody>
+      </Dialog>
+    );
+  }
+  return (
+    <SideSheet {...frame}>
+      {task === null ? null : <p className="sheet__task">{task}</p>}
+      {body}
+    </SideSheet>
+  );
+}
+
+/** A number that changes with each newly opened cluster, but not with actions on it. */
+function useClusterNumber(): number {
+  const { config } = useAppState(({ session }) => session.run);
+  const last = useRef({ config, number: 0 });
+  if (last.current.config !== config) last.current = { config, number: last.current.number + 1 };
+  return last.current.number;
+}
+
+interface ContentProps extends ActivePanelProps {
+  readonly panel: Exclude<PanelId, 'palette'>;
+}
+
+function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
+  const { stage, protocolOverrides } = useTexts();
+  const all = useTexts(DIALOG_TEXTS).legend;
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const legend = {
+    ...all,
+    ...(!kit.roles.includes('precandidate') && { lanePrecandidate: '' }),
+    ...(kit.refusal === undefined && { calledOff: '' }),
+  };
+  switch (panel) {
+    case 'inspector':
+      return (
+        <>
+          <Inspector />
+          <LazyExplanationPane />
+        </>
+      );
+    case 'why':
+      return <LazyExplanationPane />;
+    case 'safety':
+      return <SafetyPanel />;
+    case 'ask':
+      return <LazyAskPanel />;
+    case 'summary':
+      return <LazySummaryPanel />;
+    case 'legend':
+      return (
+        <>
+          <StageLegend texts={{ ...stage, legend }} examples={protocolOverrides?.examples?.(kit)} />
+          <TimelineLegend />
+        </>
+      );
+    case 'help':
+      return <HelpPanel />;
+    case 'partition':
+      return <PartitionPanel onDrawCut={onDrawCut} onClose={onClose} />;
+    case 'network':
+      return <NetworkPanel />;
+    case 'machine':
+      return <ClockAndDiskPanel />;
+    case 'clients':
+      return <ClientsPanel />;
+    case 'timing':
+      return <TimingPanel />;
+    case 'stops':
+      return <BreakpointsPanel />;
+    case 'write':
+      return <NewOperationPanel />;
+    case 'members':
+      return <MembersPanel />;
+    case 'options':
+      return <RaftOptionsPanel />;
+    case 'rules':
+      return <RulesPanel onClose={onClose} />;
+    case 'scenarios':
+      return <ScenariosPanel onClose={onClose} />;
+    case 'branches':
+      return <BranchesPanel onClose={onClose} />;
+    case 'bookmarks':
+      return <BookmarksPanel />;
+    case 'addToLecture':
+      return <LazyAddRunToLecture onClose={onClose} />;
+    case 'settings':
+      return <SettingsPanel />;
+    case 'newCluster':
+      return <NewClusterPanel onClose={onClose} />;
+    case 'share':
+      return <SharePanel />;
+    case 'open':
+      return <OpenRunPanel onClose={onClose} />;
+    case 'traceFormat':
+      return <TraceFormatPanel onClose={onClose} />;
+    case 'goTo':
+      return <GoToTimePanel onClose={onClose} />;
+  }
+}
+
+/** It brings the search along. */
+const LazyAskPanel = lazyComponent<object>(async () => (await import('./AskPanel')).AskPanel);
+
+const LazySummaryPanel = lazyComponent<object>(
+  async () => (await import('../../tools/summary/SummaryPanel')).SummaryPanel,
+);

@@ -1,0 +1,62 @@
+/** The three questions about the cluster in the sandbox, while it is paused. */
+import { useMemo, useState } from 'react';
+import { tableOfFrame } from '../../engine/log-questions';
+import { printTable } from '../../engine/scenario-text';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { StepSubject } from '../../engine/trace/step-subject';
+import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { LogQuestions } from '../../learn/example/LogQuestions';
+import { hasCutLink } from '../../learn/example/preview';
+import { impossibilityIn, useLogAnswers } from '../../learn/example/useLogAnswers';
+import { Stage } from '../../picture/stage/Stage';
+import { useAppState, useAppStore } from '../../store';
+import { exampleAddress } from '../../store/route';
+import { Button, Icon } from '../../ui';
+
+export function AskPanel() {
+  const store = useAppStore();
+  const words = useTexts(EXAMPLE_TEXTS).answers;
+  const { playing, time } = useAppState(({ playback }) => playback);
+  const revision = useAppState(({ session }) => session.revision);
+  if (!playing) return <PausedCluster key={`${revision} ${time}`} time={time} />;
+  return (
+    <Button icon={<Icon name="pause" />} onClick={store.pause}>
+      {words.pause}
+    </Button>
+  );
+}
+
+const ROW_HEIGHT = 46;
+
+function PausedCluster({ time }: { readonly time: number }) {
+  const { stage } = useTexts();
+  const { notApplicable } = useTexts(ANSWER_TEXTS);
+  const words = useTexts(EXAMPLE_TEXTS).answers;
+  const trace = useAppState(({ session }) => session.trace);
+  const frame = useMemo(() => frameAt(trace, time), [trace, time]);
+  const table = useMemo(() => tableOfFrame(frame), [frame]);
+  const search = useLogAnswers(typeof table === 'string' ? null : table);
+  const [pointed, setPointed] = useState<StepSubject | null>(null);
+  if (typeof table === 'string') return <p>{notApplicable[table]}</p>;
+  const entries = table.firstIndex - 1 + Math.max(...table.rows.map(({ log }) => log.length));
+  const subject = pointed ?? { cells: impossibilityIn(search)?.cells };
+  const without = ['messages', 'tallies', 'timers', 'client', 'values', 'verdicts'] as const;
+  return (
+    <div className="sections">
+      <div style={{ height: ROW_HEIGHT * table.rows.length + 20 }} inert>
+        <Stage {...{ trace, time }} texts={stage} view={{ arrangement: 'rows', subject, entries, without }} />
+      </div>
+      {hasCutLink(frame) ? <p>{words.cutsIgnored}</p> : null}
+      {search === null ? null : (
+        <LogQuestions
+          {...{ table, search }}
+          onPoint={setPointed}
+          onPlay={(text) => window.location.assign(exampleAddress(text))}
+        />
+      )}
+      <p className="quiet">
+        {words.messagesLost} <a href={exampleAddress(`${printTable(table)}\n`)}>{words.edit}</a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import './print-listener.css';
+import { printVersionAddress } from '../../store/route';
+
+/** What fits within the margins of A4 and of Letter, in pixels. */
+const LONG = 960;
+const SHORT = 700;
+
+/** Ctrl+P prints the handout of a chapter or lecture. */
+function onKeyDown(event: KeyboardEvent): void {
+  const isPrint = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey && event.key === 'p';
+  const printed = isPrint ? printVersionAddress(window.location.hash) : null;
+  if (printed === null) return;
+  event.preventDefault();
+  window.location.hash = printed;
+}
+
+/** The window as it is, scaled to one sheet: its pictures were measured on screen, and would be cut off. */
+function sheetOf({ innerWidth: width, innerHeight: height }: Window): string {
+  const isWide = width > height;
+  const [x, y] = isWide ? [LONG, SHORT] : [SHORT, LONG];
+  const page = `size:${isWide ? 'landscape' : 'portrait'};margin:12mm`;
+  const root = `--dvh:${height / 100}px;width:${width}px;margin:auto;zoom:${Math.min(x / width, y / height)}`;
+  return `@page{${page}}@media print{:root{${root}}}`;
+}
+
+/** Listens to Ctrl+P and to the browser's own menu, as long as the page is open. */
+export function listenToPrinting(): void {
+  const { dataset } = document.documentElement;
+  const sheet = document.createElement('style');
+  let isDark = false;
+  document.addEventListener('keydown', onKeyDown);
+  window.addEventListener('beforeprint', () => {
+    if (document.querySelector('.handout') !== null) return;
+    // Such a page lays itself out for paper.
+    sheet.textContent = document.querySelector('[data-paper]') === null ? sheetOf(window) : '';
+    document.head.append(sheet);
+    isDark = dataset.theme === 'dark';
+    if (isDark) dataset.theme = 'light';
+  });
+  window.addEventListener('afterprint', () => {
+    sheet.remove();
+    if (isDark) dataset.theme = 'dark';
+    isDark = false;
+  });
+}

@@ -1,0 +1,127 @@
+/** The question of a step: the reader chooses, and then the run decides. */
+import './step-question.css';
+import { useState, useSyncExternalStore } from 'react';
+import type { QuestionOption, Sentence } from '../engine/scenario-text';
+import { STEP_QUESTION_TEXTS, useTexts } from '../i18n';
+import { Button, Icon, UnstyledButton } from '../ui';
+import { SentenceText } from './SentenceText';
+import { rightChoicesOf, type Step, type Voice } from './step';
+import type { StepPlayer } from './step-player';
+
+interface QuestionOptionsProps {
+  /** The question, for screen readers. */
+  readonly label: Sentence;
+  readonly voice?: Voice;
+  /** The question is no longer the sentence above, so it is shown. */
+  readonly repeatsLabel?: boolean;
+  readonly options: readonly QuestionOption[];
+  /** Indexes of options. */
+  readonly chosen: readonly number[];
+  /** Several options may be chosen, and a button confirms them. */
+  readonly isMultiple: boolean;
+  /** Marks what is right. */
+  readonly isRevealed: boolean;
+  /** Null: the choice cannot be changed. */
+  readonly onChoose: ((chosen: readonly number[]) => void) | null;
+}
+
+const SIGNS = { right: '✓', wrong: '✕', confirm: '✓', several: '☑ ☑', rightOption: '✓' };
+
+export function QuestionOptions(props: QuestionOptionsProps) {
+  const { label, voice, repeatsLabel = false, options, chosen, isMultiple, isRevealed, onChoose } = props;
+  const words = { ...useTexts(STEP_QUESTION_TEXTS), ...(voice?.isForeign && SIGNS), ...voice?.labels };
+  const [draft, setDraft] = useState<readonly number[] | null>(null);
+  const marked = (onChoose && draft) ?? chosen;
+  const right = isRevealed ? rightChoicesOf(options) : [];
+  const confirm = (choice: readonly number[]) => {
+    setDraft(null);
+    onChoose?.(choice);
+  };
+  const press = (i: number) => {
+    if (!isMultiple) confirm([i]);
+    else setDraft(marked.includes(i) ? marked.filter((other) => other !== i) : [...marked, i].sort((a, b) => a - b));
+  };
+  const isJudged = right.length > 0 && chosen.length > 0;
+  return (
+    <fieldset className="step-question wrap" aria-label={label.text} lang={voice?.language}>
+      {repeatsLabel ? (
+        <p>
+          <SentenceText sentence={label} target="_blank" />
+        </p>
+      ) : null}
+      <div className="step-question__options">
+        {options.map((option, i) => {
+          const isWrong = right.length > 0 && !option.correct && chosen.includes(i);
+          return (
+            <UnstyledButton
+              // biome-ignore lint/suspicious/noArrayIndexKey: two options may have the same words.
+              key={i}
+              className={`button${right.includes(i) ? ' is-right' : isWrong ? ' is-wrong' : ''}`}
+              aria-pressed={marked.includes(i)}
+              disabled={onChoose === null}
+              onClick={() => press(i)}
+            >
+              {right.includes(i) || isWrong ? <Icon name={isWrong ? 'close' : 'check'} /> : null}
+              <span>
+                <SentenceText sentence={option} />
+              </span>
+              {right.includes(i) ? <span className="unseen"> ({words.rightOption})</span> : null}
+            </UnstyledButton>
+          );
+        })}
+      </div>
+      {isMultiple && onChoose !== null ? (
+        <Button variant="plain" disabled={draft === null || draft.length === 0} onClick={() => confirm(marked)}>
+          {words.confirm}
+        </Button>
+      ) : null}
+      <p role="status">
+        {isJudged ? (chosen.join() === right.join() ? words.right : words.wrong) : null}
+        {isMultiple && onChoose !== null ? words.several : null}
+      </p>
+    </fieldset>
+  );
+}
+
+interface StepQuestionProps {
+  readonly player: StepPlayer;
+  /** The options are about to be disabled, and lose the focus. */
+  readonly onAnswered?: () => void;
+}
+
+/**
+ * Stands below the sentence of any player. At a step that asks, it offers the options, and a choice plays on; at the step
+ * after it, it marks the answer. Next skips the question.
+ */
+export function StepQuestion({ player, onAnswered }: StepQuestionProps) {
+  const { index, goal } = useSyncExternalStore(player.subscribe, player.position, player.position);
+  const [choices, setChoices] = useState<ReadonlyMap<Step, readonly number[]>>(new Map());
+  const { steps } = player;
+  const asked = steps[index].question ? index : index - 1;
+  const step = steps[asked];
+  if (!step?.question || (goal !== null && goal > asked + 1)) return null;
+  const { sentence = step.sentence, options } = step.question;
+  const chosen = choices.get(step) ?? [];
+  const isLeft = (goal ?? index) !== asked;
+  const isAside = sentence !== step.sentence;
+  if (isAside && isLeft && (chosen.length === 0 || (goal ?? index) < asked)) return null;
+  const following = steps[asked + 1];
+  const runDecides = following !== undefined && !following.question;
+  const isRevealed = runDecides ? index > asked : chosen.length > 0;
+  const choose = (choice: readonly number[]) => {
+    setChoices(new Map(choices).set(step, choice));
+    if (runDecides) player.next();
+    onAnswered?.();
+  };
+  return (
+    <QuestionOptions
+      key={step.id}
+      {...{ options, chosen, isRevealed }}
+      label={sentence}
+      voice={step.voice}
+      repeatsLabel={isAside || isLeft}
+      isMultiple={rightChoicesOf(options).length > 1}
+      onChoose={isRevealed || goal !== null ? null : choose}
+    />
+  );
+}

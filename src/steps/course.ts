@@ -1,0 +1,34 @@
+/** "Play to an instant, then stop": what one call of `playTo` asks for. */
+import type { Microseconds } from '../engine/sim';
+
+export interface Course {
+  readonly until: Microseconds;
+  /** `until` lies before the play head. Needs a `pace`. */
+  readonly backwards?: boolean;
+  /** The speed to choose, in virtual time per real time. With a `pace` it only tells pictures how much detail to draw. */
+  readonly rate?: number;
+  /** How far a frame moves, in virtual microseconds, given the real milliseconds since the last one. */
+  pace?: (elapsed: number) => number;
+  /** The reader waits for its end, so the automatic speed skips what is calm. */
+  readonly hurries?: boolean;
+  /** A violation is told, but does not stop playback. */
+  readonly passesViolations?: boolean;
+  /** Does not start playback; the course applies whenever somebody does. */
+  readonly waits?: boolean;
+  /** A pause jumps to the end. Otherwise the course goes on with the next Play. */
+  readonly endsOnPause?: boolean;
+  /** While this is false, playback goes past `until`. */
+  readonly applies?: () => boolean;
+  /** While this is false, another window decides when to stop. */
+  readonly drivesPlayback?: () => boolean;
+  /** Called after playback has paused at `until`. */
+  readonly onArrive?: () => void;
+}
+
+/** Whether the course has come to its end at this instant. */
+export const isAtEnd = ({ until, backwards, applies }: Course, time: Microseconds): boolean =>
+  (backwards ? time <= until : time >= until) && applies?.() !== false;
+
+/** Whether playback has to stop at this instant. */
+export const hasArrived = (course: Course, time: Microseconds): boolean =>
+  isAtEnd(course, time) && course.drivesPlayback?.() !== false;

@@ -1,0 +1,191 @@
+/** A lesson in its author's words. Grammar cannot be labelled, so its picture speaks in single words and signs. */
+import { type LessonLabel, STAGE_LABELS } from '../engine/scenario-text/lesson-words';
+import type { Lesson } from '../engine/scenario-text/scenario-types';
+import {
+  type DecisionEvidence,
+  type DecisionView,
+  grantedVotersIn,
+  relationOf,
+  type VoteTallyRow,
+} from '../engine/trace/decision-evidence';
+import { LANGUAGES } from '../i18n/language';
+import { serverName as server } from '../i18n/server-display-names';
+import type { StageTexts } from '../picture/stage/stage-types';
+import type { StageView } from '../picture/stage/stage-view';
+import type { Voice } from './step';
+
+type Labels = Readonly<Record<LessonLabel, string>>;
+
+const baseOf = (tag: string) => tag.toLowerCase().split('-')[0];
+
+export const voiceOf = ({ language, labels, scenes }: Lesson): Voice => ({
+  language: language ?? undefined,
+  labels,
+  isForeign: language !== null && !LANGUAGES.map(baseOf).includes(baseOf(language)),
+  hidesRules: scenes.some(({ steps }) => steps.some(({ prediction }) => prediction)),
+});
+
+/** Undefined if the picture keeps our words. */
+export function stageWordingOf({ labels, isForeign }: Voice): StageView['wording'] {
+  if (!isForeign && !STAGE_LABELS.some((label) => label in labels)) return undefined;
+  const known = new WeakMap<StageTexts, StageTexts>();
+  return (texts) => {
+    const own = known.get(texts) ?? labelledStage(texts, { ...texts.labels, ...labels });
+    known.set(texts, own);
+    return own;
+  };
+}
+
+const sign = (isYes: boolean) => (isYes ? '✓' : '✕');
+const names = (ids: readonly number[]) => ids.map(server).join(' ');
+const range = (from: number, to: number) => (from === to ? `${to}` : `${from}–${to}`);
+const compared = (a: number, b: number) => `${a} ${relationOf(a, b)} ${b}`;
+const shares: StageTexts['votes'] = (counts) => counts.map(({ granted, all }) => `${granted}/${all}`).join(' + ');
+const tally = (rows: readonly VoteTallyRow[]) =>
+  shares(rows.map((row) => ({ granted: grantedVotersIn(row).length, all: row.voters.length })));
+
+function labelledStage(texts: StageTexts, labels: Labels): StageTexts {
+  const { leader, follower, candidate, crashed, term, vote, majority, committed } = labels;
+  const role = { leader, follower, candidate, precandidate: `${candidate}?` };
+  const initial = ([first = '']: string) => first.toUpperCase();
+  const without: StageTexts['votes'] = (counts) => `${shares(counts)} < ${majority}`;
+  return {
+    ...texts,
+    role,
+    crashed,
+    letters: { leader: initial(leader), follower: initial(follower), candidate: initial(candidate), precandidate: '?' },
+    says: ({ state }) => role[state as keyof typeof role] ?? '',
+    states: Object.values(role),
+    usualStates: [follower, candidate, leader],
+    chip: (number) => `${term} ${number}`,
+    voted: (id) => `${vote}: ${server(id)}`,
+    noVote: `${vote}: –`,
+    commit: (index) => `${committed}: ${index}`,
+    votes: shares,
+    copies: shares,
+    standing: { voter: '', learner: `${vote}: –`, spare: '–', leaving: '→', removed: '–' },
+    half: { old: '①', new: '②', both: '① ②' },
+    majoritySide: (counts) => `${majority}: ${shares(counts)}`,
+    minoritySide: without,
+    noMajority: without,
+    canCommit: '',
+    cannotCommit: '',
+    tooManyCrashed: crashed,
+    verdicts: labelledVerdicts(texts.verdicts, labels),
+  };
+}
+
+function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTexts['verdicts'] {
+  const { leader, client, term, entry, log, vote, majority, committed, heartbeat, snapshot, members } = labels;
+  return {
+    ...usual,
+    client,
+    committed,
+    decided: (decision) => `${server(decision.server)}: ${matterOf(decision, labels)}`,
+    reason: (evidence) => reasonOf(evidence, labels),
+    twoLeaders: (number) => `2 × ${leader}, ${term} ${number}`,
+    votedForBoth: (ids) => `${names(ids)}: 2 × ${vote}`,
+    broken: () => '⚠',
+    brokenEntry: (ids, index) => `${entry} ${index}: ${names(ids)}`,
+    clock: (milliseconds) => `${milliseconds} ms`,
+    entries: (from, to) => `${entry} ${range(from, to)}`,
+    next: (id) => `nextIndex ${server(id)}`,
+    unaware: [`${committed}?`],
+    onDisk: '💾',
+    writing: '💾 …',
+    slowDisk: (time) => `💾 ${time}`,
+    asksVote: (id) => `${vote}: ${server(id)}?`,
+    endsAt: (last) => (last.index === 0 ? `${log}: ∅` : `${entry} ${last.index}, ${term} ${last.term}`),
+    envelopes: {
+      ...usual.envelopes,
+      snapshot: ([index]) => [`${snapshot} ≤ ${index}`],
+      installed: ([index]) => [`✓ ≤ ${index}`],
+      confirm: () => [`${leader}?`],
+      confirmed: () => [`${leader} ✓`],
+    },
+    isHeartbeat: heartbeat,
+    newerTerm: (number) => `✕ ${term} ${number}`,
+    afterEntry: (index) => `${entry} ${index} →`,
+    again: (request) => `↻ ${request}`,
+    follows: (id) => `→ ${server(id)}`,
+    asksEntry: (index) => `${entry} ${index}?`,
+    snapshot: ({ index }) => `${snapshot} ≤ ${index}`,
+    skipped: '✕',
+    stillLeader: (rows, isConfirmed) => `${leader}${isConfirmed ? ' ✓' : '?'} ${tally(rows)}`,
+    insteadOf: (word) => `≠ ${word}`,
+    butIs: (value) => `≠ ${value}`,
+    change: { add: (ids) => `+ ${names(ids)}`, remove: (ids) => `− ${names(ids)}`, members: names, joint: () => '①+②' },
+    halves: [`${members} ①`, `${members} ②`],
+    membersOf: (id) => (id === null ? members : `${members} (${server(id)})`),
+    majorityIs: (needed, all) => `${majority}: ${needed}/${all}`,
+    counted: (what, ids) => `${{ running: '✓', votes: vote }[what] ?? `${entry} ${what}`}: ${names(ids) || '–'}`,
+    hold: (held) => held,
+    votedFor: (id) => `${vote}: ${server(id)}`,
+    share: (count, all, isMajority) => `${count}/${all}, ${majority} ${sign(isMajority)}`,
+    inBoth: (ids) => `∩ ${names(ids)}`,
+    comparison: (id, unit, relation) => `${server(id)}: ${labels[unit]} ${relation}`,
+    clientReads: '?',
+    clientWaits: '…',
+    clientResult: (status, value) => ({ ok: value === null ? '✓' : `→ ${value}`, fail: '✕', unknown: '?' })[status],
+    clientDone: '✓',
+    clientRedirect: (id) => `${leader}: ${id === null ? '?' : server(id)}`,
+  };
+}
+
+/** What a server decides on. The sign of its card tells how. */
+function matterOf({ question, answer }: DecisionView, labels: Labels): string {
+  switch (question.type) {
+    case 'stand':
+      return `${labels.candidate}, ${labels.term} ${question.term}`;
+    case 'win':
+      return `${labels.leader} ${sign(answer === 'yes')}`;
+    case 'vote':
+      return `${labels.vote} → ${server(question.candidate)}`;
+    case 'append':
+      return question.to < question.from ? labels.heartbeat : `+ ${labels.entry} ${range(question.from, question.to)}`;
+    case 'overwrite':
+      return `− ${labels.entry} ${range(question.from, question.to)}`;
+    case 'commit':
+      return `${labels.entry} ${question.index} ${labels.committed}${answer === 'yes' ? '' : '?'}`;
+    case 'compact':
+    case 'install':
+      return labels.snapshot;
+    case 'stepBack':
+      return `nextIndex ${server(question.follower)} ↓`;
+    case 'stepDown':
+      return `→ ${labels.follower}`;
+    case 'changeMembers':
+      return labels.members;
+    case 'read':
+    case 'redirect':
+      return `→ ${labels.client}`;
+    default:
+      return sign(answer === 'yes');
+  }
+}
+
+/** Empty where it would take a sentence. */
+function reasonOf(evidence: DecisionEvidence, { term, entry, log, vote }: Labels): string {
+  switch (evidence.type) {
+    case 'lastEntries': {
+      const { theirs, local } = evidence;
+      const isLonger = theirs.term === local.term || theirs.index === 0 || local.index === 0;
+      return `${log}: ${isLonger ? compared(theirs.index, local.index) : `${term} ${compared(theirs.term, local.term)}`}`;
+    }
+    case 'slot': {
+      const { theirs, found } = evidence;
+      if (theirs.index === 0) return '';
+      return `${entry} ${theirs.index}: ${found === null ? '∅' : `${term} ${compared(found, theirs.term)}`}`;
+    }
+    case 'numbers':
+      return `${term} ${evidence.theirs} ${evidence.relation} ${evidence.local}`;
+    case 'voted':
+      return `${vote}: ${server(evidence.candidate)}`;
+    case 'count': {
+      const { rows, terms } = evidence;
+      return terms === undefined ? tally(rows) : `${tally(rows)}, ${term} ${terms.entry} ≠ ${terms.leader}`;
+    }
+    default:
+      return '';
+  }
+}

@@ -1,0 +1,35 @@
+/** The reader's own word in a lesson. Runs always write the usual one; only what is shown changes. */
+import type { Operation } from '../engine/cluster-model';
+import type { Lesson, ScenarioStep, Sentence } from '../engine/scenario-text';
+import { WORD_PLACEHOLDER } from '../engine/scenario-text/lesson-words';
+import type { Run } from '../engine/sim';
+
+const requestsIn = (actions: Run['actions']) =>
+  actions.flatMap(({ action }) => (action.type === 'clientRequest' ? [action.operation] : []));
+
+const hasValue = (operations: readonly (Operation | null)[], value: string | null) =>
+  operations.some((operation) => operation?.type === 'put' && operation.value === value);
+
+export const writesWord = ({ actions }: Run, step: ScenarioStep, word: string | null): boolean =>
+  hasValue(requestsIn(actions.filter(({ at }) => at >= step.from && at <= step.at)), word);
+
+const QUOTED_WORD = /(?<=\p{Quotation_Mark})[\p{L}\p{M}\p{N}]+(?=\p{Quotation_Mark})/gu;
+
+/** If the story has the reader's word already, the two trade places. */
+export function wordingWith({ word: usual, scenes }: Lesson, own = usual ?? '') {
+  const isTaken = scenes.some(({ run, table }) =>
+    hasValue([...requestsIn(run.actions), ...table.rows.flatMap(({ log }) => log.map(({ command }) => command))], own),
+  );
+  const inText = (text: string) =>
+    usual === null
+      ? text
+      : text
+          .replace(QUOTED_WORD, (word) => (isTaken && word === own ? usual : word))
+          .replaceAll(WORD_PLACEHOLDER, () => own);
+  const inSentence = <S extends Sentence>(sentence: S): S => ({
+    ...sentence,
+    text: inText(sentence.text),
+    spans: sentence.spans.map((span) => ({ ...span, text: inText(span.text) })),
+  });
+  return { inText, inSentence, words: usual === null ? undefined : { [own]: usual, [usual]: own } };
+}

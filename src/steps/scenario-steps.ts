@@ -1,0 +1,104 @@
+/** The steps of a lesson's text. */
+import type { CompiledScenario, Lesson, ScenarioStep, ScenarioView } from '../engine/scenario-text';
+import { subjectOfStep } from '../engine/scenario-text/step-subject';
+import type { Run } from '../engine/sim';
+import { stageWordingOf, voiceOf } from './lesson-voice';
+import { wordingWith, writesWord } from './readers-word';
+import { plainSentence, type Step, type StepPicture } from './step';
+
+export interface TextStep extends Step {
+  readonly run: Run;
+  readonly scene: CompiledScenario;
+  /** Its place in the text, from 1. An opening has that of the step before it. */
+  readonly number: number;
+  /** Of its `>` or `?`, from 1; null for the opening of a scene. */
+  readonly line: number | null;
+}
+
+interface TellingOptions {
+  /** The reader's word. */
+  readonly word?: string;
+  /** The picture, as far as the text's own view lines do not change it. */
+  readonly usual?: (scene: CompiledScenario) => StepPicture;
+}
+
+/**
+ * The id of a step is its name, or else its number. Unless the first step of a scene stands still, a title opens the
+ * scene, so that there is a picture to play from.
+ */
+export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = {}): readonly TextStep[] {
+  const voice = voiceOf(lesson);
+  const { words, inText, inSentence } = wordingWith(lesson, word);
+  const shared = { words, wording: stageWordingOf(voice) };
+  const all = lesson.scenes.flatMap(({ steps }) => steps);
+  const [asksForWord] = lesson.scenes.flatMap(({ run, steps }) =>
+    steps.filter(({ invites }, i) => invites === 'write' && writesWord(run, steps[i + 1], lesson.word)),
+  );
+  return lesson.scenes.flatMap((scene, place) => {
+    const { run, start, steps } = scene;
+    const before = lesson.scenes.slice(0, place).flatMap((earlier) => earlier.steps).length;
+    const pictureOf = (view: ScenarioView) => ({ ...pictureIn(scene, view, usual?.(scene)), ...shared });
+    const written = steps.map((step, i): TextStep => {
+      const { line, part, invites, chapter, prediction } = step;
+      const options = prediction?.options ?? step.options;
+      const number = before + i + 1;
+      return {
+        ...{ run, scene, voice, number, line, part, invites, chapter },
+        id: step.name ?? String(number),
+        time: step.at,
+        sentence: inSentence(step.sentence),
+        question: options
+          ? { sentence: prediction && inSentence(prediction.question), options: options.map(inSentence) }
+          : undefined,
+        next: step.next && inText(step.next),
+        notes: step.note && inText(step.note),
+        usualWord: (step === asksForWord && lesson.word) || undefined,
+        ...sightOf(scene, step, pictureOf(step.view)),
+      };
+    });
+    if (written[0]?.time === start) return written;
+    // After lines, the opening rests like a step. Beside a single server, the spare ones stay out of sight.
+    const isTold = start > scene.tableAt || scene.table.rows.length === 1;
+    const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
+    const opening: TextStep = {
+      ...{ run, scene, voice, number: before, line: null, part: steps[0]?.part },
+      id: place === 0 ? '0' : `${place + 1}-scene`,
+      time: start,
+      sentence: plainSentence(title ?? lesson.title ?? ''),
+      about: isTold ? subjectOfStep(scene, { subject: {}, sentSince: scene.sentSince, at: start }) : undefined,
+      picture: pictureOf(scene.view),
+    };
+    return [opening, ...written.map((step, i) => (i === 0 ? { ...step, part: undefined } : step))];
+  });
+}
+
+function pictureIn(
+  { isTimed }: CompiledScenario,
+  { arrangement, focus, hidden, shown }: ScenarioView,
+  usual: StepPicture = { arrangement: 'rows' },
+): StepPicture {
+  return {
+    ...usual,
+    ...(focus && { focus }),
+    ...(hidden.length > 0 && { isChosen: true }),
+    ...(isTimed && { isTimed }),
+    arrangement: arrangement ?? usual.arrangement,
+    without: [...(usual.without ?? []).filter((part) => !shown.includes(part)), ...hidden],
+  };
+}
+
+/** A step that only asks keeps the picture of the step before it, less the marks that judge or count. */
+function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture): Pick<Step, 'about' | 'picture'> {
+  const told = scene.steps.slice(0, scene.steps.indexOf(step) + 1).findLast(({ options }) => options === null);
+  const about = subjectOfStep(scene, told ?? { ...step, sentSince: scene.sentSince });
+  const picture = {
+    ...plain,
+    ...(about.nextIndex && { showsNext: true }),
+    ...(step.invites === 'write' && { expectsClient: true }),
+  };
+  if (told === step) return { about, picture };
+  return {
+    about: { ...about, servers: undefined, cells: undefined, claim: undefined, ...step.subject },
+    picture: { ...picture, without: [...(picture.without ?? []), 'verdicts', 'tallies'] },
+  };
+}

@@ -1,0 +1,103 @@
+/** Playback for a figure: one run at a time and a clock, without a store. Any number of them can share a page. */
+import { MILLISECOND, type Microseconds, runOfRaftGroup } from '../engine/sim';
+import { frameAt } from '../engine/trace/frame-at';
+import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
+import { createTrace, extendTrace } from '../engine/trace/trace-operations';
+import type { Trace } from '../engine/trace/trace-types';
+import { type ClockEnvironment, createAnimationClock } from './animation-clock';
+import { type Course, hasArrived } from './course';
+import type { Step, StepPlayback } from './step';
+
+export interface StandalonePlayback extends StepPlayback {
+  trace(): Trace;
+  /** For the stage. `current` returns the same object while neither run nor time change. */
+  readonly frames: { current(): Frame; subscribe(listener: (frame: Frame) => void): () => void };
+  isPlaying(): boolean;
+  /** Called when playback starts or pauses. */
+  subscribePlaying(listener: () => void): () => void;
+  dispose(): void;
+}
+
+export interface StandaloneEnvironment extends ClockEnvironment {
+  prefersReducedMotion(): boolean;
+}
+
+type Place = Pick<Step, 'run' | 'time' | 'group'>;
+
+/** It asks for no frames while `environment.isHidden()`, or at rest. */
+export function createStandalonePlayback(first: Place, environment: StandaloneEnvironment): StandalonePlayback {
+  const onTime = new Set<() => void>();
+  const onPlaying = new Set<() => void>();
+  const open = ({ run, group = 1 }: Place) => ({ run, group, trace: createTrace(runOfRaftGroup(run, group)) });
+  let stage = open(first);
+  let time = first.time;
+  let frame: Frame | null = null;
+  let course: Course | null = null;
+  let playing = false;
+  let rate = DEFAULT_PLAYBACK_RATE;
+
+  const moveTo = (next: Microseconds) => {
+    time = next;
+    frame = null;
+    extendTrace(stage.trace, time);
+    for (const listener of onTime) listener();
+  };
+  const setPlaying = (next: boolean) => {
+    if (next === playing) return;
+    playing = next;
+    if (playing) clock.start();
+    else clock.stop();
+    for (const listener of onPlaying) listener();
+  };
+  const put = (place: Place) => {
+    if (place.run !== stage.run || (place.group ?? 1) !== stage.group) stage = open(place);
+    moveTo(place.time);
+  };
+  const clock = createAnimationClock(environment, (elapsed) => {
+    const next = time + Math.round(course?.pace?.(elapsed) ?? elapsed * rate * MILLISECOND);
+    if (course !== null && hasArrived(course, next)) {
+      const { until, onArrive } = course;
+      course = null;
+      setPlaying(false);
+      moveTo(until);
+      onArrive?.();
+    } else if (next !== time) moveTo(next);
+  });
+  const current = () => {
+    frame ??= frameAt(stage.trace, time);
+    return frame;
+  };
+  const subscribe = (listeners: Set<() => void>, listener: () => void) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
+  extendTrace(stage.trace, time);
+
+  return {
+    time: () => time,
+    trace: () => stage.trace,
+    frames: { current, subscribe: (listener) => subscribe(onTime, () => listener(current())) },
+    subscribeTime: (listener) => subscribe(onTime, listener),
+    subscribePlaying: (listener) => subscribe(onPlaying, listener),
+    isPlaying: () => playing,
+    isOnStage: (run) => run === stage.run,
+    show: (step) => {
+      setPlaying(false);
+      put(step);
+    },
+    turnTo: (step) => put({ ...step, time }),
+    playTo: (next) => {
+      course = next;
+      rate = next.rate ?? rate;
+      if (!next.waits) setPlaying(true);
+      return () => {
+        if (course === next) course = null;
+      };
+    },
+    play: () => setPlaying(true),
+    pause: () => setPlaying(false),
+    animate: clock.animate,
+    isMotionReduced: environment.prefersReducedMotion,
+    dispose: clock.dispose,
+  };
+}

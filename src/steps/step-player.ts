@@ -1,0 +1,233 @@
+/** Goes through steps: plays to the next, and rewinds to the previous. */
+import { MILLISECOND } from '../engine/sim';
+import { clamp } from '../engine/utils';
+import { elapsedAt, type Move, planCut, planMove, planRewind, sampleMove } from './move';
+import { type Step, type StepPlayback, type StepPosition, type StepProgress, stepIndexAt, toldStepIndex } from './step';
+
+export interface StepPlayer<S extends Step = Step> {
+  readonly steps: readonly S[];
+  position(): StepPosition;
+  /** Called when the position is set. `isOwn`: it was not set by `follow` or `mirror`. */
+  subscribe(listener: (isOwn: boolean) => void): () => void;
+  /** Time and motion for the picture; changes in each frame. */
+  readonly progress: {
+    getSnapshot(): StepProgress<S>;
+    subscribe(listener: () => void): () => void;
+  };
+  /** Plays to the next step. A move to a later step is finished first, so two presses are two steps. Returns false at the end. */
+  next(): boolean;
+  /** Rewinds to the previous step. A move to an earlier step is finished first. Returns false at the start. */
+  back(): boolean;
+  /** Plays the way to the current step once more. */
+  again(): void;
+  /** Cuts to a step. */
+  goTo(index: number): void;
+  /** Makes the move that another window has made. That window also sends its run and time. */
+  follow(position: StepPosition): void;
+  /** Takes the position of another player on the same playback, which does the moving. */
+  mirror(position: StepPosition): void;
+  /** Puts the same steps in other words, and stays where it is. */
+  retell(steps: readonly S[]): void;
+  /** Reads the play head. Each frame does that by itself. */
+  look(): void;
+  dispose(): void;
+}
+
+export interface StepPlayerOptions {
+  /** The step that is shown at once; the first by default. Null: the play head stays where it is. */
+  readonly first?: number | null;
+  /** The current step changes with the play head, however that is moved. Next and Back start from the play head. */
+  readonly tracksPlayhead?: boolean;
+  /** Whether this window decides when a step is reached; otherwise it waits for another one. */
+  readonly drivesPlayback?: () => boolean;
+}
+
+export function createStepPlayer<S extends Step>(
+  playback: StepPlayback,
+  firstTold: readonly S[],
+  { first = 0, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
+): StepPlayer<S> {
+  let steps = firstTold;
+  const onPosition = new Set<(isOwn: boolean) => void>();
+  const onProgress = new Set<() => void>();
+  if (first !== null) playback.show(steps[first]);
+  let position: StepPosition = { index: first ?? stepIndexAt(steps, 0, playback.time()), goal: null };
+  let progress: StepProgress<S> = { time: playback.time(), motion: null };
+  let move: Move<S> | null = null;
+  /** Real milliseconds since the move began. */
+  let elapsed = 0;
+  let stopAnimation = () => {};
+  let withdrawCourse = () => {};
+
+  const set = (next: StepPosition, isOwn = true) => {
+    position = next;
+    for (const listener of onPosition) listener(isOwn);
+  };
+  const publish = (time = playback.time()) => {
+    const motion = move === null ? null : sampleMove(move, elapsed).motion;
+    if (motion === null && progress.motion === null && time === progress.time) return;
+    progress = { time, motion };
+    for (const listener of onProgress) listener();
+  };
+  /** Enters a move at this many milliseconds, or leaves it. Lead and settle need no playback: time stands in them. */
+  const enter = (next: Move<S> | null, at = 0) => {
+    stopAnimation();
+    withdrawCourse();
+    // With reduced motion only cuts are made, in which the stage fades.
+    move = playback.isMotionReduced() && next?.segments.length ? null : next;
+    elapsed = at;
+    publish();
+    if (move === null) return;
+    const end = at < move.departure && move.segments.length > 0 ? move.departure : move.duration;
+    stopAnimation = playback.animate((passed) => {
+      if (elapsed >= end) return false;
+      elapsed = Math.min(end, elapsed + passed);
+      publish();
+      return elapsed < end;
+    });
+  };
+  const arrive = (index: number, next: Move<S> | null = null, at = 0) => {
+    withdrawCourse();
+    playback.show(steps[index]);
+    enter(next, at);
+    set({ index, goal: null });
+  };
+  const setCourse = (next: Move<S>, goal: number, choosesRate: boolean) => {
+    const { start, to, departure, arrival } = next;
+    const backwards = to.time < start;
+    const rate = (to.time - start) / MILLISECOND / (arrival - departure);
+    enter(next);
+    withdrawCourse = playback.playTo({
+      until: to.time,
+      backwards,
+      rate: choosesRate && !backwards ? rate : undefined,
+      passesViolations: true,
+      waits: true,
+      drivesPlayback,
+      onArrive: () => arrive(goal, next, arrival),
+      pace: (passed) => {
+        if (move === null) return (backwards ? -passed : passed) * MILLISECOND;
+        catchUp(next);
+        if (elapsed < departure || elapsed >= arrival) return 0;
+        elapsed = Math.min(arrival, elapsed + passed);
+        publish(elapsed < arrival ? sampleMove(next, elapsed).time : to.time);
+        return progress.time - playback.time();
+      },
+    });
+  };
+  /** Goes on from wherever somebody else has put the play head. */
+  const catchUp = (current: Move<S>) => {
+    const time = playback.time();
+    if (time === progress.time) return;
+    if (time !== current.start || elapsed > current.departure) elapsed = elapsedAt(current, time);
+    publish();
+  };
+  const planTo = (goal: number, plan: typeof planMove) =>
+    plan(steps[position.index], steps[goal], playback.isOnStage(steps[goal].run) ? playback.time() : null);
+  const go = (goal: number, plan: typeof planMove) => {
+    const next = playback.isMotionReduced() ? planCut(steps[position.index], steps[goal]) : planTo(goal, plan);
+    if (next.segments.length === 0) return arrive(goal, next);
+    playback.turnTo?.(next.to);
+    setCourse(next, goal, true);
+    set({ ...position, goal });
+    playback.play();
+  };
+  /** Whether the play head is before the current step, at it, or after it. Another run counts as after it. */
+  const side = () => {
+    if (!tracksPlayhead) return 0;
+    const { run, time } = steps[position.index];
+    return playback.isOnStage(run) ? Math.sign(playback.time() - time) : 1;
+  };
+  const look = () => {
+    const { index, goal } = position;
+    const time = playback.time();
+    const isOnStage = playback.isOnStage(steps[goal ?? index].run);
+    if (goal !== null && move !== null) catchUp(move);
+    if (time !== progress.time) publish();
+    if (!drivesPlayback()) return;
+    if (goal !== null && !isOnStage) {
+      // Somebody has changed the run: it goes on as theirs.
+      enter(null);
+      set({ index, goal: null });
+    } else if (goal === null && isOnStage && tracksPlayhead) {
+      const current = stepIndexAt(steps, index, time);
+      if (current !== index) set({ index: current, goal: null });
+    }
+  };
+  const stopListening = playback.subscribeTime(look);
+  const within = (index: number) => clamp(index, 0, steps.length - 1);
+  const limited = ({ index, goal }: StepPosition) => ({
+    index: within(index),
+    goal: goal === null ? null : within(goal),
+  });
+
+  return {
+    get steps() {
+      return steps;
+    },
+    retell: (next) => {
+      if (next === steps) return;
+      const told = toldStepIndex(position);
+      // A lesson in another language writes other words.
+      const changesRun = playback.isOnStage(steps[told].run) && next[told]?.run !== steps[told].run;
+      steps = next;
+      if (changesRun || move !== null) arrive(within(told));
+      else set(limited(position), false);
+    },
+    position: () => position,
+    subscribe: (listener) => add(onPosition, listener),
+    progress: { getSnapshot: () => progress, subscribe: (listener) => add(onProgress, listener) },
+    next: () => {
+      const { index, goal } = position;
+      if (goal !== null) arrive(Math.max(index, goal));
+      if (goal !== null && goal < index) return true;
+      const to = position.index + (side() < 0 ? 0 : 1);
+      if (to < steps.length) go(to, planMove);
+      return to < steps.length || goal !== null;
+    },
+    back: () => {
+      const { index, goal } = position;
+      if (goal !== null) arrive(Math.min(index, goal));
+      if (goal !== null && goal > index) return true;
+      const to = position.index - (side() > 0 ? 0 : 1);
+      if (to >= 0) go(to, planRewind);
+      return to >= 0 || goal !== null;
+    },
+    again: () => {
+      const index = toldStepIndex(position);
+      arrive(Math.max(0, index - 1));
+      if (index > 0) go(index, planMove);
+    },
+    goTo: (index) => arrive(index, index === position.index ? null : planCut(steps[position.index], steps[index])),
+    follow: (sent) => {
+      const next = limited(sent);
+      const { index, goal } = position;
+      if (next.goal === null) {
+        if (next.index === goal) enter(move, move?.arrival);
+        else if (next.index !== index) enter(planCut(steps[index], steps[next.index]));
+        else if (goal !== null) enter(null);
+      } else if (next.goal !== goal) {
+        position = next;
+        const planned = planTo(next.goal, steps[next.goal].time < playback.time() ? planRewind : planMove);
+        if (planned.segments.length > 0) setCourse(planned, next.goal, false);
+        else enter(null);
+      }
+      set(next, false);
+    },
+    mirror: (sent) => {
+      enter(null);
+      set(limited(sent), false);
+    },
+    look,
+    dispose: () => {
+      stopListening();
+      enter(null);
+      playback.pause();
+    },
+  };
+}
+
+function add<Listener>(listeners: Set<Listener>, listener: Listener): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}

@@ -1,0 +1,168 @@
+/** The value that every outlet receives: page, embed, lecture, phones, slides, handout, film and figure. */
+import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
+import type { AnyRun, Microseconds } from '../engine/sim';
+import type { StepSubject } from '../engine/trace/step-subject';
+import type { ChapterCaptions, FigureTexts } from '../i18n';
+import type { Chapter, CueFigure, CuePosition, SideBySideRun } from '../lessons/chapters';
+import type { StageSelectionTarget } from '../picture/stage/decision-to-show';
+import type { StageView } from '../picture/stage/stage-view';
+import type { AnimationClock } from './animation-clock';
+import type { Course } from './course';
+
+export interface StepPicture extends Omit<StageView, 'subject' | 'entries'> {
+  /** The step itself has chosen its marks, so no embed adds logs to them. */
+  readonly isChosen?: boolean;
+}
+
+export interface StepQuestion {
+  /** Asked below the step's sentence. Without it, that sentence is the question. */
+  readonly sentence?: Sentence;
+  readonly options: readonly QuestionOption[];
+}
+
+/** The language of a lesson, and its author's words for ours. */
+export interface Voice {
+  readonly language?: string;
+  readonly labels: Lesson['labels'];
+  /** We have no texts in that language, so the audience sees only labels and signs. */
+  readonly isForeign: boolean;
+  /** The name of a rule that is off would give a prediction away. */
+  readonly hidesRules: boolean;
+}
+
+export type StepFigure =
+  | (Exclude<CueFigure, { type: 'verdicts' }> & { readonly words: FigureTexts })
+  | {
+      readonly type: 'verdicts';
+      readonly chapter: Chapter;
+      readonly positions: readonly CuePosition[];
+      readonly captions: ChapterCaptions;
+    };
+
+export interface Step extends Pick<StepDetails, 'part' | 'invites' | 'next' | 'chapter'> {
+  /** Identifies the step in addresses. */
+  readonly id: string;
+  readonly run: AnyRun;
+  readonly time: Microseconds;
+  /** Empty if the step says nothing. */
+  readonly sentence: Sentence;
+  /** The next step answers it. */
+  readonly question?: StepQuestion;
+  /** For the lecturer. */
+  readonly notes?: string;
+  readonly voice?: Voice;
+  /** The reader may type a word in place of this one. */
+  readonly usualWord?: string;
+  /** Where the paper says it, and the id of the answer that has the details. */
+  readonly source?: { readonly section: string; readonly text: string; readonly details?: string };
+  /** What to try after taking over, and the id of the step that is taken over for it, if it is another. */
+  readonly tryIt?: string;
+  readonly tryAt?: string;
+  /** What the sentence is about. */
+  readonly about?: StepSubject;
+  /** How the stage shows it; by default in rows, with everything. */
+  readonly picture?: StepPicture;
+  /** The Raft group that is shown, from 1. */
+  readonly group?: number;
+  /** The name of the run, if it is a listed scenario. */
+  readonly scenario?: string | null;
+  /** What to select at this step. */
+  readonly point?: () => StageSelectionTarget | null;
+  /** Shown in place of the cluster. Nothing is played to or from it. */
+  readonly figure?: StepFigure;
+  /** Runs of several protocols, side by side in place of `run`, with a caption for each protocol. */
+  readonly together?: {
+    readonly runs: readonly SideBySideRun[];
+    readonly each: Readonly<Record<string, string>>;
+    /** Clients may be waiting before the first step. */
+    readonly from?: Microseconds;
+  };
+}
+
+/** A tour, a chapter or a typed lesson, in one language. */
+export interface Story {
+  /** Null for a typed lesson. */
+  readonly id: string | null;
+  readonly title: string;
+  readonly steps: readonly Step[];
+  /** Absent for a chapter, which is code. */
+  readonly lesson?: {
+    readonly text: string;
+    stepsWith(word: string): readonly Step[];
+    /** Frees a run of what only its story needs, for a reader who takes it over. */
+    release(run: AnyRun, time: Microseconds): Pick<Step, 'run' | 'time'>;
+  };
+}
+
+export const plainSentence = (text: string): Sentence => ({ text, spans: text === '' ? [] : [{ text }] });
+
+export const SILENCE = plainSentence('');
+
+/** The steps with the reader's word. Empty: the usual one. */
+export const stepsWithWord = ({ steps, lesson }: Story, word: string): readonly Step[] =>
+  lesson === undefined || word.trim() === '' ? steps : lesson.stepsWith(word.trim());
+
+export interface StepPosition {
+  /** The step that was reached last. */
+  readonly index: number;
+  /** The step that is being played to; null if there is none. */
+  readonly goal: number | null;
+}
+
+/** The step whose sentence stands: that of a move comes first. */
+export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
+
+/** How far a move between two steps has come, besides its time. */
+export interface StepMotion<S extends Step = Step> {
+  readonly from: S;
+  readonly to: S;
+  /** The wait before the motion, from 0 to 1. */
+  readonly lead: number;
+  /** The time after arrival, from 0 to 1. */
+  readonly settle: number;
+}
+
+export interface StepProgress<S extends Step = Step> {
+  readonly time: Microseconds;
+  /** Null while a step holds. */
+  readonly motion: StepMotion<S> | null;
+}
+
+/** What a player of steps drives: a page's store, or a figure's own playback. */
+export interface StepPlayback {
+  time(): Microseconds;
+  subscribeTime(listener: () => void): () => void;
+  isOnStage(run: AnyRun): boolean;
+  /** Opens the step's run if necessary, and pauses at its instant. */
+  show(step: Step): void;
+  /** Points the picture at a step that is about to be played to. */
+  turnTo?(step: Step): void;
+  /** Returns a function that withdraws the course. */
+  playTo(course: Course): () => void;
+  play(): void;
+  pause(): void;
+  readonly animate: AnimationClock['animate'];
+  isMotionReduced(): boolean;
+}
+
+/**
+ * The step for an instant, given the previous one. Steps are in the order of telling, which may differ from their order
+ * in time.
+ */
+export function stepIndexAt(steps: readonly Step[], index: number, time: Microseconds): number {
+  const { run, time: from } = steps[index];
+  const isOf = (i: number) => steps[i]?.run === run;
+  if (time < from) {
+    let before = index;
+    while (isOf(before - 1) && steps[before].time > time) before--;
+    return before;
+  }
+  let latest = index;
+  for (let i = index + 1; isOf(i) && steps[i].time <= time; i++) if (steps[i].time > steps[latest].time) latest = i;
+  return latest;
+}
+
+export const rightChoicesOf = (options: readonly QuestionOption[]): readonly number[] =>
+  options.flatMap(({ correct }, i) => (correct ? i : []));
+
+export const showsStage = ({ figure, together }: Step): boolean => figure === undefined && together === undefined;

@@ -1,0 +1,200 @@
+/** Decides whether an action makes sense now. A refused action is not recorded, and the user sees the reason. */
+
+import type { ServerId } from '../engine/cluster-model';
+import {
+  type AnyAction,
+  type AnyCluster,
+  type AnyProtocolTypes,
+  directedLinkIndex,
+  findFlight,
+  isLinkCut,
+  isServerToServerPacket,
+  type ServerHost,
+  WORLD_ACTION_TYPES,
+  type WorldAction,
+} from '../engine/sim';
+import { type ActionRefusalReason, refuseUnlessChanged } from '../engine/trace/action-refusal-reasons';
+import type { ProtocolKit } from '../engine/trace/protocol-kit';
+import { assertNever } from '../engine/utils';
+import type { LinkCodec } from './link-codec-type';
+
+type KitActionRules = Pick<ProtocolKit, 'actions' | 'idle' | 'operations' | 'refuse'>;
+type AnyWorldAction = WorldAction<AnyProtocolTypes['operation']>;
+type ServerAction = Extract<AnyWorldAction, { server: ServerId }>;
+type LinkAction = Extract<AnyWorldAction, { from: ServerId }>;
+
+const isOfWorld = (action: AnyAction): action is AnyWorldAction => WORLD_ACTION_TYPES.includes(action.type);
+
+/** Whether there is such an action in runs of a protocol. */
+export const protocolSupportsAction = (
+  { actions, idle = [] }: Pick<ProtocolKit, 'actions' | 'idle'>,
+  type: string,
+): boolean => (WORLD_ACTION_TYPES.includes(type) && !idle.includes(type)) || actions.includes(type);
+
+/**
+ * Returns why the action is refused on this cluster, or null. Changes nothing.
+ *
+ * @param links an action that a link cannot hold is refused, so that every run can be shared; null while the codec is
+ * loading
+ */
+export function actionRefusalReason(
+  kit: KitActionRules,
+  cluster: AnyCluster,
+  action: AnyAction,
+  links: Pick<LinkCodec, 'validateAction'> | null,
+): ActionRefusalReason | null {
+  if (!protocolSupportsAction(kit, action.type)) return 'noChange';
+  if (action.type === 'clientRequest' && !kit.operations.includes(action.operation.type)) return 'onlyWrites';
+  const isFaulty = () => links !== null && !links.validateAction(action, cluster.hosts.length).ok;
+  const reason = isOfWorld(action) ? reasonAgainst(cluster, action) : refuseOwn(kit, cluster, action);
+  return reason ?? (isFaulty() ? 'outOfRange' : null);
+}
+
+/** Only the protocol knows whether its own actions make sense. */
+function refuseOwn(
+  kit: KitActionRules,
+  cluster: AnyCluster,
+  action: AnyProtocolTypes['action'],
+): ActionRefusalReason | null {
+  if ('server' in action && cluster.hosts[action.server - 1] === undefined) return 'noServer';
+  return kit.refuse?.(cluster, action) ?? null;
+}
+
+function reasonAgainst(cluster: AnyCluster, action: AnyWorldAction): ActionRefusalReason | null {
+  if ('server' in action) {
+    const host = cluster.hosts[action.server - 1];
+    return host === undefined ? 'noServer' : refuseServer(cluster, host, action);
+  }
+  if ('from' in action) return refuseLink(cluster, action);
+  switch (action.type) {
+    case 'partition':
+      return refusePartition(cluster, action.groups);
+    case 'heal':
+      return isHealthy(cluster) ? 'healed' : null;
+    case 'setNetwork':
+      return refuseUnlessChanged(cluster.network.quality, action.quality);
+    case 'setTiming':
+      return refuseUnlessChanged(cluster.timing, action.timing);
+    case 'drop':
+    case 'duplicate':
+    case 'deliver':
+      return refuseMessage(cluster, action.type, action.message);
+    case 'clientRequest':
+      return refuseRequest(cluster, action);
+    case 'setClients':
+      if (cluster.clients.length === 0) return 'noClient';
+      return cluster.clients.some(({ interval }) => interval !== action.interval) ? null : 'noChange';
+    case 'crashClient':
+    case 'restartClient':
+      return refuseClient(cluster, action.type, action.client);
+    default:
+      return assertNever(action);
+  }
+}
+
+function refuseServer(
+  cluster: AnyCluster,
+  host: ServerHost<AnyProtocolTypes>,
+  action: ServerAction,
+): ActionRefusalReason | null {
+  const { status } = host;
+  const isolated = cluster.network.isolated[host.id - 1];
+  switch (action.type) {
+    case 'crash':
+      return status === 'crashed' ? 'crashed' : null;
+    case 'restart':
+      return status === 'crashed' ? null : 'notCrashed';
+    case 'pause':
+      return status === 'up' ? null : status;
+    case 'resume':
+      return status === 'paused' ? null : 'notPaused';
+    case 'expireTimer':
+      if (status === 'crashed') return 'crashed';
+      return Number.isFinite(Math.min(host.electionAt, host.heartbeatAt)) ? null : 'noTimer';
+    case 'setClock':
+      return refuseUnlessChanged([host.clockRate, host.clockOffset], [action.rate, action.offset]);
+    case 'setDisk':
+      return refuseUnlessChanged(host.disk, action.latency);
+    case 'isolate':
+      return isolated ? 'isolated' : null;
+    case 'rejoin':
+      return isolated ? null : 'notIsolated';
+    default:
+      return assertNever(action);
+  }
+}
+
+function refuseClient(
+  { clients }: AnyCluster,
+  type: 'crashClient' | 'restartClient',
+  id: number,
+): ActionRefusalReason | null {
+  const client = clients[id - 1];
+  if (client === undefined) return 'noClient';
+  if (type === 'crashClient') return client.crashed ? 'clientCrashed' : null;
+  return client.crashed ? null : 'clientRuns';
+}
+
+function refuseLink({ hosts, network }: AnyCluster, action: LinkAction): ActionRefusalReason | null {
+  const { from, to } = action;
+  if (from === to || hosts[from - 1] === undefined || hosts[to - 1] === undefined) return 'noLink';
+  const at = directedLinkIndex(from, to);
+  switch (action.type) {
+    case 'cut':
+      return network.cuts[at] ? 'cut' : null;
+    case 'repair':
+      return network.cuts[at] ? null : 'notCut';
+    case 'hold':
+      return network.holds[at] ? 'held' : null;
+    case 'release':
+      return network.holds[at] ? null : 'notHeld';
+    case 'setLink':
+      return refuseUnlessChanged(network.links[at] ?? network.quality, action.quality);
+    default:
+      return assertNever(action);
+  }
+}
+
+function refusePartition(
+  { hosts, network }: AnyCluster,
+  groups: readonly (readonly ServerId[])[],
+): ActionRefusalReason | null {
+  const named = groups.flat();
+  if (named.some((id) => hosts[id - 1] === undefined)) return 'noServer';
+  if (new Set(named).size < named.length) return 'serverTwice';
+  const numbers = hosts.map(({ id }) => groups.findIndex((group) => group.includes(id)) + 1);
+  if (new Set(numbers).size < 2) return 'oneGroup';
+  return hasSameWalls(numbers, network.groups) ? 'samePartition' : null;
+}
+
+function refuseMessage(
+  cluster: AnyCluster,
+  type: 'drop' | 'duplicate' | 'deliver',
+  key: number,
+): ActionRefusalReason | null {
+  const flight = findFlight(cluster, key);
+  if (flight === null) return 'messageGone';
+  const { packet } = flight;
+  if (!isServerToServerPacket(packet)) return type === 'duplicate' ? 'clientMessage' : null;
+  return type === 'deliver' && isLinkCut(cluster.network, packet.from, packet.to) ? 'messageBehindCut' : null;
+}
+
+function refuseRequest(
+  { clients, hosts }: AnyCluster,
+  { client, to }: Extract<AnyWorldAction, { type: 'clientRequest' }>,
+): ActionRefusalReason | null {
+  if (clients[client - 1] === undefined) return 'noClient';
+  if (clients[client - 1].crashed) return 'clientCrashed';
+  return to !== null && hosts[to - 1] === undefined ? 'noServer' : null;
+}
+
+/** Nothing is cut, so `heal` would do nothing. */
+function isHealthy({ network }: AnyCluster): boolean {
+  const { groups, isolated, cuts, holds } = network;
+  return new Set(groups).size < 2 && ![isolated, cuts, holds].some((flags) => flags.includes(true));
+}
+
+/** Whether two groupings separate the same servers, whatever the numbers of their groups. */
+function hasSameWalls(a: readonly number[], b: readonly number[]): boolean {
+  return a.every((group, i) => a.every((other, j) => (group === other) === (b[i] === b[j])));
+}

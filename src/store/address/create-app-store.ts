@@ -1,0 +1,86 @@
+import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
+import { parseScenarioName } from '../../engine/protocols/scenario-name';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import { errorResult } from '../../engine/utils';
+import { type AppStore, createAppStoreWithEnvironment } from '../app-store';
+import type { ResolvedScenario, StoreEnvironment } from '../environment-types';
+import { pause, pauseAtScenarioClimax, playIntoClimax } from '../playback/playback';
+import { movePlayheadTo } from '../playback/playhead';
+import { showRaftGroup } from '../raft-groups';
+import { openNewCluster, replaceRun } from '../session-actions';
+import { patchAppState, type StoreInternals, showNotice, syncAddressBar, syncAfterSeek } from '../store-internals';
+import { addressOpensDiagram, parseAddress, protocolForNewCluster } from './parse-address';
+
+/** A store that opens the address, and each that follows it. Without one, a new cluster starts to play. */
+export const createAppStore = (environment: StoreEnvironment): AppStore =>
+  createAppStoreWithEnvironment(environment, openAddress);
+
+/** Opening an address that names a run requires the link codec. */
+const MISSING_LINK_CODEC = { decodeRun: () => errorResult('What reads links is not loaded.') };
+
+/** Opens what the address names. If it names nothing valid, opens a new cluster. */
+function openAddress(core: StoreInternals): void {
+  const { hash } = core.environment.location;
+  if (hash !== '' && hash === core.address) return;
+  patchAppState(core, 'view', { diagram: addressOpensDiagram(hash) });
+  const address = parseAddress(hash, core.links ?? MISSING_LINK_CODEC);
+  switch (address.type) {
+    case 'none':
+      openNewCluster(core, 5, null, { protocol: DEFAULT_PROTOCOL });
+      return;
+    case 'run': {
+      const { run, time, group, scenario } = address;
+      const found = scenario === null ? null : core.environment.findScenario(scenario);
+      if (found !== null && core.links?.encodeRun(found.run) === core.links?.encodeRun(run)) {
+        openScenario(core, found, time, scenario);
+      } else replaceRun(core, run, time);
+      showRaftGroup(core, group);
+      break;
+    }
+    case 'fresh':
+      openNewCluster(core, address.servers, address.seed, { protocol: address.protocol });
+      if (address.time > 0) {
+        pause(core);
+        movePlayheadTo(core.playhead, address.time);
+        syncAfterSeek(core);
+      }
+      break;
+    case 'scenario': {
+      const found = core.environment.findScenario(address.id);
+      if (found === null) {
+        openNewCluster(core, 5, null, { protocol: protocolForNewCluster(parseScenarioName(address.id).protocol) });
+        showNotice(core, { type: 'badLink', part: 'scenario', error: null });
+        return;
+      }
+      openScenario(core, found, address.time, address.id);
+      break;
+    }
+  }
+  regainBranches(core);
+  if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
+}
+
+/** Restores a run's branches after browser Back: the address does not contain them. */
+function regainBranches(core: StoreInternals): void {
+  const { links, past, state } = core;
+  const isOpen = (run: AnyRun) =>
+    links !== null && links.encodeRun(run) === links.encodeRun(state.getState().session.run);
+  const left = past.findLast(({ branches, run }) => branches.length > 0 && isOpen(run));
+  if (left !== undefined) patchAppState(core, 'session', { branches: left.branches, current: left.current });
+}
+
+/** @param time null: the moment that the scenario is about */
+function openScenario(
+  core: StoreInternals,
+  { id, run, climax, start }: ResolvedScenario,
+  time: Microseconds | null,
+  asked: string | null,
+): void {
+  replaceRun(core, run, time ?? 0, id ?? asked);
+  if (climax === null) return;
+  if (time === null) playIntoClimax(core, climax, start);
+  else {
+    pauseAtScenarioClimax(core, climax);
+    syncAddressBar(core);
+  }
+}

@@ -1,0 +1,92 @@
+/** Opens a dropped file or pasted text. If that fails, the current run stays. */
+
+import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
+import { decodeAnyRun } from '../../engine/protocols/run-link';
+import { parseRunLinkError, type RunLinkError } from '../../engine/share/link-errors';
+import { parseLinkTime } from '../../engine/share/link-time-format';
+import { linkFragmentOf, runFromText } from '../../engine/share/parse-run-text';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { InvalidLinkPart } from '../app-state';
+import { createNewClusterRun } from '../new-cluster-run';
+import { lastActionOutcomeTime } from '../playback/last-action-outcome-time';
+import { playIntoClimax, seek } from '../playback/playback';
+import { openRun, undoStackWithCurrent } from '../session-actions';
+import { type StoreInternals, showNotice } from '../store-internals';
+import { parseAddress } from './parse-address';
+
+interface ImportedRun {
+  readonly run: AnyRun;
+  /** Null if nothing says it. */
+  readonly time: Microseconds | null;
+  readonly scenario: string | null;
+  /** To be played into; null: opens at `time`. */
+  readonly climax?: Microseconds | null;
+}
+
+interface ImportError {
+  readonly part: InvalidLinkPart | null;
+  readonly error: RunLinkError | null;
+}
+
+/**
+ * Opens a run in JSON or any kind of link. `undo` returns to the previous run.
+ *
+ * @param text null if it could not be read
+ * @param name the file name, or null
+ * @returns whether it was opened; otherwise a notice says why
+ */
+export async function importRun(core: StoreInternals, text: string | null, name: string | null): Promise<boolean> {
+  if (text !== null) await loadDetectedProtocol(text);
+  const found = text === null ? { part: null, error: null } : find(core, text);
+  if (!('run' in found)) {
+    showNotice(core, { type: 'notOpened', name, ...found });
+    return false;
+  }
+  const time = found.time ?? timeInName(name);
+  openRun(core, found.run, time ?? 0, found.scenario, undoStackWithCurrent(core));
+  if (time === null) seekLastOutcome(core, found.run);
+  if (found.climax != null) playIntoClimax(core, found.climax);
+  showNotice(core, { type: 'opened', name });
+  return true;
+}
+
+/** The instant at which the page saved a file; null if it has been renamed. */
+function timeInName(name: string | null): Microseconds | null {
+  const text = /\.(\d+(?:\.\d+)?)ms\b/.exec(name ?? '')?.[1];
+  return text === undefined ? null : parseLinkTime(text);
+}
+
+function find(core: StoreInternals, text: string): ImportedRun | ImportError {
+  const fields = linkFragmentOf(text);
+  const isOther = fields !== null && !/(^|&)run=/.test(fields);
+  if (isOther) return findFields(core, fields);
+  const found = runFromText(text);
+  if (!found.ok) return { part: null, error: parseRunLinkError(found.error) };
+  return { run: found.value.run, time: found.value.time, scenario: null };
+}
+
+/** Seeks to the outcome of the last action. A run without actions is simulated ahead, and opens at its start. */
+function seekLastOutcome(core: StoreInternals, { actions }: AnyRun): void {
+  const last = actions.at(-1)?.at ?? 0;
+  seek(core, last);
+  // A distant seek continues over the next frames.
+  if (core.playhead.goal !== null) return;
+  seek(core, lastActionOutcomeTime(core.playhead.trace));
+  if (actions.length === 0) seek(core, 0);
+}
+
+/** Links to a scenario or a fresh cluster. */
+function findFields(core: StoreInternals, fields: string): ImportedRun | ImportError {
+  const address = parseAddress(fields, { decodeRun: decodeAnyRun });
+  if (address.type === 'none' || address.type === 'run') return { part: 'link', error: null };
+  if (address.fault !== null) return address.fault;
+  if (address.type === 'scenario') {
+    const found = core.environment.findScenario(address.id);
+    if (found === null) return { part: 'scenario', error: null };
+    const { run, climax } = found;
+    return { run, time: address.time ?? 0, scenario: address.id, climax: address.time === null ? climax : null };
+  }
+  const { servers, seed, time } = address;
+  const run = createNewClusterRun(servers, seed, core.environment.randomSeed, { protocol: address.protocol });
+  return { run, time, scenario: null };
+}

@@ -1,0 +1,125 @@
+/**
+ * The address names the run and the instant: `#run=<text>&t=<milliseconds>`, and `&scenario=<id>` if the run is that of
+ * a scenario. Reading never throws.
+ */
+
+import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
+import { findProtocolKit } from '../../engine/protocols/kit-registry';
+import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
+import { parseRunLinkError, type RunLinkError } from '../../engine/share/link-errors';
+import { parseLinkTime } from '../../engine/share/link-time-format';
+import { RUN_LIMITS } from '../../engine/share/run-limits';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { InvalidLinkPart } from '../app-state';
+import type { LinkCodec } from '../link-codec-type';
+import { SERVER_COUNT_RANGE } from '../new-cluster-run';
+
+type Address =
+  /** An empty address: a first visit. */
+  | { readonly type: 'none' }
+  | {
+      readonly type: 'run';
+      readonly run: AnyRun;
+      readonly time: Microseconds;
+      /** The Raft group that is shown, from 1. */
+      readonly group: number;
+      /** The scenario that the address names for the run; null: none. */
+      readonly scenario: string | null;
+      readonly fault: AddressFault | null;
+    }
+  | {
+      readonly type: 'fresh';
+      readonly protocol: string;
+      readonly servers: number;
+      readonly seed: number | null;
+      readonly time: Microseconds;
+      readonly fault: AddressFault | null;
+    }
+  | {
+      readonly type: 'scenario';
+      readonly id: string;
+      /** Null: the moment that the scenario is about. */
+      readonly time: Microseconds | null;
+      readonly fault: AddressFault | null;
+    };
+
+/** What is wrong with a link. */
+interface AddressFault {
+  readonly part: InvalidLinkPart;
+  /** Why the run cannot be read. */
+  readonly error: RunLinkError | null;
+}
+
+/** Longer addresses are not read. */
+const LENGTH_MAX = RUN_LIMITS.link + 1000;
+
+const SEEDS = 2 ** 32;
+
+/** Parses the address from `#` on. */
+export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decodeRun'>): Address {
+  // Mail programs take the punctuation after a link for a part of it.
+  const text = hash.replace(/^#/, '').replace(/[>)\].,;:!?]{1,4}$/, '');
+  if (text === '') return { type: 'none' };
+  if (text.length > LENGTH_MAX) return fresh({ part: 'link', error: null });
+  const fields = new URLSearchParams(text);
+  const named = fields.get('protocol') ?? DEFAULT_PROTOCOL;
+  const protocol = protocolForNewCluster(named);
+  const time = parseLinkTime(fields.get('t'));
+  const timeFault: AddressFault | null = time === null ? { part: 'time', error: null } : null;
+  const encoded = fields.get('run');
+  if (encoded !== null) {
+    const run = decodeRun(encoded);
+    if (!run.ok) return fresh({ part: 'run', error: parseRunLinkError(run.error) }, protocol);
+    const group = readInteger(fields.get('g'), 1, run.value.config.groups ?? 1) ?? 1;
+    const id = fields.get('scenario');
+    const scenario = id === null ? null : qualifiedScenarioName(run.value.protocol, id);
+    return { type: 'run', run: run.value, time: time ?? 0, group, scenario, fault: timeFault };
+  }
+  const scenario = fields.get('scenario');
+  // A protocol that is named begins with its first scenario.
+  const isNamed = scenario !== null || (named !== DEFAULT_PROTOCOL && !fields.has('servers') && !fields.has('seed'));
+  const id = qualifiedScenarioName(named, scenario);
+  if (isNamed) return { type: 'scenario', id, time: fields.has('t') ? (time ?? 0) : null, fault: timeFault };
+  if (fields.has('servers') || fields.has('seed')) {
+    return readFresh(protocol, fields, time ?? 0, protocol === named ? timeFault : { part: 'link', error: null });
+  }
+  return fields.has('t') ? fresh({ part: 'link', error: null }) : { type: 'none' };
+}
+
+/** The protocol of a new cluster: the one that a link names, or Raft if it names none or a user protocol. */
+export const protocolForNewCluster = (named: string): string =>
+  findProtocolKit(named) === null || named === 'own' ? DEFAULT_PROTOCOL : named;
+
+/** Whether an address opens the space-time diagram. */
+export const addressOpensDiagram = (hash: string): boolean => /&view=diagram(?:&|$)/.test(hash);
+
+function readFresh(
+  protocol: string,
+  fields: URLSearchParams,
+  time: Microseconds,
+  timeFault: AddressFault | null,
+): Address {
+  const servers = readInteger(fields.get('servers'), SERVER_COUNT_RANGE.min, SERVER_COUNT_RANGE.max);
+  const seed = readInteger(fields.get('seed'), 0, SEEDS - 1);
+  const fault = (value: number | null, part: InvalidLinkPart): AddressFault | null =>
+    value === null && fields.has(part) ? { part, error: null } : null;
+  return {
+    type: 'fresh',
+    protocol,
+    servers: servers ?? SERVER_COUNT_RANGE.usual,
+    seed,
+    // Without a seed the cluster is random, so an instant of it means nothing.
+    time: seed === null ? 0 : time,
+    fault: fault(servers, 'servers') ?? fault(seed, 'seed') ?? timeFault,
+  };
+}
+
+function readInteger(text: string | null, min: number, max: number): number | null {
+  if (text === null || !/^\d{1,10}$/.test(text)) return null;
+  const value = Number(text);
+  return value >= min && value <= max ? value : null;
+}
+
+function fresh(fault: AddressFault, protocol: string = DEFAULT_PROTOCOL): Address {
+  return { type: 'fresh', protocol, servers: SERVER_COUNT_RANGE.usual, seed: null, time: 0, fault };
+}

@@ -1,0 +1,26 @@
+import { parseScenarioName } from '../../engine/protocols/scenario-name';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { LinkCodec } from '../link-codec-type';
+
+interface AddressOptions {
+  /** Opens as the space-time diagram instead of the stage. */
+  readonly diagram?: boolean;
+  readonly scenario?: string | null;
+}
+
+/** The address of an instant of a run, from `#` on. Scenarios of other protocols than Raft need only their name. */
+export function serializeAddress(
+  run: AnyRun,
+  time: Microseconds,
+  { encodeRun }: Pick<LinkCodec, 'encodeRun'>,
+  { diagram = false, scenario = null }: AddressOptions = {},
+): string {
+  if (run.protocol !== undefined && scenario !== null) {
+    const at = `&t=${formatLinkTime(time)}${diagram ? '&view=diagram' : ''}`;
+    return `#protocol=${run.protocol}&scenario=${parseScenarioName(scenario).scenario}${at}`;
+  }
+  const name = scenario === null ? '' : `&scenario=${scenario}`;
+  const protocol = run.protocol === undefined ? '' : `protocol=${run.protocol}&`;
+  return `#${protocol}run=${encodeRun(run)}&t=${formatLinkTime(time)}${name}${diagram ? '&view=diagram' : ''}`;
+}

@@ -1,0 +1,261 @@
+/** The state of the page beside the run: play head, selection, panels and settings. */
+
+import type { LogReport } from '../diagnose/logs';
+import type { RecordingParseError } from '../diagnose/recordings';
+import type { ServerId } from '../engine/cluster-model';
+import type { Violation } from '../engine/invariants/safety-property';
+import type { RunLinkError } from '../engine/share/link-errors';
+import type { AnyAction, AnyRun, Microseconds } from '../engine/sim';
+import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
+import type { Breakpoint, BreakpointHit } from '../engine/trace/breakpoints';
+import type { Trace } from '../engine/trace/trace-types';
+import type { Language, UnreadableFileCause } from '../i18n';
+
+export interface AppState {
+  readonly session: RunSession;
+  readonly playback: PlaybackState;
+  readonly view: ViewState;
+  readonly settings: UserSettings;
+}
+
+export interface RunSession {
+  /** The run with all its groups. */
+  readonly run: AnyRun;
+  /** The Raft group that is shown, from 1. */
+  readonly group: number;
+  /** The trace of that group. It grows in place; `revision` tells when it was replaced. */
+  readonly trace: Trace;
+  /** The other branches, oldest first. */
+  readonly branches: readonly RunBranch[];
+  /** The name of the current branch; null while there is no other. */
+  readonly current: BranchName | null;
+  readonly scenario: string | null;
+  /** Increases whenever run and trace are replaced. */
+  readonly revision: number;
+  readonly undoable: boolean;
+  /** How many safety monitors are loaded: each protocol has its own. */
+  readonly watched: number;
+}
+
+export interface BranchName {
+  readonly id: number;
+  /** One or more letters, starting with A; i18n turns them into a name. */
+  readonly name: string;
+  /** The title given by the user, or null. */
+  readonly title: string | null;
+}
+
+export interface RunBranch extends BranchName {
+  readonly run: AnyRun;
+  /** The position of the play head when the user left the branch. */
+  readonly leftAt: Microseconds;
+  /** How far it was simulated then. */
+  readonly seen: Microseconds;
+}
+
+/** The branches of a run as saved across reloads. */
+export type SavedBranches = Pick<RunSession, 'branches' | 'current'>;
+
+/** A part of the run that repeats. `to` is null until the user has chosen an end. */
+export interface PlaybackLoop {
+  readonly from: Microseconds;
+  readonly to: Microseconds | null;
+}
+
+/**
+ * What a run is about, and once the reader has followed its invitation, the answer. Playback is slow just before it, and
+ * stops there.
+ */
+export interface ScenarioClimaxState {
+  readonly from: Microseconds;
+  /** When playback stops for the moment; Infinity: the task applies at every instant. */
+  readonly at: Microseconds;
+  /** Until when the suggestion of what to try is shown. */
+  readonly until: Microseconds;
+  /** The reader has acted on the suggestion. */
+  readonly hasTriedSuggestion: boolean;
+  /** Whether the reader had reached the moment's task. */
+  readonly isAsked: boolean;
+}
+
+export interface PlaybackState {
+  /** Updated about four times a second while playing, exact while paused; `store.time()` is always exact. */
+  readonly time: Microseconds;
+  readonly playing: boolean;
+  /** Virtual time per real time. */
+  readonly rate: number;
+  /** Automatic speed: slow near decisive moments. `rate` is the speed to return to. */
+  readonly auto: boolean;
+  readonly loop: PlaybackLoop | null;
+  /** The breakpoints that pause playback. */
+  readonly breakpoints: readonly Breakpoint[];
+  readonly climax: ScenarioClimaxState | null;
+  /** The play head is at the end of the simulated part. */
+  readonly live: boolean;
+}
+
+export interface ViewState {
+  readonly selection: StageSelection | null;
+  readonly panel: PanelId | null;
+  readonly notice: Notice | null;
+  /** The selected client, from 1. */
+  readonly client: number;
+  /** Progress of an export, from 0 to 1; null when there is none. */
+  readonly saving: number | null;
+  /** The recording being read, with its progress from 0 to 1; null when there is none. */
+  readonly reading: { readonly name: string | null; readonly share: number } | null;
+  /** The open report on log files, or null. */
+  readonly report: OpenedLogReport | null;
+  /** The space-time diagram is open beside the stage. */
+  readonly diagram: boolean;
+  /** The current task for the reader, or null. While it is set, playback continues after each action. */
+  readonly task: string | null;
+  /** The branch shown side by side with the current one, or null. */
+  readonly comparedTo: number | null;
+  /** Swaps the two panes, so that each branch stays in place after the user switches between them. */
+  readonly comparedFirst: boolean;
+}
+
+/** The report on log files, and the files themselves. */
+export interface OpenedLogReport {
+  readonly report: LogReport;
+  readonly files: readonly File[];
+  /** Closed while one of its moments is on stage; it can be reopened. */
+  readonly isOpen: boolean;
+}
+
+export type StageSelection =
+  | { readonly type: 'server'; readonly id: ServerId }
+  | { readonly type: 'message'; readonly key: number };
+
+/** The panels. At most one is open. */
+const PANELS = [
+  'inspector',
+  'legend',
+  'help',
+  'palette',
+  'why',
+  'safety',
+  'ask',
+  'summary',
+  'partition',
+  /** Latency, loss and duplication of one or all links; one-way cuts and held messages. */
+  'network',
+  'machine',
+  'clients',
+  'members',
+  'options',
+  'rules',
+  'scenarios',
+  'timing',
+  /** Stepping, breakpoints, automatic speed and the loop. */
+  'stops',
+  'write',
+  'branches',
+  'bookmarks',
+  'addToLecture',
+  'settings',
+  'newCluster',
+  'share',
+  'open',
+  'goTo',
+  /** The format of recordings of other Raft implementations. */
+  'traceFormat',
+] as const;
+export type PanelId = (typeof PANELS)[number];
+
+/** A short message to the user, as data; `texts.notices` has the words. */
+export type Notice = { readonly id: number } & NoticeContent;
+
+export type NoticeContent =
+  | { readonly type: 'refused'; readonly reason: ActionRefusalReason; readonly action: AnyAction }
+  /** Acting in the past saved the old future as a branch. */
+  | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
+  | { readonly type: 'branchMade'; readonly branch: number; readonly name: string }
+  | { readonly type: 'branchOpened' | 'branchDeleted'; readonly branch: BranchName }
+  /** `kept`: the branch that holds what was undone, or null. */
+  | { readonly type: 'undone'; readonly at: Microseconds; readonly kept: string | null }
+  | { readonly type: 'nothingToUndo' }
+  /** A request waits for a leader. */
+  | { readonly type: 'noLeader' }
+  /** No key moment in that direction; forward: none in the next ten virtual seconds. */
+  | { readonly type: 'noMoment'; readonly direction: TimeDirection }
+  /** Stepping by server events requires a selected server. */
+  | { readonly type: 'noServer' }
+  /** No such event in the next ten virtual seconds. */
+  | { readonly type: 'noStep' }
+  /** Playback paused at a breakpoint. */
+  | { readonly type: 'stopped'; readonly stop: BreakpointHit }
+  /** The simulation has no more events. */
+  | { readonly type: 'noEvent' }
+  | { readonly type: 'badLink'; readonly part: InvalidLinkPart; readonly error: RunLinkError | null }
+  /** For a file, which has a name, or pasted text. Without part and error it could not be read at all. */
+  | {
+      readonly type: 'notOpened';
+      readonly name: string | null;
+      readonly part: InvalidLinkPart | null;
+      readonly error: RunLinkError | null;
+    }
+  | { readonly type: 'opened'; readonly name: string | null }
+  /** A file without any trace of Raft, with its detected format. */
+  | { readonly type: 'noLog'; readonly name: string; readonly what: UnreadableFileCause }
+  /** A recording with its error; null: too long or unreadable. */
+  | {
+      readonly type: 'notRecorded';
+      readonly name: string | null;
+      readonly problem: RecordingParseError | 'tooLong' | 'unreadable';
+    }
+  /** The end of the recording. */
+  | { readonly type: 'recordingEnds' }
+  | { readonly type: 'saved'; readonly name: string }
+  | { readonly type: 'notSaved' }
+  /** A safety property was violated, and playback stopped there. */
+  | { readonly type: 'broken'; readonly violation: Violation<string> }
+  /** Only one of several files was opened. */
+  | { readonly type: 'oneFile'; readonly name: string }
+  /** Playback did not start because motion is reduced. */
+  | { readonly type: 'offerPlay' };
+
+/** The part of a link that is invalid. */
+export type InvalidLinkPart = 'link' | 'run' | 'time' | 'servers' | 'seed' | 'scenario';
+
+/** Forward or backward in time. */
+export type TimeDirection = -1 | 1;
+
+export interface UserSettings {
+  readonly theme: 'auto' | 'light' | 'dark' | 'projector';
+  readonly language: 'auto' | Language;
+  readonly motion: 'auto' | 'reduce' | 'full';
+  /** Single-key shortcuts (WCAG 2.1.4). */
+  readonly shortcuts: boolean;
+  /** Announce role changes and commits with sounds. */
+  readonly sound: boolean;
+  /** Scale of text and marks, one of `UI_SCALES`. */
+  readonly scale: number;
+  /** The tools that are open beside the stage of the sandbox. */
+  readonly drawers: readonly Drawer[];
+}
+
+export const DRAWERS = ['timeline', 'inspector', 'logs', 'clients'] as const;
+export type Drawer = (typeof DRAWERS)[number];
+
+export const UI_SCALES = [0.75, 0.875, 1, 1.25, 1.5, 2, 2.5] as const;
+
+export const DEFAULT_SETTINGS: UserSettings = {
+  theme: 'auto',
+  language: 'auto',
+  motion: 'auto',
+  shortcuts: true,
+  sound: false,
+  scale: 1,
+  drawers: [],
+};
+
+/** Playback speeds: virtual time per real time, slowest first. */
+export const PLAYBACK_RATES = [1 / 200, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1 / 2, 1, 2, 5, 10] as const;
+
+export const DEFAULT_BREAKPOINTS: readonly Breakpoint[] = [{ type: 'violation' }];
+
+/** Whether a branch is shown for comparison and still exists. */
+export const isComparingBranches = ({ view, session }: AppState): boolean =>
+  !view.diagram && session.branches.some(({ id }) => id === view.comparedTo);

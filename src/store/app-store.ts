@@ -1,0 +1,233 @@
+import type { AnyRun, Microseconds } from '../engine/sim';
+import type { Frame } from '../engine/trace/frame-types';
+import { clusterAt, isImportedRecording } from '../engine/trace/trace-operations';
+import { safetyStatusAt, violationToExplainAt } from '../steps/safety-status';
+import type {
+  AppState,
+  NoticeContent,
+  PanelId,
+  StageSelection,
+  TimeDirection,
+  UserSettings,
+  ViewState,
+} from './app-state';
+import * as branches from './branch-actions';
+import type { StoreEnvironment } from './environment-types';
+import { createNewClusterRun, SERVER_COUNT_RANGE } from './new-cluster-run';
+import type { FrameListener, FramePublisher } from './playback/frame-publisher';
+import { beginLoop, endLoop, setPlaybackLoop } from './playback/loop';
+import * as playback from './playback/playback';
+import { raftGroupStates, raftGroupTraces, showRaftGroup } from './raft-groups';
+import { restoreBreakpoints, setBreakpoints } from './saved-breakpoints';
+import * as session from './session-actions';
+import { setBookmarks } from './set-bookmarks';
+import { saveSettings } from './settings-storage';
+import { stepOfRound, stepOfServer } from './step-actions';
+import {
+  attachSafetyMonitor,
+  createStoreInternals,
+  loadLinkCodec,
+  patchAppState,
+  runAddressAt,
+  type StoreInternals,
+  showNotice,
+  syncAddressBar,
+} from './store-internals';
+import { undoActionOrRewind } from './undo-or-rewind';
+
+/** These panels are about the instant on stage. */
+const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share'];
+
+/** The store's methods, as functions of the core; the store binds that first argument. */
+const COMMANDS = {
+  /** Real time in milliseconds. */
+  now: ({ environment }: StoreInternals) => environment.now(),
+  /** The exact instant of the play head. */
+  time: ({ playhead }: StoreInternals) => playhead.time,
+  /** Virtual time per real time; 0 while paused. */
+  speed: ({ playhead, state }: StoreInternals) => (state.getState().playback.playing ? playhead.speed : 0),
+  /** The distant instant that is being simulated, or null once it is reached. */
+  goal: ({ playhead }: StoreInternals) => playhead.goal,
+  /** The cluster at the play head. Read-only, and valid only until the next call of the store. */
+  cluster: ({ playhead }: StoreInternals) => clusterAt(playhead.trace, playhead.time),
+  /** The state of the safety properties at a simulated instant; null before the monitor is loaded. */
+  safety: ({ playhead }: StoreInternals, time: Microseconds) => safetyStatusAt(playhead.trace, time),
+  /** The violation to explain at an instant: the latest one so far, else the first known to follow; or null. */
+  violation: ({ playhead }: StoreInternals, time: Microseconds) => violationToExplainAt(playhead.trace, time),
+  /** The state of every group at the play head. Valid only until the next call of the store. */
+  groups: raftGroupStates,
+  groupTraces: raftGroupTraces,
+  /** Why the action would be refused now, or null. */
+  refusal: session.refusalReasonAtPlayhead,
+  isMotionReduced: playback.isMotionReduced,
+
+  play: playback.play,
+  pause: playback.pause,
+  hold: playback.hold,
+  isHeld: ({ isHeld }: StoreInternals) => isHeld,
+  toggle: (core: StoreInternals) =>
+    core.state.getState().playback.playing ? playback.hold(core) : playback.play(core),
+  /** Moves to an instant, and simulates up to it if necessary. */
+  seek: playback.seek,
+  playTo: playback.playTo,
+  finishCourse: playback.finishCourse,
+  stopIfArrived: playback.stopIfArrived,
+  playIntoClimax: playback.playIntoClimax,
+  animate: ({ clock }: StoreInternals, draw: (elapsed: number) => boolean) => clock.animate(draw),
+  stepEvent: playback.seekToAdjacentEvent,
+  stepMark: playback.seekToAdjacentKeyMoment,
+  /** Moves to the next or previous event of the selected server, or step of a message exchange, and pauses. */
+  stepBy: (core: StoreInternals, by: 'server' | 'round', direction: TimeDirection) =>
+    by === 'server' ? stepOfServer(core, direction) : stepOfRound(core, direction),
+  setBreakpoints,
+  restoreBreakpoints,
+  setRate: playback.setPlaybackRate,
+  setLoop: setPlaybackLoop,
+  /** Starts or ends the loop at the play head. */
+  markLoop: (core: StoreInternals, end: 'from' | 'to') => (end === 'from' ? beginLoop(core) : endLoop(core)),
+  setAuto: playback.setAutoSpeed,
+  /** The next slower or faster speed. */
+  changeRate: playback.stepPlaybackRate,
+  /** Whether an action on a paused run plays it up to what follows. */
+  showOutcomes: (core: StoreInternals, shows: boolean) => {
+    core.showsOutcomes = shows;
+  },
+
+  act: session.performAction,
+  undo: session.undo,
+  goBack: undoActionOrRewind,
+  setBookmarks,
+  /** Opens another run, paused at an instant. The previous run is lost. */
+  openRun: (core: StoreInternals, run: AnyRun, time: Microseconds, scenario?: string | null) =>
+    session.openRun(core, run, time, scenario),
+  show: session.showRun,
+  replaceRun: session.replaceRun,
+  amend: session.replaceRunKeepingPast,
+  newCluster: session.openNewCluster,
+  setDisabledRules: session.setDisabledRules,
+  showGroup: showRaftGroup,
+  importRun,
+  openRecording: session.openRecording,
+  leaveRecording: session.leaveRecording,
+  switchBranch: session.switchBranch,
+  branchHere: branches.saveAsBranch,
+  restoreBranches: branches.restoreBranches,
+  renameBranch: branches.renameBranch,
+  deleteBranch: branches.deleteBranch,
+  compareWith: branches.compareWithBranch,
+  compareWithRun: branches.compareWithRun,
+  /** The link to this run at this instant, from `#` on. Rejects when the link codec cannot be loaded. */
+  link: async (core: StoreInternals) => {
+    if (isImportedRecording(core.playhead.trace)) throw new Error('a recording has no link');
+    return runAddressAt(core, core.playhead.time, await loadLinkCodec(core));
+  },
+  /** The same synchronously; null before the codec is loaded and for recordings, which have no link. */
+  address: (core: StoreInternals) =>
+    core.links === null || isImportedRecording(core.playhead.trace)
+      ? null
+      : runAddressAt(core, core.playhead.time, core.links),
+
+  select: (core: StoreInternals, selection: StageSelection | null) => patchAppState(core, 'view', { selection }),
+  showPanel: (core: StoreInternals, panel: PanelId | null) => {
+    if (panel !== null && ABOUT_THE_INSTANT.includes(panel)) playback.pause(core);
+    patchAppState(core, 'view', { panel });
+  },
+  /** Selects the client that receives new operations. */
+  chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'view', { client }),
+  /** Toggles between the space-time diagram and the stage. */
+  showDiagram: (core: StoreInternals, diagram: boolean) => {
+    patchAppState(core, 'view', { diagram });
+    syncAddressBar(core);
+  },
+  /** Sets what the page tells the reader to do; null ends it. */
+  setTask: (core: StoreInternals, task: string | null) => patchAppState(core, 'view', { task }),
+  notify: (core: StoreInternals, content: NoticeContent) => showNotice(core, content),
+  dismissNotice: (core: StoreInternals) => patchAppState(core, 'view', { notice: null }),
+  /** Sets the progress of an export; null when it is done or cancelled. */
+  setSaving: (core: StoreInternals, saving: number | null) => patchAppState(core, 'view', { saving }),
+  /** Sets the progress of reading a recording; null when it is done or cancelled. */
+  setReading: (core: StoreInternals, reading: ViewState['reading']) => patchAppState(core, 'view', { reading }),
+  /** Opens the report on log files; null closes it. */
+  showReport: (core: StoreInternals, report: ViewState['report']) => patchAppState(core, 'view', { report }),
+  setSettings: (core: StoreInternals, settings: Partial<UserSettings>) => {
+    patchAppState(core, 'settings', settings);
+    saveSettings(core.environment, core.state.getState().settings);
+  },
+};
+
+type Bound<Functions> = {
+  readonly [Name in keyof Functions]: Functions[Name] extends (
+    core: StoreInternals,
+    ...args: infer Args
+  ) => infer Result
+    ? (...args: Args) => Result
+    : never;
+};
+
+interface Frames {
+  current(): Frame;
+  subscribe(listener: FrameListener): () => void;
+}
+
+export interface AppStore extends Bound<typeof COMMANDS>, Omit<FramePublisher, 'isWatched'> {
+  getState(): AppState;
+  /** Called after each change of the state, not on each frame. */
+  subscribe(listener: (state: AppState, before: AppState) => void): () => void;
+  /** Frame sources for pictures: every frame for motion, and `settled` for text and discrete state. */
+  readonly frames: Frames & { readonly settled: Frames };
+  /** Stops the clock and removes all listeners. */
+  dispose(): void;
+}
+
+/**
+ * @param openAddress also called when the address changes
+ * @param protocol of the first cluster; it has to be loaded
+ */
+export function createAppStoreWithEnvironment(
+  environment: StoreEnvironment,
+  openAddress: (core: StoreInternals) => void = () => {},
+  protocol?: string,
+): AppStore {
+  const run = createNewClusterRun(SERVER_COUNT_RANGE.usual, 0, environment.randomSeed, { protocol });
+  const core = createStoreInternals(environment, run, (elapsed) => playback.onAnimationFrame(core, elapsed));
+  const { state, publisher, clock } = core;
+  const endings = [
+    environment.onHashChange(() => openAddress(core)),
+    environment.onMotionPreference(() => clock.request()),
+    clock.dispose,
+  ];
+  attachSafetyMonitor(core);
+  loadLinkCodec(core).catch(() => {});
+  openAddress(core);
+  const commands = Object.entries(COMMANDS).map(([name, command]) => [
+    name,
+    (...args: never[]) => (command as Command)(core, ...args),
+  ]);
+  return {
+    ...(Object.fromEntries(commands) as Bound<typeof COMMANDS>),
+    ...publisher,
+    getState: state.getState,
+    subscribe: state.subscribe,
+    frames: {
+      current: publisher.frame,
+      subscribe: publisher.subscribeFrame,
+      settled: { current: publisher.settledFrame, subscribe: publisher.subscribeTransition },
+    },
+    dispose: () => {
+      for (const end of endings) end();
+    },
+  };
+}
+
+type Command = (core: StoreInternals, ...args: unknown[]) => unknown;
+
+/**
+ * Opens a run in JSON or a link, from a file or pasted text; null if it could not be read. On failure shows a notice
+ * and changes nothing. Resolves to whether it was opened.
+ */
+async function importRun(core: StoreInternals, text: string | null, name: string | null): Promise<boolean> {
+  const found = await import('./address/import-run').catch(() => null);
+  if (found !== null) return found.importRun(core, text, name);
+  showNotice(core, { type: 'notOpened', name, part: null, error: null });
+  return false;
+}

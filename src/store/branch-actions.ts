@@ -1,0 +1,60 @@
+/** Saving, naming and deleting branches. Each change can be undone. */
+import type { AnyRun } from '../engine/sim';
+import type { RunBranch, SavedBranches } from './app-state';
+import { nextBranchName, sessionWithRunAsBranch, undoStackWithCurrent } from './session-actions';
+import { patchAppState, type StoreInternals, showNotice, syncAddressBar } from './store-internals';
+
+/** The longest title, in characters. */
+const TITLE_MAX = 60;
+
+function change(core: StoreInternals, changed: Partial<SavedBranches>): void {
+  core.past = undoStackWithCurrent(core);
+  patchAppState(core, 'session', { ...changed, undoable: true });
+}
+
+/** Saves the current run as a branch and continues. */
+export function saveAsBranch(core: StoreInternals): void {
+  const saved = sessionWithRunAsBranch(core);
+  const { id, name } = saved.branches[saved.branches.length - 1];
+  change(core, saved);
+  showNotice(core, { type: 'branchMade', branch: id, name });
+}
+
+/** Restores the branches of the last visit, unless there are new ones. */
+export function restoreBranches(core: StoreInternals, { branches, current }: SavedBranches): void {
+  if (core.state.getState().session.branches.length > 0) return;
+  patchAppState(core, 'session', { branches, current });
+  if (current === null) patchAppState(core, 'session', { current: nextBranchName(core) });
+}
+
+/** Adds another run as a branch and shows it beside the current one. */
+export function compareWithRun(core: StoreInternals, run: AnyRun, title: string): void {
+  const { session } = core.state.getState();
+  const current = session.current ?? nextBranchName(core);
+  const branch: RunBranch = { ...nextBranchName(core), title: title.slice(0, TITLE_MAX), run, leftAt: 0, seen: 0 };
+  change(core, { branches: [...session.branches, branch], current });
+  compareWithBranch(core, branch.id);
+}
+
+/** Shows a branch side by side with the current run; null hides it. */
+export function compareWithBranch(core: StoreInternals, comparedTo: number | null): void {
+  patchAppState(core, 'view', { comparedTo, comparedFirst: false, diagram: false });
+  syncAddressBar(core);
+}
+
+/** Sets the title of a branch; null or an empty title restores its letter. */
+export function renameBranch(core: StoreInternals, id: number, title: string | null): void {
+  const { branches } = core.state.getState().session;
+  const next = title?.replaceAll(/\s+/g, ' ').trim().slice(0, TITLE_MAX) || null;
+  if (branches.find((branch) => branch.id === id)?.title === next) return;
+  change(core, { branches: branches.map((branch) => (branch.id === id ? { ...branch, title: next } : branch)) });
+}
+
+export function deleteBranch(core: StoreInternals, id: number): void {
+  const { session, view } = core.state.getState();
+  const gone = session.branches.find((branch) => branch.id === id);
+  if (gone === undefined) return;
+  change(core, { branches: session.branches.filter((branch) => branch !== gone) });
+  if (view.comparedTo === id) patchAppState(core, 'view', { comparedTo: null });
+  showNotice(core, { type: 'branchDeleted', branch: gone });
+}

@@ -1,0 +1,51 @@
+/** Commands for bookmarks. */
+import { RUN_LIMITS } from '../../engine/share/run-limits';
+import type { Bookmark } from '../../engine/sim';
+import { definePanelCommand } from './cluster-commands';
+import type { UiCommand, UiCommandContext } from './ui-command';
+
+const NONE: readonly Bookmark[] = [];
+
+const bookmarksOf = ({ store }: UiCommandContext) => store.getState().session.run.bookmarks ?? NONE;
+
+/** Adds a bookmark, unless there is one, and opens the panel to edit it. It goes after the previous one in the list. */
+function mark({ store }: UiCommandContext, all: readonly Bookmark[]): void {
+  store.pause();
+  const at = store.time();
+  if (all.length < RUN_LIMITS.bookmarks && all.every((bookmark) => bookmark.at !== at)) {
+    const before = all.findLastIndex((bookmark) => bookmark.at < at);
+    store.setBookmarks(all.toSpliced(before + 1, 0, { at, name: '', caption: '', notes: '' }));
+  }
+  store.showPanel('bookmarks');
+}
+
+/** The next bookmark after the play head; the first one follows the last. */
+function next({ store }: UiCommandContext, all: readonly Bookmark[]): void {
+  const times = all.map(({ at }) => at).sort((a, b) => a - b);
+  const { climax } = store.getState().playback;
+  const time = store.time();
+  // While playback approaches a bookmark, it already counts as the current one.
+  const here = climax !== null && time >= climax.from && time < climax.at ? climax.at : time;
+  store.playIntoClimax(times.find((at) => at > here) ?? times[0] ?? here);
+}
+
+export const bookmarkUiCommands = [
+  {
+    id: 'bookmark',
+    group: 'transport',
+    keys: ['m'],
+    acts: [],
+    enabled: () => true,
+    run: (context: UiCommandContext) => mark(context, bookmarksOf(context)),
+  },
+  {
+    id: 'nextBookmark',
+    group: 'transport',
+    keys: ['n'],
+    acts: [],
+    enabled: (context: UiCommandContext) => bookmarksOf(context).length > 0,
+    run: (context: UiCommandContext) => next(context, bookmarksOf(context)),
+  },
+  definePanelCommand('run', 'bookmarks', 'bookmarks'),
+  definePanelCommand('run', 'addToLecture', 'addToLecture'),
+] as const satisfies readonly UiCommand[];

@@ -1,0 +1,215 @@
+/** Commands on servers, links and messages. */
+import type { ServerId } from '../../engine/cluster-model';
+import type { Action, AnyAction, HostStatus } from '../../engine/sim';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { protocolSupportsAction } from '../action-refusal';
+import type { PanelId } from '../app-state';
+import { availableInEmbeds, type UiCommand, type UiCommandContext, type UiCommandGroup } from './ui-command';
+
+/** Most commands run a single action, with or without a target. They work in embeds, too, if the author allows it. */
+interface ActionEntry<Id extends string> {
+  readonly id: Id;
+  readonly keys?: readonly string[];
+  readonly acts: UiCommand['acts'];
+  /** The action to run now; null without a target. */
+  action(context: UiCommandContext): AnyAction | null;
+  state?(context: UiCommandContext): 0 | 1;
+}
+
+export function defineActionCommand<Id extends string>(
+  group: UiCommandGroup,
+  { keys = [], action, ...rest }: ActionEntry<Id>,
+): UiCommand<Id> {
+  return {
+    group,
+    keys,
+    also: ['embed'],
+    ...rest,
+    enabled: (context) => {
+      const wanted = action(context);
+      return wanted !== null && context.store.refusal(wanted) === null;
+    },
+    run: (context) => {
+      const wanted = action(context);
+      if (wanted !== null) context.store.act(wanted);
+    },
+  };
+}
+
+/** A command whose action needs options: opens the panel for them. */
+export function definePanelCommand<Id extends string>(
+  group: UiCommandGroup,
+  id: Id,
+  panel: PanelId,
+  acts: UiCommand['acts'] = [],
+  keys: readonly string[] = [],
+): UiCommand<Id> {
+  // Panels of actions are of no use in a recording, nor in a protocol without these actions.
+  const enabled = ({ store }: UiCommandContext) => {
+    const { trace } = store.getState().session;
+    return (
+      acts.length === 0 || (!isImportedRecording(trace) && acts.some((type) => protocolSupportsAction(trace.kit, type)))
+    );
+  };
+  return { id, group, keys, acts, panel, enabled, run: ({ store }) => store.showPanel(panel) };
+}
+
+const server = <Id extends string>(parts: ActionEntry<Id>) => defineActionCommand('server', parts);
+const message = <Id extends string>(parts: ActionEntry<Id>) => defineActionCommand('message', parts);
+
+/** The target server, or null. */
+export function commandTargetServer({ store, target }: UiCommandContext): ServerId | null {
+  const meant = target ?? store.getState().view.selection;
+  return meant?.type === 'server' ? meant.id : null;
+}
+
+/** The flight key of the target message, or null. */
+function targetMessage({ store, target }: UiCommandContext): number | null {
+  const meant = target ?? store.getState().view.selection;
+  return meant?.type === 'message' ? meant.key : null;
+}
+
+const serverView = (context: UiCommandContext) =>
+  context.store.frame().servers[(commandTargetServer(context) ?? 0) - 1] ?? null;
+
+const hasStatus = (context: UiCommandContext, status: HostStatus): 0 | 1 =>
+  serverView(context)?.status === status ? 1 : 0;
+
+const isIsolated = (context: UiCommandContext): 0 | 1 => (serverView(context)?.isolated ? 1 : 0);
+
+/** Runs the first action in state 0, the second in state 1. */
+function opposites(
+  types: readonly ['crash' | 'pause' | 'isolate', 'restart' | 'resume' | 'rejoin'],
+  state: (context: UiCommandContext) => 0 | 1,
+) {
+  return {
+    acts: types,
+    state,
+    action: (context: UiCommandContext): Action | null => {
+      const id = commandTargetServer(context);
+      return id === null ? null : { type: types[state(context)], server: id };
+    },
+  };
+}
+
+function onMessage(type: 'drop' | 'duplicate' | 'deliver') {
+  return {
+    acts: [type],
+    action: (context: UiCommandContext): Action | null => {
+      const key = targetMessage(context);
+      return key === null ? null : { type, message: key };
+    },
+  };
+}
+
+const NUMBERS = Array.from({ length: 9 }, (_, i) => String(i + 1));
+
+const selectServer: UiCommand<'selectServer'> = {
+  id: 'selectServer',
+  group: 'server',
+  keys: NUMBERS,
+  acts: [],
+  enabled: () => true,
+  run: ({ store }, key) => {
+    const { servers } = store.frame();
+    const { selection } = store.getState().view;
+    const after = selection?.type === 'server' ? (selection.id % servers.length) + 1 : 1;
+    const id = key === undefined ? after : Number(key);
+    if (servers[id - 1] !== undefined) store.select({ type: 'server', id });
+  },
+};
+
+/** Selects the next message in flight, for keyboard users. */
+const selectMessage: UiCommand<'selectMessage'> = {
+  id: 'selectMessage',
+  group: 'message',
+  keys: ['.', ','],
+  acts: [],
+  enabled: ({ store }) => store.frame().messages.length > 0,
+  run: ({ store }, key) => {
+    const { messages } = store.frame();
+    if (messages.length === 0) return;
+    const { selection } = store.getState().view;
+    const at = messages.findIndex((view) => selection?.type === 'message' && view.key === selection.key);
+    const next = key === ',' ? (at <= 0 ? messages.length : at) - 1 : (at + 1) % messages.length;
+    store.select({ type: 'message', key: messages[next].key });
+  },
+};
+
+const hasServer = (context: UiCommandContext): boolean => commandTargetServer(context) !== null;
+
+export const serverUiCommands = [
+  availableInEmbeds(selectServer),
+  server({ id: 'crash', keys: ['c'], ...opposites(['crash', 'restart'], (c) => hasStatus(c, 'crashed')) }),
+  server({ id: 'freeze', keys: ['z'], ...opposites(['pause', 'resume'], (c) => hasStatus(c, 'paused')) }),
+  server({
+    id: 'expireTimer',
+    keys: ['t'],
+    acts: ['expireTimer'],
+    action: (context) => {
+      const id = commandTargetServer(context);
+      return id === null ? null : { type: 'expireTimer', server: id };
+    },
+  }),
+  server({ id: 'isolate', keys: ['i'], ...opposites(['isolate', 'rejoin'], isIsolated) }),
+  {
+    ...definePanelCommand('server', 'machine', 'machine', ['setClock', 'setDisk']),
+    enabled: (context: UiCommandContext) =>
+      hasServer(context) && !isImportedRecording(context.store.getState().session.trace),
+  },
+] as const;
+
+/** The actions that bring back each server that is down. */
+const returns = ({ store }: UiCommandContext): Action[] =>
+  store.frame().servers.flatMap(({ id, status }): Action[] => {
+    if (status === 'up') return [];
+    return [{ type: status === 'crashed' ? 'restart' : 'resume', server: id }];
+  });
+
+const restartAll: UiCommand<'restartAll'> = {
+  id: 'restartAll',
+  group: 'network',
+  keys: ['Shift+r'],
+  acts: ['restart', 'resume'],
+  enabled: (context) => returns(context).some((action) => context.store.refusal(action) === null),
+  run: (context) => {
+    for (const [i, action] of returns(context).entries()) context.store.act(action, i > 0);
+  },
+};
+
+export const networkUiCommands = [
+  defineActionCommand('network', {
+    id: 'alignTimers',
+    keys: ['Shift+v'],
+    acts: ['alignTimers'],
+    action: () => ({ type: 'alignTimers' }),
+  }),
+  defineActionCommand('network', {
+    id: 'spreadTimers',
+    keys: ['Shift+x'],
+    acts: ['spreadTimers'],
+    action: () => ({ type: 'spreadTimers' }),
+  }),
+  availableInEmbeds(restartAll),
+  definePanelCommand('network', 'partition', 'partition', ['partition'], ['p']),
+  defineActionCommand('network', {
+    id: 'heal',
+    keys: ['h'],
+    acts: ['heal'],
+    action: () => ({ type: 'heal' }),
+  }),
+  definePanelCommand(
+    'network',
+    'network',
+    'network',
+    ['setNetwork', 'setLink', 'cut', 'repair', 'hold', 'release'],
+    ['o'],
+  ),
+] as const;
+
+export const messageUiCommands = [
+  availableInEmbeds(selectMessage),
+  message({ id: 'drop', keys: ['x'], ...onMessage('drop') }),
+  message({ id: 'deliver', keys: ['d'], ...onMessage('deliver') }),
+  message({ id: 'duplicate', keys: ['r'], ...onMessage('duplicate') }),
+] as const;

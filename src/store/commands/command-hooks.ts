@@ -1,0 +1,70 @@
+/** Gives components access to the command registry. */
+import { createContext, useCallback, useContext, useMemo } from 'react';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { useTexts } from '../../i18n';
+import { hasFullScreen, toggleFullScreen } from '../../ui/full-screen';
+import {
+  type AppStore,
+  type StageSelection,
+  type UiCommandContext,
+  type UiCommandId,
+  uiCommandById,
+  uiCommandLabel,
+  useAppState,
+  useAppStore,
+  useFrameSelector,
+} from '..';
+import { activeDiagramControl } from '../active-diagram-registry';
+import { openAsLectureOrHandout } from '../address/open-as-lecture';
+
+/** The export code loads on first use. */
+function save(store: AppStore, what: 'run' | 'trace'): void {
+  import('./download-run').then(
+    ({ downloadRun, downloadTrace }) => (what === 'run' ? downloadRun(store) : downloadTrace(store)),
+    () => store.notify({ type: 'notSaved' }),
+  );
+}
+
+export function uiCommandContextOf(store: AppStore, target?: StageSelection | null): UiCommandContext {
+  return {
+    store,
+    target,
+    diagram: activeDiagramControl(),
+    toggleFullScreen: hasFullScreen() ? toggleFullScreen : undefined,
+    save: (what) => save(store, what),
+    openLecture: () => openAsLectureOrHandout('lecture', store),
+  };
+}
+
+/** The allowed commands; an embed's author may restrict them. */
+const AllowedContext = createContext<(id: UiCommandId) => boolean>(() => true);
+
+export const AllowedCommandsProvider = AllowedContext.Provider;
+
+/** The current label and state of a command; updates with the cluster, and without a target with the selection. */
+export function useUiCommand(id: UiCommandId, target?: StageSelection | null) {
+  const store = useAppStore();
+  const texts = useTexts();
+  const about = useAppState(({ view }) => (target === undefined ? view.selection : target));
+  const context = useMemo(() => uiCommandContextOf(store, about), [store, about]);
+  const isEnabled = useCallback(() => uiCommandById(id).enabled(context), [id, context]);
+  const stateOf = useCallback(() => uiCommandById(id).state?.(context) ?? 0, [id, context]);
+  const isAllowed = useContext(AllowedContext)(id);
+  const enabled = useFrameSelector(isEnabled) && isAllowed;
+  const state = useFrameSelector(stateOf);
+  const key = uiCommandById(id).keys[0];
+  return {
+    label: uiCommandLabel(uiCommandById(id), texts.actions, context),
+    keyName: key === undefined ? undefined : texts.keyName(key),
+    enabled,
+    state,
+    run: () => uiCommandById(id).run(context),
+  };
+}
+
+// Recordings
+
+/** Whether a recording is on stage, which is read-only. */
+export function useIsViewingRecording(): boolean {
+  return useAppState((state) => isImportedRecording(state.session.trace));
+}

@@ -1,0 +1,116 @@
+/** Downloads: the run, and the trace simulated so far. */
+
+import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
+import { createAnyTraceExporter, serializeAnyRun } from '../../engine/protocols/serialize-any-run';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import { downloadBlob } from '../../ui/download';
+import type { AppStore } from '..';
+
+/** The virtual time to write before checking the clock, in microseconds. */
+const SLICE = 20_000;
+/** The longest slice, in real milliseconds. */
+const MAX_SLICE_MS = 16;
+/** Longer exports show their progress with a cancel button, in real milliseconds. */
+const PROGRESS_DELAY_MS = 1000;
+/** How often the progress updates, in real milliseconds. */
+const PROGRESS_INTERVAL_MS = 200;
+/** The characters to collect in a string before they become a Blob. */
+const BLOB_CHARS = 1 << 18;
+
+let isSaving = false;
+
+export function downloadRun(store: AppStore): void {
+  const { run } = store.getState().session;
+  // The format has no place for the instant, so the name holds it.
+  downloadRunFile(
+    store,
+    new Blob([serializeAnyRun(run)], { type: 'application/json' }),
+    `${formatLinkTime(store.time())}ms.run.json`,
+  );
+}
+
+/** Exports one trace at a time. The page stays usable, and `setSaving(null)` cancels. */
+export async function downloadTrace(store: AppStore): Promise<void> {
+  if (isSaving) return;
+  isSaving = true;
+  try {
+    const blob = await writeTrace(store);
+    if (blob !== null) downloadRunFile(store, blob, 'trace.jsonl');
+  } catch {
+    store.notify({ type: 'notSaved' });
+  } finally {
+    isSaving = false;
+    store.setSaving(null);
+  }
+}
+
+/** Writes the simulated part of the run in short slices; null if the user cancelled. */
+async function writeTrace(store: AppStore): Promise<Blob | null> {
+  const { trace } = store.getState().session;
+  const until = trace.horizon;
+  const lines = new LineBuffer();
+  const write = createAnyTraceExporter(trace.run, (line) => lines.add(line));
+  const started = store.now();
+  let reportedAt = Number.NEGATIVE_INFINITY;
+  let time = 0;
+  for (;;) {
+    const pieceStarted = store.now();
+    do {
+      time = Math.min(until, time + SLICE);
+      write(time);
+    } while (time < until && store.now() - pieceStarted < MAX_SLICE_MS);
+    if (time >= until) return lines.end();
+    await rest();
+    if (reportedAt > 0 && store.getState().view.saving === null) return null;
+    const now = store.now();
+    if (now - started < PROGRESS_DELAY_MS || now - reportedAt < PROGRESS_INTERVAL_MS) continue;
+    reportedAt = now;
+    store.setSaving(time / until);
+  }
+}
+
+/** Collects lines in Blobs, which the browser may store outside the heap. */
+class LineBuffer {
+  private readonly parts: Blob[] = [];
+  private lines: string[] = [];
+  private size = 0;
+
+  add(line: string): void {
+    this.lines.push(line);
+    this.size += line.length;
+    if (this.size > BLOB_CHARS) this.flush();
+  }
+
+  end(): Blob {
+    this.flush();
+    return new Blob(this.parts, { type: 'application/jsonl' });
+  }
+
+  private flush(): void {
+    if (this.lines.length === 0) return;
+    this.parts.push(new Blob([`${this.lines.join('\n')}\n`]));
+    this.lines = [];
+    this.size = 0;
+  }
+}
+
+/** Yields to the page. Uses messages, because timers are throttled in background tabs. */
+function rest(): Promise<void> {
+  return new Promise((done) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => {
+      port1.close();
+      done();
+    };
+    port2.postMessage(null);
+  });
+}
+
+/** Starts a download. */
+export function downloadRunFile(store: AppStore, blob: Blob, ending: string): void {
+  const { run, scenario } = store.getState().session;
+  const subject = scenario ?? qualifiedScenarioName(run.protocol, `seed-${run.seed}`);
+  const name = `raftarium-${subject.replace('/', '-')}.${ending}`;
+  downloadBlob(blob, name);
+  store.notify({ type: 'saved', name });
+}

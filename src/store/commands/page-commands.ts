@@ -1,0 +1,221 @@
+/** Commands for playback, clients, the view and the run. */
+import { type Action, SECOND } from '../../engine/sim';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
+import { hasRunningLeader } from '../store-internals';
+import { defineActionCommand, definePanelCommand } from './cluster-commands';
+import { defaultRequestReceiver } from './default-request-receiver';
+import {
+  availableEverywhere,
+  availableInEmbeds,
+  availableInLectures,
+  type UiCommand,
+  type UiCommandContext,
+  type UiCommandGroup,
+} from './ui-command';
+
+function plain<Id extends string>(
+  group: UiCommandGroup,
+  id: Id,
+  keys: readonly string[],
+  run: UiCommand['run'],
+  enabled: UiCommand['enabled'] = () => true,
+): UiCommand<Id> {
+  return { id, group, keys, acts: [], enabled, run };
+}
+
+const isPlaying = ({ store }: UiCommandContext): 0 | 1 => (store.getState().playback.playing ? 1 : 0);
+
+const isAfterStart = ({ store }: UiCommandContext): boolean => store.time() > 0;
+
+export const playbackUiCommands = [
+  availableEverywhere({ ...plain('transport', 'play', [' ', 'k'], ({ store }) => store.toggle()), state: isPlaying }),
+  availableInEmbeds(plain('transport', 'eventBack', ['ArrowLeft'], ({ store }) => store.stepEvent(-1), isAfterStart)),
+  availableInEmbeds(plain('transport', 'eventForward', ['ArrowRight'], ({ store }) => store.stepEvent(1))),
+  availableEverywhere(
+    plain('transport', 'markBack', ['Shift+ArrowLeft'], ({ store }) => store.stepMark(-1), isAfterStart),
+  ),
+  availableEverywhere(plain('transport', 'markForward', ['Shift+ArrowRight'], ({ store }) => store.stepMark(1))),
+  availableInLectures(
+    plain('transport', 'serverBack', ['Shift+ArrowUp'], ({ store }) => store.stepBy('server', -1), isAfterStart),
+  ),
+  availableInLectures(
+    plain('transport', 'serverForward', ['Shift+ArrowDown'], ({ store }) => store.stepBy('server', 1)),
+  ),
+  availableInLectures(plain('transport', 'roundBack', [';'], ({ store }) => store.stepBy('round', -1), isAfterStart)),
+  availableInLectures(plain('transport', 'roundForward', ["'"], ({ store }) => store.stepBy('round', 1))),
+  availableEverywhere(
+    plain('transport', 'secondBack', ['j'], ({ store }) => store.seek(store.time() - SECOND), isAfterStart),
+  ),
+  availableEverywhere(plain('transport', 'secondForward', ['l'], ({ store }) => store.seek(store.time() + SECOND))),
+  availableEverywhere(plain('transport', 'slower', ['['], ({ store }) => store.changeRate(-1))),
+  availableEverywhere(plain('transport', 'faster', [']'], ({ store }) => store.changeRate(1))),
+  availableInLectures(
+    plain('transport', 'autoSpeed', ['Shift+a'], ({ store }) => store.setAuto(!store.getState().playback.auto)),
+  ),
+  plain('transport', 'loopFrom', ['('], ({ store }) => store.markLoop('from')),
+  plain('transport', 'loopTo', [')'], ({ store }) => store.markLoop('to')),
+  plain(
+    'transport',
+    'loopOff',
+    ['*'],
+    ({ store }) => store.setLoop(null),
+    ({ store }) => store.getState().playback.loop !== null,
+  ),
+  definePanelCommand('transport', 'stops', 'stops', [], ['Shift+p']),
+  availableInEmbeds(plain('transport', 'toStart', ['Home'], ({ store }) => store.seek(0), isAfterStart)),
+  availableInEmbeds(
+    plain('transport', 'toEnd', ['End'], ({ store }) => store.seek(store.getState().session.trace.horizon)),
+  ),
+] as const;
+
+/** The next write of the selected client: x, y and z in turn, values 1 to 9. */
+function nextWrite({ store }: UiCommandContext): Action | null {
+  const client = store.frame().clients[store.getState().view.client - 1];
+  if (client === undefined) return null;
+  const n = client.serial;
+  const operation = { type: 'put', key: 'xyz'[n % 3], value: String((n % 9) + 1) } as const;
+  return { type: 'clientRequest', client: client.id, operation, to: defaultRequestReceiver(store.frame(), client.id) };
+}
+
+const write: UiCommand<'write'> = {
+  id: 'write',
+  group: 'client',
+  keys: ['w'],
+  acts: ['clientRequest'],
+  enabled: (context) => nextWrite(context) !== null,
+  run: (context) => {
+    const action = nextWrite(context);
+    if (action === null || !context.store.act(action).ok) return;
+    const { session, view } = context.store.getState();
+    const isWaiting = session.trace.kit.needsLeader && !hasRunningLeader(context.store.frame());
+    // An existing notice, such as that of a saved branch, takes precedence.
+    if (isWaiting && view.notice === null) context.store.notify({ type: 'noLeader' });
+  },
+};
+
+const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().view.client - 1] ?? null;
+
+export const clientUiCommands = [
+  availableInEmbeds(write),
+  defineActionCommand('client', {
+    id: 'crashClient',
+    keys: ['Shift+k'],
+    acts: ['crashClient', 'restartClient'],
+    state: (context) => (clientOf(context)?.crashed ? 1 : 0),
+    action: (context): Action | null => {
+      const client = clientOf(context);
+      return client === null ? null : { type: client.crashed ? 'restartClient' : 'crashClient', client: client.id };
+    },
+  }),
+  definePanelCommand('client', 'compose', 'write', ['clientRequest'], ['Shift+w']),
+  definePanelCommand('client', 'clients', 'clients', ['setClients']),
+] as const;
+
+const THEMES: readonly UserSettings['theme'][] = ['auto', 'light', 'dark', 'projector'];
+
+function nextTheme({ store }: UiCommandContext): void {
+  const { theme } = store.getState().settings;
+  store.setSettings({ theme: THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] });
+}
+
+/** In the space-time diagram, zooms the time axis. */
+function zoom({ store, diagram }: UiCommandContext, direction: TimeDirection): void {
+  if (diagram != null) {
+    diagram.zoom(direction);
+    return;
+  }
+  const { scale } = store.getState().settings;
+  const next = direction > 0 ? UI_SCALES.find((other) => other > scale) : UI_SCALES.findLast((other) => other < scale);
+  store.setSettings({ scale: next ?? scale });
+}
+
+/** Closes the topmost item: a panel, else a notice, else the selection. */
+function close({ store, lecture }: UiCommandContext): void {
+  const { panel, notice, diagram, report } = store.getState().view;
+  if (lecture !== undefined && panel === null) lecture.close();
+  else if (report?.isOpen) store.showReport({ ...report, isOpen: false });
+  else if (panel !== null) store.showPanel(null);
+  else if (notice !== null) store.dismissNotice();
+  else if (diagram) store.showDiagram(false);
+  else store.select(null);
+}
+
+const canLight = ({ diagram }: UiCommandContext): boolean => diagram?.canHighlight === true;
+
+export const viewUiCommands = [
+  definePanelCommand('view', 'why', 'why', [], ['e']),
+  definePanelCommand('view', 'safety', 'safety', [], ['Shift+s']),
+  definePanelCommand('view', 'ask', 'ask', [], ['Shift+q']),
+  definePanelCommand('view', 'summary', 'summary'),
+  definePanelCommand('view', 'inspector', 'inspector'),
+  definePanelCommand('view', 'legend', 'legend', [], ['Shift+l']),
+  availableInEmbeds(plain('view', 'zoomIn', ['+', '='], (context) => zoom(context, 1))),
+  availableInEmbeds(plain('view', 'zoomOut', ['-', '−'], (context) => zoom(context, -1))),
+  availableInEmbeds(
+    plain('view', 'zoomReset', ['0'], ({ store, diagram }) =>
+      diagram == null ? store.setSettings({ scale: DEFAULT_SETTINGS.scale }) : diagram.showAll(),
+    ),
+  ),
+  plain('view', 'diagram', ['Shift+d'], ({ store }) => store.showDiagram(!store.getState().view.diagram)),
+  plain('view', 'lightPast', ['<'], ({ diagram }) => diagram?.light('past'), canLight),
+  plain('view', 'lightFuture', ['>'], ({ diagram }) => diagram?.light('future'), canLight),
+  plain(
+    'view',
+    'foldQuiet',
+    ['Shift+f'],
+    ({ diagram }) => diagram?.fold(),
+    ({ diagram }) => diagram != null,
+  ),
+  availableInEmbeds(plain('view', 'theme', ['Shift+t'], nextTheme)),
+  plain(
+    'view',
+    'lecture',
+    ['s'],
+    ({ openLecture }) => openLecture?.(),
+    ({ openLecture }) => openLecture !== undefined,
+  ),
+  availableInLectures(
+    plain(
+      'view',
+      'fullScreen',
+      ['f'],
+      (context) => context.toggleFullScreen?.(),
+      (context) => context.toggleFullScreen !== undefined,
+    ),
+  ),
+  definePanelCommand('view', 'settings', 'settings'),
+  definePanelCommand('view', 'help', 'help', [], ['?']),
+  definePanelCommand('view', 'palette', 'palette', [], ['Ctrl+k']),
+  availableEverywhere(plain('view', 'close', ['Escape'], close)),
+] as const;
+
+const isSimulated = ({ store }: UiCommandContext): boolean => !isImportedRecording(store.getState().session.trace);
+
+export const runUiCommands = [
+  availableEverywhere(
+    plain(
+      'run',
+      'undo',
+      ['Ctrl+z'],
+      ({ store }) => store.undo(),
+      ({ store }) => store.getState().session.undoable,
+    ),
+  ),
+  definePanelCommand('run', 'newCluster', 'newCluster'),
+  definePanelCommand('run', 'timing', 'timing', ['setTiming']),
+  plain(
+    'run',
+    'branchHere',
+    ['y'],
+    ({ store }) => store.branchHere(),
+    ({ store }) => !isImportedRecording(store.getState().session.trace),
+  ),
+  definePanelCommand('run', 'branches', 'branches', [], ['Shift+y']),
+  definePanelCommand('run', 'share', 'share'),
+  plain('run', 'saveRun', [], ({ save }) => save('run'), isSimulated),
+  plain('run', 'saveTrace', [], ({ save }) => save('trace'), isSimulated),
+  definePanelCommand('run', 'open', 'open', [], ['Shift+o']),
+  definePanelCommand('run', 'goTo', 'goTo', [], ['g']),
+  definePanelCommand('run', 'traceFormat', 'traceFormat'),
+] as const;

@@ -1,0 +1,131 @@
+/** Commands for membership, leadership, snapshots and the protocol's rules. */
+import { isMember, membersOf, type ServerId } from '../../engine/cluster-model';
+import type { Action } from '../../engine/sim';
+import type { ServerView } from '../../engine/trace/frame-types';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
+import type { UiCommandContext } from './ui-command';
+
+/** The server that receives membership and leadership requests: the running leader with the highest term, or null. */
+function leaderOf({ store }: UiCommandContext): ServerView | null {
+  return store
+    .frame()
+    .servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed')
+    .reduce<ServerView | null>((best, one) => (best !== null && best.term >= one.term ? best : one), null);
+}
+
+const isIn = (leader: ServerView | null, id: ServerId | null): boolean =>
+  leader !== null && id !== null && isMember(leader.configuration, id);
+
+/** 0: the server would leave the cluster; 1: it would join. */
+function membership(context: UiCommandContext): 0 | 1 {
+  const leader = leaderOf(context);
+  return leader === null || isIn(leader, commandTargetServer(context)) ? 0 : 1;
+}
+
+function changeMembership(context: UiCommandContext): Action | null {
+  const leader = leaderOf(context);
+  const id = commandTargetServer(context);
+  if (leader === null || id === null) return null;
+  const now = membersOf(leader.configuration);
+  const voters = isIn(leader, id) ? now.filter((other) => other !== id) : [...now, id].sort((a, b) => a - b);
+  return { type: 'changeMembers', server: leader.id, voters, joint: false };
+}
+
+/** Starts a server, and has it join as soon as a leader can take it. */
+function addMember(context: UiCommandContext): void {
+  const { store } = context;
+  if (!store.act({ type: 'addServer' }).ok) return;
+  const actions = () => store.getState().session.run.actions;
+  const added = actions().at(-1);
+  const newcomer: UiCommandContext = { ...context, target: { type: 'server', id: store.cluster().hosts.length } };
+  let isWaiting = true;
+  const tryToJoin = () => {
+    const last = actions().at(-1);
+    // Acting in the past would replace what the reader has done since.
+    if (!isWaiting || (last?.at ?? 0) > store.time()) return;
+    const join = changeMembership(newcomer);
+    const isWanted = actions().some((one) => one === added) && !isIn(leaderOf(context), commandTargetServer(newcomer));
+    if (isWanted && (join === null || store.refusal(join) !== null)) return;
+    isWaiting = false;
+    stop();
+    if (isWanted && join !== null) store.act(join, last === added);
+  };
+  const stop = store.subscribeTransition(() => queueMicrotask(tryToJoin));
+  tryToJoin();
+}
+
+function transferLeadership(context: UiCommandContext): Action | null {
+  const leader = leaderOf(context);
+  const to = commandTargetServer(context);
+  return leader === null || to === null ? null : { type: 'transfer', server: leader.id, to };
+}
+
+function compact(context: UiCommandContext): Action | null {
+  const server = commandTargetServer(context);
+  return server === null ? null : { type: 'compact', server };
+}
+
+/** Whether a participant of two-phase commit says no. Its picture does not tell while it waits for a decision. */
+const refuses = (context: UiCommandContext): 0 | 1 => {
+  const server = commandTargetServer(context);
+  return server !== null && context.store.refusal({ type: 'refuse', server, refuses: true }) === 'noChange' ? 1 : 0;
+};
+
+/** Commands on the selected server as a member of the cluster. */
+export const membershipUiCommands = [
+  defineActionCommand('server', {
+    id: 'refuse',
+    acts: ['refuse'],
+    state: refuses,
+    action: (context) => {
+      const server = commandTargetServer(context);
+      return server === null ? null : { type: 'refuse', server, refuses: refuses(context) === 0 };
+    },
+  }),
+  defineActionCommand('server', { id: 'transfer', keys: ['v'], acts: ['transfer'], action: transferLeadership }),
+  defineActionCommand('server', { id: 'compact', keys: ['Shift+c'], acts: ['compact'], action: compact }),
+  defineActionCommand('server', {
+    id: 'membership',
+    keys: ['u'],
+    acts: ['changeMembers'],
+    state: membership,
+    action: changeMembership,
+  }),
+  {
+    ...defineActionCommand('network', {
+      id: 'addServer',
+      keys: ['a'],
+      acts: ['addServer'],
+      action: () => ({ type: 'addServer' }),
+    }),
+    run: addMember,
+  },
+  definePanelCommand('network', 'members', 'members', ['changeMembers', 'addServer'], ['Shift+m']),
+] as const;
+
+export const protocolUiCommands = [
+  definePanelCommand('run', 'options', 'options', ['setOptions'], ['q']),
+  {
+    ...definePanelCommand('run', 'rules', 'rules', [], ['b', 'Shift+b']),
+    also: ['lecture'],
+    enabled: ({ store }: UiCommandContext) => !isImportedRecording(store.getState().session.trace),
+  },
+  definePanelCommand('run', 'scenarios', 'scenarios', [], ['Shift+e']),
+] as const;
+
+/** Switching between groups. */
+export const raftGroupUiCommands = [
+  {
+    id: 'nextGroup',
+    group: 'view',
+    keys: ['Shift+n'],
+    also: ['lecture'],
+    acts: [],
+    enabled: ({ store }: UiCommandContext) => (store.getState().session.run.config.groups ?? 1) > 1,
+    run: ({ store }: UiCommandContext) => {
+      const { run, group } = store.getState().session;
+      store.showGroup((group % (run.config.groups ?? 1)) + 1);
+    },
+  },
+] as const;

@@ -1,0 +1,55 @@
+/** The registry of all commands. Menus, buttons, shortcuts, help and command palette are built from it. */
+import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+import { protocolSupportsAction } from '../action-refusal';
+import { bookmarkUiCommands } from './bookmark-commands';
+import { messageUiCommands, networkUiCommands, serverUiCommands } from './cluster-commands';
+import { clientUiCommands, playbackUiCommands, runUiCommands, viewUiCommands } from './page-commands';
+import { membershipUiCommands, protocolUiCommands, raftGroupUiCommands } from './protocol-commands';
+import type { UiCommand, UiCommandContext, UiCommandGroup, UiCommandTexts } from './ui-command';
+
+const ENTRIES = [
+  ...playbackUiCommands,
+  ...bookmarkUiCommands,
+  ...serverUiCommands,
+  ...membershipUiCommands,
+  ...networkUiCommands,
+  ...messageUiCommands,
+  ...clientUiCommands,
+  ...viewUiCommands,
+  ...raftGroupUiCommands,
+  ...runUiCommands,
+  ...protocolUiCommands,
+] as const;
+
+export type UiCommandId = (typeof ENTRIES)[number]['id'];
+
+export const UI_COMMAND_REGISTRY: readonly UiCommand<UiCommandId>[] = ENTRIES;
+
+export function uiCommandById(id: UiCommandId): UiCommand<UiCommandId> {
+  return UI_COMMAND_REGISTRY.find((other) => other.id === id) as UiCommand<UiCommandId>;
+}
+
+/** Whether a command applies to runs of a protocol. Those of other protocols are not offered. */
+export const commandSuitsProtocol = (
+  { acts }: Pick<UiCommand, 'acts'>,
+  kit: Pick<ProtocolKit, 'actions' | 'idle'>,
+): boolean => acts.length === 0 || acts.some((type) => protocolSupportsAction(kit, type));
+
+/** The commands of a group in display order. */
+export function uiCommandsInGroup(group: UiCommandGroup): readonly UiCommand<UiCommandId>[] {
+  return UI_COMMAND_REGISTRY.filter((other) => other.group === group);
+}
+
+/**
+ * The label of a command; with a context, what it would do now: "Restart" rather than "Crash or restart".
+ *
+ * @param words `texts.actions`
+ */
+export function uiCommandLabel(
+  { id, state }: UiCommand<UiCommandId>,
+  words: Readonly<Record<UiCommandId, UiCommandTexts>>,
+  context: UiCommandContext | null = null,
+): string {
+  const { label, states } = words[id];
+  return context !== null && state !== undefined && states !== undefined ? states[state(context)] : label;
+}

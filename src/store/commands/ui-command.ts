@@ -1,0 +1,93 @@
+/** The common shape of all commands that the user can run. */
+import type { AnyAction } from '../../engine/sim';
+import type { PanelId, StageSelection } from '../app-state';
+import type { AppStore } from '../app-store';
+
+export const UI_COMMAND_GROUPS = ['transport', 'server', 'network', 'message', 'client', 'view', 'run'] as const;
+export type UiCommandGroup = (typeof UI_COMMAND_GROUPS)[number];
+
+/** What a command needs to decide whether it is available, and to run. */
+export interface UiCommandContext {
+  readonly store: AppStore;
+  /** The target of an open menu; without one, the selection is used. */
+  readonly target?: StageSelection | null;
+  /** Absent where the browser has none. */
+  toggleFullScreen?(): void;
+  /** The space-time diagram, if shown. */
+  readonly diagram?: DiagramKeyboardActions | null;
+  /** Downloads the run, or the trace simulated so far. */
+  save(what: 'run' | 'trace'): void;
+  /** Shows the run as a lecture. */
+  openLecture?(): void;
+  /** Controls of the lecture; absent on other pages. */
+  readonly lecture?: LectureControls;
+}
+
+/** What the keys of a lecture control. */
+export interface LectureControls {
+  next(): void;
+  back(): void;
+  /** Plays the way to the current cue once more. */
+  again(): void;
+  first(): void;
+  last(): void;
+  /** Blanks the screen, or shows it again. */
+  black(): void;
+  /** Opens the presenter window. */
+  presenter(): void;
+  /** Enlarges the selected server, or shows all of them again. */
+  focus(): void;
+  laser(): void;
+  ink(): void;
+  /** Erases the drawing. */
+  wipe(): void;
+  qr(): void;
+  /** Closes whatever covers the picture. */
+  close(): void;
+}
+
+/** What the keys control in the space-time diagram. */
+export interface DiagramKeyboardActions {
+  /** Zooms in or out at the play head. */
+  zoom(direction: 1 | -1): void;
+  showAll(): void;
+  fold(): void;
+  light(side: 'past' | 'future'): void;
+  readonly canHighlight: boolean;
+}
+
+/** The texts of one command. `states`: labels for the two directions of a toggle. `also`: synonyms for the search. */
+export interface UiCommandTexts {
+  readonly label: string;
+  readonly states?: readonly [string, string];
+  readonly also?: readonly string[];
+}
+
+export interface UiCommand<Id extends string = string> {
+  readonly id: Id;
+  readonly group: UiCommandGroup;
+  /**
+   * Keys as `KeyboardEvent.key` names them, letters in lower case, prefixed with `Shift+` and `Ctrl+` (Ctrl also means
+   * Command). The first one is displayed.
+   */
+  readonly keys: readonly string[];
+  /** The simulator actions that this command can run. */
+  readonly acts: readonly AnyAction['type'][];
+  /** What it opens. */
+  readonly panel?: PanelId;
+  /** Where else it works than in the sandbox. Lectures have all that concerns the cluster without saying so. */
+  readonly also?: readonly ('embed' | 'lecture')[];
+  enabled(context: UiCommandContext): boolean;
+  /** @param key the pressed key, if any */
+  run(context: UiCommandContext, key?: string): void;
+  /** For toggles: 0 or 1, the direction that it would take now. */
+  state?(context: UiCommandContext): 0 | 1;
+}
+
+const ALSO_IN_EMBED_AND_LECTURE: UiCommand['also'] = ['embed', 'lecture'];
+
+type WithPlaces = <Id extends string>(entry: UiCommand<Id>) => UiCommand<Id>;
+
+export const availableInEmbeds: WithPlaces = (entry) => ({ ...entry, also: ['embed'] });
+export const availableInLectures: WithPlaces = (entry) => ({ ...entry, also: ['lecture'] });
+export const availableEverywhere: WithPlaces = (entry) => ({ ...entry, also: ALSO_IN_EMBED_AND_LECTURE });

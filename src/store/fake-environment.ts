@@ -1,0 +1,79 @@
+import { createSafetyMonitor } from '../engine/invariants/safety-monitor';
+import { createRaftRun } from '../engine/sim';
+import { createAppStore } from './address/create-app-store';
+import { linkCodec } from './address/link-codec';
+import type { StoreEnvironment } from './environment-types';
+
+const FAKE_SCENARIO = { run: createRaftRun(9), climax: 150_000 };
+
+/** A fake browser environment whose clock a test advances. */
+export function createFakeEnvironment({
+  hash = '',
+  reduced = false,
+  storage = null as StoreEnvironment['storage'],
+} = {}) {
+  const frames = new Map<number, (now: number) => void>();
+  const visibility = new Set<() => void>();
+  const hashes = new Set<() => void>();
+  const add = (listeners: Set<() => void>) => (listener: () => void) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
+  const page = {
+    now: 1000,
+    asked: 0,
+    hidden: false,
+    written: [] as string[],
+    hash,
+    pending: () => frames.size,
+    /** Advances the clock by some milliseconds, then runs the pending frame. */
+    pass(ms: number) {
+      page.now += ms;
+      const [next] = frames;
+      if (next === undefined) return;
+      frames.delete(next[0]);
+      next[1](page.now);
+    },
+    setHidden(hidden: boolean) {
+      page.hidden = hidden;
+      for (const listener of visibility) listener();
+    },
+    goTo(next: string) {
+      page.hash = next;
+      for (const listener of hashes) listener();
+    },
+  };
+  let seed = 0;
+  const environment: StoreEnvironment = {
+    requestFrame: (callback) => {
+      frames.set(++page.asked, callback);
+      return page.asked;
+    },
+    cancelFrame: (id) => frames.delete(id),
+    afterFrame: (callback) => callback(),
+    now: () => page.now,
+    storage,
+    location: {
+      get hash() {
+        return page.hash;
+      },
+    },
+    history: {
+      replaceState: (_data, _unused, url) => {
+        page.written.push(url);
+        page.hash = url;
+      },
+    },
+    isHidden: () => page.hidden,
+    onVisibility: add(visibility),
+    onHashChange: add(hashes),
+    onMotionPreference: add(new Set()),
+    prefersReducedMotion: () => reduced,
+    randomSeed: () => ++seed,
+    links: linkCodec,
+    loadLinks: () => Promise.resolve(linkCodec),
+    loadMonitor: (kit) => (kit.id === 'raft' ? Promise.resolve(createSafetyMonitor) : kit.loadMonitor()),
+    findScenario: (id) => (id === 'known' ? FAKE_SCENARIO : null),
+  };
+  return { page, environment, store: createAppStore(environment) };
+}

@@ -1,0 +1,49 @@
+/** Loads what is needed to read an address: scenarios and the link codec. */
+import { importLinkCodec, type LinkCodec, type ResolvedScenario } from '..';
+
+let usual: readonly ResolvedScenario[] = [];
+let find = (id: string): ResolvedScenario | null => usual.find((one) => one.id === id) ?? null;
+let links: LinkCodec | null = null;
+
+/** A loaded scenario, or null. */
+export function loadedScenario(id: string): ResolvedScenario | null {
+  return find(id);
+}
+
+/** The link codec; null before it is loaded. */
+export function loadedLinkCodec(): LinkCodec | null {
+  return links;
+}
+
+/** Loads what it takes to read an address. False if that fails: to read it then would lose the link. */
+export async function preloadForAddress(hash: string): Promise<boolean> {
+  try {
+    await Promise.all([loadNamedScenarios(hash), loadNamedProtocol(hash)]);
+    if (/[#&]run=/.test(hash)) links ??= await importLinkCodec();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Loads the scenarios of all protocols. */
+export async function loadAllScenarios(): Promise<void> {
+  find = (await import('../../lessons/scenario-registry')).resolveScenarioByName;
+}
+
+/** Loads the scenarios if a text names one: only those of Raft, if they are enough. */
+async function loadNamedScenarios(text: string): Promise<void> {
+  if (!/[#&](scenario|protocol)=/.test(text)) return;
+  if (NON_RAFT_ADDRESS_PATTERN.test(text)) await loadAllScenarios();
+  else usual = (await import('../../lessons/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
+}
+
+/** In addresses of other protocols than Raft. All links to their runs begin alike. */
+export const NON_RAFT_ADDRESS_PATTERN = /protocol=|scenario=[\w-]+(?:\/|%2F)|run=B[AQ]/i;
+
+/** Loads the protocol that a text names. */
+async function loadNamedProtocol(text: string): Promise<void> {
+  if (!NON_RAFT_ADDRESS_PATTERN.test(text)) return;
+  const { loadDetectedProtocol } = await import('../../engine/protocols/load-detected-protocol');
+  await loadDetectedProtocol(text);
+}

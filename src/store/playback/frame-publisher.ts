@@ -1,0 +1,187 @@
+/**
+ * Notifies subscribers when there is something new to draw. Motion follows each frame; discrete state, such as roles,
+ * logs and sentences, changes together in ticks, so that the whole page shows the same instant.
+ */
+
+import type { Microseconds } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
+import { rolePeriodAt } from '../../engine/trace/record-key-moments';
+import { clusterAt } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
+import type { Playhead } from './playhead';
+
+/** While only timers and the play head move, the shortest gap between two frames, in real milliseconds. */
+const CALM_INTERVAL = 48;
+/**
+ * During playback, the shortest gap between two ticks, in real milliseconds. Nobody reads faster, and nothing flashes
+ * more than three times a second.
+ */
+const READING_INTERVAL = 180;
+/**
+ * On slow devices that gap grows, so that motion stays smooth: to `share` times the delay of the frame after a tick, up
+ * to `most` milliseconds. Changes of role or status wait less, or elections would pass unseen.
+ */
+const REST = { share: 50, most: 1000 };
+/** The frame interval of a fast device, in real milliseconds. */
+const FRAME = 17;
+/** How long an arrival stays visible, in virtual microseconds. */
+const ARRIVAL = 6_000;
+
+export type FrameListener = (frame: Frame) => void;
+export type TimeListener = (time: Microseconds) => void;
+
+export interface FramePublisher {
+  /** The frame at the play head; the same object while neither run nor time change. */
+  frame(): Frame;
+  /** The frame of the last tick. */
+  settledFrame(): Frame;
+  subscribeFrame(listener: FrameListener): () => void;
+  /** Whether the run has any subscriber yet. */
+  isWatched(): boolean;
+  /** Whether the device hardly keeps up with playback. What is not the stage should then change less often. */
+  isSlow(): boolean;
+  /** Like `subscribeFrame` with the time only, which is cheaper. */
+  subscribeTime(listener: TimeListener): () => void;
+  /** Called after events, and a few times a second in between, for counters such as the clock. */
+  subscribeTick(listener: TimeListener): () => void;
+  /** Called only on ticks that follow an event. Throttled during playback. */
+  subscribeTransition(listener: FrameListener): () => void;
+  /**
+   * Notifies those who draw what moves. Builds a frame only if somebody needs it.
+   *
+   * @param now real time in milliseconds
+   * @param playing false waits for nothing, as after a jump
+   * @returns whether a tick is due
+   */
+  move(now: number, playing: boolean): boolean;
+  /** Notifies the subscribers of discrete state. The React state should sync with it. */
+  tick(now: number, playing: boolean): void;
+}
+
+/** What a group of listeners received last. */
+interface PublishedFrame {
+  readonly trace: Trace;
+  readonly time: Microseconds;
+  /** The number of the last transition. */
+  readonly transitions: number;
+  /** In real milliseconds. */
+  readonly at: number;
+}
+
+export function createFramePublisher(playhead: Playhead): FramePublisher {
+  const onFrame = new Set<FrameListener>();
+  const onTime = new Set<TimeListener>();
+  const onTick = new Set<TimeListener>();
+  const onTransition = new Set<FrameListener>();
+  let latest = { trace: playhead.trace, frame: frameAt(playhead.trace, playhead.time) };
+  let publishedFrame = latest.frame;
+  let settled = latest;
+
+  const current = () => {
+    const { trace, time } = playhead;
+    if (latest.trace !== trace || latest.frame.time !== time) latest = { trace, frame: frameAt(trace, time) };
+    return latest.frame;
+  };
+  const settle = () => {
+    current();
+    settled = latest;
+  };
+  const present = (at: number): PublishedFrame => {
+    const { trace, time } = playhead;
+    return { trace, time, transitions: clusterAt(trace, time).transitions, at };
+  };
+  const start = present(Number.NEGATIVE_INFINITY);
+  const published = { time: start, frame: start, tick: start, settled: start };
+  let interval = READING_INTERVAL;
+  let unpainted = 0;
+  /** The number of consecutive very late ticks. A single one does not mean a slow device. */
+  let late = 0;
+
+  const isDue = ({ trace, at, time }: PublishedFrame, now: PublishedFrame, playing: boolean) => {
+    if (!playing || trace !== now.trace || now.at - at >= interval) return true;
+    return now.at - at >= READING_INTERVAL && hasNewRole(trace, time, now.time);
+  };
+  const isNews = (now: PublishedFrame, playing: boolean) =>
+    isDue(published.settled, now, playing) && happened(published.settled, now, playing);
+
+  const notifyFrame = (now: PublishedFrame, playing: boolean) => {
+    if (onFrame.size === 0 || !isOther(published.frame, now)) return;
+    const frame = current();
+    const canWait = playing && !happened(published.frame, now, true) && now.at - published.frame.at < CALM_INTERVAL;
+    if (canWait && isCalm(publishedFrame) && isCalm(frame)) return;
+    published.frame = now;
+    publishedFrame = frame;
+    for (const listener of onFrame) listener(frame);
+  };
+
+  return {
+    frame: current,
+    settledFrame: () => {
+      // After a change of run the old frame must not be used with the new trace.
+      if (settled.trace !== playhead.trace) settle();
+      return settled.frame;
+    },
+    isWatched: () => onFrame.size + onTime.size > 0,
+    isSlow: () => late > 1,
+    subscribeFrame: (listener) => add(onFrame, listener),
+    subscribeTime: (listener) => add(onTime, listener),
+    subscribeTick: (listener) => add(onTick, listener),
+    subscribeTransition: (listener) => add(onTransition, listener),
+    move: (at, playing) => {
+      const now = present(at);
+      // A tick has been painted when the second frame after it begins.
+      if (--unpainted === 0) {
+        interval = clamp(REST.share * (at - published.tick.at - 2 * FRAME), READING_INTERVAL, REST.most);
+        late = interval === REST.most ? late + 1 : 0;
+      }
+      if (!playing) late = 0;
+      if (isOther(published.time, now)) {
+        published.time = now;
+        for (const listener of onTime) listener(now.time);
+      }
+      notifyFrame(now, playing);
+      return isNews(now, playing) || isDue(published.tick, now, playing);
+    },
+    tick: (at, playing) => {
+      const now = present(at);
+      const isLater = isOther(published.tick, now);
+      published.tick = now;
+      unpainted = playing ? 2 : 0;
+      settle();
+      if (isNews(now, playing)) {
+        published.settled = now;
+        for (const listener of onTransition) listener(settled.frame);
+      }
+      if (isLater) for (const listener of onTick) listener(now.time);
+    },
+  };
+}
+
+function isOther(published: PublishedFrame, now: PublishedFrame): boolean {
+  return published.trace !== now.trace || published.time !== now.time;
+}
+
+/** During playback, the mere passing of time does not count. */
+function happened(published: PublishedFrame, now: PublishedFrame, playing: boolean): boolean {
+  return playing ? published.trace !== now.trace || published.transitions !== now.transitions : isOther(published, now);
+}
+
+/** Whether a server has changed its role, its term or its status between two instants. */
+function hasNewRole({ spans }: Trace, after: Microseconds, upTo: Microseconds): boolean {
+  return spans.some((each) => (rolePeriodAt(each, upTo)?.from ?? 0) > after);
+}
+
+/** No message is in flight or has just arrived. */
+function isCalm({ messages, eventHighlights }: Frame): boolean {
+  return (
+    messages.every(({ phase }) => phase !== 'flying') &&
+    eventHighlights.every(({ type, age }) => type !== 'delivered' || age > ARRIVAL)
+  );
+}
+
+function add<Listener>(listeners: Set<Listener>, listener: Listener): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}

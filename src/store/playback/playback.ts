@@ -1,0 +1,296 @@
+/** Playing, pausing, seeking and stepping. */
+
+import { MILLISECOND, type Microseconds } from '../../engine/sim';
+import {
+  type AutoSpeedLookahead,
+  createAutoSpeedLookahead,
+  virtualTimeAtAutoSpeed,
+} from '../../engine/trace/auto-speed';
+import { firstBreakpointHit } from '../../engine/trace/breakpoints';
+import { keyMomentAfter, keyMomentBefore } from '../../engine/trace/find-transitions';
+import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
+import { isImportedRecording, transitionAfter, transitionBefore } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
+import { type Course, hasArrived, isAtEnd } from '../../steps/course';
+import { violationBetween } from '../../steps/safety-status';
+import { type NoticeContent, PLAYBACK_RATES, type ScenarioClimaxState, type TimeDirection } from '../app-state';
+import {
+  isAddressUpdateDue,
+  patchAppState,
+  type StoreInternals,
+  showNotice,
+  syncAddressBar,
+  syncAfterSeek,
+  syncStateWithPlayhead,
+} from '../store-internals';
+import { keepPlayheadInLoop } from './loop';
+import { advancePlayhead, movePlayheadTo, simulateTowardsSeekTarget } from './playhead';
+
+/** The greatest speed just before the moment that a run is about, and for how long, in virtual time. */
+const INTO_CLIMAX = 1 / 80;
+const LEAD: Microseconds = 15 * MILLISECOND;
+/** The caption comes first; the motion follows after this many real milliseconds. */
+const CAPTION_LEAD_MS = 300;
+
+/** One animation frame: advances time, then draws, then syncs state and address, which may lag behind. */
+export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
+  const { playhead, environment, state } = core;
+  const { playing, rate } = state.getState().playback;
+  if (playhead.goal !== null) {
+    simulateTowardsSeekTarget(playhead, environment.now);
+    // The seek waits here while user code has not been simulated that far; the worker's reply resumes it.
+    if (playhead.goal === null) syncAfterSeek(core);
+    else if (playhead.trace.horizon < playhead.trace.source.known) core.clock.request();
+  } else if (playing && core.startDelayMs > 0) {
+    if (core.publisher.isWatched()) core.startDelayMs -= elapsed;
+  } else if (playing && elapsed > 0) {
+    advance(core, elapsed, elapsed * rate * MILLISECOND);
+  }
+  const isSteady = playing && !core.hasJumped;
+  core.hasJumped = false;
+  const tick = () => {
+    core.publisher.tick(environment.now(), isSteady);
+    syncStateWithPlayhead(core);
+  };
+  // On a slow phone, a tick and its painting are too long for one task.
+  if (!core.publisher.move(environment.now(), isSteady)) {
+    if (playing && isAddressUpdateDue(core)) syncAddressBar(core);
+  } else if (isSteady) environment.afterFrame(tick);
+  else tick();
+}
+
+const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
+
+/** How far a frame advances at automatic speed, in virtual microseconds. */
+function lengthAtAutoSpeed({ playhead: { trace, time }, course }: StoreInternals, elapsed: number): number {
+  const lookahead = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
+  lookaheads.set(trace, lookahead);
+  return virtualTimeAtAutoSpeed(trace, time, elapsed, lookahead, course?.hurries);
+}
+
+/** Advances playback by one frame, and stops early at a breakpoint or at the end of its course. */
+function advance(core: StoreInternals, elapsed: number, usual: number): void {
+  const { playhead, state } = core;
+  keepPlayheadInLoop(core);
+  const before = playhead.time;
+  const { auto, loop, breakpoints } = state.getState().playback;
+  const toClimax = courseToClimax(core);
+  const course = toClimax ?? core.course;
+  const isNear = toClimax !== null && before >= toClimax.until - LEAD;
+  const most = isNear && auto ? elapsed * INTO_CLIMAX * MILLISECOND : Number.POSITIVE_INFINITY;
+  const left = Math.max(0, (loop?.to ?? Number.POSITIVE_INFINITY) - before - playhead.carry);
+  const length = course?.pace?.(elapsed) ?? Math.min(most, left, auto ? lengthAtAutoSpeed(core, elapsed) : usual);
+  playhead.speed = Math.abs(length) / MILLISECOND / elapsed;
+  advancePlayhead(playhead, length, length >= 0 && isMotionReduced(core));
+  const arrives = course !== null && hasArrived(course, playhead.time);
+  if (arrives) movePlayheadTo(playhead, course.until);
+  const after = Math.max(before, playhead.time);
+  // Seeking does not stop at a violation: whoever seeks has named an instant.
+  const isWatched = breakpoints.some(({ type }) => type === 'violation');
+  const found = isWatched ? violationBetween(playhead.trace, before, after) : null;
+  if (found !== null && course?.passesViolations) showNotice(core, { type: 'broken', violation: found });
+  const violation = course?.passesViolations ? null : found;
+  const stop = firstBreakpointHit(playhead.trace, breakpoints, before, violation?.at ?? after);
+  // A violation takes precedence over other stops.
+  if (stop !== null && stop.at !== violation?.at) stopAt(core, stop.at, { type: 'stopped', stop });
+  else if (violation !== null) stopAt(core, violation.at, { type: 'broken', violation });
+  else if (arrives && toClimax === null) finishCourse(core);
+  else if (arrives || playhead.time >= playhead.trace.source.end) pause(core);
+}
+
+/** The way to the moment that the run is about, if playback comes to that first. A loop does not stop there. */
+function courseToClimax({ state, playhead, course }: StoreInternals): Course | null {
+  const { climax, loop } = state.getState().playback;
+  if (climax === null || loop?.to != null || playhead.time >= climax.at) return null;
+  if (course !== null && course.until <= climax.at && course.applies?.() !== false) return null;
+  // The caption of a scenario's moment explains the violation.
+  return { until: climax.at, passesViolations: !climax.hasTriedSuggestion };
+}
+
+/**
+ * Plays to an instant and stops there, or jumps there if motion is reduced. The course is forgotten on arrival, with the
+ * next course, and with the next run that is opened. Returns a function that withdraws it.
+ */
+export function playTo(core: StoreInternals, course: Course): () => void {
+  if (course.rate !== undefined) {
+    setPlaybackRate(core, course.rate);
+    core.hasRateOfCourse = true;
+  }
+  const own = { ...course };
+  core.course = own;
+  if (!course.waits) {
+    if (isMotionReduced(core)) finishCourse(core);
+    else play(core);
+  }
+  return () => {
+    if (core.course === own) core.course = null;
+  };
+}
+
+/** Jumps to the end of the course, if there is one. */
+export function finishCourse(core: StoreInternals): void {
+  const { course } = core;
+  if (course === null) return;
+  core.course = null;
+  pause(core);
+  seek(core, course.until);
+  course.onArrive?.();
+}
+
+/** Ends the course if playback has come to its end. For a window whose time is set by one that only follows. */
+export function stopIfArrived(core: StoreInternals): void {
+  const { course, playhead, state } = core;
+  if (course !== null && state.getState().playback.playing && isAtEnd(course, playhead.time)) finishCourse(core);
+}
+
+/** Notices that only apply to the instant on stage. */
+const OF_INSTANT: readonly NoticeContent['type'][] = [
+  'offerPlay',
+  'stopped',
+  'noEvent',
+  'noMoment',
+  'noStep',
+  'noServer',
+  'recordingEnds',
+];
+
+function leaveInstant(core: StoreInternals): void {
+  const { notice } = core.state.getState().view;
+  if (notice !== null && OF_INSTANT.includes(notice.type)) patchAppState(core, 'view', { notice: null });
+}
+
+export function play(core: StoreInternals): void {
+  core.isHeld = false;
+  if (core.state.getState().playback.playing) return;
+  patchAppState(core, 'playback', { playing: true });
+  leaveInstant(core);
+  core.clock.start();
+}
+
+export function pause(core: StoreInternals): void {
+  core.startDelayMs = 0;
+  const { playback } = core.state.getState();
+  if (!playback.playing && core.playhead.goal === null) return;
+  const { course } = core;
+  // Whoever pauses may be about to show something else.
+  if (course?.endsOnPause) queueMicrotask(() => core.course === course && finishCourse(core));
+  core.playhead.goal = null;
+  core.clock.stop();
+  patchAppState(core, 'playback', { playing: false });
+  syncAfterSeek(core);
+}
+
+/** The reader's own pause, which no action ends. */
+export function hold(core: StoreInternals): void {
+  pause(core);
+  core.isHeld = true;
+}
+
+/** Pauses at the transition and shows a notice that says why. */
+function stopAt(core: StoreInternals, time: Microseconds, why: NoticeContent): void {
+  movePlayheadTo(core.playhead, time);
+  pause(core);
+  showNotice(core, why);
+}
+
+export function seek(core: StoreInternals, time: Microseconds): void {
+  if (time !== core.playhead.time) leaveInstant(core);
+  movePlayheadTo(core.playhead, time);
+  syncAfterSeek(core);
+}
+
+/** Says which instant the run is about: playback slows down before it, and stops there. */
+export function pauseAtScenarioClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): Microseconds {
+  const from = start ?? Math.max(0, at - LEAD);
+  // The scenario's next action would do the reader's task, so the task ends there.
+  const next = core.playhead.trace.run.actions.find((action) => action.at > at);
+  const until = next?.at ?? Number.POSITIVE_INFINITY;
+  patchAppState(core, 'playback', { climax: { from, at, until, hasTriedSuggestion: false, isAsked: true } });
+  return from;
+}
+
+/** Whether a moment's task is pending: the reader has reached it, and has not seen the answer. */
+export const isClimaxTaskPending = (
+  { from, at, until, hasTriedSuggestion, isAsked }: ScenarioClimaxState,
+  time: Microseconds,
+): boolean => isAsked && time >= (hasTriedSuggestion ? from : at) && time < until;
+
+/**
+ * Makes an instant the moment that the run is about, and plays into it. Jumps to it if motion is reduced.
+ *
+ * @param start where to begin; by default shortly before it
+ */
+export function playIntoClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): void {
+  pause(core);
+  const from = pauseAtScenarioClimax(core, at, start);
+  // With nothing before it, playback would never come to the instant at which it is to stop.
+  if (isMotionReduced(core) || from >= at) {
+    seek(core, at);
+    return;
+  }
+  seek(core, from);
+  core.startDelayMs = CAPTION_LEAD_MS;
+  play(core);
+}
+
+/** Moves to the next or previous transition and pauses. */
+export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirection): void {
+  hold(core);
+  const { trace, time } = core.playhead;
+  if (direction < 0) {
+    seek(core, transitionBefore(trace, time)?.at ?? 0);
+    return;
+  }
+  const next = transitionAfter(trace, time);
+  if (next === null) showNotice(core, { type: isImportedRecording(trace) ? 'recordingEnds' : 'noEvent' });
+  else {
+    seek(core, next.at);
+    const violation = violationBetween(trace, time, next.at);
+    if (violation !== null) showNotice(core, { type: 'broken', violation });
+  }
+}
+
+/** Moves to the next or previous key moment and pauses. */
+export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDirection): void {
+  hold(core);
+  const { trace, time } = core.playhead;
+  const mark = direction < 0 ? keyMomentBefore(trace, time) : keyMomentAfter(trace, time);
+  if (mark !== null) seek(core, mark.at);
+  else if (direction < 0) seek(core, 0);
+  else
+    showNotice(
+      core,
+      isImportedRecording(core.playhead.trace) ? { type: 'recordingEnds' } : { type: 'noMoment', direction },
+    );
+}
+
+/** @param rate virtual time per real time, limited to the range of `PLAYBACK_RATES` */
+export function setPlaybackRate(core: StoreInternals, rate: number): void {
+  core.hasRateOfCourse = false;
+  // A speed that somebody chooses replaces the pace of the course.
+  if (core.course !== null && !core.course.backwards) core.course.pace = undefined;
+  patchAppState(core, 'playback', {
+    rate: clamp(rate, PLAYBACK_RATES[0], PLAYBACK_RATES[PLAYBACK_RATES.length - 1]),
+    auto: false,
+  });
+}
+
+/** A pace for watching. Choosing a rate turns it off. */
+export function setAutoSpeed(core: StoreInternals, auto: boolean): void {
+  // The timeline chooses its level of detail by the rate, so automatic speed resets it.
+  patchAppState(core, 'playback', auto ? { auto, rate: DEFAULT_PLAYBACK_RATE } : { auto });
+}
+
+export function stepPlaybackRate(core: StoreInternals, direction: TimeDirection): void {
+  const { rate } = core.state.getState().playback;
+  const next =
+    direction > 0 ? PLAYBACK_RATES.find((other) => other > rate) : PLAYBACK_RATES.findLast((other) => other < rate);
+  setPlaybackRate(core, next ?? rate);
+}
+
+/** Whether the settings or the system ask for reduced motion. */
+export function isMotionReduced({ state, environment }: StoreInternals): boolean {
+  const { motion } = state.getState().settings;
+  return motion === 'reduce' || (motion === 'auto' && environment.prefersReducedMotion());
+}

@@ -1,0 +1,97 @@
+/** Summarizes events for screen readers, at most once every 1.5 seconds. */
+import { useEffect, useState } from 'react';
+import type { AnyRun, AnyTransition, Microseconds } from '../../engine/sim';
+import {
+  addToAnnouncement,
+  EMPTY_ANNOUNCEMENT,
+  isAnnouncementEmpty,
+  type ScreenReaderAnnouncement,
+} from '../../engine/trace/explain/screen-reader-announcements';
+import { transitionsBetween } from '../../engine/trace/trace-operations';
+import { useAppStore } from '../store-hooks';
+
+/** The shortest time between two announcements, in real milliseconds. */
+export const ANNOUNCE_INTERVAL_MS = 1500;
+
+/** A longer step in virtual time between two checks is a jump, after which nothing "just happened". */
+const MIN_JUMP: Microseconds = 5_000_000;
+
+interface Announcer {
+  /** An announcement is waiting for the interval to pass. */
+  isWaiting(): boolean;
+  /**
+   * Records the play head and returns the text to announce, or null.
+   *
+   * @param time the play head
+   * @param run the run on stage. A different configuration is a jump; otherwise the user has acted
+   * @param playing while paused nothing happens by itself, and each step has its own announcement
+   * @param transitions returns what happened after the first time, up to and including the second
+   * @param now real time in milliseconds
+   */
+  look(
+    time: Microseconds,
+    run: Pick<AnyRun, 'config'>,
+    playing: boolean,
+    transitions: (after: Microseconds, upTo: Microseconds) => readonly AnyTransition[],
+    now: number,
+  ): ScreenReaderAnnouncement | null;
+}
+
+export function createAnnouncer(): Announcer {
+  let seen: { readonly time: Microseconds; readonly run: Pick<AnyRun, 'config'>; readonly playing: boolean } | null =
+    null;
+  let pending: ScreenReaderAnnouncement = EMPTY_ANNOUNCEMENT;
+  let spokeAt = Number.NEGATIVE_INFINITY;
+  return {
+    isWaiting: () => !isAnnouncementEmpty(pending),
+    look(time, run, playing, transitions, now) {
+      const isOn = seen?.run.config === run.config && time >= seen.time && time - seen.time <= MIN_JUMP;
+      if (seen === null || !isOn) pending = EMPTY_ANNOUNCEMENT;
+      else if (!playing && !seen.playing) {
+        // Only what is pending.
+      } else if (seen.run === run) pending = addToAnnouncement(pending, transitions(seen.time, time));
+      else {
+        // The action may share its instant with the last check.
+        const { time: last } = seen;
+        const news = transitions(last - 1, time).filter(({ at, action }) => at > last || action !== null);
+        pending = addToAnnouncement(pending, news);
+      }
+      seen = { time, run, playing };
+      if (isAnnouncementEmpty(pending) || now - spokeAt < ANNOUNCE_INTERVAL_MS) return null;
+      const announcement = pending;
+      pending = EMPTY_ANNOUNCEMENT;
+      spokeAt = now;
+      return announcement;
+    },
+  };
+}
+
+// The React hook is here and not in `store-hooks.ts` because it loads after the first picture.
+
+/** The text for a polite live region; changes at most every 1.5 seconds. */
+export function useAnnouncement(): ScreenReaderAnnouncement | null {
+  const store = useAppStore();
+  const [announcement, setAnnouncement] = useState<ScreenReaderAnnouncement | null>(null);
+  useEffect(() => {
+    const announcer = createAnnouncer();
+    let later = 0;
+    const look = () => {
+      clearTimeout(later);
+      const { session, playback } = store.getState();
+      const { trace, run } = session;
+      const between = (after: number, upTo: number) => transitionsBetween(trace, after, upTo);
+      const next = announcer.look(store.time(), run, playback.playing, between, store.now());
+      if (next !== null) setAnnouncement(next);
+      // While paused no frame triggers the next check.
+      else if (announcer.isWaiting()) later = window.setTimeout(look, ANNOUNCE_INTERVAL_MS);
+      return next !== null;
+    };
+    look();
+    const unsubscribe = store.subscribeTransition(look);
+    return () => {
+      clearTimeout(later);
+      unsubscribe();
+    };
+  }, [store]);
+  return announcement;
+}

@@ -1,0 +1,66 @@
+/** The Raft groups of a run: which one is shown, and the state of each. */
+import type { ServerId, Term } from '../engine/cluster-model';
+import { runOfRaftGroup } from '../engine/sim';
+import { serverViewsAt } from '../engine/trace/frame-at';
+import type { ServerView } from '../engine/trace/frame-types';
+import { clusterAt, createTrace, forkTrace } from '../engine/trace/trace-operations';
+import type { Trace } from '../engine/trace/trace-types';
+import { replaceSession, type StoreInternals, syncAfterSeek } from './store-internals';
+
+/** One group at an instant. */
+export interface RaftGroupState {
+  /** From 1. */
+  readonly group: number;
+  /** The running leader of its highest term, or null. */
+  readonly leader: ServerId | null;
+  /** Its highest term. */
+  readonly term: Term;
+  /** Index 0 is S1. */
+  readonly members: readonly Pick<ServerView, 'id' | 'role' | 'status' | 'term'>[];
+}
+
+/** Shows another group at the same instant; ignores unknown numbers. */
+export function showRaftGroup(core: StoreInternals, group: number): void {
+  const { session } = core.state.getState();
+  if (group === session.group || group < 1 || group > (session.run.config.groups ?? 1)) return;
+  const { trace: left, time } = core.playhead;
+  const trace = traceOf(core, group);
+  core.others.set(session.group, { whole: session.run, trace: left });
+  core.others.delete(group);
+  clusterAt(trace, time);
+  replaceSession(core, { ...session, group, trace }, time);
+  syncAfterSeek(core);
+}
+
+/** The state of all groups at the play head. */
+export function raftGroupStates(core: StoreInternals): readonly RaftGroupState[] {
+  const { run } = core.state.getState().session;
+  return Array.from({ length: run.config.groups ?? 1 }, (_, i) => stateOf(core, i + 1));
+}
+
+/** The traces of all groups; none if there is only one. */
+export function raftGroupTraces(core: StoreInternals): readonly Trace[] {
+  const { groups = 1 } = core.state.getState().session.run.config;
+  return groups === 1 ? [] : Array.from({ length: groups }, (_, i) => traceOf(core, i + 1));
+}
+
+function stateOf(core: StoreInternals, group: number): RaftGroupState {
+  const members = serverViewsAt(traceOf(core, group), core.playhead.time);
+  const leader = members.reduce<(typeof members)[number] | null>(
+    (best, one) => (one.role !== 'leader' || one.status === 'crashed' || one.term <= (best?.term ?? -1) ? best : one),
+    null,
+  );
+  return { group, leader: leader?.id ?? null, term: Math.max(...members.map(({ term }) => term)), members };
+}
+
+/** The trace of a group. Reuses the simulation it shares with the last trace created. */
+function traceOf(core: StoreInternals, group: number): Trace {
+  const { session } = core.state.getState();
+  if (group === session.group) return core.playhead.trace;
+  const known = core.others.get(group);
+  if (known?.whole === session.run) return known.trace;
+  const run = runOfRaftGroup(session.run, group);
+  const trace = known === undefined ? createTrace(run) : forkTrace(known.trace, run);
+  core.others.set(group, { whole: session.run, trace });
+  return trace;
+}

@@ -1,0 +1,456 @@
+/** The run on stage: actions, undo, branches, links and new clusters. */
+
+import type { FoundMistake } from '../diagnose/causes';
+import { withRulesDisabled } from '../engine/protocols/default-config';
+import { roundestTimeBetween } from '../engine/share/link-time-format';
+import {
+  type AnyAction,
+  type AnyRun,
+  earliestDivergenceTime,
+  type Microseconds,
+  runOfRaftGroup,
+  toRaftGroupAction,
+  withRecordedAction,
+} from '../engine/sim';
+import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
+import {
+  clearTraceCache,
+  clusterAt,
+  createTrace,
+  extendTrace,
+  forkTrace,
+  isImportedRecording,
+  transitionAt,
+  transitionsBetween,
+} from '../engine/trace/trace-operations';
+import type { Trace } from '../engine/trace/trace-types';
+import { errorResult, okResult, type Result } from '../engine/utils';
+import { violationBetween } from '../steps/safety-status';
+import { actionRefusalReason, protocolSupportsAction } from './action-refusal';
+import type { BranchName, RunBranch, RunSession, SavedBranches, ScenarioClimaxState } from './app-state';
+import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
+import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
+import { isClimaxTaskPending, isMotionReduced, pause, play, seek, setAutoSpeed } from './playback/playback';
+import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playback/playhead';
+import {
+  patchAppState,
+  replaceSession,
+  type StoreInternals,
+  showNotice,
+  syncAfterSeek,
+  type UndoRecord,
+} from './store-internals';
+
+/** When the user acts in the past, a future shorter than this is dropped: one second of watching at 1/20. */
+const MIN_KEPT_FUTURE: Microseconds = 50_000;
+
+/** One frame at full speed. */
+const FRAME: Microseconds = 16_667;
+/** Too short to notice even at the slowest speed. */
+const NEAR: Microseconds = 500;
+
+/** The moment of a task that has been started and applies at every instant. */
+const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
+  from: 0,
+  at: 0,
+  until: Number.POSITIVE_INFINITY,
+  hasTriedSuggestion: true,
+  isAsked: true,
+};
+
+const UNDO_MAX = 100;
+const BRANCHES_MAX = 50;
+
+/**
+ * Runs an action on the cluster at the play head, or shows why it is refused.
+ *
+ * @param continued part of the previous action: `undo` reverts both together
+ */
+export function performAction(core: StoreInternals, action: AnyAction, continued = false): Result<void> {
+  const { playhead } = core;
+  playhead.goal = null;
+  const reason = refusalReasonAtPlayhead(core, action);
+  if (reason !== null || action.type === 'inGroup') {
+    showNotice(core, { type: 'refused', reason: reason ?? 'noChange', action });
+    return errorResult(reason ?? 'noChange');
+  }
+  const { session, playback } = core.state.getState();
+  const { climax } = playback;
+  const isInvited = climax !== null && playhead.time >= climax.from && playhead.time <= climax.until;
+  const { horizon } = playhead.trace;
+  const time = timeToAct(core, session.run);
+  const run = withRecordedAction(session.run, time, toRaftGroupAction(action, session.group));
+  // A future that contains the scenario's moment is kept, however short it is.
+  const hasPoint = climax?.hasTriedSuggestion === false && time < climax.at && climax.at <= horizon;
+  const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, time);
+  const kept = isWorthKeeping ? sessionWithRunAsBranch(core) : session;
+  const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
+  extendTrace(trace, time);
+  if (!continued) core.past = undoStackWithCurrent(core);
+  replaceSession(core, { ...kept, run, trace }, time);
+  if (core.hasRateOfCourse) setAutoSpeed(core, true);
+  // The moment ahead belongs to the future that this action replaces.
+  if (climax !== null && time < climax.from) patchAppState(core, 'playback', { climax: null });
+  const branch = isWorthKeeping ? kept.branches.at(-1) : undefined;
+  if (branch !== undefined) showNotice(core, { type: 'branchKept', branch: branch.id, name: branch.name });
+  else if (!continued) patchAppState(core, 'view', { notice: null });
+  syncAfterSeek(core);
+  // The next frame only shows the action: advancing in it too would slow the response by half.
+  if (playback.playing && core.publisher.isWatched()) core.startDelayMs ||= 1;
+  // Stays paused after an action on a message: the user may want to act on the next one too.
+  const waits = core.isHeld || (!playback.playing && ['drop', 'deliver', 'duplicate'].includes(action.type));
+  const hasTask = core.state.getState().view.task !== null;
+  const isShown = core.showsOutcomes && !playback.playing && !waits && (!hasTask || action.type === 'clientRequest');
+  // A steady load has no single outcome: pausing would look as if it had stalled.
+  const isSteady = action.type === 'setClients' && action.interval > 0;
+  const isAnswered = isInvited || isShown;
+  if (isAnswered && !isSteady) playToAnswer(core, waits);
+  else if (!waits && (isAnswered || hasTask)) playUnlessStill(core);
+  return okResult(undefined);
+}
+
+/**
+ * Plays on after the reader has done what the page invites to, up to what comes of it, or until nothing can be expected.
+ *
+ * @param waits until the reader presses Play
+ */
+function playToAnswer(core: StoreInternals, waits: boolean): void {
+  const { trace, time } = core.playhead;
+  const outcome = actionOutcomeTime(trace, time);
+  const at = outcome < Number.POSITIVE_INFINITY ? outcome : actionOutcomeDeadline(trace, time);
+  const before = core.state.getState().playback.climax;
+  const isAsked = before !== null && isClimaxTaskPending(before, time);
+  patchAppState(core, 'playback', { climax: { from: time, at, until: at, hasTriedSuggestion: true, isAsked } });
+  if (waits) return;
+  if (!isMotionReduced(core)) play(core);
+  else if (outcome < Number.POSITIVE_INFINITY) seek(core, outcome);
+}
+
+/** Why an action would be refused at the play head, or null. Recordings refuse everything. */
+export function refusalReasonAtPlayhead(
+  { playhead, links }: StoreInternals,
+  action: AnyAction,
+): ActionRefusalReason | null {
+  const { trace, time } = playhead;
+  return isImportedRecording(trace)
+    ? 'recorded'
+    : actionRefusalReason(trace.kit, clusterAt(trace, time), action, links);
+}
+
+/** Undoes the last action of the user, including its effect on branches. */
+export function undo(core: StoreInternals): void {
+  if (!undoToRecord(core, core.past.at(-1))) showNotice(core, { type: 'nothingToUndo' });
+}
+
+/** Restores an undo record, or else removes the last action of an opened link. False if there is neither. */
+export function undoToRecord(core: StoreInternals, last: UndoRecord | undefined): boolean {
+  const recorded = lastRecorded(core);
+  if (last !== undefined) restore(core, last);
+  else if (recorded !== null) takeOut(core, recorded);
+  else return false;
+  return true;
+}
+
+function restore(core: StoreInternals, last: UndoRecord): void {
+  const saved = savedBefore(core, last);
+  core.past.pop();
+  core.opened = last.opened;
+  // Playback that the action started stops when it is undone.
+  if (core.state.getState().playback.climax?.hasTriedSuggestion) pause(core);
+  replaceSession(core, { ...last, ...saved }, last.time);
+  patchAppState(core, 'playback', { climax: last.climax });
+  showNotice(core, { type: 'undone', at: last.time, kept: saved.kept });
+  syncAfterSeek(core);
+}
+
+/** The branches after an undo. The undone future becomes a branch if the reader saw any of it. */
+function savedBefore(core: StoreInternals, last: UndoRecord): SavedBranches & { readonly kept: string | null } {
+  const { session } = core.state.getState();
+  const { branches, current } = last;
+  const isAction = session.run.actions !== last.run.actions && core.opened === last.opened;
+  if (!isAction) return { branches, current, kept: null };
+  const restored = session.branches.find(({ run }) => run === last.run);
+  const others = session.branches.filter((branch) => branch !== restored);
+  const { horizon } = core.playhead.trace;
+  const undone = session.run.actions.at(-1);
+  const isSeen = undone !== undefined && undone.at < horizon && !isSaved(others, session.run);
+  const left = isSeen ? [branchOf(core, null)] : [];
+  return {
+    branches: [...others, ...left].slice(-BRANCHES_MAX),
+    current: current ?? (restored ? nameOf(restored) : session.current) ?? (isSeen ? nextBranchName(core) : null),
+    kept: left[0]?.name ?? null,
+  };
+}
+
+/** Whether a branch has the same actions as the run. */
+function isSaved(branches: readonly RunBranch[], run: AnyRun): boolean {
+  const last = run.actions.at(-1)?.at ?? 0;
+  return branches.some((branch) => earliestDivergenceTime(branch.run, run) > last);
+}
+
+/** The last action of an opened run; null if it is in the future, or belongs to a scenario or recording. */
+function lastRecorded({ state, playhead }: StoreInternals): AnyRun['actions'][number] | null {
+  const { run, scenario } = state.getState().session;
+  const last = run.actions.at(-1);
+  const isOwn = scenario === null && !isImportedRecording(playhead.trace);
+  return isOwn && last !== undefined && last.at <= playhead.time ? last : null;
+}
+
+function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): void {
+  const { session } = core.state.getState();
+  // A run from a link cannot be reopened otherwise, so the original is saved as a branch, once.
+  const kept = isSaved(session.branches, session.run) ? session : sessionWithRunAsBranch(core);
+  const run = { ...session.run, actions: session.run.actions.slice(0, -1) };
+  const trace = forkTrace(core.playhead.trace, runOfRaftGroup(run, session.group));
+  const time = Math.min(core.playhead.time, recorded.at - 1);
+  extendTrace(trace, time);
+  replaceSession(core, { ...kept, run, trace }, time);
+  showNotice(core, { type: 'undone', at: time, kept: kept === session ? null : (kept.branches.at(-1)?.name ?? null) });
+  syncAfterSeek(core);
+}
+
+/** Opens another run, paused at an instant. The previous one is lost unless it is in `past`. */
+export function openRun(
+  core: StoreInternals,
+  run: AnyRun,
+  time: Microseconds,
+  scenario: string | null = null,
+  past: UndoRecord[] = [],
+): void {
+  core.past = past;
+  core.opened = {};
+  core.branches = 0;
+  core.isHeld = false;
+  core.course = null;
+  core.others.clear();
+  pause(core);
+  replaceSession(
+    core,
+    { run, group: 1, trace: createTrace(runOfRaftGroup(run, 1)), branches: [], current: null, scenario },
+    0,
+    time,
+  );
+  patchAppState(core, 'playback', { loop: null, climax: null });
+  patchAppState(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
+  syncAfterSeek(core);
+}
+
+/** Pauses at an instant of a run, which is opened unless it is on stage. */
+export function showRun(core: StoreInternals, run: AnyRun, time: Microseconds): void {
+  core.course = null;
+  pause(core);
+  if (core.state.getState().session.run === run) seek(core, time);
+  else openRun(core, run, time);
+}
+
+/** The mistakes found in each recording, stored for as long as `undo` can return to it. */
+const mistakesIn = new WeakMap<Trace['source'], readonly FoundMistake[]>();
+
+export const recordingMistakes = ({ source }: Trace): readonly FoundMistake[] => mistakesIn.get(source) ?? [];
+
+/**
+ * Opens a recording at its first mistake, else its first violation, else at `time`. `undo` returns to the previous run.
+ */
+export function openRecording(
+  core: StoreInternals,
+  trace: Trace,
+  mistakes: readonly FoundMistake[] = [],
+  time = 0,
+): void {
+  mistakesIn.set(trace.source, mistakes);
+  core.past = undoStackWithCurrent(core);
+  core.opened = {};
+  core.others.clear();
+  pause(core);
+  replaceSession(core, { run: trace.run, group: 1, trace, branches: [], current: null, scenario: null }, 0);
+  patchAppState(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
+  const violation = violationBetween(trace, 0, trace.source.end);
+  movePlayheadTo(core.playhead, mistakes[0]?.at ?? violation?.at ?? time);
+  showNotice(
+    core,
+    violation === null || mistakes.length > 0
+      ? { type: 'opened', name: trace.source.origin?.name ?? null }
+      : { type: 'broken', violation },
+  );
+  syncAfterSeek(core);
+}
+
+/** Closes the recording and returns to the previous run. */
+export function leaveRecording(core: StoreInternals): void {
+  pause(core);
+  while (core.past.length > 1 && isImportedRecording(core.past[core.past.length - 1].trace)) core.past.pop();
+  undo(core);
+}
+
+/** Replaces the run by one with the same past, while it goes on. */
+export function replaceRunKeepingPast(core: StoreInternals, run: AnyRun): void {
+  const { session } = core.state.getState();
+  const { time, goal } = core.playhead;
+  const trace = forkTrace(core.playhead.trace, runOfRaftGroup(run, session.group));
+  extendTrace(trace, time);
+  replaceSession(core, { ...session, run, trace }, time, goal);
+  syncAfterSeek(core);
+}
+
+/**
+ * Opens another run. If the user changed the previous one, `undo` returns to it. What a chapter or lecture plays is its
+ * script, and is not undone.
+ */
+export function replaceRun(
+  core: StoreInternals,
+  run: AnyRun,
+  time: Microseconds,
+  scenario: string | null = null,
+): void {
+  const { run: left, scenario: scenarioId, branches } = core.state.getState().session;
+  const isOwn =
+    core.past.length + branches.length > 0 ||
+    left.bookmarks !== undefined ||
+    (scenarioId === null && left.actions.length > 0);
+  openRun(core, run, time, scenario, isOwn ? undoStackWithCurrent(core) : []);
+  // A run that opens at a violation shows a notice that names it.
+  const violation = violationBetween(core.playhead.trace, time - 1, time);
+  if (violation !== null) showNotice(core, { type: 'broken', violation });
+  else if (isOwn) showNotice(core, { type: 'opened', name: null });
+}
+
+/**
+ * Opens a new cluster of 3 to 9 servers. It plays at once unless motion is reduced. Without a seed, one is chosen whose
+ * first election soon succeeds, and it is quiet until the reader writes. Links that name a seed have always had a load.
+ */
+export function openNewCluster(
+  core: StoreInternals,
+  servers: number,
+  seed: number | null = null,
+  setup: NewClusterOptions = {},
+): void {
+  const { run, trace } = core.state.getState().session;
+  const same = setup.protocol === undefined ? { protocol: trace.kit.id, code: run.config.code } : {};
+  replaceRun(
+    core,
+    createNewClusterRun(servers, seed, core.environment.randomSeed, { isQuiet: seed === null, ...same, ...setup }),
+    0,
+  );
+  playUnlessStill(core);
+}
+
+/**
+ * Disables exactly these rules: from the play head on or, if the protocol cannot change while it runs, in the same run
+ * from its start. Other branches keep their rules.
+ *
+ * @param isInvited the scenario asks for it, so its question stays while the run plays again
+ */
+export function setDisabledRules(core: StoreInternals, off: readonly string[], isInvited = false): void {
+  const { session } = core.state.getState();
+  if (protocolSupportsAction(session.trace.kit, 'setOptions')) {
+    const { options } = clusterAt(session.trace, core.playhead.time);
+    performAction(core, { type: 'setOptions', options: { ...options, off } } as AnyAction, false);
+    return;
+  }
+  replaceRun(core, withRulesDisabled(session.run, off), 0, isInvited ? session.scenario : null);
+  if (isInvited) patchAppState(core, 'playback', { climax: ALWAYS_ACTIVE_CLIMAX });
+  patchAppState(core, 'session', { branches: session.branches, current: session.current });
+  playUnlessStill(core);
+}
+
+function playUnlessStill(core: StoreInternals): void {
+  if (isMotionReduced(core)) showNotice(core, { type: 'offerPlay' });
+  else play(core);
+}
+
+/** Switches to a branch and saves the current run as one. */
+export function switchBranch(core: StoreInternals, id: number): void {
+  const { session } = core.state.getState();
+  const branch = session.branches.find((other) => other.id === id);
+  if (branch === undefined) return;
+  pause(core);
+  core.past = undoStackWithCurrent(core);
+  core.opened = {};
+  const left = branchOf(core, session.current);
+  const branches = [...session.branches.filter((other) => other !== branch), left];
+  // If both branches were shown side by side, they still are, in the same places and at the same instant.
+  const { comparedTo, comparedFirst } = core.state.getState().view;
+  const isCompared = comparedTo === id;
+  replaceSession(
+    core,
+    {
+      ...session,
+      run: branch.run,
+      trace: forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, session.group)),
+      branches,
+      current: nameOf(branch),
+    },
+    0,
+    isCompared ? left.leftAt : branch.leftAt,
+  );
+  if (isCompared) patchAppState(core, 'view', { comparedTo: left.id, comparedFirst: !comparedFirst });
+  showNotice(core, { type: 'branchOpened', branch });
+  syncAfterSeek(core);
+}
+
+/**
+ * Chooses the instant at which an action is recorded. An instant names an exact state, so an action never shares its
+ * time with an earlier event. Until the next transition all instants are equivalent; the roundest one within the next
+ * frame makes the shortest link.
+ */
+function timeToAct({ playhead, state }: StoreInternals, { actions, bookmarks = [], config }: AnyRun): Microseconds {
+  const { trace, time } = playhead;
+  let free = time === 0 || transitionAt(trace, time)?.at === time ? time + 1 : time;
+  // Preserves simultaneous actions in other groups.
+  if (trace.run.actions.length < actions.length) while (actions.some(({ at }) => at === free)) free++;
+  // The state at a bookmark must stay as it was when the bookmark was set.
+  while (bookmarks.some(({ at }) => at === free)) free++;
+  // Other groups may have events until then; and a short time needs no rounding.
+  if ((config.groups ?? 1) > 1 || free - (actions.findLast(({ at }) => at < free)?.at ?? -NEAR) < NEAR) return free;
+  const last = Math.min(MAX_PLAYHEAD_TIME, free + Math.max(NEAR, state.getState().playback.rate * FRAME));
+  const ends = [...transitionsBetween(trace, free, last).slice(0, 1), ...bookmarks].filter(({ at }) => at > free);
+  return roundestTimeBetween(free, Math.min(last, ...ends.map(({ at }) => at - 1)));
+}
+
+function isFutureWorthSaving({ actions, bookmarks = [] }: AnyRun, horizon: Microseconds, time: Microseconds): boolean {
+  return horizon - time > MIN_KEPT_FUTURE || [...actions, ...bookmarks].some(({ at }) => at >= time);
+}
+
+/** Saves the current run as the newest branch, and names the continuing run if it has no name. */
+export function sessionWithRunAsBranch(core: StoreInternals): RunSession {
+  const { session } = core.state.getState();
+  const branches = [...session.branches, branchOf(core, null)].slice(-BRANCHES_MAX);
+  return { ...session, branches, current: session.current ?? nextBranchName(core) };
+}
+
+/** The current run as a branch of this name; null: a new one. */
+function branchOf(core: StoreInternals, name: BranchName | null): RunBranch {
+  const { time, trace } = core.playhead;
+  return {
+    ...(name ?? nextBranchName(core)),
+    run: core.state.getState().session.run,
+    leftAt: time,
+    seen: trace.horizon,
+  };
+}
+
+const nameOf = ({ id, name, title }: BranchName): BranchName => ({ id, name, title });
+
+/** The name for a new branch. */
+export function nextBranchName(core: StoreInternals): BranchName {
+  const { branches, current } = core.state.getState().session;
+  const id = 1 + Math.max(core.branches, current?.id ?? 0, ...branches.map((branch) => branch.id));
+  core.branches = id;
+  return { id, name: letters(id), title: null };
+}
+
+/** A, B, …, Z, AA, AB, … */
+function letters(n: number): string {
+  const last = String.fromCharCode(65 + ((n - 1) % 26));
+  return n <= 26 ? last : letters(Math.floor((n - 1) / 26)) + last;
+}
+
+/** The undo stack with the current session on top. Sessions share keyframes, so this is cheap. */
+export function undoStackWithCurrent(core: StoreInternals): UndoRecord[] {
+  const { session, playback } = core.state.getState();
+  const { run, branches, current, scenario, group } = session;
+  const { trace, time } = core.playhead;
+  clearTraceCache(trace);
+  const now = { opened: core.opened, run, trace, time, branches, current, scenario, group, climax: playback.climax };
+  return [...core.past, now].slice(-UNDO_MAX);
+}

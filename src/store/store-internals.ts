@@ -1,0 +1,261 @@
+/** What the modules of the store share, and how they publish a change. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { AnyRun, Microseconds } from '../engine/sim';
+import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
+import type { ProtocolKit } from '../engine/trace/protocol-kit';
+import type { TraceObserverFactory } from '../engine/trace/trace-observer';
+import { attachTraceObserver, createTrace, isImportedRecording } from '../engine/trace/trace-operations';
+import type { Trace } from '../engine/trace/trace-types';
+import { setServerNames } from '../i18n/server-display-names';
+import { type AnimationClock, createAnimationClock } from '../steps/animation-clock';
+import type { Course } from '../steps/course';
+import { serializeAddress } from './address/serialize-address';
+import {
+  type AppState,
+  type BranchName,
+  DEFAULT_BREAKPOINTS,
+  type NoticeContent,
+  type RunBranch,
+  type RunSession,
+  type ScenarioClimaxState,
+} from './app-state';
+import type { StoreEnvironment } from './environment-types';
+import type { LinkCodec } from './link-codec-type';
+import { createFramePublisher, type FramePublisher } from './playback/frame-publisher';
+import { movePlayheadTo, type Playhead } from './playback/playhead';
+import { loadSettings } from './settings-storage';
+
+/** How often the address is updated while playing, in real milliseconds. Each time, the browser repaints its own bars. */
+const ADDRESS_INTERVAL = { usual: 1000, slow: 5000 };
+
+export interface StoreInternals {
+  readonly environment: StoreEnvironment;
+  readonly state: StoreApi<AppState>;
+  readonly playhead: Playhead;
+  readonly publisher: FramePublisher;
+  readonly clock: AnimationClock;
+  /** The undo stack, oldest first. */
+  past: UndoRecord[];
+  /** An identity token, new for each opened run, that tells its undo records from those of earlier runs. */
+  opened: object;
+  /** Traces of hidden groups by number, created on first use. */
+  others: Map<number, { readonly whole: AnyRun; readonly trace: Trace }>;
+  /** The link codec; null until loaded. */
+  links: LinkCodec | null;
+  /** Creates the safety monitor of each protocol, once loaded. */
+  readonly monitors: Map<ProtocolKit, TraceObserverFactory>;
+  /** Where playback is to stop, and how it gets there; see `playTo`. */
+  course: Course | null;
+  notices: number;
+  branches: number;
+  /** The user moved the play head since the last frame. */
+  hasJumped: boolean;
+  /** Whether an action on a paused run plays it up to what follows. */
+  showsOutcomes: boolean;
+  /** The reader has paused, and not the page. */
+  isHeld: boolean;
+  /** A step has chosen the speed for its own move, and not the reader. */
+  hasRateOfCourse: boolean;
+  /** How long playback still waits, in real milliseconds, so that the reader can read first. */
+  startDelayMs: number;
+  /** When the address was last written, in real milliseconds, and its text. */
+  addressedAt: number;
+  address: string;
+}
+
+/** A session that `undo` can restore. */
+export interface UndoRecord {
+  readonly opened: object;
+  readonly run: AnyRun;
+  readonly trace: Trace;
+  readonly time: Microseconds;
+  readonly branches: readonly RunBranch[];
+  readonly current: BranchName | null;
+  readonly scenario: string | null;
+  readonly group: number;
+  readonly climax: ScenarioClimaxState | null;
+}
+
+export function createStoreInternals(
+  environment: StoreEnvironment,
+  run: AnyRun,
+  onFrame: (elapsed: number) => void,
+): StoreInternals {
+  const trace = createTrace(run);
+  const playhead: Playhead = { trace, time: 0, carry: 0, speed: 0, goal: null };
+  const never = Number.NEGATIVE_INFINITY;
+  return {
+    environment,
+    state: createStore<AppState>(() => ({
+      session: {
+        run,
+        group: 1,
+        trace,
+        branches: [],
+        current: null,
+        scenario: null,
+        revision: 0,
+        undoable: false,
+        watched: 0,
+      },
+      playback: {
+        time: 0,
+        playing: false,
+        rate: DEFAULT_PLAYBACK_RATE,
+        auto: false,
+        loop: null,
+        breakpoints: DEFAULT_BREAKPOINTS,
+        climax: null,
+        live: true,
+      },
+      view: {
+        selection: null,
+        panel: null,
+        notice: null,
+        client: 1,
+        saving: null,
+        reading: null,
+        report: null,
+        diagram: false,
+        task: null,
+        comparedTo: null,
+        comparedFirst: false,
+      },
+      settings: loadSettings(environment),
+    })),
+    playhead,
+    publisher: createFramePublisher(playhead),
+    clock: createAnimationClock(environment, onFrame),
+    past: [],
+    opened: {},
+    others: new Map(),
+    links: environment.links,
+    monitors: new Map(),
+    course: null,
+    notices: 0,
+    branches: 0,
+    hasJumped: false,
+    showsOutcomes: false,
+    isHeld: false,
+    hasRateOfCourse: false,
+    startDelayMs: 0,
+    addressedAt: never,
+    address: '',
+  };
+}
+
+/** Attaches the safety monitor to the run on stage, once it is loaded. The page works without it. */
+export function attachSafetyMonitor(core: StoreInternals): void {
+  const { trace } = core.playhead;
+  const { kit } = trace;
+  const begin = core.monitors.get(kit);
+  if (begin !== undefined) {
+    if (trace.companion === null) attachTraceObserver(trace, begin);
+    return;
+  }
+  core.environment.loadMonitor(kit).then(
+    (loaded) => {
+      core.monitors.set(kit, loaded);
+      attachSafetyMonitor(core);
+      patchAppState(core, 'session', { watched: core.monitors.size });
+    },
+    () => {},
+  );
+}
+
+/** Loads the link codec and keeps the address up to date from then on. Rejects when loading fails. */
+export async function loadLinkCodec(core: StoreInternals): Promise<LinkCodec> {
+  if (core.links !== null) return core.links;
+  const links = await core.environment.loadLinks();
+  core.links = links;
+  syncAddressBar(core);
+  return links;
+}
+
+export function patchAppState<Part extends keyof AppState>(
+  core: StoreInternals,
+  part: Part,
+  fields: Partial<AppState[Part]>,
+): void {
+  core.state.setState((state) => ({ ...state, [part]: { ...state[part], ...fields } }));
+}
+
+export function showNotice(core: StoreInternals, content: NoticeContent): void {
+  patchAppState(core, 'view', { notice: { id: ++core.notices, ...content } });
+}
+
+/** Call after the user moved the play head: updates state and address at once, and draws in the next frame. */
+export function syncAfterSeek(core: StoreInternals): void {
+  core.hasJumped = true;
+  syncStateWithPlayhead(core);
+  syncAddressBar(core);
+  core.clock.request();
+}
+
+export const hasRunningLeader = ({ servers }: Frame): boolean =>
+  servers.some(({ status, role }) => status === 'up' && role === 'leader');
+
+/** Syncs the state with the play head, and takes away what is no longer true. Does nothing when nothing changed. */
+export function syncStateWithPlayhead(core: StoreInternals): void {
+  const { playhead, state, publisher } = core;
+  const { notice } = state.getState().view;
+  if (notice?.type === 'noLeader' && hasRunningLeader(publisher.frame())) patchAppState(core, 'view', { notice: null });
+  const { time, live } = state.getState().playback;
+  const isLive = playhead.time >= playhead.trace.horizon;
+  if (time !== playhead.time || live !== isLive) patchAppState(core, 'playback', { time: playhead.time, live: isLive });
+}
+
+/** The link to an instant of the current run, from `#` on. */
+export function runAddressAt({ state, environment }: StoreInternals, time: Microseconds, links: LinkCodec): string {
+  const { session, view, playback } = state.getState();
+  const { run, scenario } = session;
+  // A modified scenario loses its name in the address. Chapters play scenarios without their moment.
+  const isNamed = scenario !== null && (run.protocol !== undefined || playback.climax !== null);
+  const isWhole = isNamed && environment.findScenario(scenario)?.run === run;
+  return serializeAddress(run, time, links, { diagram: view.diagram, scenario: isWhole ? scenario : null });
+}
+
+/** Updates the address. When the browser refuses, only the address is out of date. */
+export function syncAddressBar(core: StoreInternals): void {
+  const { playhead, environment, links } = core;
+  // A recording has no link, so the address keeps naming the previous run.
+  if (links === null || isImportedRecording(playhead.trace)) return;
+  core.addressedAt = environment.now();
+  const address = runAddressAt(core, playhead.goal ?? playhead.time, links);
+  if (address === core.address) return;
+  core.address = address;
+  try {
+    environment.history.replaceState(null, '', address);
+  } catch {
+    // Too many changes in a short time, or a sandboxed frame: the next change tries again.
+  }
+}
+
+export function isAddressUpdateDue({ environment, addressedAt, publisher }: StoreInternals): boolean {
+  return environment.now() - addressedAt >= ADDRESS_INTERVAL[publisher.isSlow() ? 'slow' : 'usual'];
+}
+
+/**
+ * Replaces the run on stage, by another one or by a new version of the same.
+ *
+ * @param goal where to go from `time`, before anybody hears of the run: synced windows send it with its instant
+ */
+export function replaceSession(
+  core: StoreInternals,
+  next: Omit<RunSession, 'revision' | 'undoable' | 'watched'>,
+  time: Microseconds,
+  goal: Microseconds | null = null,
+): void {
+  const { playhead, state } = core;
+  setServerNames(next.trace);
+  playhead.trace = next.trace;
+  attachSafetyMonitor(core);
+  playhead.time = time;
+  playhead.carry = 0;
+  playhead.goal = null;
+  if (goal !== null) movePlayheadTo(playhead, goal);
+  // A scenario's own actions cannot be undone.
+  const isOwn = next.scenario === null && !isImportedRecording(next.trace);
+  const undoable = core.past.length > 0 || (isOwn && next.run.actions.length > 0);
+  patchAppState(core, 'session', { ...next, revision: state.getState().session.revision + 1, undoable });
+}

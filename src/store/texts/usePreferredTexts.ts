@@ -1,0 +1,27 @@
+import { useEffect, useState } from 'react';
+import { loadTexts, negotiateLanguage, preferredLanguages, type Texts } from '../../i18n';
+import { useAppState } from '..';
+
+/** The texts for the user's or the browser's language; the previous ones while new ones load. */
+export function usePreferredTexts(initial: Texts): Texts {
+  const choice = useAppState((state) => state.settings.language);
+  const [preferred, setPreferred] = useState(preferredLanguages);
+  const [texts, setTexts] = useState(initial);
+  useEffect(() => {
+    const onChange = () => setPreferred(preferredLanguages());
+    window.addEventListener('languagechange', onChange);
+    return () => window.removeEventListener('languagechange', onChange);
+  }, []);
+  const language = negotiateLanguage(choice, preferred);
+  useEffect(() => {
+    let wanted = true;
+    const show = (loaded: Texts) => {
+      if (wanted) setTexts(loaded);
+    };
+    loadTexts(language).then(show, () => undefined);
+    return () => {
+      wanted = false;
+    };
+  }, [language]);
+  return texts;
+}

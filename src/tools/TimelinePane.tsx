@@ -1,0 +1,99 @@
+import { type ReactNode, useRef } from 'react';
+import type { Violation } from '../engine/invariants/safety-property';
+import { SECOND } from '../engine/sim';
+import { useTexts } from '../i18n';
+import { Timeline } from '../picture/timeline/Timeline';
+import { rateForTimeWindowSpan } from '../picture/timeline/timeline-lanes';
+import { isComparingBranches, useAppState, useAppStore, useViolationToExplain } from '../store';
+import { LoadBoundary } from '../store/loading/LoadBoundary';
+import { lazyComponent } from '../store/loading/lazy-component';
+import { useFrameSource } from '../store/playback/frame-source-hooks';
+import { useSize } from '../ui';
+import { usePageLayout } from '../views/layout/layout-hooks';
+import { MobilePlaybackControls, PlaybackControls } from '../views/PlaybackControls';
+import { ProofMarks } from '../views/safety/ProofMarks';
+import { BookmarkFlags } from './bookmarks/BookmarkFlags';
+import { BreakpointBar } from './breakpoints/BreakpointBar';
+import { TimelineLoopRange } from './breakpoints/TimelineLoopRange';
+
+interface TimelinePaneProps {
+  /** The scrubber only. */
+  readonly low?: boolean;
+  /** At the end of the controls. */
+  readonly children?: ReactNode;
+}
+
+/** Playback controls, timeline and scrubber. */
+export function TimelinePane({ low = false, children }: TimelinePaneProps) {
+  const texts = useTexts().app;
+  const { form } = usePageLayout();
+  const isComparing = useAppState(isComparingBranches);
+  if (form === 'narrow') {
+    return (
+      <section className="time" aria-label={texts.regions.time}>
+        <BreakpointBar />
+        {isComparing && <CompareTimelines />}
+        <MobilePlaybackControls>{!isComparing && <TimelinePicture compact />}</MobilePlaybackControls>
+      </section>
+    );
+  }
+  return (
+    <section className="time" aria-label={texts.regions.time}>
+      <div className="time__bar">
+        <PlaybackControls />
+        <BreakpointBar />
+        {children}
+      </div>
+      {isComparing ? <CompareTimelines /> : <TimelinePicture compact={low} />}
+    </section>
+  );
+}
+
+const COMPACT = 64;
+
+/** At automatic speed the scrubber grows with the run, and always reaches back a minute of watching. */
+const SCRUBBER_RATE = rateForTimeWindowSpan(10 * SECOND);
+
+/** The timelines of two branches, one above the other. */
+const CompareTimelines = lazyComponent<object>(
+  async () => (await import('./branches/CompareTimelines')).CompareTimelines,
+  ({ children }) => <div className="time__picture">{children}</div>,
+);
+
+/** The timeline and the scrubber, at the available height; `compact`: the scrubber only. */
+export function TimelinePicture({ compact = false }: { readonly compact?: boolean }) {
+  const store = useAppStore();
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const source = useFrameSource();
+  const trace = useAppState((state) => state.session.trace);
+  const rate = useAppState(({ playback }) => (playback.auto && compact ? SCRUBBER_RATE : playback.rate));
+  const violation = useViolationToExplain();
+  const isLooped = useAppState((state) => state.playback.loop !== null);
+  const height = compact ? COMPACT : (size?.height ?? 0);
+  return (
+    <div ref={box} className={compact ? 'time__picture time__picture--compact' : 'time__picture'}>
+      {height === 0 ? null : (
+        <Timeline
+          trace={trace}
+          source={source}
+          rate={rate}
+          onSeek={(time) => store.seek(time)}
+          height={height}
+          compact={compact}
+          overlay={(axis, layout) => (
+            <>
+              <BookmarkFlags axis={axis} layout={layout} />
+              {violation === null || violation.proof.length === 0 ? null : (
+                <LoadBoundary>
+                  <ProofMarks violation={violation as Violation} axis={axis} layout={layout} />
+                </LoadBoundary>
+              )}
+              {isLooped ? <TimelineLoopRange axis={axis} layout={layout} /> : null}
+            </>
+          )}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,251 @@
+import './branches.css';
+import { useState } from 'react';
+import { withRulesDisabled } from '../../engine/protocols/default-config';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import { type ForkPoint, findForkPoints } from '../../engine/trace/compare-runs';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, SCENARIO_TEXTS, useTexts } from '../../i18n';
+import { listedScenariosOf, resolveScenarioByName } from '../../lessons/scenario-registry';
+import { type RunBranch, useAppState, useAppStore } from '../../store';
+import { Button, FieldGroup, Icon, IconButton, SelectField } from '../../ui';
+import { useBranchName } from './useBranchName';
+
+/** The tree of branches: switch to one, compare, rename or delete it. */
+export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
+  const nameOf = useBranchName();
+  const { run, branches, current, trace } = useAppState((state) => state.session);
+  const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
+  const rows: readonly TreeRow[] = [
+    { id: 0, name: nameOf(current), until: Math.max(trace.horizon, lastAction(run)), fork: forks[0] },
+    ...branches.map((branch, i) => ({
+      id: branch.id,
+      name: nameOf(branch),
+      until: Math.max(branch.seen, branch.leftAt, lastAction(branch.run)),
+      fork: forks[i + 1],
+    })),
+  ];
+  return (
+    <div className="panel-stack">
+      <p>{texts.intro}</p>
+      {branches.length === 0 ? <p>{texts.none}</p> : <BranchTree rows={rows} />}
+      <ul className="branches" aria-label={texts.tree}>
+        {branches
+          .map((branch, i) => ({ branch, parts: forks[i + 1].at }))
+          // Newest first, because the user just came from there.
+          .toReversed()
+          .map(({ branch, parts }) => (
+            <BranchItem key={branch.id} branch={branch} parts={parts} onClose={onClose} />
+          ))}
+      </ul>
+      {isImportedRecording(trace) ? null : (
+        <>
+          <div className="wrap">
+            <Button onClick={() => store.branchHere()}>{texts.keep}</Button>
+          </div>
+          {/* Another protocol has other rules and scenarios. */}
+          <OtherRun key={trace.kit.id} onClose={onClose} />
+        </>
+      )}
+    </div>
+  );
+}
+
+const lastAction = ({ actions }: RunBranch['run']): number => actions.at(-1)?.at ?? 0;
+
+interface BranchItemProps {
+  readonly branch: RunBranch;
+  /** When the branch left its parent. */
+  readonly parts: number;
+  readonly onClose: () => void;
+}
+
+function BranchItem({ branch, parts, onClose }: BranchItemProps) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
+  const words = useTexts(NOTICE_TEXTS).branches;
+  const { common } = useTexts();
+  const name = useBranchName()(branch);
+  const [renaming, setRenaming] = useState(false);
+  if (renaming) return <Renaming branch={branch} onDone={() => setRenaming(false)} />;
+  return (
+    <li>
+      <span>
+        <strong>{name}</strong>
+        <br />
+        {common.parts([texts.parts(parts), words.actions(branch.run.actions.length)])}
+      </span>
+      <span className="wrap">
+        <Button
+          aria-label={texts.besideOf(name)}
+          onClick={() => {
+            store.compareWith(branch.id);
+            onClose();
+          }}
+        >
+          {texts.beside}
+        </Button>
+        <Button aria-label={texts.openOf(name)} onClick={() => store.switchBranch(branch.id)}>
+          {texts.open}
+        </Button>
+        <Button aria-label={texts.renameOf(name)} onClick={() => setRenaming(true)}>
+          {texts.rename}
+        </Button>
+        <IconButton
+          tip="end"
+          label={texts.deleteOf(name)}
+          icon={<Icon name="close" />}
+          onClick={() => store.deleteBranch(branch.id)}
+        />
+      </span>
+    </li>
+  );
+}
+
+/** The title is limited in length. */
+const TITLE_MAX = 60;
+
+/** Focuses the field when renaming starts. */
+const takeFocus = (field: HTMLElement | null) => field?.focus();
+
+function Renaming({ branch, onDone }: { readonly branch: RunBranch; readonly onDone: () => void }) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
+  const [title, setTitle] = useState(branch.title ?? '');
+  const name = useBranchName()(branch);
+  return (
+    <li>
+      <form
+        className="branches__name"
+        onSubmit={(event) => {
+          event.preventDefault();
+          store.renameBranch(branch.id, title);
+          onDone();
+        }}
+      >
+        <input
+          className="input"
+          aria-label={texts.title(name)}
+          ref={takeFocus}
+          maxLength={TITLE_MAX}
+          placeholder={name}
+          value={title}
+          onFocus={(event) => event.target.select()}
+          onChange={(event) => setTitle(event.target.value)}
+        />
+        <Button type="submit" variant="primary">
+          {texts.save}
+        </Button>
+        <Button onClick={onDone}>{texts.cancel}</Button>
+      </form>
+    </li>
+  );
+}
+
+interface TreeRow {
+  readonly id: number;
+  readonly name: string;
+  /** How far the branch has been simulated. */
+  readonly until: Microseconds;
+  readonly fork: ForkPoint;
+}
+
+const WIDTH = 320;
+const PITCH = 30;
+const TOP = 16;
+
+/** Draws the branches on one time axis. Each starts where it left its parent; the current one comes first. */
+function BranchTree({ rows }: { readonly rows: readonly TreeRow[] }) {
+  const end = Math.max(1, ...rows.map(({ until }) => until));
+  const x = (time: Microseconds) => 6 + (Math.min(time, end) / end) * (WIDTH - 12);
+  const y = (row: number) => TOP + row * PITCH;
+  const height = TOP + rows.length * PITCH;
+  return (
+    <svg className="branch-tree" viewBox={`0 0 ${WIDTH} ${height}`} aria-hidden="true">
+      {rows.map(({ id, name, until, fork }, i) => {
+        const from = x(fork.parent === null ? 0 : fork.at);
+        const to = Math.max(from + 4, x(until));
+        const isLate = from > WIDTH * 0.55;
+        const turn = fork.parent === null ? '' : `M${from} ${y(fork.parent)}V${y(i) - 6}q0 6 6 6`;
+        return (
+          <g key={id} className={i === 0 ? 'is-on-stage' : undefined}>
+            <path d={fork.parent === null ? `M${from} ${y(i)}H${to}` : `${turn}H${Math.max(from + 6, to)}`} />
+            {fork.parent === null ? null : <circle cx={from} cy={y(fork.parent)} r={3.5} />}
+            <circle cx={Math.max(from + 6, to)} cy={y(i)} r={i === 0 ? 5 : 3.5} />
+            <text x={isLate ? from - 6 : from + 10} y={y(i) - 6} textAnchor={isLate ? 'end' : 'start'}>
+              {name}
+              {fork.parent === null || fork.at === 0 || !Number.isFinite(fork.at) ? '' : ` · ${formatInstant(fork.at)}`}
+            </text>
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+/** The same run with one rule switched on or off from the start. */
+function withOther(run: AnyRun, rule: string, rules: readonly string[]): AnyRun {
+  const { off } = run.config.options;
+  return withRulesDisabled(
+    run,
+    rules.filter((one) => off.includes(one) !== (one === rule)),
+  );
+}
+
+/** Compares with another run: the same actions under another rule, or a scenario. */
+function OtherRun({ onClose }: { readonly onClose: () => void }) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
+  const { switches } = useTexts(DIALOG_TEXTS);
+  const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
+  const run = useAppState((state) => state.session.run);
+  const { id: protocol, switches: rules } = useAppState((state) => state.session.trace.kit);
+  const scenarios = listedScenariosOf(protocol).map(({ id }) => ({ value: id, label: names[id] }));
+  const [kind, setKind] = useState<'rule' | 'scenario'>('rule');
+  const [rule, setRule] = useState(rules.find((one) => run.config.options.off.includes(one)) ?? rules[0]);
+  const [scenario, setScenario] = useState(scenarios[0]?.value);
+  // A user protocol has neither rules nor scenarios.
+  if (rules.length === 0) return null;
+  const isOff = run.config.options.off.includes(rule);
+  const show = () => {
+    if (kind === 'rule') {
+      const { name } = switches[rule];
+      store.compareWithRun(withOther(run, rule, rules), isOff ? texts.with(name) : texts.without(name));
+    } else {
+      const found = resolveScenarioByName(scenario);
+      const name = scenarios.find(({ value }) => value === scenario)?.label ?? '';
+      if (found !== null) store.compareWithRun(found.run, name);
+    }
+    onClose();
+  };
+  return (
+    <FieldGroup label={texts.other}>
+      <SelectField
+        label={texts.other}
+        quiet
+        value={kind}
+        choices={[
+          { value: 'rule', label: texts.otherRule },
+          { value: 'scenario', label: texts.otherScenario },
+        ]}
+        onChange={setKind}
+      />
+      {kind === 'rule' ? (
+        <SelectField
+          label={texts.rule}
+          value={rule}
+          choices={rules.map((value) => ({ value, label: switches[value].name }))}
+          onChange={setRule}
+        />
+      ) : (
+        <SelectField label={texts.scenario} value={scenario} choices={scenarios} onChange={setScenario} />
+      )}
+      <div className="wrap">
+        <Button variant="primary" onClick={show}>
+          {texts.show}
+        </Button>
+      </div>
+    </FieldGroup>
+  );
+}

@@ -1,0 +1,84 @@
+// @vitest-environment happy-dom
+import fc from 'fast-check';
+import { beforeEach, expect, test } from 'vitest';
+import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { type AppStore, createAppStore, type SavedBranches } from '../../store';
+import { createFakeEnvironment } from '../../store/fake-environment';
+import { parseBranches, persistBranches, serializeBranches } from './saved-branches';
+
+const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ hash }).environment);
+
+const keptOf = ({ branches, current }: SavedBranches): SavedBranches => ({ branches, current });
+
+/** A user who acted in the past and named the old future. */
+function forked(): AppStore {
+  const store = open('#seed=7&t=900');
+  store.seek(400_000);
+  store.act({ type: 'crash', server: 2 });
+  store.renameBranch(1, 'Nobody crashes');
+  return store;
+}
+
+beforeEach(() => sessionStorage.clear());
+
+test('branches are restored with their own run only', async () => {
+  const left = forked();
+  await expect.poll(() => left.getState().session.branches[0]?.title).toBe('Nobody crashes');
+  persistBranches(left)();
+
+  const other = open('#seed=8');
+  persistBranches(other);
+  const reloaded = open(left.address() ?? '');
+  persistBranches(reloaded);
+  const kept = keptOf(left.getState().session);
+  await expect.poll(() => keptOf(reloaded.getState().session)).toEqual(kept);
+  expect(other.getState().session.branches).toEqual([]);
+
+  // New branches get unused names.
+  reloaded.branchHere();
+  expect(reloaded.getState().session.branches.map(({ name }) => name)).toEqual(['A', 'C']);
+});
+
+test('deleting the last branch clears the storage', async () => {
+  const store = forked();
+  const end = persistBranches(store);
+  window.dispatchEvent(new Event('pagehide'));
+  expect(sessionStorage).toHaveLength(1);
+  store.deleteBranch(1);
+  await expect.poll(() => store.getState().session.branches).toEqual([]);
+  end();
+  expect(sessionStorage).toHaveLength(0);
+});
+
+test('the page works without storage', () => {
+  const denied = () => {
+    throw new Error('denied');
+  };
+  const store = forked();
+  const end = persistBranches(store, { getItem: denied, setItem: denied, removeItem: denied });
+  expect(end).not.toThrow();
+  expect(persistBranches(store, null)).not.toThrow();
+});
+
+test('unreadable data is ignored and never throws', () => {
+  const { session } = forked().getState();
+  const run = encodeAnyRun(session.run);
+  const text = serializeBranches(run, session);
+  expect(parseBranches(text, run)).toEqual(keptOf(session));
+  expect(parseBranches(text.replace('"name":"A"', '"name":"<b>"'), run)).toEqual({
+    branches: [],
+    current: session.current,
+  });
+  expect(parseBranches(text.replace('"version":1', '"version":2'), run)).toBeNull();
+  fc.assert(
+    fc.property(fc.nat(text.length - 1), fc.string({ maxLength: 3 }), (at, put) => {
+      const read = parseBranches(text.slice(0, at) + put + text.slice(at + 1), run);
+      expect(read?.branches.length ?? 0).toBeLessThanOrEqual(1);
+    }),
+  );
+  fc.assert(
+    fc.property(fc.jsonValue(), fc.jsonValue(), (branches, current) => {
+      parseBranches(JSON.stringify({ version: 1, run, branches, current }), run);
+    }),
+  );
+});

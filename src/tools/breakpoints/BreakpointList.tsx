@@ -1,0 +1,141 @@
+import { useState } from 'react';
+import {
+  type Breakpoint,
+  breakpointAppliesTo,
+  isBreakpointPassed,
+  MAX_BREAKPOINT_VALUE,
+  MAX_BREAKPOINTS,
+} from '../../engine/trace/breakpoints';
+import type { Frame } from '../../engine/trace/frame-types';
+import { DIALOG_TEXTS, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { Button, Checkbox, Icon, IconButton, NumberField } from '../../ui';
+import { parseNumberInput } from '../panels/number-input';
+import { BreakpointBuilder } from './BreakpointBuilder';
+
+const PLAIN = ['leader', 'commit', 'truncation', 'violation'] as const;
+
+const isPlain = ({ type }: Breakpoint): boolean => (PLAIN as readonly string[]).includes(type);
+
+/** The breakpoints: common ones as checkboxes, and custom conditions. */
+export function BreakpointList() {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
+  const words = useTexts(NOTICE_TEXTS).stops;
+  const breakpoints = useAppState((state) => state.playback.breakpoints);
+  const { names } = words;
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const own = breakpoints.filter(
+    (rule) => !isPlain(rule) && rule.type !== 'termAbove' && breakpointAppliesTo(rule, kit),
+  );
+  const without = (rule: Breakpoint) => store.setBreakpoints(breakpoints.filter((other) => other !== rule));
+  const toggle = (type: (typeof PLAIN)[number], on: boolean) =>
+    store.setBreakpoints(on ? [...breakpoints, { type }] : breakpoints.filter((rule) => rule.type !== type));
+  const playsOn = useAppState(
+    ({ playback, session }) =>
+      playback.climax?.hasTriedSuggestion === false && session.run.config.options.off.length > 0,
+  );
+  const isFull = breakpoints.length >= MAX_BREAKPOINTS;
+  return (
+    <section key={kit.id} className="time-tools stack">
+      <h3>{texts.title}</h3>
+      {PLAIN.filter((type) => breakpointAppliesTo({ type }, kit)).map((type) => (
+        <Checkbox
+          key={type}
+          label={words.rule({ type }, names)}
+          checked={breakpoints.some((rule) => rule.type === type)}
+          onChange={(on) => toggle(type, on)}
+        />
+      ))}
+      {playsOn ? <p className="hint">{texts.playsOn}</p> : null}
+      {breakpointAppliesTo({ type: 'termAbove', term: 0 }, kit) ? <TermRule breakpoints={breakpoints} /> : null}
+      {own.length === 0 ? null : (
+        <ul className="own-stops">
+          {own.map((rule) => (
+            <li key={JSON.stringify(rule)}>
+              <span>{words.rule(rule, names)}</span>
+              <IconButton
+                tip="end"
+                label={texts.remove(words.rule(rule, names))}
+                icon={<Icon name="close" />}
+                onClick={() => without(rule)}
+              />
+            </li>
+          ))}
+        </ul>
+      )}
+      {isFull ? <p className="hint">{texts.full}</p> : <CustomBreakpoint breakpoints={breakpoints} />}
+    </section>
+  );
+}
+
+interface RulesProps {
+  readonly breakpoints: readonly Breakpoint[];
+}
+
+const RANGE = { min: 0, max: MAX_BREAKPOINT_VALUE, factor: 1 };
+
+const highestOf = ({ servers }: Frame): number => Math.max(...servers.map(({ term }) => term));
+
+/** Stops when the first term above the given number begins. */
+function TermRule({ breakpoints }: RulesProps) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
+  const { number } = useTexts(NOTICE_TEXTS).stops.names;
+  const { common } = useTexts();
+  const { faults } = useTexts(DIALOG_TEXTS).app;
+  const rule = breakpoints.find(({ type }) => type === 'termAbove') as
+    | Extract<Breakpoint, { readonly type: 'termAbove' }>
+    | undefined;
+  const highest = useFrameSelector(highestOf);
+  const isPassed = useAppState(
+    ({ session, playback }) => rule !== undefined && isBreakpointPassed(rule, session.trace, playback.time),
+  );
+  const [text, setText] = useState(() => String(rule?.term ?? Math.max(3, highest)));
+  const term = parseNumberInput(text, RANGE, faults);
+  const others = breakpoints.filter(({ type }) => type !== 'termAbove');
+  const set = (value: number) => store.setBreakpoints([...others, { type: 'termAbove', term: value }]);
+  return (
+    <>
+      <div className="term-stop">
+        <Checkbox
+          label={texts.above(number)}
+          checked={rule !== undefined}
+          disabled={term.fault !== null}
+          onChange={(on) => (on && term.fault === null ? set(term.value) : store.setBreakpoints(others))}
+        />
+        <NumberField
+          label={common.capital(number)}
+          text={text}
+          fault={term.fault}
+          onChange={(next) => {
+            setText(next);
+            const read = parseNumberInput(next, RANGE, faults);
+            if (rule !== undefined && read.fault === null) set(read.value);
+          }}
+        />
+      </div>
+      {isPassed ? <p className="hint">{texts.passed}</p> : null}
+    </>
+  );
+}
+
+/** A custom condition. */
+function CustomBreakpoint({ breakpoints }: RulesProps) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
+  const [open, setOpen] = useState(false);
+  if (!open) {
+    return (
+      <div className="wrap">
+        <Button onClick={() => setOpen(true)}>{texts.own}</Button>
+      </div>
+    );
+  }
+  const add = (rule: Breakpoint) => {
+    const isKnown = breakpoints.some((other) => JSON.stringify(other) === JSON.stringify(rule));
+    if (!isKnown) store.setBreakpoints([...breakpoints, rule]);
+    setOpen(false);
+  };
+  return <BreakpointBuilder onAdd={add} onCancel={() => setOpen(false)} />;
+}

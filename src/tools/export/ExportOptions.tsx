@@ -1,0 +1,301 @@
+import './share.css';
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import type { Violation } from '../../engine/invariants/safety-property';
+import { findProtocolViolations } from '../../engine/protocols/find-violations';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import { describeFrameForScreenReader } from '../../engine/trace/explain/describe-frame';
+import { createLookaheadTrace } from '../../engine/trace/find-transitions';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Trace } from '../../engine/trace/trace-types';
+import { drawInstant } from '../../figure/draw-instant';
+import {
+  DIALOG_TEXTS,
+  formatInstant,
+  formatPercent,
+  NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
+  SCREEN_READER_TEXTS,
+  useScenarioName,
+  useTexts,
+} from '../../i18n';
+import { pictureOfRun } from '../../steps/step-stage';
+import { type AppStore, latestViolationOf, useAppState, useAppStore } from '../../store';
+import { downloadRunFile } from '../../store/commands/download-run';
+import { scenarioAddress } from '../../store/route';
+import { violationSentence } from '../../store/texts/violation-text';
+import { Button, Checkbox, Icon, SelectField } from '../../ui';
+import { useNarrator } from '../../views/explain/load-narrator';
+import { useIsScenarioModified } from '../../views/useIsScenarioModified';
+import {
+  CLIPBOARD_FORMATS,
+  type ClipboardContent,
+  type ClipboardFormat,
+  formatForClipboard,
+} from './clipboard-formats';
+import {
+  EXPORT_IMAGE_SIZE,
+  type ExportCaption,
+  OffscreenRenderer,
+  type OffscreenRendererHandle,
+} from './OffscreenRenderer';
+import { canEncodeVideo, type RenderedVideo, renderVideo } from './render-video';
+import { svgToPng } from './svg-file';
+import { MAX_VIDEO_FRAMES, VIDEO_FRAME_MS, videoFrameTimes, videoFrameTimesUpTo } from './video-frame-times';
+
+export interface ExportOptionsProps {
+  /** The full link to this run and instant. */
+  readonly address: string;
+}
+
+/** Exports the instant as text, embed, Markdown, picture or video. */
+export function ExportOptions({ address }: ExportOptionsProps) {
+  const renderer = useRef<OffscreenRendererHandle>(null);
+  return (
+    <>
+      <TextCopies address={address} />
+      <Pictures renderer={renderer} address={address} />
+      <OffscreenRenderer ref={renderer} />
+    </>
+  );
+}
+
+/** For example "Figure 8, seed 8, at 600 ms". */
+function useTitle(): (time: number) => string {
+  const { app, protocolOverrides } = useTexts();
+  const { header } = app;
+  const { at } = useTexts(PLAYBACK_TOOL_TEXTS).share;
+  const name = useScenarioName(useAppState((state) => state.session.scenario));
+  const seed = useAppState((state) => state.session.run.seed);
+  const isChanged = useIsScenarioModified();
+  const run =
+    isChanged && name !== null
+      ? [protocolOverrides?.name, header.changed(name)].filter(Boolean).join(' · ')
+      : header.run(name, seed);
+  return (time) => at(run, formatInstant(time));
+}
+
+/** The latest notable event in a sentence; empty if there is none. */
+function useSentence(): (trace: Trace, time: number) => string {
+  const narrator = useNarrator();
+  return (trace, time) => {
+    const found = narrator.headline(trace, time);
+    return found === null ? '' : narrator.explain(trace, found).why;
+  };
+}
+
+function TextCopies({ address }: ExportOptionsProps) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
+  const { header } = useTexts().app;
+  const words = useTexts(SCREEN_READER_TEXTS);
+  const title = useTitle();
+  const sentence = useSentence();
+  const [kind, setKind] = useState<ClipboardFormat>('markdown');
+  const [copied, setCopied] = useState<string | null>(null);
+  const trace = useAppState((state) => state.session.trace);
+  const time = useAppState((state) => state.playback.time);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts follow the language of the page.
+  const parts = useMemo<ClipboardContent>(
+    () => ({
+      address,
+      title: title(time),
+      sentence: sentence(trace, time),
+      description: describeFrameForScreenReader(store.frame(), words.describe),
+    }),
+    [store, address, trace, time],
+  );
+  const text = formatForClipboard(kind, parts);
+  const copy = () => {
+    navigator.clipboard?.writeText(text).then(
+      () => setCopied(text),
+      () => setCopied(null),
+    );
+  };
+  return (
+    <section className="share-part">
+      <h3>{texts.text}</h3>
+      <SelectField
+        label={texts.kind}
+        value={kind}
+        choices={CLIPBOARD_FORMATS.map((value) => ({ value, label: texts.kinds[value] }))}
+        onChange={setKind}
+      />
+      <textarea
+        translate="no"
+        className="input address"
+        aria-label={texts.kinds[kind]}
+        readOnly
+        rows={4}
+        value={text}
+        onFocus={(event) => event.target.select()}
+      />
+      <div className="wrap">
+        <Button icon={<Icon name={copied === text ? 'check' : 'share'} />} onClick={copy}>
+          {copied === text ? texts.copied : texts.copy}
+        </Button>
+        <span className="unseen" role="status">
+          {copied === text ? header.copied : ''}
+        </span>
+      </div>
+    </section>
+  );
+}
+
+interface PicturesProps extends ExportOptionsProps {
+  readonly renderer: RefObject<OffscreenRendererHandle | null>;
+}
+
+function Pictures({ renderer, address }: PicturesProps) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
+  const title = useTitle();
+  const sentence = useSentence();
+  const scenario = useAppState(({ session }) => session.scenario);
+  // A link to the run itself is too long to be typed from a picture.
+  const place = useIsScenarioModified() || scenario === null ? '' : scenarioAddress(scenario);
+  const shown = address.replace(/#.*$/, place);
+  const { rulesOff, switches } = useTexts(DIALOG_TEXTS);
+  const notes = useTexts(NOTICE_TEXTS);
+  const { stage } = useTexts();
+  const [isCaptioned, setCaptioned] = useState(false);
+  const warningsAt = (trace: Trace, time: number, broken: Violation<string> | null) => {
+    const off = frameAt(trace, time).options.off.map((id) => switches[id]?.name ?? id);
+    return {
+      broken: broken === null ? '' : violationSentence(broken, notes),
+      off: off.length === 0 ? '' : rulesOff(off),
+    };
+  };
+  const prepare: FilmingProps['prepare'] = async (trace, until) => {
+    const violations = await findProtocolViolations(trace.run, until);
+    const view = pictureOfRun(trace.run);
+    return (time, since) => {
+      const broken = latestViolationOf(violations, time);
+      const caption: ExportCaption = {
+        title: title(time),
+        sentence: sentence(trace, time),
+        ...warningsAt(trace, time, broken),
+        foot: place === '' ? shown : `${shown}&t=${formatLinkTime(time)}`,
+      };
+      const move = since === undefined ? null : { from: { trace, time: since, view }, lead: 1, settle: 0 };
+      return renderer.current?.draw({ trace, time, view, move, broken }, caption) ?? Promise.resolve('');
+    };
+  };
+  /** A PNG cannot adapt to its viewer, so it has the theme of the page. */
+  const draw = async (adapts: boolean) => {
+    const { trace } = store.getState().session;
+    const time = store.time();
+    if (isCaptioned) return { ...EXPORT_IMAGE_SIZE, svg: await (await prepare(trace, time))(time) };
+    const broken = latestViolationOf(await findProtocolViolations(trace.run, time), time);
+    const warnings = Object.values(warningsAt(trace, time, broken))
+      .join(' ')
+      .trim();
+    const theme = adapts ? 'auto' : document.documentElement.dataset.theme === 'light' ? 'light' : 'dark';
+    return drawInstant({ trace, time, broken, sentence: warnings }, { texts: stage, theme, hasBackground: true });
+  };
+  const saveSvg = async () => saveFile(store, new Blob([(await draw(true)).svg], { type: 'image/svg+xml' }), 'svg');
+  const savePng = async () => {
+    const { svg, width, height } = await draw(false);
+    saveFile(store, await svgToPng(svg, width, height, 2), 'png');
+  };
+  return (
+    <section className="share-part">
+      <h3>{texts.picture}</h3>
+      <p>{texts.pictureHint}</p>
+      <Checkbox label={texts.captioned} checked={isCaptioned} onChange={setCaptioned} />
+      <div className="wrap">
+        <Button icon={<Icon name="save" />} onClick={saveSvg}>
+          SVG
+        </Button>
+        <Button icon={<Icon name="save" />} onClick={savePng}>
+          PNG
+        </Button>
+      </div>
+      <VideoExport
+        prepare={prepare}
+        trace={() => createLookaheadTrace(store.getState().session.trace)}
+        onFilm={(blob, ending) => saveFile(store, blob, ending)}
+      />
+    </section>
+  );
+}
+
+/** Downloads a file named after the run and the instant. */
+function saveFile(store: AppStore, blob: Blob | null, ending: string): void {
+  if (blob === null) store.notify({ type: 'notSaved' });
+  else downloadRunFile(store, blob, `${Math.floor(store.time() / 1000)}ms.${ending}`);
+}
+
+interface FilmingProps {
+  /** A copy of the trace, because the original may grow. */
+  readonly trace: () => Trace;
+  /** Returns what draws the instants of a run up to this one. `since`: the start of a film. */
+  readonly prepare: (trace: Trace, until: number) => Promise<(time: number, since?: number) => Promise<string>>;
+  readonly onFilm: (blob: Blob, ending: RenderedVideo['ending']) => void;
+}
+
+/** Renders a short video, with progress and a way to cancel. */
+function VideoExport({ trace: copy, prepare, onFilm }: FilmingProps) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
+  const hasLoop = useAppState(({ playback }) => playback.loop?.to != null);
+  const [part, setPart] = useState<number | null>(null);
+  const wanted = useRef(false);
+  useEffect(
+    () => () => {
+      wanted.current = false;
+    },
+    [],
+  );
+  const make = async (timesOf: typeof videoFrameTimes) => {
+    store.pause();
+    wanted.current = true;
+    setPart(0);
+    const trace = copy();
+    const times = timesOf(trace, store.time(), store.getState().playback);
+    const drawing = prepare(trace, Math.max(...times));
+    const film = await renderVideo({
+      ...EXPORT_IMAGE_SIZE,
+      count: times.length,
+      frame: async (n) => (await drawing)(times[n], times[0]),
+      progress: (done) => {
+        if (wanted.current) setPart(done);
+        return wanted.current;
+      },
+    }).catch(() => null);
+    if (film !== null) onFilm(film.blob, film.ending);
+    else if (wanted.current) store.notify({ type: 'notSaved' });
+    wanted.current = false;
+    setPart(null);
+  };
+  if (part === null) {
+    return (
+      <>
+        <p>{texts.filmHint((MAX_VIDEO_FRAMES * VIDEO_FRAME_MS) / 1000)}</p>
+        {canEncodeVideo() ? null : <p>{texts.cannotRecord}</p>}
+        <div className="wrap">
+          <Button icon={<Icon name="save" />} onClick={() => make(videoFrameTimes)}>
+            {hasLoop ? texts.films.loop : texts.films.next}
+          </Button>
+          <Button icon={<Icon name="save" />} onClick={() => make(videoFrameTimesUpTo)}>
+            {texts.films.past}
+          </Button>
+        </div>
+      </>
+    );
+  }
+  return (
+    <div className="filming">
+      <label>
+        {texts.filming} <progress max={1} value={part} /> {formatPercent(Math.round(part * 100) * 10_000)}
+      </label>
+      <Button
+        onClick={() => {
+          wanted.current = false;
+        }}
+      >
+        {texts.cancel}
+      </Button>
+      <p>{texts.keepOpen}</p>
+    </div>
+  );
+}

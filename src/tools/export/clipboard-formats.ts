@@ -1,0 +1,48 @@
+/** An instant as text to paste elsewhere. */
+import { linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
+import { iframeSnippet } from '../../engine/share/embed-snippet';
+
+export const CLIPBOARD_FORMATS = ['link', 'text', 'iframe', 'markdown'] as const;
+export type ClipboardFormat = (typeof CLIPBOARD_FORMATS)[number];
+
+export interface ClipboardContent {
+  readonly address: string;
+  /** For example "Figure 8, seed 8, at 600 ms". */
+  readonly title: string;
+  /** The latest notable event, if any. */
+  readonly sentence: string;
+  /** The state of the cluster in words. */
+  readonly description: readonly string[];
+}
+
+export function formatForClipboard(
+  kind: ClipboardFormat,
+  { address, title, sentence, description }: ClipboardContent,
+): string {
+  switch (kind) {
+    case 'link':
+      return address;
+    case 'text':
+      return [title, sentence, ...description, address].filter((line) => line !== '').join('\n');
+    case 'iframe':
+      return iframeSnippet(embedAddress(address), { options: {}, title, width: 800, height: 500 });
+    case 'markdown':
+      return [`[${bracketed(title)}](${address})`, sentence === '' ? '' : `> ${bracketed(sentence)}`]
+        .filter((line) => line !== '')
+        .join('\n\n');
+  }
+}
+
+/** The same run and instant as an embed. */
+function embedAddress(address: string): string {
+  const [page, fields = ''] = address.split('#');
+  const all = new URLSearchParams(fields);
+  const embed = `${page.replace(/[^/]*$/, '')}embed.html`;
+  const [run, t] = [all.get('run'), all.get('t') ?? '0'];
+  if (run !== null) return `${embed}#t=${t}&run=${linkWithoutSpeakerNotes(run)}`;
+  // Some scenarios need only their name.
+  return `${embed}#protocol=${all.get('protocol')}&scenario=${all.get('scenario')}&t=${t}`;
+}
+
+/** Escapes Markdown. */
+const bracketed = (text: string): string => text.replaceAll(/[\\[\]<>*_`]/g, '\\$&');

@@ -1,0 +1,48 @@
+/** Chooses the instants of a video. */
+import { MILLISECOND, type Microseconds } from '../../engine/sim';
+import { createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { PlaybackState } from '../../store';
+
+/** The duration of one frame, in real milliseconds. */
+export const VIDEO_FRAME_MS = 80;
+/** At most twelve seconds of video. */
+export const MAX_VIDEO_FRAMES = 150;
+/** Without a loop: eight seconds at the speed of the page. */
+const FRAMES_USUAL = 100;
+
+type Pace = Pick<PlaybackState, 'auto' | 'rate'>;
+
+/** The loop once, or what follows the play head, at the speed of the page; at most 150 instants. */
+export function videoFrameTimes(
+  trace: Trace,
+  time: Microseconds,
+  { loop, ...pace }: Pace & Pick<PlaybackState, 'loop'>,
+): readonly Microseconds[] {
+  if (loop?.to != null) return timesBetween(trace, loop.from, loop.to, pace, MAX_VIDEO_FRAMES);
+  const end = Math.max(time, Math.min(trace.source.end, trace.source.known));
+  return timesBetween(trace, time, end, pace, FRAMES_USUAL);
+}
+
+/** What led up to the play head, and ends there. */
+export function videoFrameTimesUpTo(trace: Trace, time: Microseconds, pace: Pace): readonly Microseconds[] {
+  // The automatic speed can only be computed forwards, so start further back than a video can reach.
+  const from = Math.max(0, time - MAX_VIDEO_FRAMES * VIDEO_FRAME_MS * MILLISECOND * (pace.auto ? 1 : pace.rate));
+  return [...timesBetween(trace, from, time - 1, pace, Number.POSITIVE_INFINITY), time].slice(-MAX_VIDEO_FRAMES);
+}
+
+function timesBetween(
+  trace: Trace,
+  from: Microseconds,
+  to: Microseconds,
+  { auto, rate }: Pace,
+  most: number,
+): Microseconds[] {
+  const lookout = createAutoSpeedLookahead(trace);
+  const times: Microseconds[] = [];
+  for (let at = from; at <= to && times.length < most; ) {
+    times.push(Math.round(at));
+    at += auto ? virtualTimeAtAutoSpeed(trace, at, VIDEO_FRAME_MS, lookout) : VIDEO_FRAME_MS * MILLISECOND * rate;
+  }
+  return times;
+}

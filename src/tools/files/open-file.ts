@@ -1,0 +1,140 @@
+/** Opens files and text that were chosen, dropped or pasted. */
+import { detectEncoding, FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from '../../diagnose/recordings';
+import { RUN_LIMITS } from '../../engine/share/run-limits';
+import type { AppStore } from '../../store';
+import { preloadForAddress } from '../../store/loading/preload-for-address';
+import { exampleAddress } from '../../store/route';
+import { loadLogReport } from '../log-report/load-report';
+import type { DroppedData } from './buffer-early-drops';
+
+/** The dropped files, and those in dropped folders under their paths. */
+export async function droppedFiles({ files, entries }: DroppedData): Promise<readonly File[]> {
+  return entries.some(({ isDirectory }) => isDirectory) ? (await Promise.all(entries.map(filesIn))).flat() : files;
+}
+
+async function filesIn(entry: FileSystemEntry): Promise<File[]> {
+  // Such as .DS_Store.
+  if (entry.name.startsWith('.')) return [];
+  if (entry.isFile) {
+    const file = await new Promise<File>((done, fail) => (entry as FileSystemFileEntry).file(done, fail));
+    return [new File([file], entry.fullPath.replace(/^\//, ''))];
+  }
+  const reader = (entry as FileSystemDirectoryEntry).createReader();
+  const inside: FileSystemEntry[] = [];
+  for (;;) {
+    // Returns a hundred at a time.
+    const some = await new Promise<FileSystemEntry[]>((done, fail) => reader.readEntries(done, fail));
+    if (some.length === 0) break;
+    inside.push(...some);
+  }
+  return (await Promise.all(inside.map(filesIn))).flat();
+}
+
+/** Opens several log files together, or else the first file. Returns whether something was opened. */
+export async function openFiles(store: AppStore, given: readonly File[]): Promise<boolean> {
+  const files = await Promise.all(given.map(unfenced));
+  const [file, another] = files;
+  if (file === undefined) return false;
+  const heads = await Promise.all(files.map(headOf));
+  const link = linkOfTrace(heads[0]);
+  if (link !== null) return store.importRun(link, file.name);
+  if (another === undefined && (await openScenarioFile(file))) return true;
+  const logs = files.filter((_, i) => mayBeLog(heads[i]));
+  // A folder may hold other files, too.
+  const isReport = logs.length > 1 || another === undefined ? await openReport(store, logs) : null;
+  if (isReport !== null) return isReport;
+  const isOpen = await openFile(store, file, heads[0]);
+  if (isOpen && another !== undefined) store.notify({ type: 'oneFile', name: file.name });
+  return isOpen;
+}
+
+/** No scenario is larger, in bytes. A larger `.raft` file is cut here, and the editor names the limit. */
+const SCENARIO_FILE_MOST = 100_000;
+
+async function openScenarioFile(file: File): Promise<boolean> {
+  const isNamed = /\.raft$/i.test(file.name);
+  if (!isNamed && file.size > SCENARIO_FILE_MOST) return false;
+  const text = await textOf(file.slice(0, SCENARIO_FILE_MOST)).catch(() => null);
+  return text !== null && openScenario(text, isNamed);
+}
+
+/** Opens "Your own example" if the text is a scenario or a table of logs, faulty or not. Returns whether it is. */
+export async function openScenario(text: string, isKnown = false): Promise<boolean> {
+  if (text.length > SCENARIO_FILE_MOST || (!isKnown && /^\s*\{|^\S*$/.test(text))) return false;
+  const isScenario = isKnown || (await import('../../engine/scenario-text').catch(() => null))?.beginsAsScenario(text);
+  if (isScenario) window.location.hash = exampleAddress(text);
+  return isScenario === true;
+}
+
+/** Whether the files were opened as logs; null if they are none. */
+async function openReport(store: AppStore, files: readonly File[]): Promise<boolean | null> {
+  if (files.length === 0) return null;
+  const opening = await loadLogReport().catch(() => null);
+  return (await opening?.openLogFiles(store, files)) ?? null;
+}
+
+/** The file without the Markdown code fence that a chat may put around its text. */
+async function unfenced(file: File): Promise<File> {
+  const isFenced = (await textOf(file.slice(0, 200)).catch(() => '')).trimStart().startsWith('```');
+  return isFenced ? new File([stripCodeFences(await textOf(file)).trimStart()], file.name) : file;
+}
+
+const headOf = (file: File): Promise<string> => textOf(file.slice(0, FILE_SNIFF_LENGTH)).catch(() => '');
+
+/** The text of a file in UTF-8 or UTF-16, without its byte order mark. */
+async function textOf(file: Blob): Promise<string> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return new TextDecoder(detectEncoding(bytes) ?? 'utf-8').decode(bytes);
+}
+
+/**
+ * Runs are JSON with a version, links begin with an address, and recordings have their own reader. Archives may contain
+ * logs.
+ */
+function mayBeLog(head: string): boolean {
+  if (head.startsWith('PK') || head.startsWith('\u001f')) return true;
+  const isRun = /^\s*\{\s*"version"|^\s*\S*#\w+=|^\s*run=/.test(head);
+  // An export may be one long line.
+  return !looksLikeRecording(head) && !isRun && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}/.test(head);
+}
+
+/** The link of a trace of another protocol, which names its run; null for everything else. */
+function linkOfTrace(head: string): string | null {
+  const trace = /^\uFEFF?\s*\{"v":"protocol-trace\/1".*?"protocol":"([\w-]+)".*?"run":"([\w-]+)"/.exec(head);
+  return trace === null ? null : `#protocol=${trace[1]}&run=${trace[2]}`;
+}
+
+/** Opens a run or recording, or shows a notice with the error. Returns whether it was opened. */
+async function openFile(store: AppStore, file: File, head: string): Promise<boolean> {
+  const recorded = await openRecorded(store, head, file, file.name);
+  if (recorded !== null) return recorded;
+  // A character has at most three bytes in UTF-8. Larger files are not read.
+  if (file.size > 3 * RUN_LIMITS.json) return store.importRun('x'.repeat(RUN_LIMITS.json + 1), file.name);
+  return store.importRun(await textOf(file).then(readable, () => null), file.name);
+}
+
+/** The same for pasted text, a file without a name. */
+export async function openPastedText(store: AppStore, given: string): Promise<boolean> {
+  const text = stripCodeFences(given);
+  const head = text.slice(0, FILE_SNIFF_LENGTH);
+  const link = linkOfTrace(head);
+  if (link !== null) return store.importRun(link, null);
+  if (await openScenario(text)) return true;
+  const isReport = mayBeLog(head) ? await openReport(store, [new File([text], '')]) : null;
+  if (isReport !== null) return isReport;
+  const recorded = await openRecorded(store, head, new Blob([text]), null);
+  if (recorded !== null) return recorded;
+  return store.importRun(await readable(text), null);
+}
+
+/** The text, once what it names is loaded; null if that fails. */
+const readable = async (text: string): Promise<string | null> => ((await preloadForAddress(text)) ? text : null);
+
+/** Whether it was opened; null if it is not a recording. The reader for recordings loads on first use. */
+async function openRecorded(store: AppStore, head: string, file: Blob, name: string | null): Promise<boolean | null> {
+  if (!looksLikeRecording(head)) return null;
+  const importing = await import('./import-recording').catch(() => null);
+  if (importing !== null) return importing.importRecording(store, file, name);
+  store.notify({ type: 'notRecorded', name, problem: 'unreadable' });
+  return false;
+}

@@ -1,0 +1,167 @@
+import { useState } from 'react';
+import {
+  groupFindingsByHeading,
+  leadershipAsFinding,
+  type QuotedLogLine,
+  type RaftGroupReport,
+  type ReportFinding,
+  reportCaveats,
+} from '../../diagnose/logs';
+import { formatLogTimestamp, LOG_REPORT_TEXTS, type LogReportTexts, useTexts } from '../../i18n';
+import { type OpenedLogReport, useAppStore } from '../../store';
+import { Button, Dialog, Icon, PanelBody, SelectField } from '../../ui';
+import { exampleScenarioFor } from '../../views/why/example-scenarios';
+import { reportToMarkdown } from './markdown';
+import { readQuotedLines, showFindingOnStage } from './read-logs';
+import './report.css';
+
+/** The findings in log files, each with its lines and its instant. */
+export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }) {
+  const store = useAppStore();
+  const words = useTexts(LOG_REPORT_TEXTS);
+  const { report } = opened;
+  const [chosen, setChosen] = useState(0);
+  const [copied, setCopied] = useState(false);
+  const group = report.groups[chosen] ?? report.groups[0];
+  const isOne = report.groups.length < 2;
+  const { notable, warnings } = groupFindingsByHeading(
+    report.findings.filter((one) => isOne || one.group === null || one.group === group.name),
+  );
+  const copy = () =>
+    navigator.clipboard?.writeText(reportToMarkdown(report, group, words)).then(
+      () => setCopied(true),
+      () => undefined,
+    );
+  const close = () => store.showReport({ ...opened, isOpen: false });
+  return (
+    <Dialog title={words.page.title} closeLabel={words.page.close} onClose={close} shape="wide">
+      <PanelBody label={words.page.title}>
+        <div className="report">
+          <p>
+            {words.page.about(
+              group.servers,
+              formatLogTimestamp(report, group.first),
+              formatLogTimestamp(report, group.logsEnd),
+            )}
+          </p>
+          <p className="quiet">{words.page.here}</p>
+          <div className="report__tools">
+            {isOne ? null : (
+              <SelectField
+                label={words.page.group}
+                value={String(chosen)}
+                choices={report.groups.map(({ name, program }, i) => ({ value: String(i), label: name ?? program }))}
+                onChange={(value) => setChosen(Number(value))}
+              />
+            )}
+            <Button icon={<Icon name={copied ? 'check' : 'copy'} />} onClick={copy}>
+              {copied ? words.page.copied : words.page.copy}
+            </Button>
+          </div>
+          {notable.length === 0 ? null : <h3>{words.page.findings}</h3>}
+          <Rows opened={opened} group={group} words={words} findings={notable} />
+          {group.leaderships.length === 0 ? null : <h3>{words.page.leaders}</h3>}
+          <Rows
+            opened={opened}
+            group={group}
+            words={words}
+            findings={group.leaderships.map(leadershipAsFinding)}
+            times={group.leaderships.map(({ at }) => at)}
+          />
+          {warnings.length === 0 ? null : <h3>{words.page.warnings}</h3>}
+          <Rows opened={opened} group={group} words={words} findings={warnings} />
+          <h3>{words.page.open}</h3>
+          <ul>
+            {reportCaveats(report).map((remark) => (
+              <li key={words.open(remark)}>{words.open(remark)}</li>
+            ))}
+          </ul>
+        </div>
+      </PanelBody>
+    </Dialog>
+  );
+}
+
+interface RowsProps {
+  readonly opened: OpenedLogReport;
+  readonly group: RaftGroupReport;
+  readonly words: LogReportTexts;
+  readonly findings: readonly ReportFinding[];
+  /** For findings dated by their end: when each began. */
+  readonly times?: readonly (number | null)[];
+}
+
+/** How many findings are shown at first; the others on request. */
+const INITIAL_FINDINGS = 50;
+
+function Rows({ findings, times, ...rest }: RowsProps) {
+  const [most, setMost] = useState(INITIAL_FINDINGS);
+  return (
+    <>
+      <ol className="report__rows stack">
+        {findings.slice(0, most).map((finding, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: reports are immutable, and sentences may repeat.
+          <Row key={`${rest.group.name} ${i}`} finding={finding} began={times?.[i] ?? finding.at} {...rest} />
+        ))}
+      </ol>
+      {findings.length > most ? (
+        <Button onClick={() => setMost(most + 10 * INITIAL_FINDINGS)}>
+          {rest.words.page.more(findings.length - most)}
+        </Button>
+      ) : null}
+    </>
+  );
+}
+
+interface RowProps extends Omit<RowsProps, 'findings' | 'times'> {
+  readonly finding: ReportFinding;
+  readonly began: number | null;
+}
+
+function Row({ finding, began, opened, group, words }: RowProps) {
+  const store = useAppStore();
+  const [lines, setLines] = useState<readonly QuotedLogLine[]>([]);
+  const [isVague, setVague] = useState(group.happenings.every((run) => run.length === 0));
+  const { file, line } = finding;
+  const example = exampleScenarioFor(finding);
+  const moment = finding.at ?? began;
+  const name = opened.report.files[file]?.name ?? '';
+  const time = formatLogTimestamp(opened.report, began);
+  const look = () => {
+    if (lines.length > 0) setLines([]);
+    else readQuotedLines(opened.files, finding.proof).then(setLines, () => setLines([]));
+  };
+  const show = () => {
+    const isShown = showFindingOnStage(store, group, { file, line, at: moment }, name);
+    setVague(!isShown);
+    if (isShown) store.showReport({ ...opened, isOpen: false });
+  };
+  return (
+    <li>
+      <p className={finding.type === 'warning' && finding.severity !== 'fatal' ? 'report__warning' : undefined}>
+        {time === '' ? null : <time>{time}</time>} {words.finding(finding)}
+      </p>
+      <div className="report__ways">
+        <Button aria-expanded={lines.length > 0} onClick={look}>
+          {words.page.proof(finding.proof.length)}
+        </Button>
+        {moment === null || isVague ? null : <Button onClick={show}>{words.page.stage}</Button>}
+        {example === null ? null : (
+          <a className="report__example" href={`#scenario=${example}`} target="_blank" rel="noreferrer">
+            {finding.type === 'clock' || finding.type === 'drift' ? words.page.clocks : words.page.example}
+          </a>
+        )}
+      </div>
+      {lines.length === 0 ? null : (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
+        <pre translate="no" className="report__lines" tabIndex={0}>
+          {lines.map((one) => (
+            <span key={`${one.file} ${one.line}`}>
+              <b>{words.page.line(opened.report.files[one.file].name, one.line)}</b> {one.text}
+            </span>
+          ))}
+        </pre>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,43 @@
+/** The report as Markdown, for example for an incident report. */
+import {
+  groupFindingsByHeading,
+  type LogReport,
+  leadershipAsFinding,
+  type RaftGroupReport,
+  type ReportFinding,
+  reportCaveats,
+} from '../../diagnose/logs';
+import { formatLogTimestamp, type LogReportTexts } from '../../i18n';
+
+export function reportToMarkdown(report: LogReport, group: RaftGroupReport, words: LogReportTexts): string {
+  const { files, findings, groups } = report;
+  const sentence = (finding: ReportFinding): string => {
+    // The text of a log must not become Markdown.
+    const quoted =
+      finding.type === 'warning' ? { ...finding, text: `\`${finding.text.replaceAll('`', "'")}\`` } : finding;
+    const lines = finding.proof.map(({ file, line }) => words.page.line(files[file].name, line));
+    return `${words.finding(quoted)} (${lines.join('; ')})`;
+  };
+  const isOf = (name: string | null) => groups.length < 2 || name === null || name === group.name;
+  const { notable, warnings } = groupFindingsByHeading(findings.filter((one) => isOf(one.group)));
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : ['', `### ${title}`, '', ...lines.map((line) => `- ${line}`)];
+  return [
+    `## ${words.page.title}${group.name === null ? '' : ` – ${group.name}`}`,
+    '',
+    words.page.about(group.servers, formatLogTimestamp(report, group.first), formatLogTimestamp(report, group.logsEnd)),
+    ...section(words.page.findings, notable.map(sentence)),
+    ...section(
+      words.page.leaders,
+      group.leaderships.map((one) =>
+        `${formatLogTimestamp(report, one.at)} ${sentence(leadershipAsFinding(one))}`.trim(),
+      ),
+    ),
+    ...section(words.page.warnings, warnings.map(sentence)),
+    ...section(
+      words.page.open,
+      reportCaveats(report).map((one) => words.open(one)),
+    ),
+    '',
+  ].join('\n');
+}

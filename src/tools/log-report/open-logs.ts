@@ -1,0 +1,24 @@
+/** Opens log files as a report, with the whole log on stage behind it if there is room. */
+import { explainEmptyReport } from '../../diagnose/logs';
+import type { AppStore } from '../../store';
+import { readLogFiles, showFindingOnStage } from './read-logs';
+
+/** Whether the files were opened; null if they are not logs. */
+export async function openLogFiles(store: AppStore, files: readonly File[]): Promise<boolean | null> {
+  const report = await readLogFiles(store, files);
+  if (report === null) return false;
+  const [group] = report.groups;
+  if (group === undefined) {
+    const { name, kind } = explainEmptyReport(report.files);
+    if (kind.type === 'recording') return null;
+    store.notify({ type: 'noLog', name, what: kind });
+    return false;
+  }
+  if (report.files.length === 1) {
+    if (group.program === 'trace') return null;
+    const spot = report.findings.find(({ type }) => type !== 'warning') ?? group.leaderships[0];
+    if (report.groups.length === 1 && spot !== undefined) showFindingOnStage(store, group, spot, files[0].name, true);
+  }
+  store.showReport({ report, files, isOpen: true });
+  return true;
+}

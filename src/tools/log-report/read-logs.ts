@@ -1,0 +1,82 @@
+/** Reads log files locally, in short slices so that the page stays responsive, and opens parts of them on stage. */
+
+import {
+  buildLogReport,
+  createArchiveUnpacker,
+  type EvidenceLines,
+  type LogFilePosition,
+  LogFileReader,
+  type LogReport,
+  type QuotedLogLine,
+  QuotedLogLineReader,
+  type RaftGroupReport,
+  recordingAroundLine,
+} from '../../diagnose/logs';
+import { traceOfRecording } from '../../diagnose/recordings';
+import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
+import { extendTrace } from '../../engine/trace/trace-operations';
+import type { AppStore } from '../../store';
+import { ImportProgressReporter } from '../files/import-recording';
+
+/** The bytes read at once; processing them takes a few milliseconds. */
+const CHUNK_BYTES = 1 << 17;
+
+const decoderOf = (encoding: string) => new TextDecoder(encoding);
+
+/** The report; null if the user cancelled. */
+export async function readLogFiles(store: AppStore, files: readonly File[]): Promise<LogReport | null> {
+  const reader = new LogFileReader();
+  const pace = new ImportProgressReporter(store, files[0]?.name || null);
+  const size = files.reduce((sum, file) => sum + file.size, 1);
+  let done = 0;
+  try {
+    for (const file of files) {
+      const unpacker = createArchiveUnpacker(file.name, reader, decoderOf);
+      for (let at = 0; at < file.size; at += CHUNK_BYTES) {
+        unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
+        if (!(await pace.rest((done + at) / size))) return null;
+      }
+      unpacker.push(new Uint8Array(0), true);
+      done += file.size;
+    }
+  } finally {
+    store.setReading(null);
+  }
+  return buildLogReport(reader);
+}
+
+/** The lines that a finding rests on. Their files may be in archives. */
+export async function readQuotedLines(files: readonly File[], proof: EvidenceLines): Promise<readonly QuotedLogLine[]> {
+  const found = new QuotedLogLineReader(proof);
+  for (const file of files) {
+    const unpacker = createArchiveUnpacker(file.name, found, decoderOf);
+    for (let at = 0; at < file.size && !found.isDone; at += CHUNK_BYTES) {
+      unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
+    }
+    if (found.isDone) break;
+    unpacker.push(new Uint8Array(0), true);
+  }
+  return found.lines;
+}
+
+/**
+ * Opens the seconds around a finding on stage, at its instant, or the whole log. Returns whether the logs contain enough
+ * for that.
+ */
+export function showFindingOnStage(
+  store: AppStore,
+  group: RaftGroupReport,
+  spot: LogFilePosition,
+  name: string,
+  isWhole = false,
+): boolean {
+  const excerpt = recordingAroundLine(group, spot, isWhole);
+  if (excerpt === null || !excerpt.decoded.ok) return false;
+  // Only violations that the report proved are shown.
+  const monitor = group.broken.length > 0 ? createSafetyMonitor : undefined;
+  const trace = traceOfRecording(excerpt.decoded.recording, 'logs', name || null, monitor);
+  extendTrace(trace, trace.source.end);
+  store.openRecording(trace);
+  store.seek(Math.min(excerpt.at, trace.source.end));
+  return true;
+}

@@ -1,0 +1,171 @@
+import { useState } from 'react';
+import type { RaftOptions } from '../../engine/raft';
+import { RUN_LIMITS } from '../../engine/share/run-limits';
+import type { ClientConfig } from '../../engine/sim';
+import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import {
+  type NewClusterOptions,
+  protocolSupportsAction,
+  SERVER_COUNT_RANGE,
+  useAppState,
+  useAppStore,
+} from '../../store';
+import { protocolAddress } from '../../store/route';
+import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
+import { READ_MODE_CHOICES, type ReadModeChoice } from '../../views/client/operation-draft';
+
+const COUNTS = Array.from(
+  { length: SERVER_COUNT_RANGE.max - SERVER_COUNT_RANGE.min + 1 },
+  (_, i) => SERVER_COUNT_RANGE.min + i,
+);
+const SEED_MAX = 2 ** 32 - 1;
+
+/** Creates a cluster, optionally from a seed. */
+export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
+  const store = useAppStore();
+  const { header } = useTexts().app;
+  const words = useTexts(DIALOG_TEXTS).app.newCluster;
+  const { config } = useAppState((state) => state.session.run);
+  const { id: protocol } = useAppState(({ session }) => session.trace.kit);
+  const [servers, setServers] = useState(config.servers);
+  const [seed, setSeed] = useState('');
+  const [setup, setSetup] = useState<Choices>({
+    voters: config.voters ?? 0,
+    options: 'usual',
+    clients: config.clients.count,
+    reads: (config.clients as Partial<ClientConfig>).reads ?? 'log',
+    groups: config.groups ?? 1,
+  });
+  const isFaulty = seed.trim() !== '' && !(/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= SEED_MAX);
+  return (
+    <form
+      className="panel-stack"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isFaulty) return;
+        store.newCluster(
+          servers,
+          seed.trim() === '' ? null : Number(seed),
+          // Several clients, or reads, are asked for to watch them work.
+          {
+            ...setupOf(setup, servers, store.frame().options as RaftOptions),
+            isQuiet: seed.trim() === '' && setup.clients <= 1,
+          },
+        );
+        onClose();
+      }}
+    >
+      <SelectField
+        label={header.protocol}
+        value={protocol}
+        choices={Object.entries(header.protocols).map(([value, label]) => ({ value, label }))}
+        onChange={(id) => {
+          window.location.hash = protocolAddress(id);
+        }}
+      />
+      <div className="field">
+        <span className="field__label">{words.servers}</span>
+        <SegmentedControl
+          label={words.servers}
+          value={servers}
+          choices={COUNTS.map((value) => ({ value, label: String(value) }))}
+          onChange={setServers}
+        />
+      </div>
+      <SetupFields setup={setup} servers={servers} onChange={(part) => setSetup({ ...setup, ...part })} />
+      <TextField label={words.seed} inputMode="numeric" value={seed} aria-invalid={isFaulty} onChange={setSeed} />
+      <p className="field__fault" aria-live="polite">
+        {isFaulty ? words.seedFault : ''}
+      </p>
+      <div className="wrap">
+        <Button type="submit" variant="primary" disabled={isFaulty}>
+          {words.create}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+interface Choices {
+  /** 0: all servers. */
+  readonly voters: number;
+  readonly options: 'usual' | 'present';
+  readonly clients: number;
+  readonly reads: ReadModeChoice;
+  readonly groups: number;
+}
+
+function setupOf(
+  { voters, options, clients, reads, groups }: Choices,
+  servers: number,
+  present: RaftOptions,
+): NewClusterOptions {
+  return {
+    voters: voters >= servers ? 0 : voters,
+    ...(options === 'present' ? { options: present } : {}),
+    clients: { count: clients, reads },
+    groups,
+  };
+}
+
+interface SetupFieldsProps {
+  readonly setup: Choices;
+  readonly servers: number;
+  readonly onChange: (part: Partial<Choices>) => void;
+}
+
+const numbers = (from: number, to: number) =>
+  Array.from({ length: to - from + 1 }, (_, i) => ({ value: String(from + i), label: String(from + i) }));
+
+/** Options of the new cluster that differ from the defaults, as far as its protocol has them. */
+function SetupFields({ setup, servers, onChange }: SetupFieldsProps) {
+  const more = useTexts(DIALOG_TEXTS);
+  const words = more.newCluster;
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const hasOptions = protocolSupportsAction(kit, 'setOptions');
+  return (
+    <>
+      <div className="field-grid">
+        {protocolSupportsAction(kit, 'changeMembers') ? (
+          <SelectField
+            label={words.voters}
+            value={String(setup.voters >= servers ? 0 : setup.voters)}
+            choices={[{ value: '0', label: words.all }, ...numbers(1, servers - 1)]}
+            onChange={(value) => onChange({ voters: Number(value) })}
+          />
+        ) : null}
+        {kit.switches.length > 0 ? (
+          <SelectField
+            label={words.options}
+            value={setup.options}
+            choices={(['usual', 'present'] as const).map((value) => ({ value, label: words[value] }))}
+            onChange={(options) => onChange({ options })}
+          />
+        ) : null}
+        <SelectField
+          label={words.clients}
+          value={String(setup.clients)}
+          choices={numbers(0, RUN_LIMITS.clients)}
+          onChange={(value) => onChange({ clients: Number(value) })}
+        />
+        {kit.operations.includes('read') ? (
+          <SelectField
+            label={words.reads}
+            value={setup.reads}
+            choices={READ_MODE_CHOICES.map((value) => ({ value, label: more.compose.modes[value] }))}
+            onChange={(reads) => onChange({ reads })}
+          />
+        ) : null}
+        {hasOptions ? (
+          <SelectField
+            label={words.groups}
+            value={String(setup.groups)}
+            choices={numbers(1, RUN_LIMITS.groups)}
+            onChange={(value) => onChange({ groups: Number(value) })}
+          />
+        ) : null}
+      </div>
+      {hasOptions ? <p>{words.groupsHint}</p> : null}
+    </>
+  );
+}

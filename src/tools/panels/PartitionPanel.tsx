@@ -1,0 +1,104 @@
+import { useCallback, useState } from 'react';
+import { type Configuration, isQuorum } from '../../engine/cluster-model';
+import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import { type PartitionVoterCount, partitionVoterCountsOf } from '../../picture/stage/partition-walls';
+import { useAppStore, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
+import { shallowEqual } from '../../store/shallow-equal';
+import { Button, Icon, SegmentedControl } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { membersPanelStateOf } from './members-panel-state';
+
+const SIDES = ['A', 'B', 'C'] as const;
+type Side = (typeof SIDES)[number];
+
+interface PartitionPanelProps {
+  readonly onDrawCut?: () => void;
+  readonly onClose: () => void;
+}
+
+/** Partitions the network without dragging: assigns each server to a side. */
+export function PartitionPanel({ onDrawCut, onClose }: PartitionPanelProps) {
+  const store = useAppStore();
+  const texts = useTexts();
+  const words = useTexts(DIALOG_TEXTS).app.partition;
+  const { form } = usePageLayout();
+  const heal = useUiCommand('heal');
+  const state = useFrameSelector(useCallback(membersPanelStateOf, []), shallowEqual);
+  const [chosen, setSides] = useState<readonly Side[]>(() => sidesOf(store.frame().network.groups));
+  // Servers may join while the panel is open.
+  const sides = Array.from({ length: state.count }, (_, i) => chosen[i] ?? 'A');
+  const groups = SIDES.map((side) => sides.flatMap((other, i) => (other === side ? [i + 1] : [])));
+  const used = groups.filter((group) => group.length > 0);
+  return (
+    <div className="panel-stack">
+      <p>{words.intro}</p>
+      <ul className="sides stack">
+        {sides.map((side, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the index is the server.
+          <li key={i}>
+            <strong>{texts.common.server(i + 1)}</strong>
+            <SegmentedControl
+              label={words.side(i + 1)}
+              value={side}
+              choices={SIDES.map((value) => ({ value, label: words.sides[value] }))}
+              onChange={(value) => setSides(sides.map((other, at) => (at === i ? value : other)))}
+            />
+          </li>
+        ))}
+      </ul>
+      <p aria-live="polite">{verdict(groups, { voters: state.voters, next: state.next }, words)}</p>
+      <div className="wrap">
+        <Button
+          variant="primary"
+          disabled={used.length < 2}
+          // The panel would hide what happens now.
+          onClick={() => store.act({ type: 'partition', groups: used }).ok && onClose()}
+        >
+          {words.apply}
+        </Button>
+        <Button
+          disabled={!heal.enabled}
+          onClick={() => {
+            heal.run();
+            setSides(sides.map(() => 'A'));
+          }}
+        >
+          {words.heal}
+        </Button>
+        {form === 'wide' && onDrawCut !== undefined ? (
+          <Button
+            variant="plain"
+            icon={<Icon name="cut" />}
+            onClick={() => {
+              onClose();
+              onDrawCut();
+            }}
+          >
+            {words.draw}
+          </Button>
+        ) : null}
+      </div>
+    </div>
+  );
+}
+
+/** The current sides. A connected network starts with two halves, so that one click cuts it. */
+function sidesOf(groups: readonly number[]): Side[] {
+  const distinct = [...new Set(groups)];
+  if (distinct.length < 2) return groups.map((_, i) => (i < Math.floor(groups.length / 2) ? 'A' : 'B'));
+  return groups.map((group) => SIDES[Math.min(2, distinct.indexOf(group))]);
+}
+
+interface VerdictWords {
+  readonly whole: string;
+  readonly noMajority: string;
+  readonly majority: (side: string, shares: readonly PartitionVoterCount[]) => string;
+}
+
+function verdict(groups: readonly (readonly number[])[], members: Configuration, words: VerdictWords): string {
+  if (groups.filter((group) => group.length > 0).length < 2) return words.whole;
+  const at = groups.findIndex((group) => isQuorum(members, group));
+  if (at < 0) return words.noMajority;
+  return words.majority(SIDES[at], partitionVoterCountsOf(members, groups[at]));
+}

@@ -1,0 +1,142 @@
+import { useCallback, useState } from 'react';
+import type { RaftOptions } from '../../engine/raft';
+import type { Frame } from '../../engine/trace/frame-types';
+import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import { counterexampleScenarioIdFor } from '../../lessons/scenario-registry';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { scenarioAddress } from '../../store/route';
+import { Button, Checkbox, scrollIntoViewRef } from '../../ui';
+import { panelsMentionedIn } from '../../views/panels-mentioned-in-text';
+import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
+import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
+import { RuleCost } from './RuleCost';
+
+/** Simulates many clusters, on workers. */
+const PromiseSearch = lazyComponent<ViolationSearchProps>(
+  async () => (await import('../violation-search/ViolationSearch')).ViolationSearch,
+  () => null,
+);
+
+/**
+ * All rules of the protocol that can be disabled, with what breaks without them. Opens at the rule that a task names,
+ * or at a disabled one.
+ */
+export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
+  const store = useAppStore();
+  const { rules: words, switches } = useTexts(DIALOG_TEXTS);
+  const { common, actions } = useTexts();
+  const { id: protocol, switches: all, topics = { all } } = useAppState(({ session }) => session.trace.kit);
+  const code = useAppState(({ session }) => session.run.config.code);
+  const off = useFrameSelector(useCallback((frame: Frame) => frame.options.off, []));
+  const fresh = () => {
+    const { options, servers } = store.frame();
+    store.newCluster(servers.length, null, { options: options as RaftOptions });
+    onClose();
+  };
+  const climax = useCurrentClimaxTexts();
+  const task = useAppState(({ view }) => view.task) ?? climax?.tries ?? '';
+  const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
+  const isInvited = panelsMentionedIn(climax?.tries ?? '', actions).includes('rules');
+  const leaveOut = (rules: readonly string[]) => store.setDisabledRules(rules, isInvited);
+  const known = off.map((id) => {
+    const scenario = counterexampleScenarioIdFor(protocol, id);
+    return scenario === undefined ? null : (
+      <a key={id} href={scenarioAddress(scenario)} onClick={onClose}>
+        {words.shortestOf(switches[id].name)}
+      </a>
+    );
+  });
+  // User code has its own search, beside the editor.
+  const search =
+    code === undefined ? (
+      <>
+        <p>{words.search.intro}</p>
+        <PromiseSearch key={off.join()} off={off} known={known} onClose={onClose} />
+      </>
+    ) : null;
+  if (all.length === 0) {
+    return (
+      <div className="panel-stack">
+        <p>{words.intro}</p>
+        {search}
+      </div>
+    );
+  }
+  return (
+    <div className="panel-stack">
+      <p>{words.intro}</p>
+      <p className={off.length > 0 ? 'warning' : undefined} role="status">
+        {words.count(off.length, all.length)} {common.list(off.map((id) => switches[id].name))}
+      </p>
+      <div className="wrap">
+        <Button disabled={off.length === 0} onClick={() => leaveOut([])}>
+          {words.allOn}
+        </Button>
+        <Button disabled={off.length === 0} onClick={fresh}>
+          {words.fresh}
+        </Button>
+      </div>
+      {Object.entries(topics).map(([topic, rules]) => (
+        <fieldset key={topic} className="field-group sections">
+          {topic in words.topics ? <legend className="field-group__label">{words.topics[topic]}</legend> : null}
+          {topic in words.about ? <p>{words.about[topic]}</p> : null}
+          {rules.map((id) => (
+            <div key={id} ref={id === first ? scrollIntoViewRef : undefined}>
+              <Rule
+                id={id}
+                on={!off.includes(id)}
+                onChange={(on) => leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))))}
+              />
+              <RuleFoot id={id} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
+            </div>
+          ))}
+        </fieldset>
+      ))}
+      {search}
+    </div>
+  );
+}
+
+interface RuleProps {
+  readonly id: string;
+  readonly on: boolean;
+  readonly onChange: (on: boolean) => void;
+}
+
+function Rule({ id, on, onChange }: RuleProps) {
+  const { rules: words, switches } = useTexts(DIALOG_TEXTS);
+  const { name, says, breaks } = switches[id];
+  return (
+    <Checkbox label={name} checked={on} onChange={onChange}>
+      {says} <span className={on ? undefined : 'rule-broken'}>{words.breaks(breaks)}</span>
+    </Checkbox>
+  );
+}
+
+interface RuleFootProps {
+  readonly id: string;
+  readonly scenario: string | undefined;
+  readonly onClose: () => void;
+}
+
+/** The rule's counterexample, or what the rule costs if it is not about safety. */
+function RuleFoot({ id, scenario, onClose }: RuleFootProps) {
+  const { rules: words, switches } = useTexts(DIALOG_TEXTS);
+  const { name } = switches[id];
+  return (
+    <div className="rule-foot">
+      {scenario === undefined ? null : (
+        <a
+          className="button button--plain"
+          href={scenarioAddress(scenario)}
+          aria-label={words.shortestOf(name)}
+          onClick={onClose}
+        >
+          {words.shortest}
+        </a>
+      )}
+      <RuleCost rule={id} name={name} />
+    </div>
+  );
+}

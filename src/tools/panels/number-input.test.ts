@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { formatNumberInput, MILLISECONDS_INPUT_RANGE, PERCENT_INPUT_RANGE, parseNumberInput } from './number-input';
+
+const { faults } = loadAllTextsSync('en').app;
+
+test('milliseconds are converted to microseconds', () => {
+  expect(parseNumberInput('12.5', MILLISECONDS_INPUT_RANGE, faults)).toEqual({ value: 12_500, fault: null });
+  expect(parseNumberInput(' 7,25 ', MILLISECONDS_INPUT_RANGE, faults)).toEqual({ value: 7250, fault: null });
+});
+
+test('percentages are converted to millionths', () => {
+  expect(parseNumberInput('2.5', PERCENT_INPUT_RANGE, faults).value).toBe(25_000);
+  expect(formatNumberInput(25_000, PERCENT_INPUT_RANGE)).toBe('2.5');
+});
+
+test('invalid numbers and values out of range are reported', () => {
+  expect(parseNumberInput('', MILLISECONDS_INPUT_RANGE, faults).fault).toBe(faults.number);
+  expect(parseNumberInput('1e3', MILLISECONDS_INPUT_RANGE, faults).fault).toBe(faults.number);
+  expect(parseNumberInput('101', PERCENT_INPUT_RANGE, faults).fault).toBe(faults.range('0', '100'));
+  expect(parseNumberInput('-1', PERCENT_INPUT_RANGE, faults).fault).toBe(faults.range('0', '100'));
+});

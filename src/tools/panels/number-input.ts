@@ -1,0 +1,36 @@
+/** Parses and validates typed numbers. */
+import { type DialogTexts, formatNumber } from '../../i18n';
+
+export interface NumberInputRange {
+  readonly min: number;
+  readonly max: number;
+  /** The factor from text to value: 1000 from typed milliseconds to microseconds. */
+  readonly factor: number;
+}
+
+export const MILLISECONDS_INPUT_RANGE: NumberInputRange = { min: 0, max: 600_000, factor: 1000 };
+export const PERCENT_INPUT_RANGE: NumberInputRange = { min: 0, max: 100, factor: 10_000 };
+
+export interface ParsedNumberInput {
+  readonly value: number;
+  /** The error message, or null. */
+  readonly fault: string | null;
+}
+
+/** The integer value of a text within the range. Accepts a decimal comma, full-width too. */
+export function parseNumberInput(
+  text: string,
+  { min, max, factor }: NumberInputRange,
+  faults: DialogTexts['app']['faults'],
+): ParsedNumberInput {
+  const plain = text.trim().replace(/[，,]/g, '.').replace('−', '-');
+  const number = /^-?\d*\.?\d+$|^-?\d+\.$/.test(plain) ? Number(plain) : Number.NaN;
+  if (!Number.isFinite(number)) return { value: 0, fault: faults.number };
+  if (number < min || number > max) return { value: 0, fault: faults.range(formatNumber(min), formatNumber(max)) };
+  return { value: Math.round(number * factor), fault: null };
+}
+
+/** Formats a value without trailing zeros. */
+export function formatNumberInput(value: number, { factor }: NumberInputRange): string {
+  return String(value / factor);
+}

@@ -1,0 +1,98 @@
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useTexts } from '../i18n';
+import { RaftGroupBadges } from '../picture/stage/RaftGroupBadges';
+import { Stage, type StageProps } from '../picture/stage/Stage';
+import type { Arrangement, StageMove, StageView } from '../picture/stage/stage-view';
+import type { Step } from '../steps/step';
+import { toldStepIndex } from '../steps/step';
+import type { StepPlayer } from '../steps/step-player';
+import { pictureOfRun, stageMoveOf, viewOfStep } from '../steps/step-stage';
+import { useAppState, useAppStore, useLatestViolation } from '../store';
+import { subscribeToNothing } from '../ui/useStoreSelector';
+import { useReducedMotion } from './layout/document-hooks';
+import { useRaftGroups } from './raft/useRaftGroups';
+import { useShareView } from './screen-reader/shown-view';
+import { useStagePlayhead } from './useStagePlayhead';
+
+export interface LiveStageProps<S extends Step = Step>
+  extends Partial<Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'overlay' | 'selection'>> {
+  /** The stage shows its steps, and the moves between them. */
+  readonly player?: StepPlayer<S> | null;
+  /** What differs from the view of the step, or from the usual view of the run. */
+  readonly view?: Partial<StageView> | ((step: S) => Partial<StageView>);
+}
+
+/** How long the stage takes from ring to rows when the reader asks for it, in real milliseconds. */
+const GLIDE_MS = 500;
+
+/** The stage with the run that a page's store plays. */
+export function LiveStage<S extends Step>({ player, view: changes, overlay, ...handlers }: LiveStageProps<S>) {
+  const store = useAppStore();
+  const texts = useTexts().stage;
+  const selection = useAppState(({ view }) => view.selection);
+  const paused = useAppState(({ playback }) => !playback.playing);
+  const reducedMotion = useReducedMotion();
+  const broken = useLatestViolation();
+  const groups = { states: useRaftGroups(), shown: useAppState(({ session }) => session.group) };
+  const { trace, time, motion, detail } = useStagePlayhead(player);
+  const readStep = () => player?.steps[toldStepIndex(player.position())];
+  const told = useSyncExternalStore(player?.subscribe ?? subscribeToNothing, readStep, readStep);
+  const [restedAt, setRestedAt] = useState(time);
+  if ((paused || time < restedAt) && time !== restedAt) setRestedAt(time);
+
+  const step = motion?.to ?? told;
+  const changesAt = (one: S | undefined) => (typeof changes === 'function' ? one && changes(one) : changes);
+  const own: StageView = player && step ? viewOfStep(step, player.steps) : pictureOfRun(trace.run);
+  // Once the reader has moved on from a step, its sentence no longer says what to look at.
+  const isAway = motion === null && time !== step?.time;
+  const view = { ...own, ...(isAway && { subject: undefined, focus: null }), ...changesAt(step) };
+  useShareView(view);
+  const glide = useGlide(view.arrangement, !player && !reducedMotion);
+  let move: StageMove | null = null;
+  if (player && motion !== null) {
+    const { from, ...rest } = stageMoveOf(motion, player.steps, trace);
+    move = { ...rest, from: { ...from, view: { ...from.view, ...changesAt(motion.from) } } };
+  } else if (glide !== null) {
+    move = {
+      from: { trace, time, view: { ...view, arrangement: glide.from } },
+      until: time,
+      lead: glide.lead,
+      settle: 1,
+    };
+  } else if (!paused) move = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
+  return (
+    <Stage
+      onSelect={store.select}
+      groups={store.groupTraces()}
+      {...{ trace, time, view, move, detail, texts, selection, reducedMotion, broken, ...handlers }}
+      overlay={(layout, columns) => (
+        <>
+          {groups.states.length > 0 &&
+            layout.arrangement === 'ring' &&
+            layout.seats.map(({ x, y }, i) => (
+              <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
+                <RaftGroupBadges id={i + 1} groups={groups} r={layout.r} />
+              </g>
+            ))}
+          {overlay?.(layout, columns)}
+        </>
+      )}
+    />
+  );
+}
+
+/** The way from the previous arrangement to this one; null once it is reached. */
+function useGlide(arrangement: Arrangement, isWanted: boolean) {
+  const { animate } = useAppStore();
+  const [glide, setGlide] = useState({ from: arrangement, to: arrangement, lead: 1 });
+  if (glide.to !== arrangement) setGlide({ from: glide.to, to: arrangement, lead: isWanted ? 0 : 1 });
+  const isMoving = glide.lead < 1;
+  useEffect(() => {
+    if (!isMoving) return;
+    return animate((passed) => {
+      setGlide((before) => ({ ...before, lead: Math.min(1, before.lead + passed / GLIDE_MS) }));
+      return true;
+    });
+  }, [animate, isMoving]);
+  return isMoving ? glide : null;
+}

@@ -1,0 +1,29 @@
+import { useState, useSyncExternalStore } from 'react';
+import type { Microseconds } from '../engine/sim';
+import type { Trace } from '../engine/trace/trace-types';
+import { useTexts } from '../i18n';
+import { Stage, type StageProps } from '../picture/stage/Stage';
+import { useAppState, useAppStore } from '../store';
+import { useReducedMotion } from './layout/document-hooks';
+
+interface RunStageProps extends Pick<StageProps, 'view' | 'selection' | 'onSelect'> {
+  readonly trace: Trace;
+  /** The instant to show; by default the play head's. */
+  readonly at?: Microseconds;
+  /** How much later everything happens in this run. */
+  readonly shift?: Microseconds;
+}
+
+/** The stage with one of several runs that follow the same play head. */
+export function RunStage({ trace, at, shift = 0, view, ...handlers }: RunStageProps) {
+  const store = useAppStore();
+  const now = () => Math.max(0, (at ?? store.time()) + shift);
+  const time = useSyncExternalStore(store.subscribeTime, now, now);
+  const isPlaying = useAppState(({ playback }) => playback.playing) && at === undefined;
+  const [restedAt, setRestedAt] = useState(time);
+  if ((!isPlaying || time < restedAt) && time !== restedAt) setRestedAt(time);
+  const move = isPlaying ? { from: { trace, time: restedAt, view }, lead: 1, settle: 0 } : null;
+  return (
+    <Stage {...{ trace, time, view, move, ...handlers }} texts={useTexts().stage} reducedMotion={useReducedMotion()} />
+  );
+}

@@ -1,0 +1,122 @@
+import { type FormEvent, useCallback, useId, useState } from 'react';
+import type { Run } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import { CLIENT_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { parseOperation } from '../../store/texts/operation-text';
+import { Button, Icon, IconButton, SelectField } from '../../ui';
+import { RecentOperations } from './RecentOperations';
+import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from './request-targets';
+
+const ROWS = 4;
+
+/** The latest operations of the clients, and how often they send more. */
+export function ClientPane() {
+  const texts = useTexts().app;
+  const words = useTexts(CLIENT_TEXTS);
+  const store = useAppStore();
+  const hasClients = useFrameSelector(useCallback((frame: Frame) => frame.clients.length > 0, []));
+  return (
+    <section className="client" aria-label={texts.regions.client}>
+      <div className="client__head row apart">
+        <h2>{texts.client.title}</h2>
+        {hasClients ? <LoadChooser /> : null}
+        {hasClients ? (
+          <IconButton
+            label={words.more}
+            tip="end"
+            aria-haspopup="dialog"
+            icon={<Icon name="more" />}
+            onClick={() => store.showPanel('write')}
+          />
+        ) : null}
+      </div>
+      {hasClients ? <RecentOperations count={ROWS} /> : <p className="quiet">{words.noClients}</p>}
+    </section>
+  );
+}
+
+/** Choices for the mean interval between the operations of a client, in virtual microseconds; 0: none. */
+const INTERVALS = [0, 1_000_000, 350_000, 100_000, 30_000];
+
+/** How often clients send operations by themselves. */
+function LoadChooser() {
+  const store = useAppStore();
+  const texts = useTexts(CLIENT_TEXTS);
+  const interval = useFrameSelector(useCallback((frame: Frame) => frame.clients[0]?.interval ?? 0, []));
+  const intervals = INTERVALS.includes(interval) ? INTERVALS : [...INTERVALS, interval];
+  return (
+    <SelectField
+      quiet
+      label={texts.load}
+      value={String(interval)}
+      choices={intervals.map((value) => ({ value: String(value), label: texts.loads(value) }))}
+      onChange={(value) => store.act({ type: 'setClients', interval: Number(value) })}
+    />
+  );
+}
+
+/** Shuffled, so that example values look random. */
+const DIGITS = [...'8359271460'];
+
+/** What an empty field sends: a value, or a word where others have sent words, that this run has not seen yet. */
+function useExample(): string {
+  const { suggestions } = useTexts().pages.hero;
+  const { placeholder } = useTexts(CLIENT_TEXTS);
+  const { actions, config } = useAppState(({ session }) => session.run as Run);
+  const sent = actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action.operation : []));
+  const said = [...(config.initial?.[0].commands ?? []), ...sent].flatMap((one) =>
+    one?.type === 'put' ? one.value : [],
+  );
+  const isInWords = said.some((value) => /^\p{L}{2,}$/u.test(value));
+  const word = isInWords ? suggestions.find((one) => !said.includes(one)) : undefined;
+  return word ?? placeholder.replace(/\d/, (usual) => DIGITS.find((digit) => !said.includes(digit)) ?? usual);
+}
+
+/** A text field for one operation, to a chosen server or the leader. */
+export function OperationInput() {
+  const store = useAppStore();
+  const texts = useTexts(CLIENT_TEXTS);
+  const { operations } = useAppState(({ session }) => session.trace.kit);
+  const id = useId();
+  const targets = useRequestTargets();
+  const client = useAppState(({ view }) => view.client);
+  const example = useExample();
+  const [chosen, setTarget] = useState(AUTOMATIC_REQUEST_TARGET);
+  // The next cluster may have fewer servers.
+  const target = Number(chosen) < targets.length ? chosen : AUTOMATIC_REQUEST_TARGET;
+  const [text, setText] = useState('');
+  const [faulty, setFaulty] = useState(false);
+  const send = (event: FormEvent) => {
+    event.preventDefault();
+    const operation = parseOperation(text.trim() === '' ? example : text);
+    const isKnown = operation !== null && operations.includes(operation.type);
+    setFaulty(!isKnown);
+    const to = requestTargetOf(target, store.frame(), client);
+    if (isKnown && store.act({ type: 'clientRequest', client, operation, to }).ok) setText('');
+  };
+  return (
+    <form className="composer" onSubmit={send} autoComplete="off">
+      <SelectField quiet label={texts.target} value={target} choices={targets} onChange={setTarget} />
+      <input
+        className="input"
+        aria-label={texts.operation}
+        aria-invalid={faulty}
+        aria-describedby={`${id}-fault`}
+        placeholder={example}
+        spellCheck={false}
+        value={text}
+        onChange={(event) => {
+          setText(event.target.value);
+          setFaulty(false);
+        }}
+      />
+      <Button type="submit" variant="primary">
+        {texts.send}
+      </Button>
+      <p id={`${id}-fault`} className="field__fault composer__fault" aria-live="polite">
+        {faulty ? texts.badOperation(operations.length === 1) : ''}
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,132 @@
+/** The latest operations of all clients, with their results. */
+import { type Entry, highestValueOnQuorum, isQuorum, membersOf, type ServerId } from '../../engine/cluster-model';
+import { isLinkCut } from '../../engine/sim';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+import { formatOperation } from '../../store/texts/operation-text';
+
+export interface OperationRow {
+  readonly key: string;
+  readonly command: string;
+  readonly outcome:
+    | 'ok'
+    | 'fail'
+    | 'read'
+    | 'unknown'
+    /** A read was given up. */
+    | 'unread'
+    | 'waiting'
+    | 'older'
+    | 'reading'
+    | 'stuck'
+    | 'answering'
+    | 'unheard'
+    | 'deleted'
+    | 'down'
+    | 'awaits'
+    | 'asked'
+    | 'sent';
+  readonly target: ServerId;
+  readonly index: number;
+  readonly value: string | null;
+  /** The duration of a finished operation, in virtual microseconds; 0 while it is running. */
+  readonly age: number;
+  readonly attempts: number;
+}
+
+/** A row prepared for display: without an index in protocols whose clients learn none. */
+export const operationRowForDisplay = (row: OperationRow, { hasIndexes }: ProtocolKit): OperationRow =>
+  hasIndexes ? row : { ...row, index: 0 };
+
+/** How many log entries are searched for a running operation. */
+const LOOK_BACK = 64;
+
+type ClientView = Frame['clients'][number];
+
+export function latestOperations(frame: Frame, count: number): OperationRow[] {
+  const rows = frame.clients.flatMap((client) => [
+    ...client.recent
+      .slice(-count)
+      .map((finished) => ({ at: finished.invokedAt, row: finishedOperationRow(client.id, finished) })),
+    ...client.pending
+      .slice(-count)
+      .map((pending) => ({ at: pending.invokedAt, row: pendingRow(frame, client, pending) })),
+  ]);
+  return rows
+    .sort((a, b) => a.at - b.at)
+    .slice(-count)
+    .map(({ row }) => row);
+}
+
+export function finishedOperationRow(id: number, finished: ClientView['recent'][number]): OperationRow {
+  const { serial, operation, target, attempts, index, value, status, finishedAt, invokedAt } = finished;
+  const isRead = operation.type === 'get' || operation.type === 'read';
+  const outcome = isRead && status !== 'fail' ? (status === 'ok' ? 'read' : 'unread') : status;
+  const command = formatOperation(operation);
+  return { key: `${id} ${serial}`, command, outcome, target, index, value, age: finishedAt - invokedAt, attempts };
+}
+
+function pendingRow(frame: Frame, { id }: ClientView, pending: ClientView['pending'][number]): OperationRow {
+  const { serial, operation, target, attempts } = pending;
+  const server = frame.servers[target - 1];
+  const index = server === undefined ? 0 : logIndexOfOperation(server.log, id, serial);
+  const carrier = frame.servers.find(
+    (one) => canCommit(frame, one) && logIndexOfOperation(one.log, id, serial) === index,
+  );
+  const isAnswered = frame.replies.some(
+    (reply) => reply.from === target && reply.to === id && reply.serial === serial && reply.answer.type === 'done',
+  );
+  const outcome = isAnswered && index > 0 ? 'answering' : pendingOutcome(server, carrier, index, pending);
+  return {
+    key: `${id} ${serial}`,
+    command: formatOperation(operation),
+    outcome,
+    target,
+    index,
+    value: null,
+    age: 0,
+    attempts,
+  };
+}
+
+/** `server` received the request; `carrier` is a leader that can commit the entry at `index`. */
+function pendingOutcome(
+  server: ServerView | undefined,
+  carrier: ServerView | undefined,
+  index: number,
+  { attempts, operation, pinned }: ClientView['pending'][number],
+): OperationRow['outcome'] {
+  if (server?.status === 'crashed') return pinned ? 'awaits' : 'down';
+  if (server !== undefined && index > 0) {
+    if (index <= Math.max(server.commitIndex, carrier?.commitIndex ?? 0)) return 'unheard';
+    if (carrier !== undefined) {
+      const stored = highestValueOnQuorum(carrier.configuration, carrier.matchIndex ?? []);
+      // Stored by a majority, but from an older term (§5.4.2).
+      return index <= stored ? 'older' : 'waiting';
+    }
+    // If the entry survives its leader, the next leader decides.
+    if (server.role === 'leader') return 'stuck';
+  }
+  if (operation.type === 'read' && (server?.leaderActivity?.readsWaiting ?? 0) > 0) return 'reading';
+  return attempts > 1 ? 'asked' : 'sent';
+}
+
+/** Whether the server is a leader and reaches a majority without a newer term. */
+function canCommit({ servers, network }: Frame, server: ServerView): boolean {
+  const isReached = (id: ServerId): boolean => {
+    const other = servers[id - 1];
+    if (other === undefined || other.status === 'crashed' || other.term > server.term) return false;
+    return id === server.id || !isLinkCut(network, server.id, id);
+  };
+  return server.role === 'leader' && isQuorum(server.configuration, membersOf(server.configuration).filter(isReached));
+}
+
+/** The index of the operation near the end of the log; 0 if it is not there. */
+export function logIndexOfOperation(log: Entry, client: number, serial: number): number {
+  let entry: Entry | null = log;
+  for (let i = 0; i < LOOK_BACK && entry !== null; i++, entry = entry.previous) {
+    const { command } = entry;
+    if (command.type === 'client' && command.client === client && command.serial === serial) return entry.index;
+  }
+  return 0;
+}

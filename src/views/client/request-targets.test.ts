@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { emptyRun } from '../../engine/protocols/default-config';
+import { type Action, MILLISECOND, withRecordedAction } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { clientTexts as words } from '../../i18n/en/player/client';
+import { expectedReceiverText } from './request-targets';
+
+/** What the list says before and after somebody did something to the first leader, which has answered a write. */
+function toldAfter(action: Action): string[] {
+  const write: Action = {
+    type: 'clientRequest',
+    client: 1,
+    operation: { type: 'put', key: 'x', value: '7' },
+    to: null,
+  };
+  const run = withRecordedAction(emptyRun('viewstamped-replication', 1, 3), 10 * MILLISECOND, write);
+  const trace = createTrace(withRecordedAction(run, 200 * MILLISECOND, action));
+  return [0, 199, 250, 900].map((at) => expectedReceiverText(frameAt(trace, at * MILLISECOND), 1, words));
+}
+
+test('clients know only who answered them, and readers see who leads', () => {
+  expect(toldAfter({ type: 'isolate', server: 1 })).toEqual([
+    'To S1, who leads',
+    'To S1 again',
+    'To S1 again',
+    'To S1 again',
+  ]);
+  expect(toldAfter({ type: 'crash', server: 1 })).toEqual([
+    'To S1, who leads',
+    'To S1 again',
+    'To S1, which is down',
+    'To S2, who leads',
+  ]);
+});

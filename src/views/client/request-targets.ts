@@ -1,0 +1,41 @@
+/** The targets of a client request: automatic, or a specific server. */
+import { useCallback } from 'react';
+import type { ServerId } from '../../engine/cluster-model';
+import type { Frame } from '../../engine/trace/frame-types';
+import { CLIENT_TEXTS, useTexts } from '../../i18n';
+import { defaultRequestReceiver, useAppState, useFrameSelector } from '../../store';
+
+/** The automatic target: the client finds a server by itself. */
+export const AUTOMATIC_REQUEST_TARGET = '0';
+
+export const requestTargetOf = (value: string, frame: Frame, client: number): ServerId | null =>
+  value === AUTOMATIC_REQUEST_TARGET ? defaultRequestReceiver(frame, client) : Number(value);
+
+interface Words {
+  readonly toAnybody: string;
+  readonly toLast: (id: ServerId) => string;
+  readonly toCrashed: (id: ServerId) => string;
+  readonly toLeader: (id: ServerId) => string;
+}
+
+/** The server that it will try. The client's view may be stale, for example after a leader change. */
+export function expectedReceiverText(frame: Frame, client: number, words: Words): string {
+  const leader = defaultRequestReceiver(frame, client);
+  if (leader !== null) return words.toLeader(leader);
+  const last = frame.clients[client - 1]?.leader ?? null;
+  if (last === null) return words.toAnybody;
+  return frame.servers[last - 1].status === 'crashed' ? words.toCrashed(last) : words.toLast(last);
+}
+
+export function useRequestTargets() {
+  const texts = useTexts(CLIENT_TEXTS);
+  const client = useAppState(({ view }) => view.client);
+  const free = useFrameSelector(
+    useCallback((frame: Frame) => expectedReceiverText(frame, client, texts), [client, texts]),
+  );
+  const count = useFrameSelector(useCallback((frame: Frame) => frame.servers.length, []));
+  return [
+    { value: AUTOMATIC_REQUEST_TARGET, label: free },
+    ...Array.from({ length: count }, (_, i) => ({ value: String(i + 1), label: texts.toServer(i + 1) })),
+  ];
+}

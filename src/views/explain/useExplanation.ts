@@ -1,0 +1,75 @@
+/** The latest notable event and its explanation, updated while it plays. */
+import { useCallback, useMemo, useSyncExternalStore } from 'react';
+import type { AnyTransition, TransitionNumber } from '../../engine/sim';
+import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
+import type { Trace } from '../../engine/trace/trace-types';
+import { type AppStore, useAppState, useAppStore } from '../../store';
+import { useNarrator } from './load-narrator';
+import type { NarratedEvent, Narrator } from './narrator-types';
+
+/** Up to this rate, in virtual per real time, each step of a request can be read. */
+const READABLE = 1 / 60;
+
+/** At automatic speed no sentence is replaced sooner, unless the reader acts. In real milliseconds. */
+const LEAST_SHOWN = 1500;
+
+/** The latest notable event of a server, or of all; the same object until there is a newer one. */
+export function useExplanation(server: number | null): NarratedEvent | null {
+  const store = useAppStore();
+  const narrator = useNarrator();
+  const isPassing = useAppState(({ playback: { playing, auto, rate } }) => playing && (auto || rate > READABLE));
+  const passing = isPassing && server === null;
+  // A sentence that had to wait comes with a tick, also if nothing else happens.
+  const subscribe = useCallback(
+    (update: () => void) => {
+      const stops = [store.subscribeTransition(update), store.subscribeTick(update)];
+      return () => {
+        for (const stop of stops) stop();
+      };
+    },
+    [store],
+  );
+  return useSyncExternalStore(
+    subscribe,
+    useMemo(() => explanationOf(store, narrator, server, passing), [store, narrator, server, passing]),
+  );
+}
+
+function explanationOf(
+  store: AppStore,
+  narrator: Narrator,
+  server: number | null,
+  passing: boolean,
+): () => NarratedEvent | null {
+  let seen: { readonly frame: unknown; readonly explanation: NarratedEvent | null; readonly waits: boolean } | null =
+    null;
+  let cached: { readonly trace: Trace; readonly seq: TransitionNumber; readonly explanation: NarratedEvent } | null =
+    null;
+  let shownAt = 0;
+  return () => {
+    const frame = store.settledFrame();
+    const isFresh = store.now() < shownAt + LEAST_SHOWN;
+    if (seen?.frame === frame && (isFresh || !seen.waits)) return seen.explanation;
+    const { session, playback } = store.getState();
+    const { trace } = session;
+    // Nothing happens on a server that is down, so its last event is how it went down.
+    const isDown = server !== null && frame.servers[server - 1]?.status !== 'up';
+    const found = passing
+      ? narrator.news(trace, frame.time)
+      : eventAt(narrator, trace, frame.time, isDown ? null : server);
+    const isBeingRead = passing && playback.auto && !isNarratedInRounds(trace.kit) && isFresh;
+    if (found === null) cached = null;
+    else if (cached === null || cached.trace !== trace || (cached.seq !== found.seq && !isBeingRead)) {
+      if (cached?.seq !== found.seq) shownAt = store.now();
+      cached = { trace, seq: found.seq, explanation: narrator.explain(trace, found, passing) };
+    }
+    seen = { frame, explanation: cached?.explanation ?? null, waits: cached?.seq !== found?.seq };
+    return seen.explanation;
+  };
+}
+
+/** If the server has no notable event, the latest one of the cluster. */
+function eventAt(narrator: Narrator, trace: Trace, time: number, server: number | null): AnyTransition | null {
+  const own = server === null ? null : narrator.headline(trace, time, server);
+  return own ?? narrator.headline(trace, time);
+}

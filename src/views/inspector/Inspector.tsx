@@ -1,0 +1,45 @@
+import { useCallback } from 'react';
+import type { Frame } from '../../engine/trace/frame-types';
+import { INSPECTOR_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useFrameSelector } from '../../store';
+import { MessageInspector } from './MessageInspector';
+import { ServerInspector } from './ServerInspector';
+import './inspector.css';
+
+/** The full state of the selection, or else of the leader or a candidate. With `onDetails`, only a server's actions. */
+export function Inspector({ onDetails }: { readonly onDetails?: () => void }) {
+  const { inspector } = useTexts().app.regions;
+  const words = useTexts(INSPECTOR_TEXTS).app.server;
+  const selection = useAppState((state) => state.view.selection);
+  const leader = useFrameSelector(useCallback(leaderOf, []));
+  return (
+    <section className="inspector" aria-label={inspector}>
+      {selection?.type === 'message' ? (
+        <MessageInspector id={selection.key} />
+      ) : selection !== null || leader !== 0 ? (
+        <ServerInspector id={selection?.id ?? leader} onDetails={onDetails} />
+      ) : (
+        <div className="inspector__empty">
+          <h2>{words.choose}</h2>
+          <p>{words.howTo}</p>
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** The leader with the highest term, else such a candidate, else 0. */
+function leaderOf({ servers }: Frame): number {
+  return newest(servers, 'leader') || newest(servers, 'candidate');
+}
+
+function newest(servers: Frame['servers'], role: 'leader' | 'candidate'): number {
+  let found = 0;
+  let term = -1;
+  for (const server of servers) {
+    if (server.role !== role || server.status === 'crashed' || server.term <= term) continue;
+    found = server.id;
+    term = server.term;
+  }
+  return found;
+}

@@ -1,0 +1,172 @@
+import { useCallback, useMemo } from 'react';
+import type { ServerId } from '../../engine/cluster-model';
+import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
+import type { JsonLikeValue } from '../../engine/protocols/user-defined/behavior-types';
+import { formatJsonLikeValue } from '../../engine/protocols/user-defined/format-values';
+import type { Frame } from '../../engine/trace/frame-types';
+import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+import { isRecord } from '../../engine/utils';
+import { INSPECTOR_TEXTS, useTexts } from '../../i18n';
+import { RoleBadge, TermChip } from '../../picture/primitives/badges';
+import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
+import { Button, Icon } from '../../ui';
+import { RaftServerStateFields } from '../raft/RaftServerStateFields';
+import { InspectorField } from './InspectorField';
+import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
+import { type ServerActionButton, useServerActionButtons } from './useServerActionButtons';
+
+interface ServerInspectorProps {
+  readonly id: ServerId;
+  /** With it, a button stands in for the server's state. */
+  readonly onDetails?: () => void;
+}
+
+/** A server: what it does, the actions on it, and all its state. */
+export function ServerInspector({ id, onDetails }: ServerInspectorProps) {
+  const select = useCallback((frame: Frame) => inspectorServerStateOf(frame, id), [id]);
+  const state = useFrameSelector(select, isSameInspectorServerState);
+  if (state === null) return null;
+  return (
+    <>
+      <Head state={state} onDetails={onDetails} />
+      <Buttons id={id} />
+      {onDetails === undefined ? <State state={state} /> : null}
+    </>
+  );
+}
+
+function State({ state }: { readonly state: InspectorServerState }) {
+  const kit = useAppState(({ session }) => session.trace.kit);
+  return (
+    <>
+      {kit.id === DEFAULT_PROTOCOL ? <RaftServerStateFields state={state} /> : null}
+      {kit.stateOf === undefined ? null : <Fields id={state.id} stateOf={kit.stateOf} />}
+      <ServerDetails state={state} />
+    </>
+  );
+}
+
+interface FieldsProps {
+  readonly id: ServerId;
+  readonly stateOf: NonNullable<ProtocolKit['stateOf']>;
+}
+
+/** A server's state. A user protocol has its own field names. */
+function Fields({ id, stateOf }: FieldsProps) {
+  const store = useAppStore();
+  const words = useTexts(INSPECTOR_TEXTS).app.server;
+  const { parts } = useTexts().common;
+  const isOwn = useAppState(({ session }) => session.trace.kit.id === 'own');
+  useFrameSelector(useCallback((frame: Frame) => frame.transitions, []));
+  const host = store.cluster().hosts[id - 1];
+  return (
+    <dl className="duties">
+      {Object.entries(host === undefined ? {} : stateOf(host))
+        .filter(([name]) => isOwn || name in words.fields)
+        .map(([name, value]) => (
+          <InspectorField key={name} name={isOwn ? name : words.fields[name]}>
+            {isOwn ? formatJsonLikeValue(value as JsonLikeValue) : formatField(value, words, parts)}
+          </InspectorField>
+        ))}
+    </dl>
+  );
+}
+
+/** Of a list of lists, the first elements name the others. */
+function formatField(
+  value: unknown,
+  { none, storeEmpty }: { readonly none: string; readonly storeEmpty: string },
+  parts: (items: readonly string[]) => string,
+): string {
+  if (Array.isArray(value)) return parts(value.map((one) => String([one].flat()[0]))) || none;
+  if (!isRecord(value)) return String(value ?? none);
+  const pairs = Object.entries(value).map(([key, stored]) => `${key}=${stored}`);
+  return parts(pairs) || storeEmpty;
+}
+
+function Head({
+  state,
+  onDetails,
+}: Pick<ServerInspectorProps, 'onDetails'> & { readonly state: InspectorServerState }) {
+  const texts = useTexts();
+  const words = useTexts(INSPECTOR_TEXTS).app.server;
+  const { id, role, status, term, isolated } = state;
+  const apart = state.membership === 'voter' || role !== 'follower' ? null : state.membership;
+  const does = apart === null ? texts.stage.says(state.stateLabel) : texts.stage.standing[apart];
+  const chip = texts.stage.chip(term);
+  const name = status === 'crashed' ? words.crashed : status === 'paused' ? words.paused : does;
+  return (
+    <div className="inspector__head">
+      <svg width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true">
+        <RoleBadge role={role} status={status} apart={apart} r={10.5} />
+      </svg>
+      <h2>{words.title(id, name)}</h2>
+      {isolated ? <span className="inspector__note">{words.isolated}</span> : null}
+      {chip === '' ? null : (
+        <svg className="inspector__chip" width="52" height="22" viewBox="-26 -11 52 22" role="img" aria-label={chip}>
+          <TermChip term={term} text={chip} x={0} y={0} />
+        </svg>
+      )}
+      {onDetails === undefined ? null : (
+        <Button className="inspector__more" onClick={onDetails}>
+          {words.buttons.details}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function Buttons({ id }: { readonly id: ServerId }) {
+  const target = useMemo((): StageSelection => ({ type: 'server', id }), [id]);
+  return (
+    <div className="inspector__buttons">
+      {useServerActionButtons().map((button) => (
+        <EntryButton key={button.id} button={button} target={target} />
+      ))}
+    </div>
+  );
+}
+
+interface EntryButtonProps {
+  readonly button: ServerActionButton;
+  readonly target: StageSelection;
+}
+
+function EntryButton({ button, target }: EntryButtonProps) {
+  const { id, icon, word } = button;
+  const { enabled, state, run } = useUiCommand(id, target);
+  const store = useAppStore();
+  const { app, hints } = useTexts(INSPECTOR_TEXTS);
+  const words = app.server.buttons;
+  const act = () => {
+    // A server that the user acted on stays in view when it loses its leadership.
+    store.select(target);
+    run();
+  };
+  const shown = id === 'freeze' && state === 1 ? 'play' : icon;
+  return (
+    <Button
+      icon={<Icon name={shown} size={15} />}
+      disabled={!enabled}
+      title={hints[id]}
+      data-crash={id === 'crash' ? '' : undefined}
+      onClick={act}
+    >
+      {words[word[state]]}
+    </Button>
+  );
+}
+
+/** What every server has, whatever its protocol. */
+function ServerDetails({ state }: { readonly state: InspectorServerState }) {
+  const words = useTexts(INSPECTOR_TEXTS).app.server;
+  return (
+    <dl className="computer">
+      <InspectorField name={words.clock}>
+        {words.clockValue(state.clockRate / 1_000_000, state.clockOffset)}
+      </InspectorField>
+      <InspectorField name={words.queue}>{words.queueValue(state.waiting, state.outgoing)}</InspectorField>
+    </dl>
+  );
+}

@@ -1,0 +1,84 @@
+/** The slowly changing state of a server for the inspector. */
+import { type Entry, entryAt, type ServerId } from '../../engine/cluster-model';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+
+/** State in memory that is not on disk yet; null when they agree. */
+export interface UnpersistedState {
+  readonly term: number | null;
+  readonly vote: ServerId | null;
+  /** The first and last entry that are not on disk. */
+  readonly from: number;
+  readonly to: number;
+  /** Deleted entries are still on disk. */
+  readonly shorter: boolean;
+}
+
+export type InspectorServerState = Omit<ServerView, 'timer' | 'writing' | 'durable'> & {
+  readonly writing: boolean;
+  readonly lag: UnpersistedState | null;
+  /** The term of the last entry in the snapshot; 0 without one. */
+  readonly baseTerm: number;
+  /** The snapshot is on disk. */
+  readonly baseDurable: boolean;
+  /** Its priority in elections; null when all are equal. */
+  readonly priority: number | null;
+  /** Leases require voters that reject candidates while they hear from a leader. */
+  readonly leases: boolean;
+};
+
+export function inspectorServerStateOf(frame: Frame, id: ServerId): InspectorServerState | null {
+  const view = frame.servers[id - 1];
+  if (view === undefined) return null;
+  const { timer: _, durable, ...rest } = view;
+  const { priorities = [], stickyLeader = false } = frame.options;
+  return {
+    ...rest,
+    writing: view.writing !== null,
+    lag: lagOf(view, durable),
+    baseTerm: view.base === 0 ? 0 : (entryAt(view.log, view.base)?.term ?? 0),
+    baseDurable: (durable.snapshot?.last.index ?? 0) >= view.base,
+    priority: priorities.length === 0 ? null : (priorities[id - 1] ?? 0),
+    leases: stickyLeader,
+  };
+}
+
+/** The lag is a new object in each frame, so compare its fields. */
+export function isSameInspectorServerState(a: InspectorServerState | null, b: InspectorServerState | null): boolean {
+  if (a === null || b === null) return a === b;
+  return (Object.keys(a) as (keyof InspectorServerState)[]).every((key) => isSameField(a[key], b[key]));
+}
+
+function isSameField(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => item === b[i]);
+  return isPlain(a) && isPlain(b) && Object.entries(a).every(([key, one]) => isSameField(one, Reflect.get(b, key)));
+}
+
+/** Rebuilt for each frame, so compare its contents. Equal maps, logs and configurations are identical objects. */
+const isPlain = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && ('shorter' in value || 'hasLease' in value);
+
+function lagOf(view: ServerView, durable: ServerView['durable']): UnpersistedState | null {
+  const term = view.term === durable.currentTerm ? null : view.term;
+  const vote = view.votedFor === durable.votedFor ? null : view.votedFor;
+  const common = view.log === durable.log ? view.log.index : commonIndex(view.log, durable.log);
+  const shorter = durable.log.index > common;
+  if (term === null && vote === null && !shorter && common === view.log.index) return null;
+  return { term, vote, from: common + 1, to: view.log.index, shorter };
+}
+
+/** The last index at which both logs have the same entry. */
+function commonIndex(a: Entry, b: Entry): number {
+  let one: Entry | null = a;
+  let other: Entry | null = b;
+  while (one !== null && other !== null && one !== other) {
+    if (one.index > other.index) one = one.previous;
+    else if (other.index > one.index) other = other.previous;
+    else if (one.term === other.term) break;
+    else {
+      one = one.previous;
+      other = other.previous;
+    }
+  }
+  return one?.index ?? 0;
+}

@@ -1,0 +1,70 @@
+/** Chooses one of three layouts for the window. */
+import { createContext, useContext, useLayoutEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import { useAppState } from '../../store';
+import { useTheme } from './document-hooks';
+import { type PageLayout, pageLayoutFor } from './window-layout';
+
+export { layoutClassNames } from './window-layout';
+
+/** The projector theme scales the page as if the window had this width: 14 px become 25 at 1920. */
+const PROJECTOR_WIDTH = 1090;
+/** The `min-width` of pages. Scaled beyond it, their menu would lie outside the window. */
+const LEAST_WIDTH = 300;
+
+function onResize(listener: () => void): () => void {
+  window.addEventListener('resize', listener);
+  return () => window.removeEventListener('resize', listener);
+}
+
+/** The scale of the page: the user's setting, times that of the projector theme, as far as the window has room. */
+export function usePageZoom(): number {
+  const scale = useAppState((state) => state.settings.scale);
+  const theme = useTheme();
+  const width = useSyncExternalStore(onResize, () => window.innerWidth);
+  const wanted = theme === 'projector' ? scale * Math.max(1, width / PROJECTOR_WIDTH) : scale;
+  return Math.min(wanted, Math.max(1, width / LEAST_WIDTH));
+}
+
+/** The layout for the current window and font size. */
+export function useMeasuredPageLayout(): PageLayout {
+  const zoom = usePageZoom();
+  const width = useSyncExternalStore(onResize, () => Math.round(window.innerWidth / zoom));
+  const height = useSyncExternalStore(onResize, () => Math.round(window.innerHeight / zoom));
+  const isProjected = useTheme() === 'projector';
+  return useMemo(() => pageLayoutFor(width, height, isProjected), [width, height, isProjected]);
+}
+
+const LayoutContext = createContext<PageLayout>({ form: 'wide', width: 1440, height: 900, lecture: false });
+
+export const PageLayoutProvider = LayoutContext.Provider;
+
+export function usePageLayout(): PageLayout {
+  return useContext(LayoutContext);
+}
+
+/**
+ * For a fixed footer: `--foot` has its height, so that it covers neither what is focused nor the end of the page. Only the
+ * root and the footer's parent have it.
+ */
+export function useFooterHeightCssVariable() {
+  const ref = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const foot = ref.current;
+    if (foot === null) return;
+    const styles = [document.documentElement, foot.parentElement ?? foot].map(({ style }) => style);
+    const look = () => {
+      const fixed = [foot, ...foot.querySelectorAll('fieldset')].find(
+        (part) => getComputedStyle(part).position === 'fixed',
+      );
+      const room = fixed === undefined ? 0 : Math.ceil(fixed.getBoundingClientRect().height) + 6;
+      for (const style of styles) style.setProperty('--foot', `${room}px`);
+    };
+    const observer = new ResizeObserver(look);
+    observer.observe(foot);
+    return () => {
+      observer.disconnect();
+      for (const style of styles) style.removeProperty('--foot');
+    };
+  }, []);
+  return ref;
+}

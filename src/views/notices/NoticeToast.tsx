@@ -1,0 +1,169 @@
+import { AnimatePresence } from 'framer-motion';
+import { useEffect, useRef, useState } from 'react';
+import type { AnyAction } from '../../engine/sim';
+import { NOTICE_TEXTS, type NoticeTexts, useTexts } from '../../i18n';
+import { type Notice, useAppState, useAppStore } from '../../store';
+import { violationSentence } from '../../store/texts/violation-text';
+import { Button, Icon, IconButton } from '../../ui';
+import { NoticeBox } from './NoticeBox';
+
+/** The latest notice with its undo button, announced to screen readers. */
+export function NoticeToast() {
+  const notice = useAppState((state) => state.view.notice);
+  return (
+    <div className="notices">
+      <div role="status">
+        {/* A notice fades out when it is dismissed, but the next one replaces it at once. */}
+        <AnimatePresence key={useLatestId(notice)}>
+          {notice === null ? null : <NoticeCard notice={notice} />}
+        </AnimatePresence>
+      </div>
+      <SavingCard />
+      <ReadingCard />
+    </div>
+  );
+}
+
+function useLatestId(notice: Notice | null): Notice['id'] | undefined {
+  const [id, setId] = useState(notice?.id);
+  if (notice !== null && notice.id !== id) setId(notice.id);
+  return notice?.id ?? id;
+}
+
+/** Minor notices disappear this many milliseconds after playback continues. Undo is also in the menu. */
+const MINOR_NOTICE_MS = 10_000;
+
+function NoticeCard({ notice }: { readonly notice: Notice }) {
+  const store = useAppStore();
+  const card = useRef<HTMLDivElement>(null);
+  const [shownAt] = useState(() => store.getState().playback.time);
+  const goesOn = useAppState(({ playback }) => playback.playing || playback.time !== shownAt);
+  const passes = goesOn && ['branchKept', 'branchOpened', 'undone', 'opened', 'refused'].includes(notice.type);
+  useEffect(() => {
+    if (!passes) return;
+    const timer = setTimeout(() => {
+      if (card.current?.matches(':hover, :focus-within') !== true) store.dismissNotice();
+    }, MINOR_NOTICE_MS);
+    return () => clearTimeout(timer);
+  }, [passes, store]);
+  const { undo } = useTexts().actions;
+  const texts = useTexts(NOTICE_TEXTS);
+  const protocol = notice.type === 'noLog' && notice.what.type === 'program' ? notice.what.program.protocol : null;
+  const act = (work: () => void) => () => {
+    store.dismissNotice();
+    work();
+  };
+  return (
+    <NoticeBox ref={card}>
+      <p>{noticeText(notice, texts)}</p>
+      {notice.type === 'branchKept' || notice.type === 'branchDeleted' || notice.type === 'opened' ? (
+        <Button onClick={act(() => store.undo())}>{undo.label}</Button>
+      ) : null}
+      {protocol ? (
+        <Button onClick={act(() => (window.location.hash = `protocol=${protocol.toLowerCase()}`))}>
+          {texts.imports.protocol(protocol)}
+        </Button>
+      ) : null}
+      {notice.type === 'broken' ? (
+        <Button onClick={act(() => store.showPanel('safety'))}>{texts.safety.open}</Button>
+      ) : null}
+      {notice.type === 'offerPlay' ? (
+        <Button variant="primary" onClick={act(() => store.play())}>
+          {texts.notices.play}
+        </Button>
+      ) : null}
+      <IconButton
+        label={texts.notices.dismiss}
+        tip="end"
+        icon={<Icon name="close" />}
+        onClick={() => store.dismissNotice()}
+      />
+    </NoticeBox>
+  );
+}
+
+/** Builds the text of a notice from its data. */
+export function noticeText(notice: Notice, texts: NoticeTexts): string {
+  const { notices, refusals } = texts;
+  switch (notice.type) {
+    case 'refused':
+      return refusals[notice.reason](serversOf(notice.action));
+    case 'branchKept':
+    case 'branchMade':
+      return notices[notice.type](notice);
+    case 'branchDeleted':
+    case 'branchOpened':
+      return notices[notice.type]({ name: notice.branch.title ?? texts.branches.name(notice.branch.name) });
+    case 'undone':
+      return notices.undone(notice);
+    case 'broken':
+      return violationSentence(notice.violation, texts);
+    case 'noMoment':
+      return notices.noMoment(notice);
+    case 'badLink':
+      return notices.badLink(notice);
+    case 'notOpened':
+      return notices.notOpened(notice);
+    case 'notRecorded':
+      return texts.imports.notOpened(notice.name, notice.problem);
+    case 'noLog':
+      return texts.imports.noLog(notice.name, notice.what);
+    case 'recordingEnds':
+      return texts.imports.ends;
+    case 'opened':
+      return notices.opened(notice);
+    case 'saved':
+      return notices.saved(notice);
+    case 'oneFile':
+      return notices.oneFile(notice);
+    case 'stopped':
+      return texts.stops.stopped(notice.stop.rule, notice.stop.facts, notice.stop.at, texts.stops.names);
+    case 'nothingToUndo':
+    case 'noLeader':
+    case 'noEvent':
+    case 'noServer':
+    case 'noStep':
+    case 'notSaved':
+    case 'offerPlay':
+      return notices[notice.type]();
+  }
+}
+
+/** The servers named by an action. */
+function serversOf(action: AnyAction): { readonly server?: number; readonly from?: number; readonly to?: number } {
+  if ('server' in action) return { server: action.server };
+  return 'from' in action ? { from: action.from, to: action.to } : {};
+}
+
+/** The progress of a long export, with a cancel button. */
+function SavingCard() {
+  const store = useAppStore();
+  const texts = useTexts(NOTICE_TEXTS).saving;
+  const saving = useAppState((state) => state.view.saving);
+  if (saving === null) return null;
+  return (
+    <NoticeBox>
+      <p>{texts.trace}</p>
+      <progress className="saving__bar" aria-label={texts.trace} value={saving} />
+      <span className="saving__share">{texts.share(saving)}</span>
+      <Button onClick={() => store.setSaving(null)}>{texts.cancel}</Button>
+    </NoticeBox>
+  );
+}
+
+/** The progress of reading a recording. */
+function ReadingCard() {
+  const store = useAppStore();
+  const { imports, saving } = useTexts(NOTICE_TEXTS);
+  const reading = useAppState((state) => state.view.reading);
+  if (reading === null) return null;
+  const label = imports.reading(reading.name);
+  return (
+    <NoticeBox>
+      <p>{label}</p>
+      <progress className="saving__bar" aria-label={label} value={reading.share} />
+      <span className="saving__share">{saving.share(reading.share)}</span>
+      <Button onClick={() => store.setReading(null)}>{saving.cancel}</Button>
+    </NoticeBox>
+  );
+}

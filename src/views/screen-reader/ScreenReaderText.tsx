@@ -1,0 +1,89 @@
+import { SECOND } from '../../engine/sim';
+import { describeFrameForScreenReader, describeNetwork } from '../../engine/trace/explain/describe-frame';
+import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
+import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import type { StageTexts } from '../../picture/stage/stage-types';
+import type { StageMoment, StagePart } from '../../picture/stage/stage-view';
+import { useAnnouncement, useAppState, useAppStore } from '../../store';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
+import { EventSounds } from './EventSounds';
+import { useShownView } from './shown-view';
+
+const SpokenRounds = lazyComponent(
+  async () => (await import('../explain/ProtocolRoundAnnouncer')).ProtocolRoundAnnouncer,
+);
+
+export interface ScreenReaderProps {
+  /** Announces events in addition to the description. */
+  readonly announces: boolean;
+}
+
+/** A description of the cluster for screen readers, and announcements of events. */
+export function ScreenReaderText({ announces }: ScreenReaderProps) {
+  const protocol = useAppState(({ session }) => session.trace.kit.id);
+  return (
+    <>
+      {/* Pages open their run while they are rendered. The texts above may still be those of the run before. */}
+      <ProtocolTextsProvider protocol={protocol}>
+        <Description />
+      </ProtocolTextsProvider>
+      {announces ? <Announcer /> : null}
+      {useAppState((state) => state.settings.sound) ? <EventSounds /> : null}
+    </>
+  );
+}
+
+/** The full description speaks of these. A step that does without one is told as the stage draws it. */
+const JARGON: readonly StagePart[] = ['roles', 'terms', 'indexes'];
+
+/** What a server says of itself does not depend on the size. */
+const serversOnStage = (moment: StageMoment, texts: StageTexts): string[] =>
+  stagePicture(moment, null, { texts, size: { width: 800, height: 600 } }).marks.flatMap((mark) =>
+    mark.type === 'server' && moment.view.focus?.servers.includes(mark.id) !== false ? (mark.description ?? []) : [],
+  );
+
+/** The description of the cluster, updated once a second while playing. */
+function Description() {
+  const store = useAppStore();
+  const texts = useTexts();
+  const words = useTexts(SCREEN_READER_TEXTS);
+  useAppState(({ playback }) =>
+    playback.playing ? Math.floor(playback.time / (playback.rate * SECOND)) : playback.time,
+  );
+  useAppState((state) => state.session.revision);
+  const view = useShownView();
+  const moment = {
+    trace: store.getState().session.trace,
+    time: store.time(),
+    view: { ...view, arrangement: 'rows' },
+  } as const;
+  const sentences = view.without?.some((part) => JARGON.includes(part))
+    ? [...serversOnStage(moment, texts.stage), ...describeNetwork(store.frame(), words.describe)]
+    : describeFrameForScreenReader(store.frame(), words.describe);
+  return (
+    <section className="unseen" aria-label={texts.app.regions.describe}>
+      {sentences.map((sentence, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: sentences have no other identity.
+        <p key={i}>{sentence}</p>
+      ))}
+    </section>
+  );
+}
+
+/** A polite live region, updated at most every 1.5 seconds. */
+function Announcer() {
+  const inRounds = useAppState(({ session }) => isNarratedInRounds(session.trace.kit));
+  return (
+    <p className="unseen" aria-live="polite">
+      {inRounds ? <SpokenRounds /> : <Events />}
+    </p>
+  );
+}
+
+function Events() {
+  const words = useTexts(SCREEN_READER_TEXTS);
+  const announcement = useAnnouncement();
+  return announcement === null ? '' : words.announce(announcement);
+}

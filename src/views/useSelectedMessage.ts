@@ -1,0 +1,28 @@
+import { useCallback } from 'react';
+import type { TransitionNumber } from '../engine/sim';
+import type { Frame, MessageView } from '../engine/trace/frame-types';
+import { useAppState, useFrameSelector } from '../store';
+
+export interface SelectedMessage extends Pick<MessageView, 'key' | 'message' | 'sentAt'> {
+  /** The transition that lost it; null while it is on its way. */
+  readonly lostIn: TransitionNumber | null;
+}
+
+/** The selected message, as long as one can see it; else null. */
+export function useSelectedMessage(): SelectedMessage | null {
+  const key = useAppState(({ view: { selection } }) => (selection?.type === 'message' ? selection.key : 0));
+  return useFrameSelector(
+    useCallback((frame: Frame) => (key === 0 ? null : findMessage(frame, key)), [key]),
+    isSame,
+  );
+}
+
+function findMessage({ messages, eventHighlights }: Frame, key: number): SelectedMessage | null {
+  const flying = messages.find((one) => one.key === key);
+  if (flying !== undefined) return { ...flying, lostIn: null };
+  const lost = eventHighlights.find((echo) => echo.type === 'lost' && echo.message.key === key);
+  return lost?.type === 'lost' ? { ...lost.message, lostIn: lost.seq } : null;
+}
+
+const isSame = (a: SelectedMessage | null, b: SelectedMessage | null): boolean =>
+  a?.key === b?.key && a?.lostIn === b?.lostIn;

@@ -1,0 +1,49 @@
+import { useMemo, useSyncExternalStore } from 'react';
+import { MILLISECOND } from '../engine/sim';
+import type { Trace } from '../engine/trace/trace-types';
+import { type Detail, detailAt } from '../picture/stage/effects';
+import type { Step, StepProgress } from '../steps/step';
+import type { StepPlayer } from '../steps/step-player';
+import { useAppStore } from '../store';
+
+interface Playhead<S extends Step> extends StepProgress<S> {
+  readonly trace: Trace;
+  readonly detail: Detail;
+}
+
+/** Where nothing travels, the stage is drawn no more often than anybody can read it. In real milliseconds. */
+const READING_INTERVAL = 200;
+
+/** The time of a page's store, the motion of its player, and how much there is time to see. */
+export function useStagePlayhead<S extends Step>(player: StepPlayer<S> | null | undefined): Playhead<S> {
+  const store = useAppStore();
+  const { subscribe, read } = useMemo(() => {
+    let shown: Playhead<S> | undefined;
+    let seen = store.time();
+    /** Real milliseconds since `shown`. */
+    let waited = 0;
+    const read = (): Playhead<S> => {
+      const { trace } = store.getState().session;
+      const [time, speed] = [store.time(), store.speed()];
+      const motion = player?.progress.getSnapshot().motion ?? null;
+      // A step chooses its own pace, and hurries only where nothing happens.
+      const detail = motion === null && speed > 0 ? detailAt(trace, speed) : 'all';
+      if (speed > 0) waited += Math.abs(time - seen) / MILLISECOND / speed;
+      seen = time;
+      if (shown?.trace === trace && shown.motion === motion && shown.detail === detail) {
+        if (shown.time === time || (detail === 'states' && waited < READING_INTERVAL)) return shown;
+      }
+      waited = 0;
+      shown = { trace, time, motion, detail };
+      return shown;
+    };
+    const subscribe = (render: () => void) => {
+      const stops = [store.subscribe(render), store.subscribeTime(render), player?.progress.subscribe(render)];
+      return () => {
+        for (const stop of stops) stop?.();
+      };
+    };
+    return { subscribe, read };
+  }, [store, player]);
+  return useSyncExternalStore(subscribe, read, read);
+}

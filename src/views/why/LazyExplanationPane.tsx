@@ -1,0 +1,39 @@
+import { useCallback } from 'react';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useFrameSelector } from '../../store';
+import { type LazyPlaceholder, lazyComponent } from '../../store/loading/lazy-component';
+import type { ExplanationPaneProps } from './ExplanationPane';
+import { leaderAtStart } from './leader-at-start';
+
+const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, showsQuestion = false, children }) => {
+  const texts = useTexts();
+  const trace = useAppState(({ session }) => session.trace);
+  // Before the first event, the text is fixed and the explanations need not be loaded.
+  const isQuiet = useFrameSelector(
+    useCallback(
+      ({ time }: Frame) => !showsQuestion && leaderAtStart(trace) === 0 && transitionAt(trace, time) === null,
+      [showsQuestion, trace],
+    ),
+  );
+  return (
+    <section className={brief ? 'why why--brief' : 'why'} aria-label={brief ? texts.app.regions.why : undefined}>
+      {brief && showsQuestion ? <div className="why__head" /> : null}
+      {brief && children === null ? (
+        <p className="why__sentence" aria-busy={!isQuiet}>
+          {isQuiet ? texts.app.quiet : null}
+        </p>
+      ) : (
+        children
+      )}
+    </section>
+  );
+};
+
+/** Explains the latest event in one sentence, with the steps that led to it. */
+export const LazyExplanationPane = lazyComponent<ExplanationPaneProps>(
+  async (language) =>
+    (await Promise.all([import('./ExplanationPane'), EXPLANATION_TEXTS.load(language)]))[0].ExplanationPane,
+  Box,
+);

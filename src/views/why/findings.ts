@@ -1,0 +1,25 @@
+/** What went wrong in a recording, in the words and the order of `explain`. */
+import type { Microseconds } from '../../engine/sim';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { NoticeTexts } from '../../i18n';
+import { recordingMistakes, violationsOf } from '../../store';
+import { violationSentence } from '../../store/texts/violation-text';
+import { exampleScenarioForMistake } from './example-scenarios';
+
+export interface RecordingFinding {
+  readonly at: Microseconds;
+  readonly text: string;
+  /** The scenario in which the same happens; null for a violation, which has a proof. */
+  readonly example: string | null;
+}
+
+export function recordingFindings(trace: Trace, texts: NoticeTexts): readonly RecordingFinding[] {
+  return [
+    ...recordingMistakes(trace).map((one) => ({
+      at: one.at,
+      text: texts.imports.mistake(one),
+      example: exampleScenarioForMistake(one),
+    })),
+    ...violationsOf(trace).map((one) => ({ at: one.at, text: violationSentence(one, texts), example: null })),
+  ];
+}
