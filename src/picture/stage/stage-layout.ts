@@ -374,7 +374,8 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const columns = Math.floor(length / usual + 0.01);
   const pitch = columns === 0 ? usual : length / columns;
   const foot = columns === 0 || isSmall(needs) ? 0 : LOG_FOOT;
-  const numbers = needs.hasIndexes && needs.columns !== 1 ? foot : 0;
+  // A crowded ring gives up its indexes before its servers get tiny.
+  const numbers = needs.hasIndexes && needs.columns !== 1 && r >= 16 ? foot : 0;
   const value = needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : needs.value;
   const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
   const crowd = servers - (isNarrow ? 5 : 7);

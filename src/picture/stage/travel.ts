@@ -107,7 +107,9 @@ function shiftOf({ time }: StageScene, { flight }: Journey, rests: readonly Rest
   });
   if (stops.length === 0) return none;
   const arrives = stops.every(([at]) => at < flight.arrivesAt);
-  const ends = [flight.sentAt - 1, ...(arrives ? [flight.arrivesAt] : [])].map((at) => [at, none] as const);
+  // It may rest a microsecond before it arrives, and must not jump then.
+  const back = Math.max(flight.arrivesAt, ...stops.map(([at]) => at + LINGER / 3));
+  const ends = [flight.sentAt - 1, ...(arrives ? [back] : [])].map((at) => [at, none] as const);
   const all = [...new Map([...ends, ...stops])].sort(([a], [b]) => a - b);
   // By hand: a scale would bring D3's colours and number formats into every embed.
   const [start, from] = all.findLast(([at]) => at <= time) ?? all[0];
