@@ -7,12 +7,14 @@ const SLOW = '**/*.slow.test.ts';
 /** The package's React component runs in its host's React, like the site. */
 const EMBED = 'src/embed/**/!(react).test.{ts,tsx}';
 
-// Modes: `full` picks a new seed; `golden` rewrites the golden files.
+// Modes: `full` picks a new seed, and runs the whole of each sample; `golden` rewrites the golden files.
 export default defineConfig(({ mode }) => {
   if (process.env.RAFTARIUM_SEED === undefined) {
     process.env.RAFTARIUM_SEED = String(mode === 'full' ? randomInt(2, 1e9) : 1);
     console.log(`RAFTARIUM_SEED=${process.env.RAFTARIUM_SEED}`);
   }
+  // Projects do not inherit the mode.
+  if (mode === 'full') process.env.RAFTARIUM_FULL = '1';
   if (mode === 'golden') process.env.RAFTARIUM_GOLDEN = 'write';
   return {
     define: SITE_URL_DEFINE,

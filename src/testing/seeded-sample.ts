@@ -9,8 +9,8 @@ export function randomSample<Item>(all: readonly Item[], count = Math.ceil(all.l
   return fc.sample(fc.noBias(parts), { seed, numRuns: 1 })[0];
 }
 
-/** Whether this is `npm run test:full`, or Vitest with `--mode full`. Playwright has no `import.meta.env`. */
-export const IS_FULL_TEST = import.meta.env?.MODE === 'full';
+/** Whether this is `npm run test:full`, or Vitest with `--mode full`. */
+export const IS_FULL_TEST = process.env.RAFTARIUM_FULL === '1';
 
 export const sampleUnlessFull = <Item>(all: readonly Item[], count: number): readonly Item[] =>
   IS_FULL_TEST ? all : randomSample(all, count);

@@ -7,7 +7,7 @@ export const DEFAULT_EMBED_BASE = '/raftarium/';
 
 /** The parameters in the address of an embed. */
 export const EMBED_PARAMETER_NAMES = (
-  'protocol scenario story challenge code run t from to servers seed autoplay loop speed controls views ' +
+  'protocol scenario story word challenge code run t from to servers seed autoplay loop speed controls views ' +
   'narration theme scale motion lang allow hotkeys sync role origin'
 ).split(' ') as Exclude<EmbedOptionName, 'load'>[];
 

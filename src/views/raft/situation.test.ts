@@ -7,6 +7,7 @@ import {
   createRaftRun,
   defaultRunConfig,
   MILLISECOND,
+  type Run,
   SECOND,
   withRecordedAction,
 } from '../../engine/sim';
@@ -207,6 +208,9 @@ test('what a sentence says cannot happen does not', () => {
       before = now;
     }
   });
-  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 12 });
-  expect([...seen]).toEqual(expect.arrayContaining([IS_FULL_TEST ? 'tooFewUp' : 'noMajority']));
+  const examples = [CUT, [crash(200, 1), crash(201, 2), crash(202, 3)]].map((steps): [Run] => [
+    traceOf(...steps).run as Run,
+  ]);
+  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 14, examples });
+  expect([...seen]).toEqual(expect.arrayContaining(['tooFewUp', 'leaderCutOff', 'twoLeaders']));
 });
