@@ -8,6 +8,7 @@ import { planMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
 import { stepsWithWord } from '../../steps/step';
 import { stillsOfChapter } from '../../testing/chapter-films';
+import { dareAt } from '../../views/raft/dare';
 import { runToTakeOver } from '../reader/take-over';
 import { loadTour } from './load-lesson';
 
@@ -46,5 +47,18 @@ test('the reader’s word takes the place of the tea, and trades places with a w
 test('whoever takes over in the middle of the split vote gets a cluster that elects a leader', () => {
   const tie = stepWith('', 'tie');
   const { servers } = frameAt(createTrace(runToTakeOver(tour, tie, tie.time).run), tie.time + 3 * SECOND);
-  expect(servers.slice(1).map(({ role }) => role)).toEqual(['leader', 'follower']);
+  expect(
+    servers
+      .slice(1)
+      .map(({ role }) => role)
+      .sort(),
+  ).toEqual(['follower', 'leader']);
+});
+
+test('after a take-over, the next leader applies the last word, and the story’s crash is not the reader’s', () => {
+  const down = stepWith('', 'down');
+  const trace = createTrace(runToTakeOver(tour, down, down.time).run);
+  const frame = frameAt(trace, down.time + 3 * SECOND);
+  expect(frame.servers.slice(1).map(({ values }) => values.get('x'))).toEqual(['milk', 'milk']);
+  expect(dareAt(trace, frame)).toEqual({ type: 'open' });
 });

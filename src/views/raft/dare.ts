@@ -35,7 +35,9 @@ const wordBefore = perAction((trace, action) => lastCommittedWord(trace, frameBe
 const holds = (log: Log, { index, term }: WordEntry): boolean => index <= log.index && termAt(log, index) === term;
 
 export function dareAt(trace: Trace, frame: Frame): Dare {
-  const actions = trace.run.actions.filter(({ at }) => at <= frame.time);
+  // What a story did, while its timers stood still, is not the reader's doing.
+  const since = trace.run.config.timerStops?.at(-1)?.to ?? 0;
+  const actions = trace.run.actions.filter(({ at }) => since <= at && at <= frame.time);
   const leader = leadersOf(frame).find((one) =>
     reachesMajority(frame, one, (other) => other.status === 'up' && other.term <= one.term),
   );
