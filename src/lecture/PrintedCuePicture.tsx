@@ -50,6 +50,7 @@ function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
     );
   }
   const broken = cue.showsFaults && cue.voice ? violationAt(still.trace, still.time) : null;
+  const isRuleOff = cue.showsFaults && cue.run.config.options.off.length > 0;
   const scale = Math.min(1, width / LEAST_WIDTH);
   return (
     <div className="handout__picture" aria-hidden="true" inert>
@@ -57,15 +58,16 @@ function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
         {...still}
         broken={broken}
         texts={stage}
-        size={{ width, height: Math.round(width * HEIGHT_BY_WIDTH) }}
+        size={{ width, height: Math.round(width * HEIGHT_BY_WIDTH) - (isRuleOff ? NOTE_HEIGHT : 0) }}
         scale={scale}
       />
-      {cue.showsFaults && cue.run.config.options.off.length > 0 && (
-        <span className="handout__off">{cue.voice?.labels['rule-off'] ?? stage.labels['rule-off']}</span>
-      )}
+      {isRuleOff && <span className="handout__off">{cue.voice?.labels['rule-off'] ?? stage.labels['rule-off']}</span>}
     </div>
   );
 }
+
+/** The line below a picture that says that a rule is off. */
+const NOTE_HEIGHT = 18;
 
 /**
  * @param cues those of the whole lecture

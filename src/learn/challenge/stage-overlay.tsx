@@ -83,7 +83,8 @@ export function ChosenServer({ layout, id, label, isTrue = false }: ChosenServer
   const r = layout.r * CHOICE_RING_RATIO;
   const width = estimateTextWidth(label, 12) + 14;
   // On the lower left of the ring, which badge, term and tally leave free. In rows the values stand there, so below it.
-  const [right, top] = 'arrangement' in layout && layout.arrangement === 'rows' ? [6, r - 7] : [-r * 0.6, r * 0.55];
+  const [right, top] =
+    'arrangement' in layout && layout.arrangement === 'rows' ? [6, r - 7] : [-r * 0.6, Math.min(r * 0.55, r - 18)];
   const x = Math.max(2, place.x + right - width);
   const y = Math.min(layout.size.height - 20, place.y + top);
   return (

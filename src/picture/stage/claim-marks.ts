@@ -207,7 +207,7 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): { marks: M
   return { marks: all, boxes: placed.boxes };
 }
 
-/** Says of each side of a partition how many servers it has, and whether they are a majority. */
+/** Says of each side of a partition how many running servers it has, and whether they are a majority. */
 export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: Mark[]; boxes: Box[] } {
   const { frame, layout, texts, view } = scene;
   const groups = partitionGroups(frame.network);
@@ -220,8 +220,9 @@ export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: M
   const { form, rails } = wallsOf(scene);
   const straight = form === 'line' ? rails : rails.filter(({ from, to }) => from.y === to.y);
   const labels = groups.map((group, i): Label => {
-    const shares = partitionVoterCountsOf(configurations[i], group);
-    const name = (holdsMajority(configurations[i], group) ? texts.majoritySide : texts.minoritySide)(shares);
+    const running = group.filter((id) => frame.servers[id - 1].status !== 'crashed');
+    const shares = partitionVoterCountsOf(configurations[i], running);
+    const name = (holdsMajority(configurations[i], running) ? texts.majoritySide : texts.minoritySide)(shares);
     const seats = group.map((id) => layout.seats[id - 1]);
     const mean = (axis: 'x' | 'y') => seats.reduce((sum, seat) => sum + seat[axis], 0) / seats.length;
     const outwards = (axis: 'x' | 'y') => mean(axis) + (mean(axis) - layout.center[axis]) * 0.8;

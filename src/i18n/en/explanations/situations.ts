@@ -75,7 +75,7 @@ export const situationTexts: SituationTexts = {
   splitVote: ({ term, candidates, isOver, winner }) => [
     'A split vote:',
     isOver
-      ? `none of ${servers(candidates)} got a majority in term ${term}. ${winner === null ? 'Random timeouts break the tie.' : `${server(winner.id)} won term ${winner.term}.`}`
+      ? `${servers(candidates)} each fell short of a majority in term ${term}. ${winner === null ? 'Random timeouts break the tie.' : `${server(winner.id)} won term ${winner.term}.`}`
       : `${servers(candidates)} are candidates in term ${term}, and none can get a majority.`,
   ],
   lostWrite: ({ write, by, again }, isOwn) => [
