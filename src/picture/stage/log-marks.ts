@@ -326,7 +326,7 @@ function indexMarks(scene: StageScene, server: ServerView): Mark[] {
       anchor: 'middle',
     },
     x: scene.slot(id, index).x,
-    y: layout.seats[id - 1].log.y + layout.cell.height + layout.numbers,
+    y: layout.seats[id - 1].log.y + layout.cell.height + layout.numbers - 1,
     look: emphasis.namesCell(id, index) ? 'strong' : 'quiet',
     opacity: index < base ? 0 : columns.opacity(index) * clamp(length + 1 - index) * (1 - covered),
   }));

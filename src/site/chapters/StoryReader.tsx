@@ -9,6 +9,7 @@ import { ReaderControls } from '../../learn/reader/ReaderControls';
 import { runToTakeOver } from '../../learn/reader/take-over';
 import type { SideBySideRun } from '../../lessons/chapters';
 import { isTour, TOURS } from '../../lessons/tours/catalogue';
+import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { type Step, type Story, stepsWithWord, toldStepIndex } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -45,7 +46,8 @@ interface StoryReaderProps {
 
 /** Loads what a story begins with, if that is not the stage. If that fails, its place shows the error. */
 export const preloadFirstPicture = ({ steps }: Story, language: Language) =>
-  steps[0].together && LAZY_COMPARISONS.Runs.load(language).catch(() => undefined);
+  steps[0].together &&
+  Promise.allSettled([LAZY_COMPARISONS.Runs.load(language), LAZY_PROTOCOL_TEXT_ADAPTER.load(language)]);
 
 export function StoryReader(props: StoryReaderProps) {
   const { story, link } = props;
