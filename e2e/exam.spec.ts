@@ -28,7 +28,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await emulateReducedMotion(page);
   await haveRead(page, 2);
   await page.goto('./#home');
-  await page.getByRole('link', { name: /^Go on.*Raft at work/ }).click();
+  await page.getByRole('link', { name: 'Raft at work', exact: true }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
 
   await page.goto('./#story=partition&cue=down');
