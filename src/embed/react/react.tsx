@@ -49,8 +49,6 @@ export interface RaftariumParameters {
   /** A period to repeat, such as `500-900`. */
   readonly loop?: string;
   readonly speed?: EmbedOptions['speed'];
-  /** The reader's word in a tour. */
-  readonly word?: string;
   readonly controls?: EmbedOptions['controls'];
   readonly views?: EmbedOptions['views'];
   readonly word?: string;
