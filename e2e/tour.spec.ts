@@ -42,9 +42,9 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await expect(page.locator('.controls__next')).toBeFocused();
 
   await goOnTo(page, 'what-if');
-  // The scene before fades out.
-  await expect(serverLocator(page, 1)).toHaveCount(1);
-  await serverLocator(page, 1).click();
+  // The scene before has an S1, too. It has faded out once its client is gone.
+  await expect(page.locator('.stage-svg').getByText('Client')).toHaveCount(0);
+  await expect(() => serverLocator(page, 1).click()).toPass();
   await expect(page.getByRole('img', { name: /^S1, crashed/ })).toBeVisible();
   await expect(page.locator('.controls__next')).toBeFocused();
   await goOnTo(page, 'lacks');
