@@ -1,6 +1,7 @@
+// @vitest-environment happy-dom
 /** Every outlet shows what the page shows: the same marks, sentence and question. */
 import { renderToStaticMarkup } from 'react-dom/server';
-import { describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { fetchEmbedContent } from '../embed/frame/load-content';
 import { decodeAnyRun, encodeAnyRun } from '../engine/protocols/run-link';
 import { compileLesson, LESSON_LABELS } from '../engine/scenario-text';
@@ -27,11 +28,10 @@ import { SentenceText } from '../steps/SentenceText';
 import { type Step, stepsWithWord } from '../steps/step';
 import { stillOfStep } from '../steps/step-stage';
 import { createFakeEnvironment } from '../store/fake-environment';
+import { storeWord } from '../store/stored-keys';
 
-vi.mock('../store/stored-keys', async (original) => ({
-  ...(await original<object>()),
-  storedWord: () => 'owl',
-}));
+storeWord('owl');
+afterAll(() => sessionStorage.clear());
 
 const texts = loadAllTextsSync('en');
 

@@ -4,6 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 
 const SRC = join(import.meta.dirname, '../..');
+const FILES = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
 
 const BASE = [
   'engine',
@@ -76,13 +77,17 @@ test('the rule catches imports that run upward or between pages', () => {
 });
 
 test('folders import only what they build on', () => {
-  const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
-    .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => /(?<!\.test)\.tsx?$/.test(file));
+  const files = FILES.filter((file) => /(?<!\.test)\.tsx?$/.test(file));
   const wrong = files.flatMap((file) =>
     importsOf(file)
       .filter((from) => !mayImport(file, from))
       .map((from) => `${file} imports ${from}`),
   );
   expect(wrong).toEqual([]);
+});
+
+// Test files share their modules, so a mock would miss those that an earlier file has loaded.
+test('no test mocks a module', () => {
+  const mocks = (file: string) => /\bvi\.(mock|doMock)\(/.test(readFileSync(join(SRC, file), 'utf8'));
+  expect(FILES.filter((file) => /\.tsx?$/.test(file) && mocks(file))).toEqual([]);
 });
