@@ -142,8 +142,8 @@ export class HistorySearch {
     for (const [leader, own] of logs.entries()) {
       if ((named !== undefined && leader !== named) || !mayVote(this.bounds, leader, term, leader)) continue;
       if (written.length === 0 || own === written[0]) yield* this.withLeader(at, logs, leader, own);
-      if (!this.allowsPassingLogs || own !== this.leastLog(own, term) || this.bounds.lastTerms[leader] === term)
-        continue;
+      const mayBeOverwritten = own === this.leastLog(own, term + 1) && this.bounds.lastTerms[leader] > term;
+      if (!this.allowsPassingLogs || !mayBeOverwritten) continue;
       for (const log of written.length > 0 ? [written[0]] : this.passingLogs(at, logs)) {
         yield* this.withLeader(at, logs, leader, log);
       }

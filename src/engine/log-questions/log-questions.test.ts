@@ -190,6 +190,15 @@ test('a log that ends before the first column is not called empty', () => {
   expect(english.candidate(candidates[2])).toContain('the candidate’s log ends with entry 20');
 });
 
+test('the leader that committed an entry may have lost those after it', () => {
+  const text = `S1: term 2
+S2: 1 | 2, term 2
+S3: term 2
+S4: 1 1, term 1, voted for S2
+S5: 1 2, leader, term 2`;
+  expect(provenAnswers(tableOf(text)).possible).toMatchObject({ answer: 'yes' });
+});
+
 const fatesIn = (text: string, fate: string) =>
   provenAnswers(tableOf(text)).entries.flatMap((entry) => (entry.fate === fate ? `${entry.index}/${entry.term}` : []));
 
