@@ -29,3 +29,17 @@ export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, s
     }
   }
 }
+
+/** Servers grant pre-votes only once they have not heard from a leader for a timeout. */
+export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
+  const { options, timing, hosts } = recorder.cluster;
+  if (!options.preVote && !options.stickyLeader) return;
+  const trusts = hosts
+    .filter(({ status }) => status === 'up')
+    .map(({ server }) =>
+      server.role === 'leader' ? server.electionMin : server.leaderHeardAt + server.electionMin - recorder.now,
+    );
+  if (recorder.isLegacy) recorder.idle(timing.electionMin);
+  // Messages under way are a race that the text has set up.
+  else if (recorder.isQuiet || !isExact) recorder.idle(Math.max(0, ...trusts));
+}

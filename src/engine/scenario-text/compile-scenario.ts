@@ -72,17 +72,17 @@ function compileScene(scene: ParsedScenario, recorder: RunRecorder): CompiledSce
       later.shift();
       atLine(line, () => {
         runner.carryOut(instruction);
-        if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.goHalfWay();
+        if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.exchanges.goHalfWay();
       });
       notes.push(...runner.notes.splice(0).map((note) => ({ ...note, line })));
     }
-    return { now: recorder.now, halfWay: runner.halfWay };
+    return { now: recorder.now, halfWay: runner.exchanges.halfWay };
   };
   play(timing);
-  runner.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
+  runner.goals.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
   const tableAt = recorder.now;
   const stops = [play(setup)];
-  const opening = { view: runner.resolve(scene.view), sentSince: runner.sentSince };
+  const opening = { view: runner.resolve(scene.view), sentSince: runner.exchanges.sentSince };
   const played = scene.steps.map(({ instructions, about, ...step }) => {
     const from = recorder.now;
     const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
@@ -90,7 +90,9 @@ function compileScene(scene: ParsedScenario, recorder: RunRecorder): CompiledSce
     const present = names.slice(0, recorder.cluster.hosts.length);
     const subject = about ?? { ...subjectOf(step.sentence.text, present), ...(heartbeats && { heartbeats }) };
     const sentSince =
-      recorder.now > from || (instructions.length > 0 && runner.halfWay !== null) ? runner.sentSince : null;
+      recorder.now > from || (instructions.length > 0 && runner.exchanges.halfWay !== null)
+        ? runner.exchanges.sentSince
+        : null;
     return { ...step, subject, sentSince, view: runner.resolve(step.view) };
   });
   const { unaskedLosses, now: end } = recorder;
@@ -140,7 +142,7 @@ export function continueRun(run: Run, time: Microseconds, line: string): Scenari
     );
     const runner = new InstructionRunner(recorder, names);
     runner.carryOut(parseInstruction(text, names));
-    runner.goHalfWay();
+    runner.exchanges.goHalfWay();
     const end = recorder.now;
     const { config, ...rest } = recorder.finish();
     return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end };

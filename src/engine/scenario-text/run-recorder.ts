@@ -1,4 +1,5 @@
 /** Writes a run while it simulates it, so that each action can depend on what has happened. Timers stand still. */
+import type { ServerId } from '../cluster-model';
 import { RUN_LIMITS } from '../share/run-limits';
 import {
   type Action,
@@ -87,6 +88,11 @@ export class RunRecorder {
   /** Carries out an action at once. Returns whether the line ends with it. */
   act(action: Action, watch: Watch = {}): boolean {
     return this.record({ at: this.now + 1, action }, watch);
+  }
+
+  /** Lets the server's timer expire, and all follow from it. Returns whether the line ended early. */
+  fire(id: ServerId, watch: Watch): boolean {
+    return this.act({ type: 'expireTimer', server: id }, watch) || this.settle(watch);
   }
 
   /** Goes on until nothing more happens, or the line ends early. Returns whether it did. */

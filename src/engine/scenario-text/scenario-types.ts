@@ -125,6 +125,8 @@ export type Instruction =
   | { readonly type: 'waitUntilTime'; readonly time: Microseconds }
   | { readonly type: 'waitUntil'; readonly until: Until };
 
+export type InstructionOf<T extends Instruction['type']> = Instruction & { readonly type: T };
+
 /** What the view lines have said up to a step. It goes before what the line `figure` or a host says. */
 export interface ScenarioView<Server = ServerId> {
   /** What the camera frames; null: all. */
