@@ -424,6 +424,15 @@ describe('a few lines from the middle of a log tell what they prove', () => {
       ['? b:1 replaced', '? 1 open'],
     ],
     [
+      'a deposed leader may log as one just after it has named its successor',
+      [
+        raft(1, 'Node at a:1 [Follower] entering Follower state'),
+        raft(1, 'Rejecting vote from c:1 since we have a leader: b:1'),
+        raft(1, 'pipelining replication to peer {Voter c c:1}'),
+      ],
+      ['? b:1 unsure', '? a:1 open'],
+    ],
+    [
       'etcd loses a leader with the next term',
       [
         `${A} [logterm: 5, index: 9] sent MsgVote request to ${B} at term 6`,

@@ -15,6 +15,8 @@ import { isUnknownWriterId } from './server-identities';
 export interface LoggedLeader extends LoggedEvent {
   /** Not whole if it is unknown: then it only gives the order. */
   readonly term: number;
+  /** That line, with its own time. */
+  readonly mention: LoggedEvent;
 }
 
 export interface AnalyzedTerm {
@@ -79,8 +81,8 @@ const isInOffice = ({ kind, server }: LoggedEvent): boolean =>
 function leaderOf(mention: LoggedEvent, term: number): LoggedLeader {
   const statesItsTerm = mention.kind === 'leads' && mention.isOwn && mention.term !== null;
   return isInOffice(mention) && !statesItsTerm
-    ? { ...mention, term, at: null, place: mention.place - 1 }
-    : { ...mention, term };
+    ? { ...mention, mention, term, at: null, place: mention.place - 1 }
+    : { ...mention, mention, term };
 }
 
 function statedLeaders(events: readonly LoggedEvent[], previous: LoggedLeader | undefined): LoggedEvent[] {
@@ -149,10 +151,16 @@ function leadersNear(mention: LoggedEvent, leaders: readonly LoggedLeader[]): Lo
   return leaders.slice(Math.max(0, index - MAX_NEIGHBOURS), index + MAX_NEIGHBOURS);
 }
 
+/** The threads of a deposed leader go on logging. */
+const mayBeLoggedLate = ({ isOwn, kind }: LoggedEvent): boolean => isOwn && kind === 'leads';
+
+const lineOf = (event: LoggedEvent | LoggedLeader): LoggedEvent => ('mention' in event ? event.mention : event);
+
 /** Whether one line is about an earlier leadership than another, whatever the clocks say. Their leaders differ. */
 export function isProvenEarlier(a: LoggedEvent, b: LoggedEvent): boolean {
   if (possibleTermsOf(a).max <= possibleTermsOf(b).min) return true;
   if (possibleTermsOf(b).max <= possibleTermsOf(a).min) return false;
+  if (mayBeLoggedLate(b) && isSameStep(lineOf(a), lineOf(b))) return false;
   return a.writer === b.writer && a.writer !== UNKNOWN_LOG_WRITER && a.place <= b.place;
 }
 
@@ -177,8 +185,7 @@ function knownLeadership(mention: LoggedEvent, leaders: readonly LoggedLeader[])
       !(mention.isOwn && isLaterWin(known)),
   );
   const known = leaders[index];
-  // The threads of a deposed leader go on logging.
-  if (index < 0 || (mention.isOwn && mention.kind === 'leads')) return known;
+  if (index < 0 || mayBeLoggedLate(mention)) return known;
   const liesBetween = (other: LoggedLeader) =>
     other.server !== mention.server && isProvenEarlier(known, other) && isProvenEarlier(other, mention);
   return leaders.slice(index + 1).some(liesBetween) ? undefined : known;
