@@ -12,6 +12,7 @@ import {
   type Logs,
   reachable,
 } from '../../testing/enumerate-histories';
+import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { findViolations } from '../invariants';
 import { entriesBetween, termAt } from '../raft';
 import { compileScenario, type LogTable, parseScenario, printTable, termsOf } from '../scenario-text';
@@ -180,8 +181,9 @@ describe('assumed terms', () => {
       const compiled = compileScenario(whole);
       expect(compiled.ok && findViolations(compiled.value.run, compiled.value.end + SECOND / 2), whole).toEqual([]);
     });
-    fc.assert(property, { numRuns: 400 });
-    expect(judged).toBeGreaterThan(20);
+    const numRuns = IS_FULL_TEST ? 400 : 100;
+    fc.assert(property, { numRuns });
+    expect(judged).toBeGreaterThan(numRuns / 20);
   });
 });
 

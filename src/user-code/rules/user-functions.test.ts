@@ -6,6 +6,7 @@ import { advanceCluster, createRaftCluster, hashCluster, SECOND, type Transition
 import { chaosRun } from '../../lab/raft/chaos-runs';
 import { runGeneratorToEnd } from '../../lab/run-generator-task';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import {
   type FunctionFuzzResult,
   fuzzUserFunction,
@@ -26,7 +27,7 @@ test.each(Object.entries(REFERENCE_USER_FUNCTIONS))('a right %s agrees with Raft
 });
 
 describe('a mistake is found, with the rule that it breaks', () => {
-  test.each([
+  const mistakes = [
     ['grantVote', 'return request.term >= me.currentTerm;', 'electionSafety', 'refuseSecondVote'],
     ['countVotes', 'return me.votes.length >= 2;', 'electionSafety', 'countVote'],
     ['acceptEntries', 'return request.term >= me.currentTerm;', 'logMatching', 'failConsistencyCheck'],
@@ -52,7 +53,8 @@ describe('a mistake is found, with the rule that it breaks', () => {
     ['persist', "return ['currentTerm', 'votedFor'];", 'leaderCompleteness', 'persistBeforeSend'],
     ['takeSnapshot', 'return me.lastLogIndex;', 'leaderCompleteness', 'takeSnapshot'],
     ['takeSnapshot', 'return Math.min(me.commitIndex + 1, me.lastLogIndex);', 'leaderCompleteness', 'takeSnapshot'],
-  ] as const)('%s: %s', (id, body, property, rule) => {
+  ] as const;
+  test.each(sampleUnlessFull(mistakes, 4))('%s: %s', (id, body, property, rule) => {
     const found = hunt(id, `function ${id}(me, request) { ${body} }`, 30);
     expect(found).toMatchObject({ type: 'broken', violation: { property }, because: { rule } });
     if (found.type !== 'broken') return;
