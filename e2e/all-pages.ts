@@ -35,6 +35,6 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   handout: [['#handout=leader-election', '.server-body']],
   sheet: [['#sheet=near-tie.3,healing.1', 'main h1']],
   quiz: [['#quiz=near-tie.3,healing.1', 'main h1']],
-  // It needs a server: class.spec.ts starts one.
+  // It needs a server: class-fixture.ts starts one.
   class: [],
 };

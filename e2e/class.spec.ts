@@ -1,108 +1,94 @@
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
 import { encodeLecture } from '../src/engine/share/lecture-file';
 import { chunkNamed } from './chunks';
+import { test } from './class-fixture.ts';
 
-test('a lecture asks the class, and a phone plays a server of the cluster on the projector', async ({ browser }) => {
-  const folder = mkdtempSync(join(tmpdir(), 'raftarium-class-'));
-  const room = join(folder, 'class.jsonl');
-  const command = ['src/cli/run.mjs', 'class', '--no-open', '--port', '0', '--host', '127.0.0.1', '--room', room];
-  const server = spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'inherit'] });
-  try {
-    let said = '';
-    for await (const part of server.stdout) {
-      said += part;
-      if (said.includes('Ctrl+C')) break;
-    }
-    const [forPhones, forYou] = [...said.matchAll(/: (http\S+)/g)].map(([, address]) => address);
-    const context = await browser.newContext({ serviceWorkers: 'block' });
-    const projector = await context.newPage();
-    await projector.goto(forYou);
-    await expect(projector.getByText('Nobody is in the room yet')).toBeVisible();
-    // The class is known to pages that open later.
-    const steps = encodeLecture({ name: '', steps: [{ type: 'challenge', challenge: 'near-tie', variant: 1 }] });
-    await projector.goto(new URL(`#lecture=named&steps=${steps}`, forYou).href);
-    await projector.reload();
-    await expect(projector.getByRole('button', { name: 'Ask the class' })).toBeVisible();
-    const phone = await browser.newPage({ serviceWorkers: 'block' });
-    // A browser opens six connections to a host, so the lecturer's tabs share one.
-    const tabs = [];
-    for (let i = 0; i < 7; i++) {
-      tabs.push(await context.newPage());
-      await tabs[i].goto(forYou);
-      await expect(tabs[i].getByText('Nobody is in the room yet')).toBeVisible();
-    }
-    await phone.goto(forPhones);
-    for (const tab of tabs) await expect(tab.getByText('One phone is in the room')).toBeVisible();
-    for (const tab of tabs) await tab.close();
-    // A phone gets over a lost request by itself.
-    const dropped = phone.waitForEvent('requestfailed', (request) => chunkNamed('elections').test(request.url()));
-    await phone.route(chunkNamed('elections'), (route) => route.abort(), { times: 1 });
-    await projector.keyboard.press('PageDown');
-    await dropped;
-    await phone.getByRole('radio').first().check({ force: true });
-    await phone.getByRole('button', { name: 'Lock it in' }).click();
-    await expect(projector.getByText('1 of 1 answered')).toBeVisible();
-    // A phone that loads the page anew still knows what it answered.
-    await phone.reload();
-    await expect(phone.getByText('Your answer has been sent.')).toBeVisible();
-    // The remote shows the bars, and only then the answer.
-    await projector.keyboard.press('PageDown');
-    await expect(projector.locator('.hall__bars')).toBeVisible();
-    await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
-    await projector.keyboard.press('PageDown');
-    await expect(projector.locator('.hall__bars .is-right').first()).toBeVisible();
-    // A question of the lecturer's own reaches the phones with its words, and the table of answers names it.
-    const text = 'S1: 1 / S2: 2 / S3: 2\n? Can S1 win?\n- [ ] Sure\n- [x] Never\n> Both refuse.\nS1 times out';
-    const own = encodeLecture({ name: '', steps: [{ type: 'scenario', text }] });
-    await projector.goto(new URL(`#lecture=named&steps=${own}`, forYou).href);
-    await expect(projector.getByText('Can S1 win?').first()).toBeVisible();
-    await projector.getByRole('button', { name: 'Ask the class' }).click();
-    await expect(phone.getByRole('heading', { name: 'Can S1 win?' })).toBeVisible();
-    await expect(phone.locator('.class__stage [data-server]')).toHaveCount(3);
-    await phone.getByRole('button', { name: 'B. Never' }).click();
-    await expect(projector.getByText('1 of 1 answered')).toBeVisible();
-    await projector.keyboard.press('PageDown');
-    await expect(projector.locator('.hall__bars')).toBeVisible();
-    await projector.keyboard.press('PageDown');
-    await expect(phone.getByText('You were right.')).toBeVisible();
-    await expect(phone.locator('.class__stage').getByText('term 3').first()).toBeVisible();
-    await projector.goto(forYou);
-    const download = projector.waitForEvent('download');
-    await projector.getByRole('button', { name: 'Save all answers as CSV' }).click();
-    expect(readFileSync(await (await download).path(), 'utf8')).toContain('Can S1 win?,1,1,,B. Never,yes');
-    // Phones follow the lecture, whatever the protocol.
-    await projector.goto(new URL('#lecture=paxos&cue=end', forYou).href);
-    await expect(phone.getByText(/^no\. \d/).first()).toBeVisible();
-    // A prediction of the tour is a poll, below the projector's picture and sentence.
-    await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
-    await expect(phone.locator('.class__sentence')).toContainText('S3 asks for a vote');
-    await projector.getByRole('button', { name: 'Ask the class' }).click();
-    await expect(phone.getByRole('heading', { name: 'Will S2 vote for it?' })).toBeVisible();
-    await projector.goto(forYou);
-    await projector.getByRole('link', { name: 'Let groups be the servers' }).click();
-    await expect(projector.getByRole('button', { name: 'Start', exact: true })).toBeVisible();
-    await projector.reload();
-    await phone.getByRole('button', { name: 'S4', exact: true }).click();
-    await expect(projector.getByText('S4: 1 phone')).toBeVisible();
-    await projector.getByRole('button', { name: 'Start', exact: true }).click();
-    await expect(phone.getByRole('heading', { name: 'Your election timer has run out.' })).toBeVisible();
-    await phone.getByRole('button', { name: 'Start an election' }).click();
-    // The others follow Raft, so S4 is asked next what its votes are worth.
-    await expect(projector.getByText('Before this, S4 was right.')).toBeVisible();
-    // While a question is open, neither an earlier answer nor the explanation gives it away.
-    await expect(projector.locator('.server__last, .why__sentence')).toHaveCount(0);
-    await phone.getByRole('button', { name: 'I lead' }).click();
-    await expect(projector.getByText(/S4: “I lead”|Before this, S4 made a mistake/)).toBeVisible();
-    server.kill('SIGKILL');
-    for (const page of [projector, phone]) await expect(page.getByText('The class’s server is away.')).toBeVisible();
-    await phone.close();
-    await context.close();
-  } finally {
-    server.kill('SIGKILL');
-    rmSync(folder, { recursive: true, maxRetries: 5 });
+test('a lecture asks the class, and a phone plays a server of the cluster on the projector', async ({
+  browser,
+  classServer: { forPhones, forYou, stop },
+}) => {
+  const context = await browser.newContext({ serviceWorkers: 'block' });
+  const projector = await context.newPage();
+  await projector.goto(forYou);
+  await expect(projector.getByText('Nobody is in the room yet')).toBeVisible();
+  // The class is known to pages that open later.
+  const steps = encodeLecture({ name: '', steps: [{ type: 'challenge', challenge: 'near-tie', variant: 1 }] });
+  await projector.goto(new URL(`#lecture=named&steps=${steps}`, forYou).href);
+  await projector.reload();
+  await expect(projector.getByRole('button', { name: 'Ask the class' })).toBeVisible();
+  const phone = await browser.newPage({ serviceWorkers: 'block' });
+  // A browser opens six connections to a host, so the lecturer's tabs share one.
+  const tabs = [];
+  for (let i = 0; i < 7; i++) {
+    tabs.push(await context.newPage());
+    await tabs[i].goto(forYou);
+    await expect(tabs[i].getByText('Nobody is in the room yet')).toBeVisible();
   }
+  await phone.goto(forPhones);
+  for (const tab of tabs) await expect(tab.getByText('One phone is in the room')).toBeVisible();
+  for (const tab of tabs) await tab.close();
+  // A phone gets over a lost request by itself.
+  const dropped = phone.waitForEvent('requestfailed', (request) => chunkNamed('elections').test(request.url()));
+  await phone.route(chunkNamed('elections'), (route) => route.abort(), { times: 1 });
+  await projector.keyboard.press('PageDown');
+  await dropped;
+  await phone.getByRole('radio').first().check({ force: true });
+  await phone.getByRole('button', { name: 'Lock it in' }).click();
+  await expect(projector.getByText('1 of 1 answered')).toBeVisible();
+  // A phone that loads the page anew still knows what it answered.
+  await phone.reload();
+  await expect(phone.getByText('Your answer has been sent.')).toBeVisible();
+  // The remote shows the bars, and only then the answer.
+  await projector.keyboard.press('PageDown');
+  await expect(projector.locator('.hall__bars')).toBeVisible();
+  await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
+  await projector.keyboard.press('PageDown');
+  await expect(projector.locator('.hall__bars .is-right').first()).toBeVisible();
+  // A question of the lecturer's own reaches the phones with its words, and the table of answers names it.
+  const text = 'S1: 1 / S2: 2 / S3: 2\n? Can S1 win?\n- [ ] Sure\n- [x] Never\n> Both refuse.\nS1 times out';
+  const own = encodeLecture({ name: '', steps: [{ type: 'scenario', text }] });
+  await projector.goto(new URL(`#lecture=named&steps=${own}`, forYou).href);
+  await expect(projector.getByText('Can S1 win?').first()).toBeVisible();
+  await projector.getByRole('button', { name: 'Ask the class' }).click();
+  await expect(phone.getByRole('heading', { name: 'Can S1 win?' })).toBeVisible();
+  await expect(phone.locator('.class__stage [data-server]')).toHaveCount(3);
+  await phone.getByRole('button', { name: 'B. Never' }).click();
+  await expect(projector.getByText('1 of 1 answered')).toBeVisible();
+  await projector.keyboard.press('PageDown');
+  await expect(projector.locator('.hall__bars')).toBeVisible();
+  await projector.keyboard.press('PageDown');
+  await expect(phone.getByText('You were right.')).toBeVisible();
+  await expect(phone.locator('.class__stage').getByText('term 3').first()).toBeVisible();
+  await projector.goto(forYou);
+  const download = projector.waitForEvent('download');
+  await projector.getByRole('button', { name: 'Save all answers as CSV' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('Can S1 win?,1,1,,B. Never,yes');
+  // Phones follow the lecture, whatever the protocol.
+  await projector.goto(new URL('#lecture=paxos&cue=end', forYou).href);
+  await expect(phone.getByText(/^no\. \d/).first()).toBeVisible();
+  // A prediction of the tour is a poll, below the projector's picture and sentence.
+  await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
+  await expect(phone.locator('.class__sentence')).toContainText('S3 asks for a vote');
+  await projector.getByRole('button', { name: 'Ask the class' }).click();
+  await expect(phone.getByRole('heading', { name: 'Will S2 vote for it?' })).toBeVisible();
+  await projector.goto(forYou);
+  await projector.getByRole('link', { name: 'Let groups be the servers' }).click();
+  await expect(projector.getByRole('button', { name: 'Start', exact: true })).toBeVisible();
+  await projector.reload();
+  await phone.getByRole('button', { name: 'S4', exact: true }).click();
+  await expect(projector.getByText('S4: 1 phone')).toBeVisible();
+  await projector.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(phone.getByRole('heading', { name: 'Your election timer has run out.' })).toBeVisible();
+  await phone.getByRole('button', { name: 'Start an election' }).click();
+  // The others follow Raft, so S4 is asked next what its votes are worth.
+  await expect(projector.getByText('Before this, S4 was right.')).toBeVisible();
+  // While a question is open, neither an earlier answer nor the explanation gives it away.
+  await expect(projector.locator('.server__last, .why__sentence')).toHaveCount(0);
+  await phone.getByRole('button', { name: 'I lead' }).click();
+  await expect(projector.getByText(/S4: “I lead”|Before this, S4 made a mistake/)).toBeVisible();
+  stop();
+  for (const page of [projector, phone]) await expect(page.getByText('The class’s server is away.')).toBeVisible();
+  await phone.close();
+  await context.close();
 });

@@ -1,11 +1,12 @@
 /** WebKit lays some boxes out differently, but only in a page that loads at a phone's size: resizing hides it. */
 
 import { writeFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
 import { TOURS } from '../src/lessons/tours/catalogue.ts';
 import { PAGES } from './all-pages.ts';
 import { openWebKit } from './browser-engines.ts';
+import { test } from './class-fixture.ts';
 
 const SERVER = '.server-body';
 
@@ -62,6 +63,30 @@ test('in WebKit at 390 × 664, every kind of page, embed and figure draws its se
       await softly.poll(() => tab.evaluate(`(${faultsOnPhone})(${JSON.stringify(sign)})`), address).toEqual([]);
       writeFileSync(info.outputPath(`${address.replace(/\W+/g, '_')}.png`), await tab.screenshot());
     }
+  } finally {
+    await tab.close();
+  }
+});
+
+test('in WebKit at 390 × 664, a phone in a class draws the step and the poll', async ({ page, classServer }, info) => {
+  const tab = await openWebKit();
+  if (tab === null) return test.skip(true, 'WebKit is not installed.');
+  const expectDrawn = async (name: string, sign: string) => {
+    await expect.poll(() => tab.evaluate(`(${faultsOnPhone})('${sign} ${SERVER}')`), name).toEqual([]);
+    writeFileSync(info.outputPath(`${name}.png`), await tab.screenshot());
+  };
+  try {
+    await page.goto(classServer.forYou);
+    await expect(page.getByText('Nobody is in the room yet')).toBeVisible();
+    await page.goto(new URL('#lecture=tour&cue=lacks', classServer.forYou).href);
+    // Only a page of the same origin can look into the frame.
+    await tab.goto(new URL('embed.html', classServer.forPhones).href);
+    await tab.evaluate(
+      `document.body.innerHTML = '<iframe width=390 height=664 src="${classServer.forPhones}"></iframe>'`,
+    );
+    await expectDrawn('step', '.class__sentence');
+    await page.getByRole('button', { name: 'Ask the class' }).click();
+    await expectDrawn('poll', '.class__own');
   } finally {
     await tab.close();
   }
