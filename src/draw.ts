@@ -53,7 +53,10 @@ function prepare(text: string, { theme = 'auto', width, language = 'en' }: DrawO
   if (!compiled.ok) throw new RangeError(texts.errors.error(compiled.error));
   const lesson = compiled.value;
   const steps = stepsOfFigure(lesson);
-  const stillOf = (step: TextStep, sentence = ''): Still => ({ ...stillOfFigure(step, steps), sentence });
+  const stillOf = (step: TextStep, sentence = ''): Still => ({
+    ...stillOfFigure(step, steps, options.texts),
+    sentence,
+  });
   const options = { texts: figureWordsFor(lesson, texts).stage, theme, width, title: lesson.title };
   return { steps, stillOf, options, noStep: (step: string) => texts.noStep(step, steps[steps.length - 1].number) };
 }

@@ -18,7 +18,7 @@ import { StageDrawing } from '../picture/stage/Stage';
 import { stagePicture } from '../picture/stage/stage-picture';
 import { browserAnimationFrames } from '../steps/animation-clock';
 import type { TextStep } from '../steps/scenario-steps';
-import { stillOfStep } from '../steps/step-stage';
+import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
 import { violationAt } from '../steps/violation-at';
 import { useSize } from '../ui/useSize';
 import { FigureButtons } from './FigureButtons';
@@ -122,6 +122,9 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
       aria-label={lesson.title ?? texts.stage.name}
       onKeyDown={onKeyDown}
     >
+      {player.steps.some((one) => ruleOffNoteOf(one, texts.stage)) && (
+        <p className="figure__off">{ruleOffNoteOf(step, texts.stage)}</p>
+      )}
       <FigureStage {...{ player, texts, height, isOnSlide }} {...(sandbox && { selected, onSelect: setSelected })} />
       <FigureCaption steps={player.steps} step={step} isLive={!isLooping} texts={texts} />
       <FigureButtons {...{ player, state, selected, base, texts, isSteppedByDeck }} />

@@ -1,11 +1,12 @@
 /** Stills of the stage as a file: cut to what is drawn, without heading or footer. */
+import type { ReactNode } from 'react';
 import type { Violation } from '../engine/invariants/safety-property';
-import { type Box, estimateTextWidth } from '../picture/primitives/geometry';
+import { type Box, estimateTextWidth, type Size } from '../picture/primitives/geometry';
 import { boxAround } from '../picture/primitives/label-placer';
 import { viewBoxOf } from '../picture/stage/camera';
 import { logBoxes } from '../picture/stage/free-space';
 import { MarkView } from '../picture/stage/MarkView';
-import type { Mark } from '../picture/stage/marks';
+import type { Mark, TextMark } from '../picture/stage/marks';
 import { isolationWallRadius } from '../picture/stage/partition-walls';
 import { stagePicture } from '../picture/stage/stage-picture';
 import type { StageTexts } from '../picture/stage/stage-types';
@@ -17,6 +18,8 @@ export interface Still extends StageMoment {
   readonly broken: Violation<string> | null;
   /** Written below it. Without one, nothing recedes: nobody could tell why. */
   readonly sentence?: string;
+  /** Written above it. */
+  readonly warning?: string;
   /** In a film: how far it has come from the still before. */
   readonly move?: StageMove | null;
 }
@@ -83,7 +86,7 @@ function around(boxes: readonly Box[]): Box {
 }
 
 /** Breaks at spaces, and before Chinese characters. */
-function linesOf(sentence: string, width: number): string[] {
+export function linesOf(sentence: string, width: number): string[] {
   const lines: string[] = [];
   for (const paragraph of sentence.match(/.+/g) ?? []) {
     lines.push('');
@@ -94,6 +97,15 @@ function linesOf(sentence: string, width: number): string[] {
   }
   return lines.map((line) => line.trim());
 }
+
+/** A line of words beside the stage. `y` is its baseline. */
+export function lineAt(x: number, y: number, text: string, style?: Partial<TextMark>): TextMark {
+  const usual = { font: SENTENCE.font, anchor: 'start', look: 'plain', layer: 0, opacity: 1 } as const;
+  return { type: 'text', key: `line ${x} ${y}`, text, x, y, ...usual, ...style };
+}
+
+const warningAt = (x: number, y: number, { warning }: Still) =>
+  warning ? [lineAt(x + MARGIN, y, warning, { look: 'fault' })] : [];
 
 function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
   const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement);
@@ -109,7 +121,8 @@ function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
   const boxes = closeUp
     ? [{ x: 0, y: 0, ...layout.size }]
     : [...marks.flatMap(boxesOf), ...enclosed, ...logBoxes(layout)];
-  return { still, marks, closeUp, box: around(boxes) };
+  const { x, y } = around(boxes);
+  return { still, marks, closeUp, box: around([...boxes, ...warningAt(x, y - MARGIN, still).flatMap(boxesOf)]) };
 }
 
 type Panel = ReturnType<typeof layOut>;
@@ -148,25 +161,19 @@ function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
   return panels.map((panel) => ({ ...panel, box }));
 }
 
-const viewsOf = (marks: readonly Mark[]) =>
+export const viewsOf = (marks: readonly Mark[]) =>
   marks.map((mark) => <MarkView key={mark.key} mark={mark} isSelected={false} reach="none" />);
 
-function drawPanels(
-  panels: readonly Panel[],
-  { texts, theme, title, hasBackground }: DrawingOptions,
-  leastHeight = 0,
-): Drawing {
+function drawPanels(panels: readonly Panel[], options: DrawingOptions, leastHeight = 0): Drawing {
   const { width } = panels[0].box;
   let height = -SENTENCE.gap;
-  const drawn = panels.map(({ still: { sentence }, marks, closeUp, box }) => {
+  const drawn = panels.map(({ still, marks, closeUp, box }) => {
     const top = height + SENTENCE.gap;
-    const lines = linesOf(sentence ?? '', width - 2 * MARGIN);
+    const lines = linesOf(still.sentence ?? '', width - 2 * MARGIN);
     height = top + box.height + heightOfLines(lines.length);
-    const said = lines.map((text, i): Mark => {
-      const place = { x: box.x + MARGIN, y: box.y + box.height + SENTENCE.font + i * SENTENCE.leading };
-      const look = { font: SENTENCE.font, anchor: 'start', look: 'plain', layer: 0, opacity: 1 } as const;
-      return { type: 'text', key: `sentence ${i}`, text, ...place, ...look };
-    });
+    const said = lines.map((text, i) =>
+      lineAt(box.x + MARGIN, box.y + box.height + SENTENCE.font + i * SENTENCE.leading, text),
+    );
     return (
       <g key={top} transform={`translate(${-box.x} ${top - box.y})`}>
         {closeUp === null ? (
@@ -177,19 +184,28 @@ function drawPanels(
             {viewsOf(marks)}
           </svg>
         )}
-        {viewsOf(said)}
+        {viewsOf([...warningAt(box.x, box.y + SENTENCE.leading, still), ...said])}
       </g>
     );
   });
-  height = Math.max(height, leastHeight);
+  const { marks } = panels[panels.length - 1];
+  return fileOf(drawn, { width, height: Math.max(height, leastHeight), marks, view: panels[0].still.view }, options);
+}
+
+/** `marks` describe the picture to screen readers. */
+export function fileOf(
+  drawn: ReactNode,
+  { width, height, marks, view }: Size & Pick<Panel, 'marks'> & Pick<Still, 'view'>,
+  { texts, theme, title, hasBackground }: DrawingOptions,
+): Drawing {
   const background = <rect {...{ width, height }} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
   const content = [(hasBackground || theme === 'auto') && background, drawn];
-  const described = panels[panels.length - 1].marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []));
+  const described = marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []));
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${FONTS}">`,
     `<title>${escapeXml(title ?? texts.name)}</title>`,
     `<desc>${escapeXml(described.join('\n'))}</desc>`,
-    svgMarkup(content, ['stage-svg', `is-${panels[0].still.view.arrangement}`], theme),
+    svgMarkup(content, ['stage-svg', `is-${view.arrangement}`], theme),
     '</svg>\n',
   ];
   return { svg: svg.join('\n'), width, height };

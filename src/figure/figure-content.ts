@@ -1,10 +1,11 @@
 import type { CompiledScenario, Lesson } from '../engine/scenario-text';
 import { type FigureWords, figureTextsIn } from '../i18n/figure-texts';
+import type { StageTexts } from '../picture/stage/stage-types';
 import type { Arrangement } from '../picture/stage/stage-view';
 import { voiceOf } from '../steps/lesson-voice';
 import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
 import { SILENCE, type StepPicture } from '../steps/step';
-import { stillOfStep } from '../steps/step-stage';
+import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
 import { violationAt } from '../steps/violation-at';
 
 /** The width of a figure that cannot be measured: on a server, or in a file. */
@@ -31,16 +32,16 @@ export function stageHeightOf(servers: number, arrangement: Arrangement): number
   return servers > 5 ? 480 : servers > 3 ? 400 : 320;
 }
 
-export function stillOfFigure(step: TextStep, steps: readonly TextStep[]) {
+export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts: StageTexts) {
   const still = stillOfStep(step, steps);
-  return { ...still, broken: violationAt(still.trace, still.time) };
+  return { ...still, broken: violationAt(still.trace, still.time), warning: ruleOffNoteOf(step, texts) };
 }
 
 /** The sentence of a step, or its question with a line for each answer. */
-export const wordsOf = ({ sentence, question }: TextStep): string =>
-  [sentence.text, question?.sentence?.text ?? [], (question?.options ?? []).map(({ text }) => `○ ${text}`)]
-    .flat()
-    .join('\n');
+export function wordsOf({ sentence, question }: TextStep, isAnswered = false): string {
+  const options = (question?.options ?? []).map(({ text, correct }) => `${isAnswered && correct ? '✓' : '○'} ${text}`);
+  return [sentence.text, question?.sentence?.text ?? [], options].flat().join('\n');
+}
 
 /** A text that names its language goes before the page around it. */
 export function figureWordsFor(lesson: Lesson, usual: FigureWords): FigureWords {

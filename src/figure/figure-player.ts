@@ -6,7 +6,7 @@ import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/s
 import { toldStepIndex } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { stageMoveOf, viewOfStep } from '../steps/step-stage';
-import { stepsOfFigure } from './figure-content';
+import { stepsOfFigure, wordsOf } from './figure-content';
 import { stepAfterAction } from './reader-action';
 
 export interface FigureState {
@@ -24,8 +24,7 @@ export type FigurePicture = StageMoment & { readonly move: StageMove | null; rea
 export type FigureEnvironment = Omit<StandaloneEnvironment, 'isHidden' | 'onVisibility'>;
 
 /** How long a loop stays on a step, in real milliseconds: time to read its sentence, and to see the end. */
-export const holdOf = ({ sentence }: TextStep, isLast: boolean) =>
-  700 + 40 * sentence.text.length + (isLast ? 1500 : 0);
+export const holdOf = (step: TextStep, isLast: boolean) => 700 + 40 * wordsOf(step).length + (isLast ? 1500 : 0);
 
 export class FigurePlayer {
   readonly steps: readonly TextStep[];

@@ -18,7 +18,7 @@ function columnsFor(count: number, picture: number): number {
 /** Draws steps into a box. It does without React, which need not have rendered by the time the browser prints. */
 export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: readonly TextStep[], texts: StageTexts) {
   const drawings = drawEachStill(
-    shown.map((step) => stillOfFigure(step, all)),
+    shown.map((step) => stillOfFigure(step, all, texts)),
     { texts, theme: 'light' },
   );
   const { width, height } = drawings[0];

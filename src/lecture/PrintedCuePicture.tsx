@@ -5,7 +5,7 @@ import { useTexts } from '../i18n';
 import { ChapterFigures } from '../learn/chapter/ChapterFigures';
 import { StageDrawing, type StageProps } from '../picture/stage/Stage';
 import { type StepMotion, showsStage } from '../steps/step';
-import { stageMoveOf, stillOfStep } from '../steps/step-stage';
+import { ruleOffNoteOf, stageMoveOf, stillOfStep } from '../steps/step-stage';
 import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
 import type { LectureCue } from './plan/lecture-plan';
@@ -50,7 +50,7 @@ function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
     );
   }
   const broken = cue.showsFaults && cue.voice ? violationAt(still.trace, still.time) : null;
-  const isRuleOff = cue.showsFaults && cue.run.config.options.off.length > 0;
+  const note = cue.showsFaults && ruleOffNoteOf(cue, stage);
   const scale = Math.min(1, width / LEAST_WIDTH);
   return (
     <div className="handout__picture" aria-hidden="true" inert>
@@ -58,10 +58,10 @@ function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
         {...still}
         broken={broken}
         texts={stage}
-        size={{ width, height: Math.round(width * HEIGHT_BY_WIDTH) - (isRuleOff ? NOTE_HEIGHT : 0) }}
+        size={{ width, height: Math.round(width * HEIGHT_BY_WIDTH) - (note ? NOTE_HEIGHT : 0) }}
         scale={scale}
       />
-      {isRuleOff && <span className="handout__off">{cue.voice?.labels['rule-off'] ?? stage.labels['rule-off']}</span>}
+      {note && <span className="handout__off">{note}</span>}
     </div>
   );
 }

@@ -60,7 +60,7 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
     src: `data:image/svg+xml,${encodeURIComponent(svg)}`,
     alt: title ?? texts.stage.name,
   });
-  const sentences = steps.map(wordsOf).filter((words) => words !== '');
+  const sentences = steps.map((step) => wordsOf(step)).filter((words) => words !== '');
   return {
     element: element(
       'raftarium-figure',

@@ -1,8 +1,10 @@
 /** What the stage shows of a step, and of the move to it. */
+
 import { protocolKitOf } from '../engine/protocols/kit-registry';
 import { type AnyRun, type Microseconds, runOfRaftGroup } from '../engine/sim';
 import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
+import type { StageTexts } from '../picture/stage/stage-types';
 import type { StageMoment, StageMove, StageView } from '../picture/stage/stage-view';
 import type { Step, StepMotion, StepPicture } from './step';
 
@@ -66,3 +68,7 @@ export function stageMoveOf({ from, to, lead, settle }: StepMotion, steps: reado
   const before = { trace: isSameRun ? trace : traceOfStep(from), time: from.time, view: viewOfStep(from, steps) };
   return { from: before, until: to.time, lead, settle };
 }
+
+/** Without it, a scene with a rule off would pass for Raft. Empty if all rules are on. */
+export const ruleOffNoteOf = ({ run, voice }: Step, { labels }: StageTexts): string =>
+  run.config.options.off.length === 0 ? '' : (voice?.labels['rule-off'] ?? labels['rule-off']);

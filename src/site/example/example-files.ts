@@ -33,12 +33,12 @@ export async function exampleFile(
   if (format === 'png') {
     const steps = stepsOfFigure(lesson);
     const shown = steps.findLast((step) => step.run === run && step.time <= time) ?? steps[0];
-    const { svg, width, height } = drawStills([stillOfFigure(shown, steps)], look);
+    const { svg, width, height } = drawStills([stillOfFigure(shown, steps, texts)], look);
     const blob = await svgToPng(svg, width, height, 2);
     if (blob === null) throw new Error('The browser has drawn nothing.');
     return { blob, ending: 'png' };
   }
-  const frames = framesOfFigure(lesson, FILMS[format].frameMs);
+  const frames = framesOfFigure(lesson, FILMS[format].frameMs, texts);
   const { frame, ...size } = drawFrames(frames, look);
   const job = { ...size, ...FILMS[format], count: frames.length, frame: async (n: number) => frame(n), progress };
   if (format === 'video') return renderVideo(job);
