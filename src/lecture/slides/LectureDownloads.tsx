@@ -1,9 +1,11 @@
 /** Downloads of a lecture: slides for reveal.js, pictures for other programs, and a video. */
-import { useEffect, useRef, useState } from 'react';
+
+import { useRef, useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
 import { slidesAddress } from '../../store/route';
-import { canEncodeVideo, renderVideo } from '../../tools/export/render-video';
+import { canEncodeVideo, renderVideo, type VideoJob } from '../../tools/export/render-video';
+import { useExportJob } from '../../tools/export/useExportJob';
 import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
 import { Button, Checkbox, Icon } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -16,6 +18,8 @@ import { lectureVideoClipsOf } from './lecture-video-clips';
 import { withoutAnyNotes } from './reveal-deck';
 import { SLIDE_PIXEL_RATIO, SlidePicture } from './SlidePicture';
 import { zipRevealDeck, zipSlideImages } from './zip-slides';
+
+type Download = 'slides' | 'pictures' | 'film';
 
 interface Shot {
   readonly cue: LectureCue;
@@ -39,27 +43,18 @@ export function LectureDownloads({ address }: { readonly address: string }) {
   const [said, say] = useState('');
   // The notes of a chapter are ours; those of a lecture may be private.
   const [withNotes, setWithNotes] = useState(() => parseLectureAddress(address)?.source.type === 'chapter');
-  const [isBusy, setBusy] = useState(false);
-  const [isFilming, setFilming] = useState(false);
-  /** False once the video export, which takes minutes, is cancelled. */
-  const isWanted = useRef(false);
-  useEffect(
-    () => () => {
-      isWanted.current = false;
-    },
-    [],
-  );
+  const { running, start, cancel } = useExportJob<Download>();
+  const isBusy = running !== null;
   const draw = async (parts: Omit<Shot, 'done'>, scale = SLIDE_PIXEL_RATIO) => {
     await new Promise<void>((done) => setShot({ ...parts, done }));
     if (cueNeedsFullWidth(parts.cue)) await new Promise((done) => setTimeout(done, SETTLED));
     if (studio.current === null) throw new Error('The page was left.');
     return pngOfElement(studio.current, scale);
   };
-  const film = async ({ title, cues }: LecturePlan) => {
+  const film = async ({ title, cues }: LecturePlan, progress: VideoJob['progress']) => {
     const shots = lectureVideoClipsOf(cues);
     const frames = shots.flatMap(({ frames }, i) => Array<number>(frames).fill(i));
     let drawn: { readonly shot: number; readonly picture: Uint8Array } | null = null;
-    isWanted.current = true;
     const made = await renderVideo({
       ...FILM,
       count: frames.length,
@@ -71,21 +66,18 @@ export function LectureDownloads({ address }: { readonly address: string }) {
         }
         return drawn.picture;
       },
-      progress: (part) => {
-        say(texts.filming(Math.round(part * 100)));
-        return isWanted.current;
-      },
+      progress,
     });
     if (made !== null) downloadBlobWithSafeName(made.blob, title, made.ending);
     say(made === null ? '' : made.ending.endsWith('zip') ? texts.framesMade(VIDEO_FRAME_MS) : texts.filmMade);
   };
-  const make = async (what: 'slides' | 'pictures' | 'film') => {
+  const make = async (what: Download, progress: VideoJob['progress']) => {
     const source = parseLectureAddress(address);
     const links = await importLinkCodec();
     const loaded = source === null ? null : await loadLecturePlan(source, all, links);
     if (loaded === null) throw new Error('There is no such lecture.');
     const { plan } = loaded;
-    if (what === 'film') return film(plan);
+    if (what === 'film') return film(plan, progress);
     const pictures: Uint8Array[] = [];
     for (const [i, cue] of plan.cues.entries()) {
       say(texts.making(i + 1, plan.cues.length));
@@ -98,17 +90,11 @@ export function LectureDownloads({ address }: { readonly address: string }) {
     const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
     say(deck === null ? texts.picturesMade : `${deck.isLive ? texts.slidesMade : texts.slidesStill} ${aboutNotes}`);
   };
-  const begin = (what: 'slides' | 'pictures' | 'film') => {
+  const begin = (what: Download) => {
     if (isBusy) return;
-    setBusy(true);
-    setFilming(what === 'film');
-    make(what)
-      .catch(() => say(texts.notMade))
-      .finally(() => {
-        setBusy(false);
-        setFilming(false);
-        setShot(null);
-      });
+    say('');
+    const fail = () => say(texts.notMade);
+    void start(what, (progress) => make(what, progress), fail);
   };
   return (
     <>
@@ -122,14 +108,8 @@ export function LectureDownloads({ address }: { readonly address: string }) {
         <a className="button" href={slidesAddress(address)}>
           {texts.pdf}
         </a>
-        {isFilming ? (
-          <Button
-            onClick={() => {
-              isWanted.current = false;
-            }}
-          >
-            {texts.stopFilm}
-          </Button>
+        {running?.kind === 'film' ? (
+          <Button onClick={cancel}>{texts.stopFilm}</Button>
         ) : (
           <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('film')}>
             {canEncodeVideo() ? texts.film : texts.frames}
@@ -138,7 +118,7 @@ export function LectureDownloads({ address }: { readonly address: string }) {
         <Checkbox label={texts.withNotes} checked={withNotes} onChange={setWithNotes} />
       </div>
       <p className="take-away" role="status">
-        {said || texts.slidesAbout}
+        {running?.kind === 'film' ? texts.filming(Math.round(running.part * 100)) : said || texts.slidesAbout}
       </p>
       {canEncodeVideo() ? null : <p className="take-away">{texts.cannotRecord}</p>}
       {shot === null ? null : (

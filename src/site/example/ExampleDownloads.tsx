@@ -1,7 +1,8 @@
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { Lesson } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
+import { useExportJob } from '../../tools/export/useExportJob';
 import { Button } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import type { ExampleFormat } from './example-files';
@@ -11,41 +12,28 @@ export function ExampleDownloads({ whole }: { readonly whole: Lesson | null }) {
   const store = useAppStore();
   const { stage } = useTexts();
   const words = useTexts(EXAMPLE_TEXTS).downloads;
-  const [making, setMaking] = useState<{ readonly format: ExampleFormat; readonly part: number } | null>(null);
+  const { running, start, cancel } = useExportJob<ExampleFormat>();
   const [hasFailed, setFailed] = useState(false);
-  const job = useRef<AbortController | null>(null);
-  useEffect(() => () => job.current?.abort(), []);
-
-  const download = async (format: ExampleFormat) => {
-    job.current?.abort();
+  const download = (format: ExampleFormat) => {
     setFailed(false);
-    if (whole === null || making?.format === format) return setMaking(null);
-    job.current = new AbortController();
-    const { signal } = job.current;
-    const progress = (part: number) => {
-      if (!signal.aborted) setMaking({ format, part });
-      return !signal.aborted;
-    };
-    progress(0);
-    try {
+    if (whole === null || running?.kind === format) return cancel();
+    const make = async (progress: (part: number) => boolean) => {
       const { exampleFile } = await import('./example-files');
       const { run } = store.getState().session;
       const file = await exampleFile(whole, format, { texts: stage, run, time: store.time(), progress });
-      if (file !== null && !signal.aborted) downloadBlobWithSafeName(file.blob, whole.title || 'example', file.ending);
-    } catch {
-      setFailed(true);
-    }
-    if (!signal.aborted) setMaking(null);
+      if (file !== null && progress(1)) downloadBlobWithSafeName(file.blob, whole.title || 'example', file.ending);
+    };
+    return start(format, make, () => setFailed(true));
   };
   return (
     <div className="wrap">
       <span className="quiet">{words.title}</span>
       {(['png', 'gif', 'video'] as const).map((format) => (
         <Button key={format} disabled={whole === null} onClick={() => download(format)}>
-          {making?.format === format ? words.cancel : words[format]}
+          {running?.kind === format ? words.cancel : words[format]}
         </Button>
       ))}
-      {making === null ? null : <progress aria-label={words[making.format]} max={1} value={making.part} />}
+      {running === null ? null : <progress aria-label={words[running.kind]} max={1} value={running.part} />}
       {hasFailed ? <p role="alert">{words.failed}</p> : null}
     </div>
   );

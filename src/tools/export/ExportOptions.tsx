@@ -1,5 +1,5 @@
 import './share.css';
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
 import { findProtocolViolations } from '../../engine/protocols/find-violations';
 import { formatLinkTime } from '../../engine/share/link-time-format';
@@ -8,6 +8,7 @@ import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Trace } from '../../engine/trace/trace-types';
 import { drawInstant } from '../../figure/draw-instant';
+import type { Drawing, DrawingOptions } from '../../figure/draw-stills';
 import {
   DIALOG_TEXTS,
   formatInstant,
@@ -32,14 +33,10 @@ import {
   type ClipboardFormat,
   formatForClipboard,
 } from './clipboard-formats';
-import {
-  EXPORT_IMAGE_SIZE,
-  type ExportCaption,
-  OffscreenRenderer,
-  type OffscreenRendererHandle,
-} from './OffscreenRenderer';
-import { canEncodeVideo, type RenderedVideo, renderVideo } from './render-video';
+import { drawCaptioned, EXPORT_IMAGE_SIZE } from './draw-captioned';
+import { canEncodeVideo, renderVideo, type VideoJob } from './render-video';
 import { svgToPng } from './svg-file';
+import { useExportJob } from './useExportJob';
 import { MAX_VIDEO_FRAMES, VIDEO_FRAME_MS, videoFrameTimes, videoFrameTimesUpTo } from './video-frame-times';
 
 export interface ExportOptionsProps {
@@ -49,12 +46,10 @@ export interface ExportOptionsProps {
 
 /** Exports the instant as text, embed, Markdown, picture or video. */
 export function ExportOptions({ address }: ExportOptionsProps) {
-  const renderer = useRef<OffscreenRendererHandle>(null);
   return (
     <>
       <TextCopies address={address} />
-      <Pictures renderer={renderer} address={address} />
-      <OffscreenRenderer ref={renderer} />
+      <Pictures address={address} />
     </>
   );
 }
@@ -141,11 +136,7 @@ function TextCopies({ address }: ExportOptionsProps) {
   );
 }
 
-interface PicturesProps extends ExportOptionsProps {
-  readonly renderer: RefObject<OffscreenRendererHandle | null>;
-}
-
-function Pictures({ renderer, address }: PicturesProps) {
+function Pictures({ address }: ExportOptionsProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const title = useTitle();
@@ -165,32 +156,35 @@ function Pictures({ renderer, address }: PicturesProps) {
       off: off.length === 0 ? '' : rulesOff(off),
     };
   };
+  /** A PNG or a video cannot adapt to its viewer, so it has the theme of the page. */
+  const lookOf = (adapts: boolean): DrawingOptions => {
+    const theme = adapts ? 'auto' : document.documentElement.dataset.theme === 'light' ? 'light' : 'dark';
+    return { texts: stage, theme, hasBackground: true };
+  };
   const prepare: FilmingProps['prepare'] = async (trace, until) => {
     const violations = await findProtocolViolations(trace.run, until);
     const view = pictureOfRun(trace.run);
     return (time, since) => {
       const broken = latestViolationOf(violations, time);
-      const caption: ExportCaption = {
+      const caption = {
         title: title(time),
         sentence: sentence(trace, time),
         ...warningsAt(trace, time, broken),
         foot: place === '' ? shown : `${shown}&t=${formatLinkTime(time)}`,
       };
       const move = since === undefined ? null : { from: { trace, time: since, view }, lead: 1, settle: 0 };
-      return renderer.current?.draw({ trace, time, view, move, broken }, caption) ?? Promise.resolve('');
+      return drawCaptioned({ trace, time, view, move, broken }, caption, lookOf(false));
     };
   };
-  /** A PNG cannot adapt to its viewer, so it has the theme of the page. */
   const draw = async (adapts: boolean) => {
     const { trace } = store.getState().session;
     const time = store.time();
-    if (isCaptioned) return { ...EXPORT_IMAGE_SIZE, svg: await (await prepare(trace, time))(time) };
+    if (isCaptioned) return (await prepare(trace, time))(time);
     const broken = latestViolationOf(await findProtocolViolations(trace.run, time), time);
     const warnings = Object.values(warningsAt(trace, time, broken))
       .join(' ')
       .trim();
-    const theme = adapts ? 'auto' : document.documentElement.dataset.theme === 'light' ? 'light' : 'dark';
-    return drawInstant({ trace, time, broken, sentence: warnings }, { texts: stage, theme, hasBackground: true });
+    return drawInstant({ trace, time, broken, sentence: warnings }, lookOf(adapts));
   };
   const saveSvg = async () => saveFile(store, new Blob([(await draw(true)).svg], { type: 'image/svg+xml' }), 'svg');
   const savePng = async () => {
@@ -210,11 +204,7 @@ function Pictures({ renderer, address }: PicturesProps) {
           PNG
         </Button>
       </div>
-      <VideoExport
-        prepare={prepare}
-        trace={() => createLookaheadTrace(store.getState().session.trace)}
-        onFilm={(blob, ending) => saveFile(store, blob, ending)}
-      />
+      <VideoExport prepare={prepare} />
     </section>
   );
 }
@@ -226,48 +216,29 @@ function saveFile(store: AppStore, blob: Blob | null, ending: string): void {
 }
 
 interface FilmingProps {
-  /** A copy of the trace, because the original may grow. */
-  readonly trace: () => Trace;
   /** Returns what draws the instants of a run up to this one. `since`: the start of a film. */
-  readonly prepare: (trace: Trace, until: number) => Promise<(time: number, since?: number) => Promise<string>>;
-  readonly onFilm: (blob: Blob, ending: RenderedVideo['ending']) => void;
+  readonly prepare: (trace: Trace, until: number) => Promise<(time: number, since?: number) => Drawing>;
 }
 
 /** Renders a short video, with progress and a way to cancel. */
-function VideoExport({ trace: copy, prepare, onFilm }: FilmingProps) {
+function VideoExport({ prepare }: FilmingProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const hasLoop = useAppState(({ playback }) => playback.loop?.to != null);
-  const [part, setPart] = useState<number | null>(null);
-  const wanted = useRef(false);
-  useEffect(
-    () => () => {
-      wanted.current = false;
-    },
-    [],
-  );
-  const make = async (timesOf: typeof videoFrameTimes) => {
+  const { running, start, cancel } = useExportJob<'film'>();
+  const film = (timesOf: typeof videoFrameTimes) => async (progress: VideoJob['progress']) => {
     store.pause();
-    wanted.current = true;
-    setPart(0);
-    const trace = copy();
+    // A copy, because the original may grow.
+    const trace = createLookaheadTrace(store.getState().session.trace);
     const times = timesOf(trace, store.time(), store.getState().playback);
-    const drawing = prepare(trace, Math.max(...times));
-    const film = await renderVideo({
-      ...EXPORT_IMAGE_SIZE,
-      count: times.length,
-      frame: async (n) => (await drawing)(times[n], times[0]),
-      progress: (done) => {
-        if (wanted.current) setPart(done);
-        return wanted.current;
-      },
-    }).catch(() => null);
-    if (film !== null) onFilm(film.blob, film.ending);
-    else if (wanted.current) store.notify({ type: 'notSaved' });
-    wanted.current = false;
-    setPart(null);
+    const draw = await prepare(trace, Math.max(...times));
+    const frame = async (n: number) => draw(times[n], times[0]).svg;
+    const made = await renderVideo({ ...EXPORT_IMAGE_SIZE, count: times.length, frame, progress });
+    if (made !== null) saveFile(store, made.blob, made.ending);
   };
-  if (part === null) {
+  const make = (timesOf: typeof videoFrameTimes) =>
+    start('film', film(timesOf), () => store.notify({ type: 'notSaved' }));
+  if (running === null) {
     return (
       <>
         <p>{texts.filmHint((MAX_VIDEO_FRAMES * VIDEO_FRAME_MS) / 1000)}</p>
@@ -283,18 +254,13 @@ function VideoExport({ trace: copy, prepare, onFilm }: FilmingProps) {
       </>
     );
   }
+  const { part } = running;
   return (
     <div className="filming">
       <label>
         {texts.filming} <progress max={1} value={part} /> {formatPercent(Math.round(part * 100) * 10_000)}
       </label>
-      <Button
-        onClick={() => {
-          wanted.current = false;
-        }}
-      >
-        {texts.cancel}
-      </Button>
+      <Button onClick={cancel}>{texts.cancel}</Button>
       <p>{texts.keepOpen}</p>
     </div>
   );

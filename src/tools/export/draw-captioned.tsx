@@ -1,0 +1,29 @@
+/** An instant at the size of a video, with words around it. */
+import { type DrawingOptions, fileOf, lineAt, linesOf, type Still, viewsOf } from '../../figure/draw-stills';
+import { stagePicture } from '../../picture/stage/stage-picture';
+
+export const EXPORT_IMAGE_SIZE = { width: 960, height: 540 } as const;
+
+const STAGE = { width: 920, height: 420 };
+const SIDE = 24;
+
+/** `off` names the disabled rules, `broken` a violation, and `foot` the source. */
+type Caption = Readonly<Record<'title' | 'sentence' | 'off' | 'broken' | 'foot', string>>;
+
+export function drawCaptioned(still: Still, { title, sentence, off, broken, foot }: Caption, options: DrawingOptions) {
+  const { width, height } = EXPORT_IMAGE_SIZE;
+  const { marks } = stagePicture(still, still.move ?? null, {
+    size: STAGE,
+    texts: options.texts,
+    broken: still.broken,
+  });
+  const stage = <g transform="translate(20 78)">{viewsOf(marks)}</g>;
+  const words = viewsOf([
+    lineAt(SIDE, 32, title, { font: 20, look: 'strong' }),
+    ...linesOf(sentence, width - 2 * SIDE).map((line, i) => lineAt(SIDE, 54 + 19 * i, line)),
+    lineAt(SIDE, height - 30, broken, { font: 13, look: 'fault' }),
+    lineAt(width - SIDE, height - 12, off, { font: 13, look: 'fault', anchor: 'end' }),
+    lineAt(SIDE, height - 12, foot, { font: 12, look: 'quiet' }),
+  ]);
+  return fileOf([stage, words], { width, height, marks, view: still.view }, { ...options, title });
+}
