@@ -316,6 +316,12 @@ test('a handout of long logs is printed at full size', async ({ page }) => {
   expect(await countPages(page, 'A4')).toBe(2);
 });
 
+test('no step of the tour is alone on a page of its handout', async ({ page }) => {
+  await page.goto('./#handout=tour');
+  await expect(page.locator('.handout__steps .stage-svg').last()).toBeVisible();
+  expect(await countPages(page, 'Letter')).toBeLessThanOrEqual(12);
+});
+
 test('exercises are printed two on a page, on any paper', async ({ page }) => {
   await page.goto('./#sheet');
   await expect(page.locator('.exercise .logs-table')).toHaveCount(8);

@@ -90,9 +90,19 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
     i === 0 || (cues[i - 1].isQuestion && (solutions || cues[i - 1].asks)) ? i : [],
   );
   const page = `${window.location.origin}${window.location.pathname}`;
-  const stepOf = (cue: LectureCue, i: number) => (
-    <li key={cue.id} className={cueNeedsFullWidth(cue) ? 'is-wide' : undefined} lang={cue.voice?.language}>
-      <PrintedCuePicture cue={cue} still={stills[i]} width={isSmall ? 216 : 284} />
+  const partOf = (first: number, end?: number) => {
+    const part = cues.slice(first, end);
+    // A step that would be alone on its page joins the row before it.
+    const hasStray = part.length > 1 && part.length % 6 === 1 && !notes && !part.some(cueNeedsFullWidth);
+    return part.map((cue, i) => stepOf(cue, first + i, isSmall || (hasStray && i >= part.length - 3)));
+  };
+  const stepOf = (cue: LectureCue, i: number, isThird: boolean) => (
+    <li
+      key={cue.id}
+      className={cueNeedsFullWidth(cue) ? 'is-wide' : isThird ? 'is-small' : undefined}
+      lang={cue.voice?.language}
+    >
+      <PrintedCuePicture cue={cue} still={stills[i]} width={isThird ? 216 : 284} />
       <CueWords cue={cue} number={!cue.continues && <b>{countLectureSteps(cues.slice(0, i + 1))} </b>} />
       <small>{notes ? withoutRepeatedNotes(cue, cues[i - 1]) : cue.source?.text}</small>
     </li>
@@ -147,8 +157,8 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
           </div>
         ) : (
           firsts.map((first, part) => (
-            <ol key={first} className={`handout__steps${isSmall ? ' is-small' : ''}`}>
-              {cues.slice(first, firsts[part + 1]).map((cue, i) => stepOf(cue, first + i))}
+            <ol key={first} className="handout__steps">
+              {partOf(first, firsts[part + 1])}
             </ol>
           ))
         )}
