@@ -21,7 +21,7 @@ import {
   useLectureState,
   useToldCue,
 } from './lecture-hooks';
-import { type PenStroke, type SlidePoint, slidePointUnderPointer } from './overlay-state';
+import { type PenStroke, slidePointUnderPointer } from './overlay-state';
 import type { LectureCue } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
 import { TextSlide } from './TextSlide';
@@ -107,28 +107,24 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   // Rows need the width, unless there are options to choose from.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
   const isWhole = isWide || !showsStage(cue);
-  if (cue.heading !== undefined) {
-    return (
-      <Overlays quiet={quiet}>
+  return (
+    <Overlays quiet={quiet}>
+      {cue.heading === undefined ? (
+        <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={cue.voice?.language}>
+          {showsStage(cue) ? (
+            <SlideStage />
+          ) : (
+            <div className="slide__figure">
+              <ChapterFigures step={cue} singleRow />
+            </div>
+          )}
+          <Caption quiet={quiet} />
+        </div>
+      ) : (
         <div className="slide__body" aria-live={quiet ? undefined : 'polite'}>
           <TextSlide cue={cue} />
         </div>
-        <SlideFooter quiet={quiet} />
-      </Overlays>
-    );
-  }
-  return (
-    <Overlays quiet={quiet}>
-      <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={cue.voice?.language}>
-        {showsStage(cue) ? (
-          <SlideStage />
-        ) : (
-          <div className="slide__figure">
-            <ChapterFigures step={cue} singleRow />
-          </div>
-        )}
-        <Caption quiet={quiet} />
-      </div>
+      )}
       <SlideFooter quiet={quiet} />
     </Overlays>
   );
@@ -136,11 +132,13 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
 
 /** The caption of the current cue, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
 function Caption({ quiet }: { readonly quiet: boolean }) {
-  const { explains } = useToldCue();
+  const { explains, voice } = useToldCue();
   const { improvised } = useLectureState();
   const { cue, isPast } = useCueOfShownCaption();
   const isWhy = explains || improvised;
   const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
+  // Our explanations are sentences, which no label translates.
+  if (isWhy && voice?.isForeign) return null;
   const choices =
     cue?.poll === undefined ? (
       <CueLines lines={cue?.lines} />
@@ -251,17 +249,13 @@ function Overlays({ quiet, children }: { readonly quiet: boolean; readonly child
           // biome-ignore lint/suspicious/noArrayIndexKey: strokes have no other identity.
           <path key={i} d={polylinePath(stroke)} />
         ))}
-        {laser === null ? null : <Dot at={laser} />}
+        {laser === null ? null : <circle className="slide__dot" cx={laser[0]} cy={laser[1]} r="9" />}
       </svg>
       {tool === null ? null : <Pad tool={tool} />}
       {show.qr ? <LectureQrOverlay /> : null}
       {show.black ? <BlackScreen quiet={quiet} /> : null}
     </div>
   );
-}
-
-function Dot({ at: [x, y] }: { readonly at: SlidePoint }) {
-  return <circle className="slide__dot" cx={x} cy={y} r="9" />;
 }
 
 /** Captures the pointer while a tool is active. */

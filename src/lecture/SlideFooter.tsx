@@ -23,7 +23,7 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
       <div className="slide__row">
         {quiet || isForeign ? null : <Keys />}
         <p className="slide__step">
-          {improvised ? <em>{words.improvised}</em> : null}
+          {improvised ? <em>{isForeign ? '✎' : words.improvised}</em> : null}
           {isNamed ? null : <span>{name}</span>}
           <span>{plan.title}</span>
           <strong>{isForeign ? `${number} / ${count}` : words.step(number, count)}</strong>

@@ -1,5 +1,7 @@
 /** React hooks for lectures: session, shortcuts, idle pointer, wake lock and title. */
+
 import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
+import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { lectureCommandForKey, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
 import { toggleFullScreen } from '../ui/full-screen';
@@ -60,6 +62,12 @@ export function useToldCue(): LectureCue {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
   return useAnnouncedCue() ?? plan.cues[place.index];
+}
+
+/** The props of the way out, which the hall sees whenever the pointer moves. */
+export function useLeaveProps({ plan }: LectureSession) {
+  const { leave } = useTexts(LECTURE_TEXTS);
+  return { className: 'lecture__leave', 'aria-label': leave, children: plan.cues[0].voice?.isForeign ? '✕' : leave };
 }
 
 const always = () => true;

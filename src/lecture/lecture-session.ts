@@ -24,6 +24,7 @@ import {
 import { cueIndexAt, type LectureCue, type LecturePlan, upgradeCueAddress } from './plan/lecture-plan';
 import type { StoreSync, WindowSync } from './sync';
 import type { PollTally } from './sync/class-messages';
+import { randomWindowId } from './sync/window-id';
 
 /** The state shared by all windows besides the position. */
 interface LectureOverlays {
@@ -68,6 +69,17 @@ export interface LectureEnvironment {
   /** Adds a listener for leaving or reloading the page; returns a function that removes it. */
   readonly onLeave: (listener: () => void) => () => void;
 }
+
+/** What the page and an embed have in common. */
+export const BROWSER_SERVICES: Pick<LectureEnvironment, 'hidden' | 'clock' | 'token' | 'onLeave'> = {
+  hidden: () => document.hidden,
+  clock: () => Date.now(),
+  token: randomWindowId,
+  onLeave: (listener) => {
+    window.addEventListener('pagehide', listener);
+    return () => window.removeEventListener('pagehide', listener);
+  },
+};
 
 export class LectureSession {
   readonly plan: LecturePlan;

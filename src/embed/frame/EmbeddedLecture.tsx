@@ -1,11 +1,16 @@
 /** A lecture in an embed, on the embed's store. */
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { type AnyRun, type Bookmark, withBookmarks } from '../../engine/sim';
-import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
+import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../i18n';
 import { useIdlePointer, useWakeLock } from '../../lecture/idle-hooks';
 import { LectureSlide } from '../../lecture/LectureSlide';
 import { type LectureAddress, parseLectureAddress } from '../../lecture/lecture-address';
-import { LecturePermissionsProvider, LectureSessionProvider, useLectureKeys } from '../../lecture/lecture-hooks';
+import {
+  LecturePermissionsProvider,
+  LectureSessionProvider,
+  useLeaveProps,
+  useLectureKeys,
+} from '../../lecture/lecture-hooks';
 import { type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
 import {
   cueIndexAt,
@@ -15,14 +20,8 @@ import {
 } from '../../lecture/plan/lecture-plan';
 import { type AppStore, importLinkCodec } from '../../store';
 import '../../lecture/lecture.css';
-
-export { LECTURE_SYNC_PARSERS } from '../../lecture/overlay-state';
-export { loadKeyMomentCues } from '../../lecture/plan/auto-captions';
-
 import { loadStoryPlan, planOfStory } from '../../lecture/plan/story-plan';
 import type { Story } from '../../steps/step';
-
-export type { LectureEnvironment, LectureSession };
 
 /** The lecture to open: a story, else the run on stage with these moments as cues if it has no bookmarks. */
 export interface EmbeddedLectureRequest {
@@ -94,38 +93,28 @@ const bookmarkAt = ({ at, name }: NamedInstant): Bookmark => ({
   notes: '',
 });
 
-/** The slide, with a button to leave that appears while the pointer moves, and stays on phones. */
-export function EmbeddedLecture({
-  session,
-  allows,
-  onLeave,
-}: {
+interface EmbeddedLectureProps {
   readonly session: LectureSession;
   readonly allows: (id: string) => boolean;
   readonly onLeave: () => void;
-}) {
-  return (
-    <LectureSessionProvider value={session}>
-      <LecturePermissionsProvider value={allows}>
-        <Picture session={session} allows={allows} onLeave={onLeave} />
-      </LecturePermissionsProvider>
-    </LectureSessionProvider>
-  );
 }
 
-function Picture({ session, allows, onLeave }: Parameters<typeof EmbeddedLecture>[0]) {
-  const words = useTexts(LECTURE_TEXTS);
+/** The slide, with a button to leave that appears while the pointer moves, and stays on phones. */
+export function EmbeddedLecture({ session, allows, onLeave }: EmbeddedLectureProps) {
+  const leave = useLeaveProps(session);
   const isIdle = useIdlePointer();
   useLectureKeys(session, allows);
   useWakeLock();
   return (
-    <main className={`lecture${isIdle ? ' is-idle' : ''}`}>
-      <LectureSlide />
-      <div className="lecture__ways">
-        <button type="button" className="lecture__leave" onClick={onLeave}>
-          {words.leave}
-        </button>
-      </div>
-    </main>
+    <LectureSessionProvider value={session}>
+      <LecturePermissionsProvider value={allows}>
+        <main className={`lecture${isIdle ? ' is-idle' : ''}`}>
+          <LectureSlide />
+          <div className="lecture__ways">
+            <button type="button" onClick={onLeave} {...leave} />
+          </div>
+        </main>
+      </LecturePermissionsProvider>
+    </LectureSessionProvider>
   );
 }

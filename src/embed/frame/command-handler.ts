@@ -8,6 +8,7 @@ import { embedSnippet } from '../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { clusterHashAt, extendTrace } from '../../engine/trace/trace-operations';
 import type { AppStore } from '../../store';
+import { nextTurn } from '../../store/next-turn';
 import { emitClusterEvents } from '../protocol/cluster-events';
 import {
   commandChangesRun,
@@ -321,16 +322,4 @@ async function arrival(store: AppStore): Promise<void> {
     if (trace.horizon >= goal) store.seek(goal);
     else await nextTurn();
   }
-}
-
-/** Browsers delay the timers of hidden frames by a second or more, but not messages. */
-function nextTurn(): Promise<void> {
-  return new Promise((done) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      done();
-    };
-    port2.postMessage(null);
-  });
 }

@@ -2,6 +2,8 @@
 import type { ProtocolId } from '../../engine/protocols/protocol-registry';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { createChallengePlayer } from '../../learn/challenge/challenge-player';
+import type { createLevelPlayer } from '../../learn/level/level-player';
 import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../lessons/challenges';
 import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import type { Step, Story } from '../../steps/step';
@@ -9,7 +11,6 @@ import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
 import type { UserFunctionExercise } from '../../user-code/rules/exercises';
 import type { createBookmarkPlayer } from './bookmark-player';
-import type { ChallengePlayerFactory, LevelPlayerFactory } from './lazy-embed-parts';
 
 /** What could not be opened. The reader gets a message and a new cluster. */
 export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'cue' | 'challenge';
@@ -36,7 +37,7 @@ export interface EmbedExerciseIdentity {
 /** A level of "Be a server". */
 export interface EmbedLevelContent extends EmbedExerciseIdentity {
   readonly level: BeAServerLevel;
-  readonly createPlayer: LevelPlayerFactory;
+  readonly createPlayer: typeof createLevelPlayer;
 }
 
 /** A user function exercise. */
@@ -52,7 +53,7 @@ export interface EmbedChallengeContent extends EmbedExerciseIdentity {
   readonly logs: boolean;
   readonly client: boolean;
   readonly situation: ChallengeInstance;
-  readonly createPlayer: ChallengePlayerFactory;
+  readonly createPlayer: typeof createChallengePlayer;
 }
 
 export interface EmbedContent {

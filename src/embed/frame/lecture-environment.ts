@@ -1,8 +1,7 @@
 /** What the lecture view needs from the frame and the host page: storage for reloads, windows, and the slide deck. */
 
-import { randomWindowId } from '../../lecture/sync';
+import { BROWSER_SERVICES, type LectureEnvironment } from '../../lecture/lecture-session';
 import { navigateSlideDeck, type SlideDeckBridge } from '../slides/navigate-deck';
-import type { LectureEnvironment } from './EmbeddedLecture';
 import type { EmbedModel } from './embed-state-types';
 import { fullPageUrl } from './full-page-url';
 
@@ -52,9 +51,7 @@ export function embedLectureEnvironment(
   return {
     address: () => last,
     drivesPlayback: () => embed.copies?.drivesPlayback() ?? true,
-    hidden: () => document.hidden,
-    clock: () => Date.now(),
-    token: randomWindowId,
+    ...BROWSER_SERVICES,
     kept,
     replaceState: (state, address) => {
       last = address;
@@ -63,10 +60,6 @@ export function embedLectureEnvironment(
       } catch {
         // Storage is blocked in a sandbox.
       }
-    },
-    onLeave: (listener) => {
-      window.addEventListener('pagehide', listener);
-      return () => window.removeEventListener('pagehide', listener);
     },
     openWindow: (address, name) => {
       // Without an origin, the opened window could not follow this frame.

@@ -2,22 +2,19 @@
  * The lecture view of an embed: large and dark, with cues for a presenter's remote, a pointer, drawing, a black screen,
  * and a QR code.
  */
+
 import { createRoot } from 'react-dom/client';
 import { withBookmarks } from '../../engine/sim';
 import { isRecord } from '../../engine/utils';
 import { EMBED_TEXTS, type Language, loadTexts, negotiateLanguage, TextsProvider } from '../../i18n';
 import { CurrentProtocolTextsProvider } from '../../learn/user-protocol/CurrentProtocolTextsProvider';
+import type { LectureSession } from '../../lecture/lecture-session';
+import { LECTURE_SYNC_PARSERS } from '../../lecture/overlay-state';
+import { loadKeyMomentCues } from '../../lecture/plan/auto-captions';
 import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../lecture/sync';
 import type { StepPosition } from '../../steps/step';
 import { StoreProvider, UI_COMMAND_REGISTRY } from '../../store';
-import {
-  EmbeddedLecture,
-  type EmbeddedLectureRequest,
-  LECTURE_SYNC_PARSERS,
-  type LectureSession,
-  loadKeyMomentCues,
-  prepareEmbeddedLecture,
-} from './EmbeddedLecture';
+import { EmbeddedLecture, type EmbeddedLectureRequest, prepareEmbeddedLecture } from './EmbeddedLecture';
 import type { EmbedModel } from './embed-state-types';
 import { clearStoredLecture, embedLectureEnvironment, readStoredLecture } from './lecture-environment';
 import { isCommandPermitted } from './permissions';

@@ -1,7 +1,6 @@
 /** Loads challenges. */
 import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
-import { loadChallengePlayer, loadLevelPlayer } from './lazy-embed-parts';
 
 /** The first picture is the paused run. The question and its texts are loaded after it. */
 export async function fetchEmbedChallenge(
@@ -17,7 +16,10 @@ export async function fetchEmbedChallenge(
   ]);
   const entry = findChallenge(id);
   if (entry === null) return { ...plain, fault: 'challenge' };
-  const [found, createPlayer] = await Promise.all([entry.load(), loadChallengePlayer()]);
+  const [found, { createChallengePlayer: createPlayer }] = await Promise.all([
+    entry.load(),
+    import('../../learn/challenge/challenge-player'),
+  ]);
   const variant = challengeVariantOfSeed(seed ?? Math.floor(Math.random() * 2 ** 32));
   const situation = challengeInstanceOf(found, variant);
   const { topic } = entry;
@@ -30,7 +32,10 @@ export async function fetchEmbedChallenge(
 
 async function fetchLevel(plain: EmbedContent, id: string): Promise<EmbedContent> {
   const { loadLevel } = await import('../../lessons/levels/catalogue');
-  const [level, createPlayer] = await Promise.all([loadLevel(id), loadLevelPlayer()]);
+  const [level, { createLevelPlayer: createPlayer }] = await Promise.all([
+    loadLevel(id),
+    import('../../learn/level/level-player'),
+  ]);
   if (level === null) return { ...plain, fault: 'challenge' };
   const challenge = { id, variant: 1, address: `#server=${level.id}`, level, createPlayer };
   return { ...plain, run: level.run, time: level.from, challenge };

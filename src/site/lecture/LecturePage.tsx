@@ -11,11 +11,12 @@ import {
   LecturePermissionsProvider,
   LectureSessionProvider,
   useDocumentTitle,
+  useLeaveProps,
   useLectureKeys,
   useLectureSession,
   useLectureState,
 } from '../../lecture/lecture-hooks';
-import { type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
+import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
 import { usePhoneMirroring } from '../../lecture/phone-mirroring';
 import type { LectureCue, LecturePlan } from '../../lecture/plan/lecture-plan';
 import { loadLecturePlan } from '../../lecture/plan/load-plan';
@@ -146,9 +147,7 @@ const isLecture = (hash: string) => parseLectureAddress(hash) !== null;
 
 function lectureEnvironment(): LectureEnvironment {
   return {
-    hidden: () => document.hidden,
-    clock: () => Date.now(),
-    token: () => crypto.getRandomValues(new Uint32Array(2)).join('-'),
+    ...BROWSER_SERVICES,
     kept: window.history.state,
     replaceState: (state, address) => {
       try {
@@ -156,10 +155,6 @@ function lectureEnvironment(): LectureEnvironment {
       } catch {
         // Too many changes in a short time, or a sandboxed frame: the next change tries again.
       }
-    },
-    onLeave: (listener) => {
-      window.addEventListener('pagehide', listener);
-      return () => window.removeEventListener('pagehide', listener);
     },
     openChapter: (address, state) => {
       const oldURL = window.location.href;
@@ -222,6 +217,7 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
   const words = useTexts(LECTURE_TEXTS);
   const { plan } = useLectureSession();
   const { place } = useLectureState();
+  const leave = useLeaveProps(useLectureSession());
   const href = wayBack(address.source, plan, plan.cues[place.index]);
   const { source } = address;
   const keep = async (steps: string) => {
@@ -235,9 +231,7 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
           {words.edit}
         </button>
       ) : null}
-      <a className="lecture__leave" href={href}>
-        {words.leave}
-      </a>
+      <a href={href} {...leave} />
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { createAnyTraceExporter, serializeAnyRun } from '../../engine/protocols/
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { downloadBlob } from '../../ui/download';
 import type { AppStore } from '..';
+import { nextTurn } from '../next-turn';
 
 /** The virtual time to write before checking the clock, in microseconds. */
 const SLICE = 20_000;
@@ -60,7 +61,7 @@ async function writeTrace(store: AppStore): Promise<Blob | null> {
       write(time);
     } while (time < until && store.now() - pieceStarted < MAX_SLICE_MS);
     if (time >= until) return lines.end();
-    await rest();
+    await nextTurn();
     if (reportedAt > 0 && store.getState().view.saving === null) return null;
     const now = store.now();
     if (now - started < PROGRESS_DELAY_MS || now - reportedAt < PROGRESS_INTERVAL_MS) continue;
@@ -92,18 +93,6 @@ class LineBuffer {
     this.lines = [];
     this.size = 0;
   }
-}
-
-/** Yields to the page. Uses messages, because timers are throttled in background tabs. */
-function rest(): Promise<void> {
-  return new Promise((done) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      done();
-    };
-    port2.postMessage(null);
-  });
 }
 
 /** Starts a download. */

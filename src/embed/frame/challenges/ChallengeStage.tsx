@@ -1,13 +1,13 @@
 import { useTexts } from '../../../i18n';
-import { useAppStore } from '../../../store';
-import { LiveStage } from '../../../views/LiveStage';
 import {
   type ChallengeStageProps,
-  RaftGroupChooser,
   shortServerNotes,
   useChallengeStageProps,
-  useRaftGroups,
-} from './lazy-embed-exports';
+} from '../../../learn/challenge/stage-overlay';
+import { useAppStore } from '../../../store';
+import { LiveStage } from '../../../views/LiveStage';
+import { RaftGroupChooser } from '../../../views/raft/RaftGroupChooser';
+import { useRaftGroups } from '../../../views/raft/useRaftGroups';
 
 /** The paused cluster, in which the reader may choose a server. */
 export function ChallengeStage(props: ChallengeStageProps) {

@@ -1,32 +1,49 @@
 import './challenge.css';
+import '../../../learn/chapter/chapter.css';
+import '../../../learn/challenge/challenges.css';
 import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
-import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, EMBED_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
-import type { ChallengePlayer, ExercisePlayer } from '../../../learn/challenge/challenge-player';
+import {
+  CHALLENGE_LIST_TEXTS,
+  type ChallengeTexts,
+  type Language,
+  LEVEL_TEXTS,
+  loadChallengeTexts,
+  useLocalizedResource,
+  useTexts,
+} from '../../../i18n';
+import { ChallengeTimeline } from '../../../learn/challenge/ChallengeTimeline';
+import type { ChallengePhase, ChallengePlayer, ExercisePlayer } from '../../../learn/challenge/challenge-player';
+import type { ChallengeTextFormatter } from '../../../learn/challenge/challenge-text-formatter';
+import { PausedAtTimeBadge } from '../../../learn/challenge/PausedAtTimeBadge';
+import { type ChallengePrediction, choicesMarkedYes, isPredictionCorrect } from '../../../learn/challenge/prediction';
+import { useChallengeFrame } from '../../../learn/challenge/useChallengeFrame';
 import type { LevelPlayer } from '../../../learn/level/level-player';
-import { MAX_CHALLENGE_VARIANTS } from '../../../lessons/challenges';
-import { retryDownload } from '../../../store/loading/retry-download';
+import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../../lessons/challenges';
+import { levelIdOfChallenge } from '../../../lessons/levels/catalogue';
 import { Button } from '../../../ui';
 import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
 import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl } from '../full-page-url';
 import { FullPageLink } from '../views/EmbedControlBar';
+import { EmbedFailure } from '../views/EmbedErrorBoundary';
 import { ChallengePictures } from './ChallengePictures';
 import { ChallengeStage } from './ChallengeStage';
-import {
-  type ChallengePhase,
-  type ChallengePrediction,
-  type ChallengeTextFormatter,
-  ChallengeTimeline,
-  choicesMarkedYes,
-  isPredictionCorrect,
-  loadTextsOfChallenge,
-  PausedAtTimeBadge,
-  useChallengeFrame,
-} from './lazy-embed-exports';
 import { challengeAnswerEventPayload, challengePredictEventPayload, type ReportedPrediction } from './xapi-statements';
 
 const Level = lazy(async () => ({ default: (await import('./EmbedLevel')).EmbedLevel }));
+
+/** The texts of one challenge; null for a level of "Be a server", which reads its own. Rejects when loading fails. */
+async function loadTextsOfChallenge(language: Language, id: string): Promise<ChallengeTexts | null> {
+  if (levelIdOfChallenge(id) !== null) {
+    await Promise.all([CHALLENGE_LIST_TEXTS.load(language), LEVEL_TEXTS.load(language)]);
+    return null;
+  }
+  const entry = findChallenge(id);
+  if (entry === null) throw new Error('There is no such challenge.');
+  const [words] = await Promise.all([loadChallengeTexts(language, entry.topic), CHALLENGE_LIST_TEXTS.load(language)]);
+  return words[entry.id];
+}
 
 export interface EmbedChallengeProps {
   readonly embed: EmbedModel;
@@ -40,7 +57,6 @@ export interface EmbedChallengeProps {
 /** A challenge: the run is paused, the reader predicts, then the run plays and the prediction is compared with it. */
 export function EmbedChallenge(props: EmbedChallengeProps) {
   const { embed, challenge, fallback } = props;
-  const texts = useTexts(EMBED_TEXTS);
   const { data: words, failed, retry } = useLocalizedResource(loadTextsOfChallenge, challenge.id);
   useEffect(() => {
     if (failed) embed.fail('The texts of the challenge could not be loaded.');
@@ -49,10 +65,7 @@ export function EmbedChallenge(props: EmbedChallengeProps) {
     return (
       <>
         {fallback}
-        <div className="embed__fault" role="alert">
-          <p>{texts.missing}</p>
-          <Button onClick={() => retryDownload(retry)}>{texts.retry}</Button>
-        </div>
+        <EmbedFailure onAgain={retry} />
       </>
     );
   }

@@ -13,7 +13,6 @@ import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 
 const EmbedContextMenu = lazyComponent<EmbedContextMenuProps>(
   async () => (await import('./EmbedContextMenu')).EmbedContextMenu,
-  ({ children }) => children,
 );
 
 /** The view of a step, or of the run, with or without the logs as the embed's options say. */

@@ -26,11 +26,11 @@ class Boundary extends Component<GuardProps & { readonly embed: EmbedModel }, { 
   }
 
   override render(): ReactNode {
-    return this.state.failed ? <Failed onAgain={() => this.setState({ failed: false })} /> : this.props.children;
+    return this.state.failed ? <EmbedFailure onAgain={() => this.setState({ failed: false })} /> : this.props.children;
   }
 }
 
-function Failed({ onAgain }: { readonly onAgain: () => void }) {
+export function EmbedFailure({ onAgain }: { readonly onAgain: () => void }) {
   const texts = useTexts(EMBED_TEXTS);
   return (
     <div className="embed__fault" role="alert">

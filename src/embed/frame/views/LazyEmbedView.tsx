@@ -4,12 +4,14 @@ import { Timeline } from '../../../picture/timeline/Timeline';
 import { rateForTimeWindowSpan } from '../../../picture/timeline/timeline-lanes';
 import { type UiCommandId, useAppState, useAppStore } from '../../../store';
 import { AllowedCommandsProvider } from '../../../store/commands/command-hooks';
+import { lazyComponent } from '../../../store/loading/lazy-component';
 import { RecentOperations } from '../../../views/client/RecentOperations';
 import { Inspector } from '../../../views/inspector/Inspector';
 import { LazyExplanationPane } from '../../../views/why/LazyExplanationPane';
 import { useEmbedState } from '../embed-context';
-import { SafetyPane } from '../lazy-embed-parts';
 import { isCommandPermitted } from '../permissions';
+
+const SafetyPane = lazyComponent<object>(async () => (await import('../../../tools/panels/SafetyPanel')).SafetyPanel);
 
 const VIEWS: Partial<Record<EmbedView, () => ReactNode>> = {
   spacetime: Spacetime,
