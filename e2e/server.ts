@@ -40,6 +40,14 @@ const servePhone: Plugin = {
   },
 };
 
+/** A browser asks the host for an icon when a page names none, and logs a 404 as an error. */
+const serveNoIcon: Plugin = {
+  name: 'serve-no-icon',
+  configurePreviewServer: ({ middlewares }) => {
+    middlewares.use('/favicon.ico', (_, response) => response.writeHead(204).end());
+  },
+};
+
 /** Serves the built page for the journeys, under a sub-path and with no policy but its own. */
 export async function serveBuiltSite(): Promise<{ url: string; close: () => Promise<void> }> {
   const server = await preview({
@@ -47,7 +55,7 @@ export async function serveBuiltSite(): Promise<{ url: string; close: () => Prom
     base: BASE,
     logLevel: 'error',
     preview: { host: '127.0.0.1', port: 0 },
-    plugins: [keepAssets, serveAxe, servePhone],
+    plugins: [keepAssets, serveAxe, servePhone, serveNoIcon],
   });
   const url = server.resolvedUrls?.local[0];
   if (!url) throw new Error('The preview server has no address.');
