@@ -67,6 +67,7 @@ class RaftariumEmbed extends Element {
 
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (name === 'width' || name === 'height' || name === 'challenge') this.#size();
+    if (name === 'story' && this.getAttribute('height') !== 'auto') this.#size();
     if (name === 'width' || name === 'height') return;
     if (this.#remote === null || before === value) return;
     else if (name === 'theme') this.#follow();
@@ -137,7 +138,7 @@ class RaftariumEmbed extends Element {
 
   /** Sizes the content, not the element, so that a height in the host page's CSS takes precedence. */
   #size(fitting = ''): void {
-    const usual = defaultEmbedSize(this.getAttribute('challenge'));
+    const usual = defaultEmbedSize({ challenge: this.getAttribute('challenge'), story: this.getAttribute('story') });
     const [width, height] = ['width', 'height'].map((name) => Number(this.getAttribute(name)) || 0);
     const ratio = width > 0 && height > 0 ? `${width}/${height}` : `${usual.width}/${usual.height}`;
     this.#sheet.replaceSync(

@@ -114,7 +114,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
   RaftariumHandle,
   RaftariumProps
 >(function Raftarium(props, ref) {
-  const usual = defaultEmbedSize(props.challenge);
+  const usual = defaultEmbedSize(props);
   const { base = DEFAULT_EMBED_BASE, title = 'Raftarium', className, style, loading = 'lazy' } = props;
   const { width = usual.width, height = usual.height } = props;
   const fixed = addressOf(base, props, FIXED);

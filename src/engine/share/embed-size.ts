@@ -18,6 +18,10 @@ const CLUSTER: EmbedSize = {
 };
 /** The question and its answers need room, too, and more of it in a narrower column. */
 const CHALLENGE: EmbedSize = { width: 640, height: 560, least: (height) => `max(${height}px,970px - 60vw)` };
+/** One large picture, with its sentence and question. */
+const TOUR: EmbedSize = { width: 640, height: 580, least: (height) => `max(${Math.min(height, 580)}px,776px - 50vw)` };
 
-export const defaultEmbedSize = (challenge: unknown): EmbedSize =>
-  typeof challenge === 'string' ? CHALLENGE : CLUSTER;
+export function defaultEmbedSize({ challenge, story }: { challenge?: unknown; story?: unknown }): EmbedSize {
+  if (typeof challenge === 'string') return CHALLENGE;
+  return typeof story === 'string' && story.startsWith('tour') ? TOUR : CLUSTER;
+}

@@ -88,7 +88,7 @@ const address = ({ options, base }: SnippetParts): string => `${base}${embedRela
 
 type FrameParts = Pick<SnippetParts, 'options' | 'width' | 'height' | 'title'>;
 
-const leastHeight = ({ options, height }: FrameParts): string => defaultEmbedSize(options.challenge).least(height);
+const leastHeight = ({ options, height }: FrameParts): string => defaultEmbedSize(options).least(height);
 
 const box = (parts: FrameParts): string => {
   const { width, height } = parts;

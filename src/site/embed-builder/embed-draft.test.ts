@@ -8,6 +8,7 @@ import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { createRaftRun, SECOND, withBookmarks } from '../../engine/sim';
 import { clusterAt, createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { resolveScenarioByName } from '../../lessons/scenario-registry';
+import { TOURS } from '../../lessons/tours/catalogue';
 import { createNewClusterRun } from '../../store';
 import { loadAllScenarios } from '../../store/loading/preload-for-address';
 import {
@@ -149,6 +150,8 @@ test('the height follows what the preview needs, until the author types one', ()
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '320' }, room)).toBe(320);
   // A question is pasted into narrower columns than the preview, where its answers need more.
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'challenge' }, room)).toBe(560);
+  for (const { id } of TOURS)
+    expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'story', story: id }, room)).toBe(580);
   // Incomplete numbers count for nothing yet.
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '3' }, room)).toBe(483);
 });

@@ -122,10 +122,10 @@ export const growEmbedPreviewHeight = (
 
 /** The height of the embed, in pixels: the author's, the default, or whatever its preview needs. */
 export function embedDraftHeight(
-  { height, least, content, challenge }: EmbedDraft,
+  { height, least, content, challenge, story }: EmbedDraft,
   room: EmbedPreviewHeight | null,
 ): number {
-  const usual = defaultEmbedSize(content === 'challenge' ? challenge : null).height;
+  const usual = defaultEmbedSize(content === 'challenge' ? { challenge } : content === 'story' ? { story } : {}).height;
   return (
     parseEmbedSize(height, EMBED_SIZE_LIMITS.height) ??
     Math.min(EMBED_SIZE_LIMITS.height[1], Math.max(least, usual, room?.height ?? 0))
