@@ -39,11 +39,11 @@ const LOST = {
   crashed: 'lost because its receiver is down',
 };
 
-/** "S1 is cut off from S2 and S3", or "S1 | S2 | S3" for more than two sides. */
+/** "S1 is cut off from S2 and S3", or a list of more than two sides. */
 const parted = ({ groups }: TransitionFacts): string =>
   groups.length === 2
     ? `${servers(groups[0])} ${groups[0].length === 1 ? 'is' : 'are'} cut off from ${servers(groups[1])}`
-    : `The network is cut into ${groups.map((group) => servers(group)).join(' | ')}`;
+    : `The network is cut into ${groups.length} sides: ${groups.map((group) => servers(group)).join('; ')}`;
 
 /** Who has what a client was told is done. A snapshot no longer shows it. */
 const storedBy = ({ members, servers: all }: TransitionFacts): string => {

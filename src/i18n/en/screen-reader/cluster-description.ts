@@ -102,7 +102,7 @@ export const clusterDescriptionTexts = {
   messages: (counts: readonly { readonly type: keyof typeof messagePluralForms; readonly count: number }[]): string =>
     `In flight: ${list(counts.map(({ type, count }) => `${count} ${messagePluralForms[type][count === 1 ? 0 : 1]}`))}.`,
   partition: (groups: readonly (readonly number[])[]): string =>
-    `The network is partitioned: ${groups.map((group) => servers(group)).join(' | ')}.`,
+    `The network is partitioned: ${groups.map((group) => servers(group)).join('; ')}.`,
   isolated: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} isolated.`,
   cuts: (links: readonly Link[]): string => `Cut in one direction: ${list(links.map(link))}.`,
   holds: (links: readonly Link[]): string => `Held: ${list(links.map(link))}.`,

@@ -51,7 +51,7 @@ const storedBy = ({ members, servers: all }: TransitionFacts): string => {
   return members.length === all ? '每个节点都存有它。' : `${servers(members)} 存有它，已是多数派。`;
 };
 
-const sides = (facts: TransitionFacts): string => facts.groups.map((group) => servers(group)).join(' | ');
+const sides = ({ groups }: TransitionFacts): string => groups.map((group) => `一侧是 ${servers(group)}`).join('，');
 
 /** Why a request to a server had no effect. */
 const nothing = (f: TransitionFacts): string => {
@@ -116,7 +116,7 @@ export const simulatorEventExplanations: typeof en = {
   ),
   partition: words(
     () => '谁能与谁通信？',
-    (f) => `网络被分成 ${sides(f)}。只有拥有多数派的一侧才能选出领导者并提交。`,
+    (f) => `网络断开了：${sides(f)}。只有拥有多数派的一侧才能选出领导者并提交。`,
     () => '网络被分区',
   ),
   isolate: words(

@@ -77,7 +77,7 @@ export const clusterDescriptionTexts: typeof en = {
       ...(wanted.length > 0 ? [`优先级：${prioritiesPhrase(wanted)}。`] : []),
     ].join(''),
   messages: (counts) => `在途：${list(counts.map(({ type, count }) => `${count} ${messagePluralForms[type]}`))}。`,
-  partition: (groups) => `网络已分区：${groups.map((group) => servers(group)).join(' | ')}。`,
+  partition: (groups) => `网络已分区：${groups.map((group) => servers(group)).join('；')}。`,
   isolated: (ids) => `${servers(ids)} 被隔离。`,
   cuts: (links) => `单向断开：${list(links.map(link))}。`,
   holds: (links) => `被拦截：${list(links.map(link))}。`,
