@@ -75,6 +75,7 @@ export function PhoneMain({ back, children, ...stage }: SandboxMainProps & { rea
       </div>
       <div className="sandbox__more">
         {recorded ? <Recording /> : <OperationInput />}
+        {recorded ? null : <RestartButton />}
         {recorded ? null : <ClusterActions {...stage} />}
         <div className="sandbox__tools">
           <ToolButtons />
