@@ -136,3 +136,7 @@ export function leaderWhoseIndexesAreShown(servers: readonly ServerView[], chose
 /** The direction of a curve at `t`, in whole degrees, for SVG's `rotate`. */
 export const degreesOnCurve = (curve: QuadraticCurve, t: number): number =>
   Math.round((angleOnCurve(curve, t) * 180) / Math.PI);
+
+export const overlapArea = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));

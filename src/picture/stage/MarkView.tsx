@@ -28,7 +28,7 @@ import {
   type TimerMark,
 } from './marks';
 import { NetworkWalls } from './NetworkWalls';
-import { IsolationRing, QueuedMessagesBadge, ServerBody } from './ServerParts';
+import { QueuedMessagesBadge, ServerBody } from './ServerParts';
 import { termBeside } from './stage-layout';
 import { VoteTally } from './VoteTally';
 
@@ -300,7 +300,6 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
     <g aria-hidden="true">
-      {mark.isolated && <IsolationRing r={r} />}
       {look === 'leader' && <circle className="leader-ring" r={tenth(r * 1.16)} />}
       <ServerBody look={look} r={r} />
       {former > 0 && (

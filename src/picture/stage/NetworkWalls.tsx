@@ -8,6 +8,7 @@ import {
   type PartitionWallSegment as RailShape,
   type PartitionWallGeometry as WallsShape,
 } from './partition-walls';
+import { IsolationRing } from './ServerParts';
 import type { ServerPlaces } from './server-places';
 
 /** The walls of partitions, cut links, and the gates of held links. */
@@ -17,8 +18,12 @@ export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: Wall
       {walls.closed.map((way) => (
         <ClosedWall key={wayPath(way)} way={way} radius={isolationWallRadius(layout)} />
       ))}
-      {walls.form === 'spokes' && <Hub rails={walls.rails} />}
-      {walls.form === 'line' && walls.rails.map((rail) => <PartitionWall key="line" d={railPath(rail)} />)}
+      {walls.isolated.map((id) => (
+        <g key={id} transform={`translate(${formatSvgPoint(layout.places[id - 1])})`}>
+          <IsolationRing r={layout.r} />
+        </g>
+      ))}
+      {walls.rails.length > 0 && <PartitionWall d={railsPath(walls.rails)} />}
       {walls.cuts.map((cut) => (
         <CutLinkMark key={`${cut.from} ${cut.to}`} mark={cut} />
       ))}
@@ -29,14 +34,11 @@ export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: Wall
   );
 });
 
-function railPath({ from, to }: RailShape): string {
-  return `M${formatSvgPoint(from)}L${formatSvgPoint(to)}`;
-}
-
-/** Each layer of the spokes is one path, so that they join at the centre without seams. */
-function Hub({ rails }: { rails: readonly RailShape[] }) {
-  return <PartitionWall d={rails.map(railPath).join('')} />;
-}
+/** One path, so that they join without seams. */
+const railsPath = (rails: readonly RailShape[]): string =>
+  rails
+    .map(({ from, to }, i) => `${from === rails[i - 1]?.to ? '' : `M${formatSvgPoint(from)}`}L${formatSvgPoint(to)}`)
+    .join('');
 
 /** Two red rails with cross ticks along a path. */
 export function PartitionWall({ d }: { d: string }) {

@@ -15,6 +15,7 @@ import { MessageGlyph } from './MessageGlyph';
 import type { EntryMark, Mark, ServerMark } from './marks';
 import { CutLinkMark, HeldLinkGate, PartitionWall } from './NetworkWalls';
 import { RaftGroupBadge, raftGroupLetter } from './RaftGroupBadges';
+import { IsolationRing } from './ServerParts';
 import type { StageTexts } from './stage-types';
 import { VoteDot } from './VoteTally';
 import '../primitives/symbols.css';
@@ -128,7 +129,7 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
   const server = ({ role = 'follower', term = 3, ...rest }: Partial<ServerMark>): Mark => ({
     ...{ ...PLACE, type: 'server', id: 2, r: RADIUS, name: texts.server(2), description: '', status: 'up' },
     ...{ role, term, letter: texts.letters[role], termText: texts.chip(term), showsRole: true, apart: null },
-    ...{ formerLook: '', former: 0, isolated: false, waiting: 0, ...rest },
+    ...{ formerLook: '', former: 0, waiting: 0, ...rest },
   });
   const timer = (fraction: number, isFirst = false): Mark => ({
     ...PLACE,
@@ -144,7 +145,7 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
     [legend.spare, server({ apart: 'spare', term: 0 })],
     [legend.crashed, server({ status: 'crashed' })],
     [legend.paused, server({ status: 'paused', waiting: 2 })],
-    [legend.isolated, server({ isolated: true }), timer(0.55)],
+    [legend.isolated, server({}), timer(0.55)],
     [legend.selected, server({}), timer(0.4)],
   ];
   return (
@@ -153,6 +154,7 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
         .filter(([text]) => text !== '')
         .map(([text, ...marks]) => (
           <Item key={text} text={text} height={92}>
+            {text === legend.isolated && <IsolationRing r={RADIUS} />}
             <Marks marks={marks} isSelected={text === legend.selected} />
           </Item>
         ))}

@@ -3,11 +3,13 @@ import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../engine/sim';
 import { type MessageLabel, messageLabel, type RequestSummary } from '../../engine/trace/message-appearance';
 import { entryAtIndex, entryStorageStatus } from '../logs/log-lookup';
-import { estimateTextWidth, type Point, type QuadraticCurve, type Size, subCurve } from '../primitives/geometry';
+import { estimateTextWidth, type Point, type QuadraticCurve, type Size } from '../primitives/geometry';
 import { cellWidthFor, fitText } from './cell-texts';
+import { wayOfEnvelope } from './detour';
 import { isRoutine, repeatsEarlier } from './emphasis';
 import { entryMark } from './log-marks';
 import { ENVELOPE_FONT, type EntryMark, type EnvelopeMark, LAYER } from './marks';
+import { wallsBeside } from './network-marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
 import { asChip, hovering, type Parcel, wasRefused, wayBetweenSlots } from './travel';
@@ -40,7 +42,7 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   /** @param start where it leaves a row */
   const saying = (words: readonly string[], start: Point, chips: readonly EntryMark[] = []): Carried => {
     const lines = words.flatMap((line) => (line === '' ? [] : fitText(line, MAX_LINE_WIDTH, ENVELOPE_FONT)));
-    const way = wayBetweenSlots(scene, from, to, start, pastEnd(scene, to));
+    const way = wayBetweenSlots(scene, journey, start, pastEnd(scene, to));
     const voices = scene.emphasis.speaksFor(journey);
     if (voices === 0)
       return { way, mark: { ...envelope(journey, way, hue, { width: 18, height: 12 }), layer: LAYER.signals } };
@@ -58,7 +60,7 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
       lines,
       entries: inside,
     };
-    return { way: clearOfEnds(scene, journey, way, mark), trail: way, mark };
+    return { ...roomyWay(scene, journey, way, mark), mark };
   };
   const label = kit.labelOf(message) ?? readLabel(scene, journey, message);
   if (label !== null) {
@@ -96,17 +98,10 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   return { way, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
 }
 
-/** The part of a way on which an envelope covers neither server. */
-function clearOfEnds(
-  { layout }: StageScene,
-  { flight }: Journey,
-  way: QuadraticCurve,
-  { width, height }: Size,
-): QuadraticCurve {
-  if (layout.arrangement === 'rows' || flight.dropReason === 'cut') return way;
-  const [dx, dy] = [Math.abs(way.b.x - way.a.x), Math.abs(way.b.y - way.a.y)];
-  const margin = Math.min(0.35, width / 2 / Math.max(1, dx), height / 2 / Math.max(1, dy));
-  return subCurve(way, margin, 1 - margin);
+/** One that is cut off heads straight for its wall. */
+function roomyWay(scene: StageScene, journey: Journey, way: QuadraticCurve, size: Size): Pick<Parcel, 'way' | 'trail'> {
+  if (scene.layout.arrangement === 'rows' || journey.flight.dropReason === 'cut') return { way };
+  return wayOfEnvelope(scene.layout, way, wallsBeside(scene, journey), size);
 }
 
 function readLabel({ kit }: StageScene, { confirmsRead }: Journey, message: Message): MessageLabel | null {
@@ -209,7 +204,7 @@ function entriesIn(
     scene.kit.hasRoles && 'term' in message && Number(message.term) < scene.history.termAt(to, flight.sentAt);
   const goal =
     isOutdated && scene.layout.arrangement === 'rows' ? pastEnd(scene, to) : hovering(scene.slot(to, first.column));
-  const way = wayBetweenSlots(scene, from, to, scene.slot(from, first.column), goal);
+  const way = wayBetweenSlots(scene, journey, scene.slot(from, first.column), goal);
   let right = -first.mark.width / 2 - PADDING;
   const most = scene.layout.size.width * MAX_SHARE[scene.layout.arrangement] - first.mark.width / 2;
   const inside = chips.map(({ mark: whole }, i) => {
@@ -219,6 +214,7 @@ function entriesIn(
     return { ...mark, x: right - mark.width / 2 };
   });
   let left = -first.mark.width / 2;
+  const size = { width: right - left + 2 * PADDING, height: first.mark.height + 2 * PADDING };
   const isChecked =
     scene.emphasis.namesCell(to, index) && scene.subject.servers?.includes(to) === true && !view.showsNext;
   if (speaks && canAsk && !isAsked && (isChecked || scene.selects(flight.key))) {
@@ -238,9 +234,8 @@ function entriesIn(
   };
   const isTaken = end?.isLost === false && !wasRefused(journey) && !isOutdated;
   return {
-    way: clearOfEnds(scene, journey, way, first.mark),
+    ...(speaks ? roomyWay(scene, journey, way, size) : { way }),
     mark,
-    trail: way,
     lands: isTaken ? scene.slot(to, first.column) : undefined,
   };
 }

@@ -4,14 +4,14 @@ import { relationOf } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
 import type { StepClaim, StepSubject } from '../../engine/trace/step-subject';
 import { entryAtIndex } from '../logs/log-lookup';
-import { type Box, type Point, sideOfLine } from '../primitives/geometry';
+import type { Box, Point } from '../primitives/geometry';
 import { boxAround } from '../primitives/label-placer';
 import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { type Label, logBoxes, placeLabels } from './free-space';
 import { LAYER, type Mark } from './marks';
 import { configurationsByPartitionSide, currentLeader } from './membership-status';
 import { runsOf, wallsOf } from './network-marks';
-import { holdsMajority, partitionGroups, partitionVoterCountsOf } from './partition-walls';
+import { beyond, crosses, holdsMajority, partitionGroups, partitionVoterCountsOf } from './partition-walls';
 import type { StageScene } from './stage-scene';
 import { outlineMarks } from './verdict-marks';
 
@@ -217,8 +217,11 @@ export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: M
   if (scene.subject.claim?.type === 'overlap' || scene.subject.claim?.type === 'members')
     return { marks: [], boxes: [] };
   const configurations = configurationsByPartitionSide(frame);
-  const { form, rails } = wallsOf(scene);
-  const straight = form === 'line' ? rails : rails.filter(({ from, to }) => from.y === to.y);
+  const { rails } = wallsOf(scene);
+  const walls = beyond(
+    layout,
+    rails.filter(({ from, to }) => layout.arrangement === 'ring' || from.y === to.y),
+  );
   const labels = groups.map((group, i): Label => {
     const running = group.filter((id) => frame.servers[id - 1].status !== 'crashed');
     const shares = partitionVoterCountsOf(configurations[i], running);
@@ -241,10 +244,7 @@ export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: M
       look: 'quiet',
       near,
       // Across a wall it would name the other side.
-      mayStandAt: (point) =>
-        seats.some((seat) =>
-          straight.every(({ from, to }) => sideOfLine(from, to, point) * sideOfLine(from, to, seat) > 0),
-        ),
+      mayStandAt: (point) => seats.some((seat) => !walls.some(({ from, to }) => crosses(from, to, point, seat))),
     };
   });
   return placeLabels(layout, labels, taken, texts.verdicts.withReason);

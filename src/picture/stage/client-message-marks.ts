@@ -16,11 +16,11 @@ import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { detour } from './detour';
 import { type EntryMark, LAYER, mix } from './marks';
 import { wallsOf } from './network-marks';
-import { crosses, type PartitionWallGeometry } from './partition-walls';
+import { crosses, isOpenEnd, type PartitionWallGeometry } from './partition-walls';
 import type { Journey } from './recent-history';
 import { hasClientBands, type StageLayout } from './stage-layout';
 import { isReading, type StageScene } from './stage-scene';
-import { asChip, hovering, type Parcel } from './travel';
+import { asChip, CHIP, hovering, type Parcel } from './travel';
 
 type Route = Pick<Parcel, 'way' | 'onward' | 'lands'>;
 
@@ -34,15 +34,20 @@ function rimTowards({ seats, r, arrangement }: StageLayout, id: ServerId, other:
 }
 
 /** The point past the end of a wall by which a client reaches a server; undefined if no wall is between them. */
-function gateBetween(layout: StageLayout, { rails }: PartitionWallGeometry, a: Point, b: Point): Point | undefined {
-  const gates = rails
-    .filter(({ from, to }) => crosses(from, to, a, b))
+function gateBetween(
+  layout: StageLayout,
+  { form, rails }: PartitionWallGeometry,
+  a: Point,
+  b: Point,
+): Point | undefined {
+  const crossed = rails.filter(({ from, to }) => crosses(from, to, a, b));
+  // A way that crosses a bent wall twice only has to bend, too.
+  const gates = (form !== 'line' ? crossed : crossed.length % 2 === 1 ? rails : [])
     .flatMap(({ from, to }) => [
       [from, to],
       [to, from],
     ])
-    // No way leads through a corner.
-    .filter(([, end]) => rails.filter(({ from, to }) => distance(from, end) * distance(to, end) === 0).length === 1)
+    .filter(([, end]) => isOpenEnd(rails, end))
     .map(([start, end]) => interpolatePoint(start, end, 1 + 24 / distance(start, end)))
     .filter((gate) => !hasClientBands(layout) || gate.x > b.x);
   return least(gates, (gate) => distance(a, gate) + distance(gate, b));
@@ -84,18 +89,24 @@ function routeOf(
     const turnAt = ({ y }: Point) => ({ x: gate.x, y });
     return { way: { a: start, control: turnAt(start), b: gate }, onward: { a: gate, control: turnAt(b), b } };
   }
+  const chip = layout.arrangement === 'ring' ? CHIP : undefined;
   const gate = gateBetween(layout, walls, a, seat);
   const rim = rimTowards(layout, id, gate ?? a);
   if (gate !== undefined)
     return {
-      way: detour(layout, straight(a, gate), walls.rails),
-      onward: detour(layout, straight(gate, rim), walls.rails),
+      way: detour(layout, straight(a, gate), walls.rails, chip),
+      onward: detour(layout, straight(gate, rim), walls.rails, chip),
     };
   const b = layout.arrangement === 'rows' ? aim(rim) : rim;
   const aside = turn * Math.min(112, Math.abs(b.x - a.x) * 0.4);
   if (layout.arrangement === 'ring')
     return {
-      way: detour(layout, { a, control: { x: mix(a.x, b.x, 0.6), y: a.y + aside * inwards('y') }, b }, walls.rails),
+      way: detour(
+        layout,
+        { a, control: { x: mix(a.x, b.x, 0.6), y: a.y + aside * inwards('y') }, b },
+        walls.rails,
+        chip,
+      ),
     };
   // Into a log it goes through the gap beside its server.
   const gap = { x: seat.x, y: seat.y + (layout.rowPitch / 2) * (id === 1 || a.y > seat.y ? 1 : -1) * (1 - 2 * turn) };

@@ -158,10 +158,16 @@ export function emphasisOf(scene: Situation): Emphasis {
 }
 
 /** Whether the same words were on their way to its receiver when it left, and are in sight if it comes to rest. */
-function echoes(scene: Situation, { flight }: Journey, isTold: (journey: Journey) => boolean): boolean {
+function echoes(scene: Situation, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
   const wordsOf = ({ packet }: Journey['flight']) =>
-    JSON.stringify(isServerToServerPacket<AnyProtocolTypes>(packet) ? scene.kit.labelOf(packet) : null);
-  if (scene.kit.hasRoles || scene.selects(flight.key)) return false;
+    JSON.stringify(
+      isServerToServerPacket<AnyProtocolTypes>(packet)
+        ? (scene.kit.labelOf(packet) ?? scene.kit.appearanceOf(packet).mark)
+        : null,
+    );
+  // In free play, all who turn an old leader away say the same.
+  const isRefusal = scene.view.subject === undefined && origin?.answer === 'no' && origin.asker === flight.packet.to;
+  if ((scene.kit.hasRoles && !isRefusal) || scene.selects(flight.key)) return false;
   const until = scene.progress.until ?? Infinity;
   return scene.history.journeys.some((one) => {
     const { key, packet, due } = one.flight;

@@ -165,13 +165,15 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
     seen.add(name);
     if (!isRepeat) return [];
     const { x, y } = scene.slot(id, index);
-    const { cell, tallyWords } = scene.layout;
-    // Where a tally stands below the log, the word stands after it.
-    const place =
-      tallyWords === 'right'
-        ? ({ x: scene.endOf(id).x + 8, y: y + 4, anchor: 'start' } as const)
-        : ({ x, y: y + cell.height / 2 + 20, anchor: 'middle' } as const);
+    const { cell, tallyWords, size } = scene.layout;
     const words = { text: scene.texts.verdicts.skipped, font: 13, opacity: scene.columns.opacity(index) };
+    const after = scene.endOf(id).x + 8;
+    // Where a tally stands below the log, the word stands after it, or else above.
+    const isTaken = tallyWords === 'right';
+    const place =
+      isTaken && after + estimateTextWidth(words.text, words.font) <= size.width
+        ? ({ x: after, y: y + 4, anchor: 'start' } as const)
+        : ({ x, y: isTaken ? y - cell.height / 2 - 5 : y + cell.height / 2 + 20, anchor: 'middle' } as const);
     return { type: 'text', key: `skipped ${id} ${index}`, layer: LAYER.notes, look: 'strong', ...words, ...place };
   });
 }

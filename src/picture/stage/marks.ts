@@ -16,7 +16,8 @@ import type { VoteTallyShape } from './vote-tally-layout';
 
 /** From the back to the front. Only a broken promise covers a command that travels. */
 export const LAYER = {
-  bands: 0,
+  bands: -1,
+  walls: 0,
   lines: 1,
   bodies: 2,
   signals: 3,
@@ -65,7 +66,6 @@ export interface ServerMark extends MarkBase {
   readonly termText: string;
   /** The one value that it remembers; several stand beside it. */
   readonly value?: string;
-  readonly isolated: boolean;
   readonly waiting: number;
 }
 
@@ -176,7 +176,7 @@ export interface BoxMark extends MarkBase {
   readonly width: number;
   readonly height: number;
   readonly r: number;
-  readonly look: 'first-group' | 'second-group' | 'compared' | 'broken' | 'value' | 'new-value' | 'machine';
+  readonly look: 'first-group' | 'second-group' | 'compared' | 'door' | 'broken' | 'value' | 'new-value' | 'machine';
 }
 
 /** A line or a small sign. `d` is relative to the mark's position. */

@@ -15,7 +15,7 @@ import { answerParcel, requestParcel } from './client-message-marks';
 import { detour } from './detour';
 import { isRoutine } from './emphasis';
 import { LAYER, type Mark, type MessageHandle, mix } from './marks';
-import { linkBetween } from './network-marks';
+import { linkBetween, linkOf, wallsBeside, wallsOf } from './network-marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
 import { isCountedReply, pipAt, pipsBefore, type Tallies, type Tally } from './tallies';
@@ -59,7 +59,7 @@ function linkMarks(scene: StageScene): Mark[] {
     const sender = frame.servers[packet.from - 1];
     if (links.has(key) || sender?.role !== 'leader' || sender.status !== 'up' || packet.to > frame.servers.length)
       continue;
-    const way = linkBetween(layout, packet.from, packet.to);
+    const way = linkBetween(layout, packet.from, packet.to, wallsOf(scene).rails);
     const line = { d: curvePath(way), tip: directionArrowsPath(way, [1], 8), look: `way ${hueOf(scene, packet)}` };
     links.set(key, { type: 'path', key, layer: LAYER.lines, x: 0, y: 0, ...line, opacity: 1 });
   }
@@ -76,7 +76,10 @@ function parcelOf(scene: StageScene, journey: Journey, tallies: Tallies, light: 
   if (!scene.shows('messages') || Math.max(packet.from, packet.to) > scene.frame.servers.length) return null;
   const parcel = serverParcel(scene, journey, packet, tallies);
   // Only what a sentence is about passes over a verdict or a tally.
-  const layer = light === 1 ? parcel.mark.layer : LAYER.lines;
+  // In a ring, what has no words passes under the logs.
+  const isBeneath =
+    scene.layout.arrangement === 'ring' && parcel.mark.layer === LAYER.signals && !scene.selects(journey.flight.key);
+  const layer = light === 1 && !isBeneath ? parcel.mark.layer : LAYER.lines;
   const handle = journey.end === undefined ? handleOf(scene, journey, packet) : null;
   return { ...parcel, mark: { ...parcel.mark, layer, ...handle } };
 }
@@ -117,14 +120,15 @@ function pipParcel(scene: StageScene, journey: Journey, message: Message, tally:
   const { layout } = scene;
   const isYes = scene.kit.appearanceOf(message).positive === true;
   const r = Math.max(9.5, tally.shape.pip);
-  const link = linkBetween(layout, from, to);
+  const link = linkOf(scene, journey);
   const slot = replyStart(scene, journey);
   const wayTo = (b: Point): QuadraticCurve => {
     // In a ring it enters the tally from the side, not through the server below it.
     if (layout.arrangement === 'ring') {
       const middle = layout.seats[to - 1].tally;
+      const way = { a: link.a, control: { x: mix(middle.x, link.a.x, 0.85), y: middle.y }, b: middle };
       return {
-        ...detour(layout, { a: link.a, control: { x: mix(middle.x, link.a.x, 0.85), y: middle.y }, b: middle }),
+        ...detour(layout, way, wallsBeside(scene, journey), { width: 2 * r, height: 2 * r }),
         b,
       };
     }
@@ -161,7 +165,9 @@ function signParcel(scene: StageScene, journey: Journey, message: Message): Omit
   const glyph: Mark = {
     ...{ type: 'glyph', key: `message ${journey.flight.key}`, x: 0, y: 0, symbol, terms, candidate, opacity: 1 },
     layer: LAYER.signals,
-    scale: messageGlyphScale(layout.r) * (isQuiet && layout.arrangement === 'ring' ? 0.7 : 1),
+    scale:
+      messageGlyphScale(layout.r) *
+      ((isQuiet || !scene.emphasis.hasWords(journey)) && layout.arrangement === 'ring' ? 0.7 : 1),
     heading: degreesOnCurve(way, 0.5),
     isPlain: !scene.shows('terms'),
   };
@@ -172,17 +178,17 @@ function signParcel(scene: StageScene, journey: Journey, message: Message): Omit
 function wayOfSign(scene: StageScene, journey: Journey, start: Point | null, isHeartbeat: boolean): QuadraticCurve {
   const { layout, frame } = scene;
   const { from, to } = journey.flight.packet;
-  const link = linkBetween(layout, from, to);
+  const link = linkOf(scene, journey);
   if (layout.arrangement === 'ring') return link;
   if (journey.origin?.question.type === 'vote') return { ...link, a: start ?? link.a };
   if (start !== null) {
     // It ends beside the entry that it is about, since it may have to wait there.
     const beside = { x: start.x + layout.cell.width / 2 + 8, y: layout.seats[to - 1].y };
-    return wayBetweenSlots(scene, from, to, start, beside);
+    return wayBetweenSlots(scene, journey, start, beside);
   }
   if (!isHeartbeat) return link;
   const column = Math.max(...[from, to].map((id) => scene.lengthOf(frame.servers[id - 1]))) + 0.5;
-  return wayBetweenSlots(scene, from, to, scene.slot(from, column), scene.slot(to, column));
+  return wayBetweenSlots(scene, journey, scene.slot(from, column), scene.slot(to, column));
 }
 
 /** The slot at which a follower found no match, if the message says so. */

@@ -1,5 +1,5 @@
 /** The links between servers, and the walls that cut them. */
-import { greatest } from 'd3';
+import { greatest, pairs } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
@@ -9,7 +9,9 @@ import { detour } from './detour';
 import { LAYER, type Mark } from './marks';
 import {
   blockedLinks,
+  isolatedIn,
   linkCurve,
+  meetsWall,
   type PartitionWallGeometry,
   type PartitionWallSegment,
   partitionGroups,
@@ -29,14 +31,32 @@ export const bowed = (a: Point, b: Point, bow: number): QuadraticCurve => ({
 });
 
 /** The way from one server to another. In rows it passes left of them, away from the logs. */
-export function linkBetween(layout: StageLayout, from: ServerId, to: ServerId): QuadraticCurve {
-  if (layout.arrangement === 'ring') return detour(layout, linkCurve(layout, from, to));
+export function linkBetween(
+  layout: StageLayout,
+  from: ServerId,
+  to: ServerId,
+  walls?: readonly PartitionWallSegment[],
+): QuadraticCurve {
+  if (layout.arrangement === 'ring') return detour(layout, linkCurve(layout, from, to), walls);
   const [a, b] = [from, to].map((id) => ({
     x: layout.seats[id - 1].x - layout.r * TIMER_RING_RADIUS_RATIO,
     y: layout.seats[id - 1].y,
   }));
   return bowed(a, b, -Math.min(a.x - 6, 8 + distance(a, b) * (from < to ? 0.1 : 0.06)));
 }
+
+/** The walls that a message between servers keeps clear of: none, if it runs into one. */
+export function wallsBeside(
+  scene: StageScene,
+  { flight: { packet }, network = scene.frame.network }: Journey,
+): readonly PartitionWallSegment[] {
+  const side = network.groups[packet.from - 1];
+  const isBeside = network.groups[packet.to - 1] === side && network.groups.some((other) => other !== side);
+  return isBeside ? wallsOf(scene, network).rails : [];
+}
+
+export const linkOf = (scene: StageScene, journey: Journey): QuadraticCurve =>
+  linkBetween(scene.layout, journey.flight.packet.from, journey.flight.packet.to, wallsBeside(scene, journey));
 
 /** The runs of neighbours among some servers. */
 export function runsOf(servers: readonly ServerId[]): (readonly [first: ServerId, last: ServerId])[] {
@@ -93,7 +113,7 @@ function wallsBetweenRows(network: Frame['network'], layout: StageLayout): Parti
   return {
     form: rails.length === 0 ? 'none' : 'spokes',
     rails,
-    isolated: [],
+    isolated: isolatedIn(network),
     closed: [],
     holds,
     // Beside a third server, the mark would seem to be about that one.
@@ -116,18 +136,29 @@ export function wallsOf({ layout, frame }: StageScene, network = frame.network):
 export function fractionAtWall(scene: StageScene, { flight, network }: Journey, way: QuadraticCurve): number | null {
   const { from, to } = flight.packet;
   const walls = wallsOf(scene, network);
-  if (scene.layout.arrangement === 'ring' && walls.form !== 'line')
-    return pathFractionAtWall(scene.layout, walls, from, to);
-  const rails = walls.rails.filter((rail) => rail.from.x !== rail.to.x || walls.form === 'line');
+  if (scene.layout.arrangement === 'ring') return pathFractionAtWall(scene.layout, walls, from, to, way);
+  const rails = walls.rails.filter((rail) => rail.from.x !== rail.to.x);
   const side = (point: Point) => rails.filter((rail) => sideOfLine(rail.from, rail.to, point) > 0).length;
   for (let t = 0; t <= 1; t += 0.02) if (side(pointOnCurve(way, t)) !== side(way.a)) return Math.max(0.06, t - 0.03);
   return null;
 }
 
+/** Clients reach every server. So a wall that leaves them no way around opens while their message travels. */
+export function doorMarks(scene: StageScene, key: string, way: readonly Point[], opacity: number): Mark[] {
+  const walls = wallsOf(scene);
+  const width = clamp(scene.layout.r * 1.2, 30, 44);
+  return pairs(way)
+    .filter(([last, point]) => meetsWall(scene.layout, walls, last, point))
+    .map(([{ x, y }], i, { length }) => ({
+      ...{ type: 'box', key: `door ${i} of ${length} for ${key}`, layer: LAYER.walls, look: 'door' },
+      ...{ x, y, width, height: width, r: 10, opacity },
+    }));
+}
+
 export function wallMarks(scene: StageScene): Mark[] {
   const { layout, frame } = scene;
   const walls = wallsOf(scene);
-  if (walls.form === 'none' && walls.cuts.length + walls.holds.length === 0) return [];
+  if (walls.form === 'none' && walls.cuts.length + walls.holds.length + walls.isolated.length === 0) return [];
   const key = `walls ${layout.arrangement} ${idOf(frame.network)}`;
-  return [{ type: 'walls', key, layer: LAYER.lines, x: 0, y: 0, walls, layout, opacity: 1 }];
+  return [{ type: 'walls', key, layer: LAYER.walls, x: 0, y: 0, walls, layout, opacity: 1 }];
 }

@@ -1,5 +1,5 @@
 /** The walls of a partitioned network on the stage, and the groups that a drawn line separates. */
-import { cross, least, range, sum } from 'd3';
+import { cross, least, pairs, range, sum } from 'd3';
 import type { Configuration, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import {
@@ -26,7 +26,7 @@ export interface PartitionWallSegment {
 }
 
 export interface PartitionWallGeometry {
-  /** `line`: one straight wall with handles. `spokes`: walls from the centre outwards. `rings`: closed walls. */
+  /** `line`: one wall, which bends only around logs. `spokes`: walls from the centre outwards. `rings`: closed walls. */
   readonly form: 'none' | 'line' | 'spokes' | 'rings';
   readonly rails: readonly PartitionWallSegment[];
   /** Servers with a closed wall of their own. */
@@ -74,15 +74,16 @@ export function partitionGroups(network: Network): ServerId[][] {
   return [...groups.values()];
 }
 
+export const isolatedIn = ({ isolated }: Network): ServerId[] => isolated.flatMap((is, i) => (is ? i + 1 : []));
+
 /** The walls for the current partition. */
 export function partitionWallsOf(network: Network, layout: ServerPlaces): PartitionWallGeometry {
-  const isolated = layout.places.flatMap((_, i) => (network.isolated[i] ? [i + 1] : []));
   const links = blockedLinks(network, (from, to) => linkCurve(layout, from, to));
   const cuts = links.cuts.map((cut) => ({
     ...cut,
     at: least(GAP_POSITIONS, (t) => intrusion(layout, pointOnCurve(cut.curve, t))) ?? cut.at,
   }));
-  return { ...partitionWalls(network, layout), isolated, ...links, cuts };
+  return { ...partitionWalls(network, layout), isolated: isolatedIn(network), ...links, cuts };
 }
 
 /** A link that is cut both ways has one mark. */
@@ -115,10 +116,11 @@ function partitionWalls(network: Network, layout: ServerPlaces): PartitionWalls 
   if (borders.length > groups.length) return closedWalls(groups, layout);
   const [first, second] = borders;
   if (groups.length === 2) {
-    const line = straightRail(layout, first, second, groups[0]);
-    if (line !== null) return { form: 'line', rails: [line], closed: [] };
+    const line = lineBetween(layout, first, second, groups[0]);
+    if (line !== null) return { form: 'line', rails: line, closed: [] };
   }
-  return { form: 'spokes', rails: spokes(layout, borders), closed: [] };
+  const rails = least(starsOf(layout, borders), (star) => sum(star, (spoke) => costOfSpoke(layout, spoke))) ?? [];
+  return { form: 'spokes', rails, closed: [] };
 }
 
 /** Indexes of the servers whose next neighbour is in another group. */
@@ -135,19 +137,44 @@ function gapsAfter({ places }: ServerPlaces, index: number): Point[] {
 }
 
 /** A line through both gaps that separates the groups and avoids all servers, and if possible all labels. */
-function straightRail(
+function lineBetween(
   layout: ServerPlaces,
   first: number,
   second: number,
   group: readonly ServerId[],
-): PartitionWallSegment | null {
+): PartitionWallSegment[] | null {
   const ends = gapsAfter(layout, second);
   const rails = gapsAfter(layout, first)
     .flatMap((a, i) => ends.map((b, j) => ({ a, b, far: i + j })))
     .sort((one, other) => one.far - other.far)
     .filter(({ a, b }) => separatesGroup(layout, a, b, group))
     .map(({ a, b }) => ({ from: extendOutwards(layout, b, a), to: extendOutwards(layout, a, b) }));
-  return least(rails, (rail) => crossings(layout, rail)) ?? null;
+  const straight = least(rails, (rail) => crossings(layout, rail));
+  if (straight === undefined) return null;
+  return (partsLog(layout, straight) && bentWall(layout, [first, second])) || [straight];
+}
+
+/** Whether a wall passes through a log, or between a log and its server. */
+const partsLog = ({ logs = [], places }: ServerPlaces, { from, to }: PartitionWallSegment): boolean =>
+  logs.some(({ x, y, width, height }, i) => {
+    const ends = [x + 4, x + width - 8].map((end) => ({ x: end, y: y + height * 0.7 }));
+    return pairs([places[i], ...ends, places[i]]).some(([a, b]) => crosses(from, to, a, b));
+  });
+
+const touchesServer = ({ places, r }: ServerPlaces, { from, to }: PartitionWallSegment): boolean =>
+  places.some((place) => distanceToSegment(from, to, place) < r * TIMER_RING_RADIUS_RATIO + WALL_HALF_WIDTH_PX);
+
+/** Two spokes, with their corner cut as short as logs and servers allow. */
+function bentWall(layout: ServerPlaces, borders: readonly number[]): PartitionWallSegment[] | undefined {
+  const walls = starsOf(layout, borders).flatMap(([one, other]) => {
+    const kneesOf = ({ from, to }: PartitionWallSegment) =>
+      range(0.05, 0.8, 0.1).map((t) => interpolatePoint(from, to, t));
+    return cross(kneesOf(one), kneesOf(other), (a, b) => pairs([one.to, a, b, other.to], (from, to) => ({ from, to })));
+  });
+  return least(
+    walls.filter((wall) => !wall.some((rail) => partsLog(layout, rail) || touchesServer(layout, rail))),
+    (wall) => sum(wall, (rail) => (crossings(layout, rail) / 500 + 1) * distance(rail.from, rail.to)),
+  );
 }
 
 /** How much a mark at a point is in the way. To graze a log matters much less than to cut through it. */
@@ -189,23 +216,19 @@ function extendOutwards(layout: ServerPlaces, start: Point, end: Point): Point {
   return step(reach);
 }
 
-/** They meet in the centre, or below it, where they pass more easily under the logs. */
-function spokes(layout: ServerPlaces, borders: readonly number[]): PartitionWallSegment[] {
-  const { center, places, r } = layout;
-  const cost = (rail: PartitionWallSegment) =>
-    places.some((place) => distanceToSegment(rail.from, rail.to, place) < r * TIMER_RING_RADIUS_RATIO + 6)
-      ? Infinity
-      : crossings(layout, rail);
-  const stars = [center, { x: center.x, y: center.y + r }].map((from) =>
-    borders.flatMap(
-      (border) =>
-        least(
-          gapsAfter(layout, border).map((gap) => ({ from, to: extendOutwards(layout, from, gap) })),
-          cost,
-        ) ?? [],
-    ),
-  );
-  return least(stars, (rails) => sum(rails, cost)) ?? [];
+const costOfSpoke = (layout: ServerPlaces, rail: PartitionWallSegment): number =>
+  touchesServer(layout, rail) ? Infinity : crossings(layout, rail) * (partsLog(layout, rail) ? 10 : 1);
+
+/** Spokes that meet in the centre, or below it, where they pass more easily under the logs. */
+function starsOf(layout: ServerPlaces, borders: readonly number[]): PartitionWallSegment[][] {
+  const { center, r } = layout;
+  return [0, 0.5, 1, 2].map((below) => {
+    const from = { x: center.x, y: center.y + below * r };
+    return borders.flatMap((border) => {
+      const spokes = gapsAfter(layout, border).map((gap) => ({ from, to: extendOutwards(layout, from, gap) }));
+      return least(spokes, (spoke) => costOfSpoke(layout, spoke)) ?? [];
+    });
+  });
 }
 
 /** For groups that are not neighbours in the ring: all but the largest get a closed wall. */
@@ -224,25 +247,26 @@ export function pathFractionAtWall(
   walls: PartitionWallGeometry,
   from: ServerId,
   to: ServerId,
+  curve = linkCurve(layout, from, to),
 ): number | null {
-  const curve = linkCurve(layout, from, to);
+  const endless = { ...walls, rails: beyond(layout, walls.rails) };
   const steps = 48;
   const before = (WALL_HALF_WIDTH_PX + layout.r * 0.2) / Math.max(1, distance(curve.a, curve.b));
   // Starts at the centre of the server, because a wall may pass between its ring and the start of the link.
   let last: Point = layout.places[from - 1];
   for (let i = 0; i <= steps + 1; i++) {
     const point = i > steps ? layout.places[to - 1] : pointOnCurve(curve, i / steps);
-    if (meetsWall(layout, walls, last, point)) return Math.max(0.08, i / steps - before);
+    if (meetsWall(layout, endless, last, point)) return Math.max(0.08, i / steps - before);
     last = point;
   }
   return null;
 }
 
 /** Whether a short step crosses a wall. */
-function meetsWall(layout: ServerPlaces, walls: PartitionWallGeometry, last: Point, point: Point): boolean {
+export function meetsWall(layout: ServerPlaces, walls: PartitionWallGeometry, last: Point, point: Point): boolean {
   const leaves = (way: readonly Point[], radius: number): boolean =>
     distanceToWay(way, last) < radius !== distanceToWay(way, point) < radius;
-  if (walls.rails.some((rail) => crosses(...beyond(layout, walls, rail), last, point))) return true;
+  if (walls.rails.some((rail) => crosses(rail.from, rail.to, last, point))) return true;
   if (walls.isolated.some((id) => leaves([layout.places[id - 1]], layout.r * ISOLATION_RING_RADIUS_RATIO))) return true;
   return walls.closed.some((way) => leaves(way, isolationWallRadius(layout)));
 }
@@ -253,15 +277,17 @@ export function isolationWallRadius(layout: ServerPlaces): number {
 }
 
 /** The wall is drawn up to the labels, but separates everything beyond. */
-function beyond(
-  layout: ServerPlaces,
-  { form }: PartitionWallGeometry,
-  { from, to }: PartitionWallSegment,
-): [Point, Point] {
-  const { width, height } = layout.size;
-  const stretch = (width + height) / Math.max(1, distance(from, to));
-  return [form === 'line' ? interpolatePoint(to, from, 1 + stretch) : from, interpolatePoint(from, to, 1 + stretch)];
+export function beyond({ size }: ServerPlaces, rails: readonly PartitionWallSegment[]): PartitionWallSegment[] {
+  const past = (start: Point, end: Point) =>
+    isOpenEnd(rails, end)
+      ? interpolatePoint(start, end, 1 + (size.width + size.height) / Math.max(1, distance(start, end)))
+      : end;
+  return rails.map(({ from, to }) => ({ from: past(to, from), to: past(from, to) }));
 }
+
+/** Whether a wall ends there, and turns no corner. */
+export const isOpenEnd = (rails: readonly PartitionWallSegment[], end: Point): boolean =>
+  rails.filter(({ from, to }) => distance(from, end) * distance(to, end) === 0).length === 1;
 
 function distanceToWay(way: readonly Point[], point: Point): number {
   if (way.length === 1) return distance(way[0], point);

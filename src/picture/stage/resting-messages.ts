@@ -1,6 +1,6 @@
 /** Where the messages of a step come to rest: near their true places, and clear of all words. */
 import { cross, least, range, sum } from 'd3';
-import { type Box, distance, estimateTextWidth, isBoxInside, type Point } from '../primitives/geometry';
+import { type Box, distance, estimateTextWidth, isBoxInside, overlapArea, type Point } from '../primitives/geometry';
 import { boxAround } from '../primitives/label-placer';
 import { roleBadgePosition } from '../primitives/svg-paths';
 import type { Mark } from './marks';
@@ -46,10 +46,6 @@ export function boxesOfMark(mark: Mark): Box[] {
   }
 }
 
-const overlap = (a: Box, b: Box): number =>
-  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
-  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
-
 /**
  * The largest messages choose first.
  *
@@ -71,7 +67,7 @@ export function restOfMessages(scene: StageScene, standing: readonly Mark[], bar
   for (const { journey, parcel, head, reach, box } of messages) {
     const own = pointOfParcel(scene, parcel, head);
     const boxAt = ({ x, y }: Point) => ({ ...box, x: box.x + x, y: box.y + y });
-    const covered = (there: Box) => sum(taken, (other) => overlap(there, other));
+    const covered = (there: Box) => sum(taken, (other) => overlapArea(there, other));
     // One that was lost stays where that happened.
     const heads = journey.end?.isLost ? [] : ALONG.map((by) => head + by).filter((t) => t > 0 && t < reach);
     const onWay = covered(boxAt(own)) === 0 ? [] : [own, ...heads.map((t) => pointOfParcel(scene, parcel, t))];

@@ -9,7 +9,7 @@ import { NEXT_INDEX, struckOut } from './log-marks';
 import { LAYER, type Mark, type TextMark } from './marks';
 import { currentLeader } from './membership-status';
 import { type StageServerState, stageServerStateOf } from './server-state';
-import { CLIENT_RADIUS, LEADING, type TextPlace } from './stage-layout';
+import { CLIENT_RADIUS, LEADING, RING_VALUES, type TextPlace } from './stage-layout';
 import { isReading, type StageScene } from './stage-scene';
 
 interface Line extends Pick<TextMark, 'key' | 'text' | 'look'> {
@@ -62,7 +62,6 @@ function marksOfServer(scene: StageScene, server: ServerView): Mark[] {
     former: changed === undefined ? 0 : 1 - scene.effect(changed.at),
     termText: scene.shows('terms') ? texts.chip(term) : '',
     value,
-    isolated: server.isolated,
     waiting: state.waiting,
   };
   return [body, ...labelMarks(scene, server, state, opacity)];
@@ -126,7 +125,8 @@ function labelMarks(scene: StageScene, server: ServerView, state: StageServerSta
   ];
   const room = seat.state?.lines ?? 0;
   const said = Number(words[1].text !== '') + Number(!scene.kit.hasRoles && room > 1);
-  const values = valueLines(scene, server, seat.values?.lines ?? room - said);
+  const most = layout.arrangement === 'ring' ? RING_VALUES : room;
+  const values = valueLines(scene, server, seat.values?.lines ?? Math.min(most, room - said));
   // Where lines are few, the badge tells the role.
   const rest = [words[1], ...(seat.values === null ? values : [])].filter(({ text }) => text !== '');
   const dropsRole =

@@ -8,6 +8,8 @@ export interface ServerPlaces {
   readonly center: Point;
   /** Index 0 is S1. */
   readonly places: readonly Point[];
+  /** With their indexes. */
+  readonly logs?: readonly Box[];
   /** Logs and words. A wall avoids them where it can. */
   readonly obstacles?: readonly Box[];
   /** A wall ends before them. */

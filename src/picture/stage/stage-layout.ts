@@ -2,7 +2,7 @@
 
 import { range } from 'd3';
 import { clamp } from '../../engine/utils';
-import { type Box, boxesOverlap, distance, type Point, type Size, TAU } from '../primitives/geometry';
+import { type Box, boxesOverlap, distance, isBoxInside, type Point, type Size, TAU } from '../primitives/geometry';
 import { boxAround } from '../primitives/label-placer';
 import { TIMER_RING_RADIUS_RATIO as RIM } from '../primitives/svg-paths';
 import { TWO_LINES } from './cell-texts';
@@ -101,6 +101,9 @@ const MIN_PITCH = 25;
 const MAX_PITCH = 104;
 export const MAX_COLUMNS = 14;
 
+/** The most values beside a server of a ring. */
+export const RING_VALUES = 3;
+
 /** A smaller server has no room for a value. */
 export const MIN_RADIUS_FOR_VALUE = 28;
 
@@ -143,7 +146,7 @@ function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arran
     size: { width, height },
     places: seats,
     logs,
-    obstacles: [...logs, ...seats.flatMap(({ state }) => boxOfText(state))],
+    obstacles: [...logs, ...seats.flatMap(({ state, values }) => [state, values].flatMap(boxOfText))],
     clientBoxes: arranged.clients.flatMap((client) => [
       boxAround(client, 2 * CLIENT_RADIUS),
       ...boxOfText(client.text),
@@ -160,7 +163,7 @@ export function boxOfText(place: TextPlace | null): Box[] {
   if (place === null || place.width === 0) return [];
   const { x, y, width, lines, anchor, leading = LEADING } = place;
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
-  return [{ x: left, y: y - 11, width, height: Math.min(lines, 3) * leading - 2 }];
+  return [{ x: left, y: y - 11, width, height: (place.leading ? Math.min(lines, 3) : lines) * leading - 2 }];
 }
 
 const clientAt = (x: number, y: number, lines: number): Arranged['clients'][number] => ({
@@ -335,7 +338,34 @@ function ring(needs: LayoutNeeds): Arranged {
     ...(isSmall(needs) ? range(30, 11, -1).map((r) => ({ r, hasWords: false })) : []),
   ];
   const fitting = tries.find(({ r, hasWords }) => isClear(ringOf(needs, r, hasWords)));
-  return ringOf(needs, fitting?.r ?? 12, fitting?.hasWords ?? !(needs.hasBadges || isSmall(needs)));
+  return withValues(needs, ringOf(needs, fitting?.r ?? 12, fitting?.hasWords ?? !(needs.hasBadges || isSmall(needs))));
+}
+
+/** The width of the values that do not stand inside their server. */
+const valuesOutside = ({ hasOneKey, value }: LayoutNeeds, r: number): number =>
+  hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : value;
+
+/** Where no state stands beside the servers of a ring, their values do, in as many lines as fit. */
+function withValues(needs: LayoutNeeds, ring: Arranged): Arranged {
+  const { r, center, isNarrow, valueFont } = ring;
+  const width = (valuesOutside(needs, r) * valueFont) / 15;
+  if (width === 0 || isSmall(needs) || (!isNarrow && ring.seats[0].state !== null)) return ring;
+  const leading = valueFont + 3;
+  const most = Math.min(needs.hasOneKey ? 1 : RING_VALUES, Math.floor((2 * r * RIM + 6) / leading));
+  const tries = range(most, 0, -1).map((lines) => {
+    const seats = ring.seats.map((seat) => {
+      const [outer, inner] = (seat.x > center.x - 1 ? [1, -1] : [-1, 1]).map(
+        (side): TextPlace => ({
+          ...{ x: seat.x + side * (r * RIM + 11), y: seat.y + 4.5 - ((lines - 1) * leading) / 2 },
+          ...{ anchor: side > 0 ? 'start' : 'end', width, lines, leading },
+        }),
+      );
+      const values = isBoxInside(boxOfText(outer)[0], needs) ? outer : inner;
+      return { ...seat, values, room: [...seat.room, ...boxOfText(values)] };
+    });
+    return { ...ring, seats };
+  });
+  return tries.find(isClear) ?? ring;
 }
 
 function isClear({ seats, clients, r, columns, pitch, cell }: Arranged): boolean {
@@ -376,7 +406,8 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const foot = columns === 0 || isSmall(needs) ? 0 : LOG_FOOT;
   // A crowded ring gives up its indexes before its servers get tiny.
   const numbers = needs.hasIndexes && needs.columns !== 1 && r >= 16 ? foot : 0;
-  const value = needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : needs.value;
+  const value = valuesOutside(needs, r);
+  const lines = value === 0 || r < 22 ? 2 : r < 28 ? RING_VALUES : RING_VALUES + 1;
   const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
   const crowd = servers - (isNarrow ? 5 : 7);
   const pip = crowd > 2 ? 3 : crowd > 0 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
@@ -405,7 +436,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
       anchor: sign > 0 ? 'start' : 'end',
     });
     const under = { x, y: top + cellHeight + numbers + 14, anchor: 'middle', width: words, lines: 1 } as const;
-    const state = words === 0 ? null : isNarrow ? under : textAt(side, words, value > 0 && r >= 22 ? 3 : 2);
+    const state = words === 0 ? null : isNarrow ? under : textAt(side, words, lines);
     const countdown = textAt(isNarrow && Math.abs(x - center.x) + rim + 56 < width / 2 ? side : -side, 46, 1);
     // Two that face each other stand at different heights.
     const isTight = Math.abs(countdown.x - center.x) < 46 && Math.abs(x - center.x) > 1;

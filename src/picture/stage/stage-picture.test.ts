@@ -1,20 +1,21 @@
-import { range, sum } from 'd3';
+import { cross, pairs, range, sum } from 'd3';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { distance, type Point, pointOnCurve, sideOfLine } from '../primitives/geometry';
+import { boxesOverlap, distance, type Point, pointOnCurve, sideOfLine } from '../primitives/geometry';
+import { boxAround } from '../primitives/label-placer';
 import { cellTexts } from './cell-texts';
 import { foldColumns } from './fold-columns';
 import type { Mark } from './marks';
 import { linkBetween } from './network-marks';
-import { crosses } from './partition-walls';
+import { crosses, meetsWall } from './partition-walls';
 import { stagePicture } from './stage-picture';
 import type { StageView } from './stage-view';
 
 const texts = loadAllTextsSync('en').stage;
-const PHONE = { width: 390, height: 360 };
+const PHONE = { width: 390, height: 334 };
 const LAPTOP = { width: 780, height: 560 };
 const EVERYWHERE = [PHONE, LAPTOP].flatMap((size) =>
   (['ring', 'rows'] as const).map((arrangement) => ({ size, arrangement })),
@@ -73,11 +74,56 @@ test.each(['strawberries', '草莓奶油蛋糕'])('on a phone, rows show %s and 
   expect(said.slice(0, 5)).toEqual([`1 ${tea}`, '1 milk', '2 cake', '2 jam', '3 figs']);
 });
 
-test('a server shows the values that were written last', () => {
+test.each([PHONE, LAPTOP])('a server shows the values that were written last: %j', (size) => {
   const writes = ['x←1', 'y←2', 'z←3', 'w←4', 'x←5'].map((write) => `write ${write} at S1`);
-  const { marks } = stageOf(['servers 5', 'elect S1', ...writes], { arrangement: 'ring' });
+  const { marks } = stageOf(['servers 5', 'elect S1', ...writes], { arrangement: 'ring' }, size);
   const values = marks.flatMap((mark) => (mark.type === 'text' && mark.key.startsWith('value 1') ? mark.text : []));
   expect(values.sort()).toEqual(['w = 4', 'x = 5', 'z = 3']);
+  if (size === LAPTOP) expect(marks).toContainEqual(expect.objectContaining({ key: 'state 1', text: 'Leader' }));
+});
+
+const FULL_LOGS = range(1, 6).map((id) => `S${id}: 1:x←1 1:y←2 1:z←3`);
+
+test.each([PHONE, LAPTOP])('a wall leaves each log with its server, and each side its links: %j', (size) => {
+  for (const side of [[1], [2], [3], [4], [5], [1, 2], [2, 3], [3, 4], [4, 5], [5, 1]]) {
+    const others = range(1, 6).filter((id) => !side.includes(id));
+    const cut = `cut S${side.join(' S')} | S${others.join(' S')}`;
+    const { layout, walls, marks } = stageOf([...FULL_LOGS, cut], { arrangement: 'ring' }, size);
+    const toCells = cellsOf(marks).map((mark) => [mark, layout.seats[Number(mark.cell?.[0]) - 1]]);
+    const links = cross(others, others).flatMap(([from, to]) =>
+      from === to ? [] : linkBetween(layout, from, to, walls.rails),
+    );
+    const steps = links.flatMap((link) => pairs(range(0, 1, 0.1).map((t) => pointOnCurve(link, t))));
+    expect(
+      [...toCells, ...steps].filter(([a, b]) => meetsWall(layout, walls, a, b)),
+      cut,
+    ).toEqual([]);
+  }
+});
+
+test.each([1, 2, 4])('in a ring, the envelopes of S%i hide no entry', (id) => {
+  const { at, end } = stageOf(
+    [...FULL_LOGS, `elect S${id}`, `write x←4 at S${id}, until S${id} hears`],
+    { arrangement: 'ring' },
+    PHONE,
+  );
+  const hidden = range(end + 1000, end + 10_000, 2000).flatMap((time) =>
+    at(time).marks.flatMap((mark, i, marks) =>
+      mark.type === 'envelope'
+        ? cellsOf(marks.slice(0, i)).some((cell) =>
+            boxesOverlap(boxAround(cell, cell.width - 12, 20), boxAround(mark, mark.width, mark.height)),
+          )
+        : [],
+    ),
+  );
+  expect(new Set(hidden)).toEqual(new Set([false]));
+});
+
+test.each(EVERYWHERE)('a closed wall opens for a client: %j', ({ size, arrangement }) => {
+  const lines = ['servers 5', 'elect S4', 'cut S2 S4 | S1 S3 S5', 'write x←1 at S4, until S4 hears'];
+  const { at, end } = stageOf(lines, { arrangement }, size);
+  const isOpen = (time: number) => at(time).marks.some(({ key }) => key.startsWith('door'));
+  expect([end - 3000, end + 10_000].map(isOpen)).toEqual([true, false]);
 });
 
 test.each([5, 7, 9])('in a ring of %i, messages pass between the servers', (servers) => {

@@ -1,4 +1,4 @@
-import type { ServerId } from '../../engine/cluster-model';
+import { range } from 'd3';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import {
@@ -16,7 +16,7 @@ import { LINGER } from './effects';
 import { RECEDED } from './emphasis';
 import { HOVER } from './log-marks';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
-import { bowed, fractionAtWall, linkBetween } from './network-marks';
+import { bowed, doorMarks, fractionAtWall, linkOf } from './network-marks';
 import { HELD_LINK_PATH_FRACTION } from './partition-walls';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
@@ -29,7 +29,7 @@ const EMERGES = 0.05;
 export const STAYS = LINGER * 0.7;
 const MAX_LABEL_WIDTH = 150;
 /** An entry on its way is no larger, so that it hides little and is not taken for one that is stored. */
-const CHIP = { width: 54, height: 32 };
+export const CHIP = { width: 54, height: 32 };
 /** Between the ways to neighbouring rows, if there is room: the width of one entry in its envelope. */
 const LANE = 70;
 
@@ -134,12 +134,28 @@ export function travel(
   const ended = end === undefined ? 0 : scene.effect(end.at);
   const { x, y } = keepOnStage(scene, mark, interpolatePoint(shifted, lands ?? shifted, ended));
   const placed = { ...mark, x: x + mark.x, y: y + mark.y, opacity: mark.opacity * light * opacity };
+  const passed = wayOfClient(scene, journey, parcel);
   const shown = reach < 1 ? { ...parcel, trail: subCurve(way, 0, reach) } : parcel;
   return [
-    placed,
+    ...(passed.length > 0 ? doorMarks(scene, mark.key, passed, opacity) : []),
     ...trailMarks(scene, journey, shown, light, end === undefined ? opacity : 1 - ended),
+    placed,
     ...(end?.isLost ? [crossMark(journey, cornerOf(placed), light, scene.during(end.at, end.at + STAYS))] : []),
   ];
+}
+
+/** The points that a client's message passes while there are walls; in a ring, up to the centre of its server. */
+function wayOfClient(scene: StageScene, { flight: { packet } }: Journey, parcel: Parcel): Point[] {
+  const { groups, isolated } = scene.frame.network;
+  const isRequest = packet.type === 'ClientRequest';
+  if (!(isRequest || packet.type === 'ClientResponse') || groups.every((one, i) => one === groups[0] && !isolated[i]))
+    return [];
+  const { arrangement, seats } = scene.layout;
+  const points = range(101).map((i) => pointOfParcel(scene, parcel, isRequest ? i / 100 : 1 - i / 100));
+  const seat = seats[(isRequest ? packet.to : packet.from) - 1];
+  return arrangement === 'ring'
+    ? [...points, ...range(0, 1, 0.1).map((t) => interpolatePoint(points[100], seat, t))]
+    : points;
 }
 
 /** Moves a point so that its mark is not cut off. */
@@ -194,9 +210,10 @@ export function asChip(mark: EntryMark): EntryMark {
 export const hovering = ({ x, y }: Point): Point => ({ x: x + HOVER.x, y: y + HOVER.y });
 
 /** From one log to another: in a ring by way of their servers, and in rows on a lane for each distance, right of both. */
-export function wayBetweenSlots(scene: StageScene, from: ServerId, to: ServerId, a: Point, b: Point): QuadraticCurve {
+export function wayBetweenSlots(scene: StageScene, journey: Journey, a: Point, b: Point): QuadraticCurve {
+  const { from, to } = journey.flight.packet;
   const { arrangement, cell, size, seats } = scene.layout;
-  if (arrangement === 'ring') return linkBetween(scene.layout, from, to);
+  if (arrangement === 'ring') return linkOf(scene, journey);
   const first = (cell.width + LANE) * 0.4;
   const further = Math.max(1, from - 2, seats.length - from - 1);
   const lane = clamp((size.width - LANE / 2 - (a.x + b.x) / 2 - first) / further, 8, LANE);
