@@ -11,6 +11,7 @@ import { countsDown } from './timer-marks';
 
 const MAX_ZOOM = 2.4;
 const MARGIN = 12;
+const INDEX_ROW_HEIGHT = 32;
 
 const boxOf = ([x, y, width]: ZoomView, stage: Size): Box =>
   boxAround({ x, y }, width, (width * stage.height) / stage.width);
@@ -23,7 +24,10 @@ export function cameraOf(scene: StageScene): Box {
   const { size, seats, r } = layout;
   const { servers = [], client = false } = view.focus ?? {};
   const logs = logBoxes(layout);
+  // The indexes of all rows stand above the first.
+  const hasHead = layout.arrangement === 'rows' && scene.shows('indexes') && servers.includes(1);
   const boxes = [
+    ...logs.slice(0, hasHead ? 1 : 0).map((log) => ({ ...log, y: log.y - INDEX_ROW_HEIGHT })),
     ...seats.flatMap((seat, i) =>
       servers.includes(i + 1)
         ? [
