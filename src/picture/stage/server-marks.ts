@@ -131,7 +131,7 @@ function labelMarks(scene: StageScene, server: ServerView, state: StageServerSta
   const rest = [words[1], ...(seat.values === null ? values : [])].filter(({ text }) => text !== '');
   const dropsRole =
     rest.length >= Math.max(1, room) &&
-    (note !== null || isPlain || words[0].text === '' || (scene.kit.hasRoles && rest[0].text !== vote));
+    (note !== null || isPlain || words[0].text === '' || (scene.kit.hasRoles && (rest[0].text !== vote || isUsual)));
   // The state keeps its line even while it is not said, so that no value moves.
   const lines = dropsRole ? rest : [words[0], ...rest];
   // Below a log, it makes way for what is struck out.
