@@ -37,9 +37,9 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
     for (const label of unreadableCommands(marks, size)) faults.add(`${label} travels, but cannot be read`);
     before = now;
   }
-  // A server that was down in between, or in another role or term, has rightly been without its timer or its tally.
+  // A server that was down in between, or in another role or term, has rightly been without its timer, tally or labels.
   const isOfChanged = (key: string) =>
-    changed.has(/^(?:timer|tally|standing|value|commit|committed) (\d+)/.exec(key)?.[1] ?? '');
+    changed.has(/^(?:timer|tally|state|standing|value|commit|committed) (\d+)/.exec(key)?.[1] ?? '');
   const vanished = [...missed].filter((key) => !isOfChanged(key));
   return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
 }
