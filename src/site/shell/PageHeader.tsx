@@ -8,7 +8,7 @@ import { PageHeading } from '../../views/layout/PageHeading';
 import { availablePages, sectionOfPage, siteSections } from '../../views/layout/site-sections';
 import { LanguageButton, ThemeButton } from './PreferenceButtons';
 import { SkipLink } from './SkipLink';
-import { SearchField } from './search/SearchField';
+import { Search, SearchButton } from './search/Search';
 
 interface PageHeaderProps {
   readonly page: PageId;
@@ -35,13 +35,13 @@ export function PageHeader({
 }: PageHeaderProps) {
   const { form } = usePageLayout();
   return (
-    <header className={`head${page === 'play' ? '' : ' head--page'}`}>
+    <header className="head">
       <SkipLink target={content} />
       <Name page={page} />
       {form === 'narrow' ? (
         <>
           <span className="head__title">{title}</span>
-          <SearchField page={sandbox ? 'play' : page} />
+          <SearchButton />
           {menu}
           <OtherLanguage />
         </>
@@ -50,11 +50,12 @@ export function PageHeader({
           <PageLinks page={page} />
           <div className="head__space" />
           {tools}
-          <SearchField page={sandbox ? 'play' : page} />
+          <SearchButton />
           <LanguageButton />
           <ThemeButton />
         </>
       )}
+      <Search page={sandbox ? 'play' : page} />
     </header>
   );
 }

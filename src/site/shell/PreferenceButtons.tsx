@@ -10,7 +10,6 @@ export function LanguageButton() {
   return (
     <Button
       variant="plain"
-      className="head__language"
       lang={other.tag}
       aria-label={other.switchTo}
       onClick={() => store.setSettings({ language: other.tag })}

@@ -6,16 +6,27 @@ import { isSearchShortcut } from '../../../store/loading/KeyPressBuffer';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { OverlayFallback } from '../../../store/loading/OverlayFallback';
 import type { PageId } from '../../../store/route';
-import { Icon } from '../../../ui';
-import { usePageLayout } from '../../../views/layout/layout-hooks';
+import { Icon, IconButton } from '../../../ui';
 import type { SearchDialogProps } from './SearchDialog';
 
-/** Opens the search, by click or Ctrl+K on every page. */
-export function SearchField({ page }: { readonly page: PageId }) {
+export function SearchButton() {
   const store = useAppStore();
   const texts = useTexts();
-  // The header of the sandbox is full, and phones have no such keys.
-  const isShort = usePageLayout().form !== 'wide' || page === 'play';
+  return (
+    <IconButton
+      icon={<Icon name="search" size={18} />}
+      label={texts.pages.search}
+      hint={texts.keyName('Ctrl+k')}
+      aria-haspopup="dialog"
+      aria-keyshortcuts="Control+K"
+      onClick={() => store.showPanel('palette')}
+    />
+  );
+}
+
+/** The search while it is open. Ctrl+K opens it on every page. */
+export function Search({ page }: { readonly page: PageId }) {
+  const store = useAppStore();
   const isOpen = useAppState((state) => state.view.panel === 'palette');
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -27,26 +38,7 @@ export function SearchField({ page }: { readonly page: PageId }) {
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);
   }, [store]);
-  return (
-    <>
-      <button
-        type="button"
-        className={isShort ? 'search-field search-field--short' : 'search-field'}
-        aria-haspopup="dialog"
-        aria-keyshortcuts="Control+K"
-        onClick={() => store.showPanel('palette')}
-      >
-        <Icon name="search" />
-        <span className="search-field__name">{texts.pages.search}</span>
-        {isShort ? null : (
-          <kbd translate="no" className="key" aria-hidden>
-            {texts.keyName('Ctrl+k')}
-          </kbd>
-        )}
-      </button>
-      {isOpen ? <SearchDialog page={page} onClose={() => store.showPanel(null)} /> : null}
-    </>
-  );
+  return isOpen ? <SearchDialog page={page} onClose={() => store.showPanel(null)} /> : null;
 }
 
 const SearchDialog = lazyComponent<SearchDialogProps>(
