@@ -102,7 +102,7 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
     return judge(typed, { about: texts.about.start, notes: [...parsed.value.notes.map(texts.note), error] }, texts);
   }
   const { scenes } = compiled.value;
-  const steps = scenes.flatMap((scene) => scene.steps.map(({ at }) => ({ scene, at })));
+  const steps = scenes.flatMap((scene) => scene.steps.flatMap(({ at, isSkipped }) => (isSkipped ? [] : { scene, at })));
   const whole = scenes[step === 'last' ? scenes.length - 1 : 0];
   const asked = typeof step === 'number' ? steps[step - 1] : { scene: whole, at: whole.end };
   if (asked === undefined) throw new RangeError(texts.noSuchStep(steps.length));

@@ -4,7 +4,7 @@ import { subjectOfStep } from '../engine/scenario-text/step-subject';
 import type { Run } from '../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
-import { plainSentence, type Step, type StepPicture } from './step';
+import { plainSentence, SILENCE, type Step, type StepPicture } from './step';
 
 export interface TextStep extends Step {
   readonly run: Run;
@@ -13,6 +13,7 @@ export interface TextStep extends Step {
   readonly number: number;
   /** Of its `>` or `?`, from 1; null for the opening of a scene. */
   readonly line: number | null;
+  readonly isSkipped?: true;
 }
 
 interface TellingOptions {
@@ -34,16 +35,16 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
   const [asksForWord] = lesson.scenes.flatMap(({ run, steps }) =>
     steps.filter(({ invites }, i) => invites === 'write' && writesWord(run, steps[i + 1], lesson.word)),
   );
-  return lesson.scenes.flatMap((scene, place) => {
+  const told = lesson.scenes.flatMap((scene, place) => {
     const { run, start, steps } = scene;
     const before = lesson.scenes.slice(0, place).flatMap((earlier) => earlier.steps).length;
     const pictureOf = (view: ScenarioView) => ({ ...pictureIn(scene, view, usual?.(scene)), ...shared });
     const written = steps.map((step, i): TextStep => {
-      const { line, part, invites, chapter, prediction } = step;
+      const { line, part, invites, chapter, prediction, isSkipped } = step;
       const options = prediction?.options ?? step.options;
       const number = before + i + 1;
       return {
-        ...{ run, scene, voice, number, line, part, invites, chapter },
+        ...{ run, scene, voice, number, line, part, invites, chapter, isSkipped },
         id: step.name ?? String(number),
         time: step.at,
         sentence: inSentence(step.sentence),
@@ -56,7 +57,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
         ...sightOf(scene, step, pictureOf(step.view)),
       };
     });
-    if (written[0]?.time === start) return written;
+    if (written[0]?.time === start || written[0]?.isSkipped) return written;
     // After lines, the opening rests like a step. Beside a single server, the spare ones stay out of sight.
     const isTold = start > scene.tableAt || scene.table.rows.length === 1;
     const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
@@ -70,6 +71,25 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
     };
     return [opening, ...written.map((step, i) => (i === 0 ? { ...step, part: undefined } : step))];
   });
+  return withoutSkipped(told);
+}
+
+/** The next step begins the part in place of a skipped one, and nothing asks what only a skipped one answers. */
+function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {
+  const shown = steps.flatMap((step, i) => {
+    if (step.isSkipped) return [];
+    const before = steps.slice(0, i);
+    const skipped = before.slice(before.findLastIndex(({ isSkipped }) => !isSkipped) + 1);
+    const part = step.part ?? skipped.findLast((one) => one.part)?.part;
+    const chapter = step.chapter ?? skipped.findLast((one) => one.chapter)?.chapter;
+    const number = step.number - before.filter(({ isSkipped }) => isSkipped).length;
+    const kept = { ...step, part, chapter, number };
+    if (!steps[i + 1]?.isSkipped) return kept;
+    const question = step.question?.sentence ? undefined : step.question;
+    const goesOn = steps.slice(i + 1).some(({ run, isSkipped }) => run === step.run && !isSkipped);
+    return { ...kept, question, ...(!goesOn && { invites: undefined, next: undefined }) };
+  });
+  return shown.length > 0 ? shown : [{ ...steps[0], sentence: SILENCE, question: undefined, invites: undefined }];
 }
 
 function pictureIn(

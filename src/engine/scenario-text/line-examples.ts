@@ -66,6 +66,7 @@ export const LESSON_EXAMPLES = examples([
   ['next "Send"', '下一步 "发送"'],
   ['predict Who wins?', '预测 谁会当选？'],
   ['chapter partition', '章节 partition'],
+  ['skip', '跳过'],
 ]);
 
 /** What may follow a comma, in a row of the table and in a line. */

@@ -7,7 +7,7 @@ import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure
 import { WORD_PLACEHOLDER } from './lesson-words';
 import { beginsWithVerb, refuseLine } from './line-examples';
 import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
-import { detailsOf, type StepLine, stepLineOf } from './parse-step';
+import { detailsOf, SKIP_LINE, type StepLine, stepLineOf } from './parse-step';
 import { checkedFirstIndex, isTableLine, parseTable } from './parse-table';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 import { RULE_NAMES, ruleNamed, squeezed } from './rule-names';
@@ -46,6 +46,7 @@ interface DraftStep {
   readonly views: SourceLine[];
   readonly details: SourceLine[];
   note?: string;
+  isSkipped?: true;
   prediction?: { readonly question: Sentence; readonly options: QuestionOption[] };
 }
 
@@ -79,6 +80,8 @@ export class SceneReader {
     const detail = stepLineOf(typed);
     if (/^[>＞?？]/.test(typed)) {
       this.beginStep(line, typed.slice(1), /^[?？]/.test(typed) ? [] : null);
+    } else if (SKIP_LINE.test(typed)) {
+      (step ?? refuse({ type: 'strayDetail' })).isSkipped = true;
     } else if (option !== null) {
       const options = step?.prediction?.options ?? step?.options ?? refuse({ type: 'strayOption' });
       options.push({ ...parseSentence(option[2]), correct: /x/i.test(option[1]) });

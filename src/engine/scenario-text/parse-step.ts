@@ -49,6 +49,8 @@ const STEP_LINE = new RegExp(
   'i',
 );
 
+export const SKIP_LINE = /^\s*(?:skip|跳过)\s*$/i;
+
 export interface StepLine {
   readonly keyword: keyof typeof KEYWORDS;
   readonly rest: string;

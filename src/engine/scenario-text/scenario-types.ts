@@ -167,6 +167,8 @@ export interface QuestionOption extends Sentence {
 export interface StepDetails {
   /** Identifies it in addresses. */
   readonly name?: string;
+  /** It is not shown, but what happens in it still happens. */
+  readonly isSkipped?: true;
   /** The title of the part that it begins. */
   readonly part?: string;
   /** For the lecturer. */
