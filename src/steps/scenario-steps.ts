@@ -4,7 +4,7 @@ import { subjectOfStep } from '../engine/scenario-text/step-subject';
 import type { Run } from '../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
-import { plainSentence, SILENCE, type Step, type StepPicture } from './step';
+import { plainSentence, SILENCE, type Step, type StepPair, type StepPicture, type StepTurn } from './step';
 
 export interface TextStep extends Step {
   readonly run: Run;
@@ -31,45 +31,82 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
   const voice = voiceOf(lesson);
   const { words, inText, inSentence } = wordingWith(lesson, word);
   const shared = { words, wording: stageWordingOf(voice) };
-  const all = lesson.scenes.flatMap(({ steps }) => steps);
-  const [asksForWord] = lesson.scenes.flatMap(({ run, steps }) =>
+  const scenes = lesson.scenes.filter(({ isSecondCase }) => !isSecondCase);
+  const all = scenes.flatMap(({ steps }) => steps);
+  const [asksForWord] = scenes.flatMap(({ run, steps }) =>
     steps.filter(({ invites }, i) => invites === 'write' && writesWord(run, steps[i + 1], lesson.word)),
   );
-  const told = lesson.scenes.flatMap((scene, place) => {
+  const pictureOf = (scene: CompiledScenario, view: ScenarioView) => ({
+    ...pictureIn(scene, view, usual?.(scene)),
+    ...shared,
+  });
+  const stepOf = (
+    scene: CompiledScenario,
+    i: number,
+    number: number,
+    turn = scene.steps[i].turn ?? scene.steps[i - 1]?.turn,
+  ): TextStep => {
+    const step = scene.steps[i];
+    const { line, part, teaching, invites, chapter, prediction, isSkipped } = step;
+    const options = prediction?.options ?? step.options;
+    return {
+      run: scene.run,
+      scene,
+      voice,
+      number,
+      line,
+      part,
+      teaching,
+      invites,
+      chapter,
+      isSkipped,
+      id: step.name ?? String(number),
+      time: step.at,
+      sentence: inSentence(step.sentence),
+      question: options
+        ? {
+            sentence: prediction && inSentence(prediction.question),
+            options: options.map(inSentence),
+            turn: turnOf(scene, i, number),
+          }
+        : undefined,
+      next: step.next && inText(step.next),
+      notes: step.note && inText(step.note),
+      usualWord: (step === asksForWord && lesson.word) || undefined,
+      ...sightOf(scene, step, { ...pictureOf(scene, step.view), ...(turn?.server && { you: turn.server }) }),
+    };
+  };
+  const turnOf = (scene: CompiledScenario, i: number, number: number): StepTurn | undefined => {
+    const { turn } = scene.steps[i];
+    if (turn === undefined) return undefined;
+    const pairIn = (other: CompiledScenario, at: number, own?: typeof turn): StepPair => [
+      stepOf(other, at, number, own),
+      stepOf(other, at + 1, number + 1, own),
+    ];
+    const following = lesson.scenes[lesson.scenes.indexOf(scene) + 1];
+    const hasSecondCase = following?.isSecondCase && scene.steps.findLastIndex((step) => step.turn) === i;
+    return {
+      detours: Object.fromEntries(turn.detours.map((detour) => [detour.option, pairIn(detour, i, turn)])),
+      secondCase: hasSecondCase ? pairIn(following, 0) : undefined,
+    };
+  };
+  const told = scenes.flatMap((scene, place) => {
     const { run, start, steps } = scene;
-    const before = lesson.scenes.slice(0, place).flatMap((earlier) => earlier.steps).length;
-    const pictureOf = (view: ScenarioView) => ({ ...pictureIn(scene, view, usual?.(scene)), ...shared });
-    const written = steps.map((step, i): TextStep => {
-      const { line, part, invites, chapter, prediction, isSkipped } = step;
-      const options = prediction?.options ?? step.options;
-      const number = before + i + 1;
-      return {
-        ...{ run, scene, voice, number, line, part, invites, chapter, isSkipped },
-        id: step.name ?? String(number),
-        time: step.at,
-        sentence: inSentence(step.sentence),
-        question: options
-          ? { sentence: prediction && inSentence(prediction.question), options: options.map(inSentence) }
-          : undefined,
-        next: step.next && inText(step.next),
-        notes: step.note && inText(step.note),
-        usualWord: (step === asksForWord && lesson.word) || undefined,
-        ...sightOf(scene, step, pictureOf(step.view)),
-      };
-    });
+    const before = scenes.slice(0, place).flatMap((earlier) => earlier.steps).length;
+    const written = steps.map((_, i) => stepOf(scene, i, before + i + 1));
     if (written[0]?.time === start || written[0]?.isSkipped) return written;
     // After lines, the opening rests like a step. Beside a single server, the spare ones stay out of sight.
     const isTold = start > scene.tableAt || scene.table.rows.length === 1;
     const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
     const opening: TextStep = {
-      ...{ run, scene, voice, number: before, line: null, part: steps[0]?.part },
+      ...{ run, scene, voice, number: before, line: null, part: steps[0]?.part, teaching: steps[0]?.teaching },
       id: place === 0 ? '0' : `${place + 1}-scene`,
       time: start,
       sentence: plainSentence(title ?? lesson.title ?? ''),
       about: isTold ? subjectOfStep(scene, { subject: {}, sentSince: scene.sentSince, at: start }) : undefined,
-      picture: pictureOf(scene.view),
+      picture: pictureOf(scene, scene.view),
     };
-    return [opening, ...written.map((step, i) => (i === 0 ? { ...step, part: undefined } : step))];
+    return [opening, ...written.map((step, i) => (i === 0 ? { ...step, part: undefined, teaching: undefined } : step))];
   });
   return withoutSkipped(told);
 }
@@ -83,7 +120,8 @@ function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {
     const part = step.part ?? skipped.findLast((one) => one.part)?.part;
     const chapter = step.chapter ?? skipped.findLast((one) => one.chapter)?.chapter;
     const number = step.number - before.filter(({ isSkipped }) => isSkipped).length;
-    const kept = { ...step, part, chapter, number };
+    const teaching = step.teaching ?? skipped.findLast((one) => one.teaching)?.teaching;
+    const kept = { ...step, part, teaching, chapter, number };
     if (!steps[i + 1]?.isSkipped) return kept;
     const question = step.question?.sentence ? undefined : step.question;
     const goesOn = steps.slice(i + 1).some(({ run, isSkipped }) => run === step.run && !isSkipped);

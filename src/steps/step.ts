@@ -1,4 +1,5 @@
 /** The value that every outlet receives: page, embed, lecture, phones, slides, handout, film and figure. */
+import type { ServerId } from '../engine/cluster-model';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
@@ -12,12 +13,27 @@ import type { Course } from './course';
 export interface StepPicture extends Omit<StageView, 'subject' | 'entries'> {
   /** The step itself has chosen its marks, so no embed adds logs to them. */
   readonly isChosen?: boolean;
+  /** The server that the reader is. */
+  readonly you?: ServerId;
 }
 
 export interface StepQuestion {
   /** Asked below the step's sentence. Without it, that sentence is the question. */
   readonly sentence?: Sentence;
   readonly options: readonly QuestionOption[];
+  /** The reader's choice is played. Without a reader, this is a prediction like any other. */
+  readonly turn?: StepTurn;
+}
+
+/** A question, and what comes of one of its options. They share a run. */
+export type StepPair = readonly [question: Step, outcome: Step];
+
+/** What a player can show in place of a question and its answer. */
+export interface StepTurn {
+  /** By the index of a wrong option. */
+  readonly detours: Readonly<Record<number, StepPair>>;
+  /** For a reader who has missed. */
+  readonly secondCase?: StepPair;
 }
 
 /** The language of a lesson, and its author's words for ours. */
@@ -39,7 +55,7 @@ export type StepFigure =
       readonly captions: ChapterCaptions;
     };
 
-export interface Step extends Pick<StepDetails, 'part' | 'invites' | 'next' | 'chapter'> {
+export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' | 'next' | 'chapter'> {
   /** Identifies the step in addresses. */
   readonly id: string;
   readonly run: AnyRun;

@@ -32,6 +32,11 @@ export interface RaftOptions {
   readonly heartbeatsWait?: boolean;
   /** A follower asks the leader for its ReadIndex and answers the read itself (D§6.4). Absent: it redirects the client. */
   readonly followerReads?: boolean;
+  /**
+   * A leader looks a retried command up among its uncommitted entries, and answers when that one is applied. Absent: a
+   * new leader appends it once more.
+   */
+  readonly retryLookup?: boolean;
 }
 
 /**

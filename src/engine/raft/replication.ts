@@ -6,7 +6,7 @@ import { commitAsSoleVoter, commitReplicatedOnMajority } from './commitment';
 import type { ServerId } from './configuration';
 import type { EffectSink } from './effects';
 import { abortTimedOutTransfer, sendTimeoutNow, transferToHigherPriority } from './leadership-transfer';
-import { appendToLog, entryAt, type LogIndex } from './log';
+import { appendToLog, type Entry, entriesBetween, entryAt, type LogIndex } from './log';
 import { advanceLearnerCatchUp } from './membership';
 import type { AppendEntriesResponse, InstallSnapshotResponse } from './message';
 import { isRuleDisabled } from './options';
@@ -39,6 +39,7 @@ export function handleClientCommand(server: RaftServer, command: ClientCommand, 
     out.respond({ type: 'redirect', command, leader: null });
     return;
   }
+  if (server.options.retryLookup) awaitEarlierEntry(server, command);
   if (isPending(server, command)) {
     out.rule('awaitCommand');
     return;
@@ -55,11 +56,17 @@ export function handleClientCommand(server: RaftServer, command: ClientCommand, 
  * Whether the leader has already received this command and not answered yet. A retrying client would otherwise fill the
  * log of a minority's leader with copies.
  */
-function isPending(server: RaftServer, { client, serial }: ClientCommand): boolean {
-  return server.requests.some((index) => {
-    const known = entryAt(server.log, index)?.command;
-    return known?.type === 'client' && known.client === client && known.serial === serial;
-  });
+const isPending = ({ requests, log }: RaftServer, command: ClientCommand): boolean =>
+  requests.some((index) => carries(entryAt(log, index), command));
+
+const carries = (entry: Entry | null, { client, serial }: ClientCommand): boolean =>
+  entry?.command.type === 'client' && entry.command.client === client && entry.command.serial === serial;
+
+/** Takes over the answer for an entry from before the leader's election. */
+function awaitEarlierEntry(server: RaftServer, command: ClientCommand): void {
+  const { log, commitIndex, requests } = server;
+  const earlier = entriesBetween(log, commitIndex + 1, log.index).find((entry) => carries(entry, command));
+  if (earlier && !isPending(server, command)) server.requests = [...requests, earlier.index].sort((a, b) => a - b);
 }
 
 /** Handles a response of the current term. Responses may be delayed, duplicated and reordered. */

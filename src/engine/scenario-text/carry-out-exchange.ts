@@ -35,7 +35,7 @@ export class ExchangeRunner {
   beginLine(instruction: Instruction): void {
     this.sentSince = null;
     this.halfWay = null;
-    if (instruction.type !== 'goOn') this.rest = null;
+    if (!['goOn', 'decide', 'without'].includes(instruction.type)) this.rest = null;
     if (/^(?:wait|elect|copy|heal)/.test(instruction.type)) this.loses = undefined;
   }
 

@@ -66,6 +66,17 @@ export class InstructionRunner {
         recorder.endLosses();
         recorder.act({ type: 'heal' });
         return;
+      case 'decide':
+        recorder.act({ ...instruction, server: this.servers.id(instruction.server) });
+        return;
+      case 'without': {
+        const { options } = recorder.cluster;
+        recorder.act({
+          type: 'setOptions',
+          options: { ...options, off: [...new Set([...options.off, instruction.rule])] },
+        });
+        return;
+      }
       case 'delay':
       case 'electionTimeout':
       case 'heartbeatInterval':

@@ -3,11 +3,19 @@ import { RUN_LIMITS } from '../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../sim';
 import { highestTermOf } from './assumed-terms';
 import { InstructionRunner, startsFromSending } from './carry-out';
+import { judgeOption } from './judge-turn';
 import { namesAfter, parseInstruction } from './parse-instruction';
 import { readLesson } from './parse-lesson';
 import { RunRecorder } from './run-recorder';
 import { atLine, attempt, type ScenarioResult, withinLimit } from './scenario-errors';
-import type { CompiledScenario, Instruction, Lesson, NumberedInstruction, ParsedScenario } from './scenario-types';
+import type {
+  CompiledScenario,
+  Instruction,
+  Lesson,
+  NumberedInstruction,
+  ParsedScenario,
+  ParsedStep,
+} from './scenario-types';
 import { subjectOf } from './sentences';
 import { initialStatesOf } from './table';
 import { normalize } from './words';
@@ -44,27 +52,54 @@ function lessonOf(typed: string, isLegacy: boolean): Lesson {
   // A link holds UTF-8, which has no halves of characters.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
   let events = 0;
-  const scenes = lesson.scenes.map((scene) => {
-    const recorder = new RunRecorder({ ...runOf(scene), text: lesson.text }, 0, isLegacy);
-    const compiled = compileScene(scene, recorder);
-    events += recorder.cluster.transitions;
-    atLine(scene.line, () => withinLimit('events', events));
-    return compiled;
-  });
+  const scenes = lesson.scenes.map((scene) =>
+    withTurns(scene, (steps) => {
+      const recorder = new RunRecorder({ ...runOf(scene), text: lesson.text }, 0, isLegacy);
+      const compiled = compileScene(scene, steps, recorder);
+      events += recorder.cluster.transitions;
+      atLine(scene.line, () => withinLimit('events', events));
+      return compiled;
+    }),
+  );
   return { ...lesson, scenes };
 }
 
+/** Plays the scene, and then once more for each wrong option of a turn. */
+function withTurns(scene: ParsedScenario, play: (steps: readonly ParsedStep[]) => CompiledScenario): CompiledScenario {
+  const whole = play(scene.steps);
+  const steps = whole.steps.map((step, i) => {
+    const { turn } = scene.steps[i];
+    if (turn === undefined) return step;
+    const judged = (played: CompiledScenario, isRight: boolean) => {
+      const { line, from, at } = played.steps[i + 1];
+      atLine(line, () => judgeOption({ run: played.run, from, at }, isRight, scene.names));
+      return played;
+    };
+    judged(whole, true);
+    const detours = turn.detours.map(({ option, ...outcome }) => ({
+      ...judged(play([...scene.steps.slice(0, i + 1), outcome]), false),
+      option,
+    }));
+    return { ...step, turn: { server: turn.server, detours } };
+  });
+  return { ...whole, steps };
+}
+
+const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
+
+/** With those of detours, so that all options of a turn begin with the same cluster. */
 const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
   ...timing,
   ...setup,
-  ...steps.flatMap((step) => step.instructions),
+  ...linesOfSteps(steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])),
 ];
 
-function compileScene(scene: ParsedScenario, recorder: RunRecorder): CompiledScenario {
+function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], recorder: RunRecorder): CompiledScenario {
   const { line, title, table, names, timing, setup, buttons, figure } = scene;
-  const later = linesOfScene(scene).map(({ instruction }) => instruction);
-  const isExact = later.some(({ type }) => EXACT.includes(type));
-  const isTimed = isExact || later.some(({ type }) => type === 'waitUntil');
+  const types = linesOfScene(scene).map(({ instruction }) => instruction.type);
+  const isExact = types.some((type) => EXACT.includes(type));
+  const isTimed = isExact || types.includes('waitUntil');
+  const later = [...timing, ...setup, ...linesOfSteps(told)].map(({ instruction }) => instruction);
   const runner = new InstructionRunner(recorder, names, isExact);
   const notes = [...scene.notes];
   const play = (lines: readonly NumberedInstruction[]) => {
@@ -83,7 +118,7 @@ function compileScene(scene: ParsedScenario, recorder: RunRecorder): CompiledSce
   const tableAt = recorder.now;
   const stops = [play(setup)];
   const opening = { view: runner.resolve(scene.view), sentSince: runner.exchanges.sentSince };
-  const played = scene.steps.map(({ instructions, about, ...step }) => {
+  const played = told.map(({ instructions, about, turn, ...step }) => {
     const from = recorder.now;
     const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
     stops.push(play(instructions));
@@ -109,6 +144,7 @@ function compileScene(scene: ParsedScenario, recorder: RunRecorder): CompiledSce
   return {
     line,
     title,
+    ...(scene.isSecondCase && { isSecondCase: true }),
     table,
     notes,
     buttons,

@@ -39,6 +39,14 @@ export const LINE_EXAMPLES = examples([
   ['snapshot S1', 'S1 生成快照'],
   ['add S4', '加入 S4'],
   ['remove S1', '移除 S1'],
+  ['S1 grants the vote', 'S1 同意投票'],
+  ['S1 refuses the vote', 'S1 拒绝投票'],
+  ['S1 takes the entries', 'S1 收下条目'],
+  ['S1 refuses the entries', 'S1 拒收条目'],
+  ['S1 keeps up to entry 2', 'S1 保留到条目 2'],
+  ['S1 commits up to entry 2', 'S1 提交到条目 2'],
+  ['S1 snapshots up to entry 2', 'S1 快照到条目 2'],
+  ['S1 does not save its vote', 'S1 不保存选票'],
   ['focus S1 S2 client', '聚焦 S1 S2 客户端'],
   ['focus all', '聚焦全部'],
   ['show timers terms', '显示 定时器 任期'],
@@ -67,6 +75,13 @@ export const LESSON_EXAMPLES = examples([
   ['predict Who wins?', '预测 谁会当选？'],
   ['chapter partition', '章节 partition'],
   ['skip', '跳过'],
+  ['turn S1: Do you vote for S2?', '轮到 S1：你投给 S2 吗？'],
+  ['if Yes: S2 wins without your entry.', '如果 投：S2 缺着你的条目当选了。'],
+  ['scene after a miss', '场景 答错之后'],
+  ['paper §5.3', '论文 §5.3'],
+  ['takes 5 minutes', '用时 5 分钟'],
+  ['exercise Why is a majority enough?', '习题 为什么多数派就够了？'],
+  ['marking Any two majorities overlap.', '评分 任意两个多数派必有交集。'],
 ]);
 
 /** What may follow a comma, in a row of the table and in a line. */

@@ -4,6 +4,7 @@ import { RUN_LIMITS } from '../share/run-limits';
 import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../sim';
 import { inEnglish, LONGEST_INSTRUCTION } from './chinese-lines';
 import { refuseLine } from './line-examples';
+import { decisionOf, isDecisionLine } from './parse-turn';
 import { excerpt, refuse, withinLimit } from './scenario-errors';
 import type { Exchange, Instruction, Reach, TimingInstruction, Until } from './scenario-types';
 import {
@@ -27,7 +28,8 @@ export const isInstruction = (text: string): boolean =>
   /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
   /^(?:(?:snapshot|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
   /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text) ||
-  isTimingLine(text);
+  isTimingLine(text) ||
+  isDecisionLine(text);
 
 const CLAUSE_START = /(?:, ?| )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)/i;
 
@@ -72,8 +74,9 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
   const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
   if (time && !/^wait/i.test(text)) refuse({ type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
   return (
-    (isTimingLine(text) ? timingOf(text, names) : (commandOf(text, names) ?? exchangeOf(text, names))) ??
-    refuseLine(line)
+    (isTimingLine(text)
+      ? timingOf(text, names)
+      : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names))) ?? refuseLine(line)
   );
 }
 

@@ -4,6 +4,7 @@ import { closestSpelling } from '../spelling-suggestions';
 import { LESSON_LABELS, type LessonLabel } from './lesson-words';
 import { refuseLine } from './line-examples';
 import { SceneReader, withoutComment } from './parse-scenario';
+import { checkTurns, SECOND_CASE_LINE } from './parse-turn';
 import { atLine, attempt, excerpt, refuse, SCENARIO_LIMITS, type ScenarioResult, withinLimit } from './scenario-errors';
 import type { Lesson, ParsedScenario, ParsedStep } from './scenario-types';
 import { commandText, normalize, QUOTED, unquote } from './words';
@@ -42,8 +43,10 @@ class LessonReader {
     const heading = HEADING.exec(typed);
     const statement = withoutComment(normalize(typed));
     const setting = SETTING.exec(statement);
+    const isSecondCase = SECOND_CASE_LINE.test(statement);
     if (heading !== null) this.headings.push({ line, level: heading[1].length, title: heading[2].trim() });
-    else if (/^(?:scene|场景)$/i.test(statement)) withinLimit('scenes', this.scenes.push(new SceneReader(line)));
+    else if (isSecondCase || /^(?:scene|场景)$/i.test(statement))
+      withinLimit('scenes', this.scenes.push(new SceneReader(line, isSecondCase)));
     else if (setting !== null) this.set((setting[1] ?? setting[2]).toLowerCase(), setting[3], statement);
     else this.scenes[this.scenes.length - 1].add(line, typed, this.word);
   }
@@ -73,6 +76,7 @@ class LessonReader {
     let previous = 0;
     const scenes = (written.length > 0 ? written : this.scenes).map((reader) => {
       const scene = reader.finish();
+      if (scene.isSecondCase) return { ...scene, title };
       const steps = scene.steps.map((step) => {
         const { line, name } = step;
         const part = parts.findLast((one) => previous < one.line && one.line < line)?.title;
@@ -83,6 +87,7 @@ class LessonReader {
       });
       return { ...scene, title, steps };
     });
+    checkTurns(scenes);
     const [last] = scenes[scenes.length - 1].steps.slice(-1);
     if (last?.prediction) atLine(last.line, () => refuse({ type: 'unansweredPrediction' }));
     for (const { steps } of scenes) checkInvitations(steps);

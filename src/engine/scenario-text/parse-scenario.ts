@@ -1,5 +1,5 @@
 /** Reads one scene of a text, line by line. */
-import { defaultRaftOptions, type RaftOptions } from '../raft';
+import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../raft';
 import { RUN_LIMITS } from '../share/run-limits';
 import { closestSpelling } from '../spelling-suggestions';
 import { inEnglish } from './chinese-lines';
@@ -7,12 +7,13 @@ import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure
 import { WORD_PLACEHOLDER } from './lesson-words';
 import { beginsWithVerb, refuseLine } from './line-examples';
 import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
-import { detailsOf, SKIP_LINE, type StepLine, stepLineOf } from './parse-step';
+import { detailsOf, SKIP_LINE, type StepLine, stepLineOf, teachingWith } from './parse-step';
 import { checkedFirstIndex, isTableLine, parseTable } from './parse-table';
+import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 import { RULE_NAMES, ruleNamed, squeezed } from './rule-names';
 import { atLine, excerpt, refuse } from './scenario-errors';
-import type { ParsedScenario, QuestionOption, Sentence, StepDetails } from './scenario-types';
+import type { ParsedScenario, ParsedStep, PartTeaching, QuestionOption, Sentence, StepDetails } from './scenario-types';
 import { parseSentence } from './sentences';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from './table-layout';
 import { normalize, QUOTED, splitOutsideQuotes, unquote } from './words';
@@ -23,7 +24,11 @@ export const SCENARIO_OPTIONS = {
   'pre-vote': 'preVote',
   'check-quorum': 'checkQuorum',
   'conflict-hint': 'conflictHint',
+  'retry-lookup': 'retryLookup',
 } as const satisfies Record<string, keyof RaftOptions>;
+
+/** Below a wrong option of a turn, a rule can be switched off from then on. */
+const RULE_OFF = /^without\s+(\S+)$/i;
 
 const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
 
@@ -47,6 +52,8 @@ interface DraftStep {
   readonly details: SourceLine[];
   note?: string;
   isSkipped?: true;
+  teaching?: PartTeaching;
+  turn?: { readonly who: SourceLine; readonly detours: (DraftStep & { readonly option: number })[] };
   prediction?: { readonly question: Sentence; readonly options: QuestionOption[] };
 }
 
@@ -54,6 +61,7 @@ interface DraftStep {
 export class SceneReader {
   isEmpty = true;
   private readonly line: number;
+  private readonly isSecondCase: boolean;
   private firstIndex: number | null = null;
   private options: RaftOptions = { ...defaultRaftOptions(), noop: false };
   private count: number | null = null;
@@ -67,8 +75,15 @@ export class SceneReader {
   private readonly steps: DraftStep[] = [];
   private readonly buttons: (SourceLine & { readonly label: string })[] = [];
 
-  constructor(line: number) {
+  constructor(line: number, isSecondCase = false) {
     this.line = line;
+    this.isSecondCase = isSecondCase;
+  }
+
+  /** The step that lines are added to. */
+  private get step(): DraftStep | undefined {
+    const last = this.steps.at(-1);
+    return last?.turn?.detours.at(-1) ?? last;
   }
 
   /** @param word what the placeholder means in rows and instructions */
@@ -76,10 +91,14 @@ export class SceneReader {
     if (typed === '' || /^(?:\/\/|```|~~~)/.test(typed)) return;
     this.isEmpty = false;
     const option = /^[-*] ?\[([ xX]?)\](.*)$/.exec(typed);
-    const step = this.steps.at(-1);
+    const { step } = this;
+    const { turn, prediction } = this.steps.at(-1) ?? {};
+    const detour = turn && prediction && detourLineOf(typed, prediction.options);
     const detail = stepLineOf(typed);
     if (/^[>＞?？]/.test(typed)) {
       this.beginStep(line, typed.slice(1), /^[?？]/.test(typed) ? [] : null);
+    } else if (detour) {
+      turn.detours.push({ ...draftStep(line, detour.sentence, null), option: detour.option });
     } else if (SKIP_LINE.test(typed)) {
       (step ?? refuse({ type: 'strayDetail' })).isSkipped = true;
     } else if (option !== null) {
@@ -94,7 +113,7 @@ export class SceneReader {
   }
 
   private beginStep(line: number, sentence: string, options: DraftStep['options']): void {
-    this.steps.push({ line, sentence: parseSentence(sentence), options, lines: [], views: [], details: [] });
+    this.steps.push(draftStep(line, sentence, options));
   }
 
   private addStatement({ line, text: typed }: SourceLine): void {
@@ -107,13 +126,13 @@ export class SceneReader {
       this.figure = withFigureOptions(this.figure, figure[1]);
     } else if (isTimingLine(text) && !this.hasBegun && this.steps.length === 0) {
       this.timing.push({ line, text: typed });
-    } else if (isInstruction(text)) {
+    } else if (isInstruction(text) || (this.step !== this.steps.at(-1) && RULE_OFF.test(text))) {
       this.hasBegun = true;
       // What happens after a question is the next step, even without a sentence.
       if (this.steps.at(-1)?.options) this.beginStep(line, '', null);
-      (this.steps.at(-1)?.lines ?? this.setup).push({ line, text: typed });
+      (this.step?.lines ?? this.setup).push({ line, text: typed });
     } else if (VIEW_LINE.test(text)) {
-      (this.steps.at(-1)?.views ?? this.views).push({ line, text });
+      (this.step?.views ?? this.views).push({ line, text });
     } else if (text !== '') {
       this.addSetting({ line, text });
       if (this.hasBegun) refuse({ type: 'lateSetup' });
@@ -162,7 +181,11 @@ export class SceneReader {
     const read = ({ line, text }: SourceLine) =>
       atLine(line, () => {
         names = namesAfter(text, names);
-        return { line, instruction: parseInstruction(text, names) };
+        const rule = RULE_OFF.exec(inEnglish(text))?.[1];
+        return {
+          line,
+          instruction: rule ? { type: 'without' as const, rule: knownRule(rule) } : parseInstruction(text, names),
+        };
       });
     let latest: ParsedScenario['view'] = PLAIN_VIEW;
     const viewAfter = (lines: readonly SourceLine[]) => {
@@ -172,14 +195,24 @@ export class SceneReader {
     const timing = this.timing.map(read);
     const setup = this.setup.map(read);
     const view = viewAfter(this.views);
-    const steps = this.steps.map(({ lines, views, details, ...step }) => {
+    const stepOf = ({ lines, views, details, turn, ...step }: DraftStep): ParsedStep => {
       const choices = step.prediction?.options ?? step.options;
       if (choices !== null && choices.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
       const instructions = lines.map(read);
       const said: StepDetails = {};
       for (const { line, text } of details) atLine(line, () => Object.assign(said, detailsOf(text, names)));
-      return { ...step, ...said, instructions, view: viewAfter(views) };
-    });
+      const parsed = { ...step, ...said, instructions, view: viewAfter(views) };
+      if (turn === undefined) return parsed;
+      const detours = turn.detours.map((detour) => {
+        const outcome = { ...stepOf(detour), option: detour.option };
+        if (outcome.prediction) atLine(detour.line, () => refuse({ type: 'twoQuestions' }));
+        // The scene goes on from the question.
+        latest = parsed.view;
+        return outcome;
+      });
+      return { ...parsed, turn: { server: atLine(turn.who.line, () => serverOfTurn(turn.who.text, names)), detours } };
+    };
+    const steps = this.steps.map(stepOf);
     // A server that only a button adds is no part of the run yet.
     const ofRun = names;
     const buttons = this.buttons.map((button) => ({
@@ -187,15 +220,44 @@ export class SceneReader {
       label: button.label,
       action: button.text,
     }));
-    return { line, table, notes, tableLines, names: ofRun, options, timing, view, setup, steps, buttons, figure };
+    const scene = {
+      line,
+      table,
+      notes,
+      tableLines,
+      names: ofRun,
+      options,
+      timing,
+      view,
+      setup,
+      steps,
+      buttons,
+      figure,
+    };
+    return this.isSecondCase ? { ...scene, isSecondCase: true } : scene;
   }
 }
 
+const draftStep = (line: number, sentence: string, options: DraftStep['options']): DraftStep => ({
+  line,
+  sentence: parseSentence(sentence),
+  options,
+  lines: [],
+  views: [],
+  details: [],
+});
+
 function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceLine): void {
-  if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
-  else if (keyword !== 'predict') step.details.push(source);
+  const teaching = teachingWith(step.teaching, { keyword, rest });
+  if (teaching !== null) step.teaching = teaching;
+  else if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
+  else if (keyword !== 'predict' && keyword !== 'turn') step.details.push(source);
   else if (step.options || step.prediction) refuse({ type: 'twoQuestions' });
-  else step.prediction = { question: parseSentence(rest), options: [] };
+  else {
+    const turn = keyword === 'turn' ? turnLineOf(rest) : null;
+    step.prediction = { question: parseSentence(turn?.question ?? rest), options: [] };
+    if (turn !== null) step.turn = { who: { line: source.line, text: turn.who }, detours: [] };
+  }
 }
 
 /** `server 7` is a row only beside others of its kind. */
@@ -219,9 +281,13 @@ function withOption(options: RaftOptions, name: string): RaftOptions {
 function withoutRule(options: RaftOptions, name: string): RaftOptions {
   const option = optionNamed(name);
   if (option !== undefined) return { ...options, [option]: false };
+  return { ...options, off: [...new Set([...options.off, knownRule(name)])] };
+}
+
+function knownRule(name: string): RuleSwitch {
   const text = excerpt(name);
-  const rule =
+  return (
     ruleNamed(name) ??
-    refuse({ type: 'unknownRule', text, hint: closestSpelling(text, Object.entries(RULE_NAMES).flat()) });
-  return { ...options, off: [...new Set([...options.off, rule])] };
+    refuse({ type: 'unknownRule', text, hint: closestSpelling(text, Object.entries(RULE_NAMES).flat()) })
+  );
 }

@@ -4,7 +4,7 @@ import { closestSpelling } from '../spelling-suggestions';
 import type { StepClaim, StepSubject } from '../trace/step-subject';
 import { refuseLine } from './line-examples';
 import { excerpt, refuse } from './scenario-errors';
-import type { StepDetails } from './scenario-types';
+import type { PartTeaching, StepDetails } from './scenario-types';
 import { findServer, namesIn, serverNamed, unquote } from './words';
 
 const KEYWORDS = {
@@ -15,6 +15,11 @@ const KEYWORDS = {
   next: '下一步',
   chapter: '章节',
   predict: '预测',
+  turn: '轮到',
+  paper: '论文',
+  takes: '用时',
+  exercise: '习题',
+  marking: '评分',
 } as const;
 
 const INVITATIONS = { write: '写入', crash: '宕机', cut: '分区' } as const;
@@ -76,6 +81,24 @@ export function detailsOf(text: string, names: readonly string[]): StepDetails {
       return { invites: keyOf(INVITATIONS, rest) ?? refuseWord(rest, INVITATIONS) };
     default:
       return { about: subjectIn(rest, names) };
+  }
+}
+
+/** What is known of a part after one more line. Null for a line about something else. */
+export function teachingWith(known: PartTeaching | undefined, { keyword, rest }: StepLine): PartTeaching | null {
+  switch (keyword) {
+    case 'paper':
+      return { ...known, section: rest };
+    case 'takes': {
+      const minutes = /^([1-9]\d{0,2})\s?(?:min(?:utes?)?|分钟)$/i.exec(rest)?.[1] ?? refuseLine(`takes ${rest}`);
+      return { ...known, minutes: Number(minutes) };
+    }
+    case 'exercise':
+      return { ...known, exercise: known?.exercise === undefined ? rest : `${known.exercise}\n${rest}` };
+    case 'marking':
+      return { ...known, marking: [...(known?.marking ?? []), rest] };
+    default:
+      return null;
   }
 }
 

@@ -47,6 +47,6 @@ export function runFromAnyText(text: string, describe: (error: ScenarioError) =>
   if (!isScenarioText(text)) return runFromText(text);
   const compiled = compileLesson(text);
   if (!compiled.ok) return errorResult(describe(compiled.error));
-  const [{ run, end }] = compiled.value.scenes.slice(-1);
+  const [{ run, end }] = compiled.value.scenes.filter(({ isSecondCase }) => !isSecondCase).slice(-1);
   return okResult({ run, time: end });
 }

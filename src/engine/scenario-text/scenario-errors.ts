@@ -53,6 +53,7 @@ export type ScenarioProblem =
         | 'notRow'
         | 'unknownColumn'
         | 'sameStepName'
+        | 'oneDetour'
         | 'timeInLine';
       readonly text: string;
     }
@@ -65,6 +66,9 @@ export type ScenarioProblem =
         | 'twoQuestions'
         | 'unansweredPrediction'
         | 'emptyInvitation'
+        | 'unansweredTurn'
+        | 'oneRightOption'
+        | 'badSecondCase'
         | 'fewOptions'
         | 'noLeader'
         | 'badHeader'
@@ -95,6 +99,9 @@ export type ScenarioProblem =
         | 'changePending'
         | 'ownTermFirst'
         | 'ownTermUncommitted'
+        | 'neverDecides'
+        | 'asRaft'
+        | 'notAsRaft'
         | 'nothingApplied';
       readonly server: string;
     }

@@ -1,6 +1,6 @@
 /** A scenario as text: what the parser reads from it, and what the compiler makes of that. See docs/guides/scenarios.md. */
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
-import type { RaftOptions } from '../raft';
+import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
 import type { DurationRange, Microseconds, Run } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
 import type { FigureOptions, ViewMark } from './figure-options';
@@ -121,6 +121,9 @@ export type Instruction =
       readonly to: readonly ServerRef[];
     }
   | { readonly type: 'heal' }
+  /** In place of Raft, the next time that the server has this to decide. */
+  | { readonly type: 'decide'; readonly server: ServerRef; readonly decision: DecisionAnswer }
+  | { readonly type: 'without'; readonly rule: RuleSwitch }
   | { readonly type: 'wait'; readonly duration: Microseconds }
   | { readonly type: 'waitUntilTime'; readonly time: Microseconds }
   | { readonly type: 'waitUntil'; readonly until: Until };
@@ -163,6 +166,25 @@ export interface QuestionOption extends Sentence {
   readonly correct: boolean;
 }
 
+/** What a lecturer needs to know of a part. Its first step has it. */
+export interface PartTeaching {
+  /** Where the paper says it, such as `§5.3, Figure 7`. */
+  readonly section?: string;
+  /** How long it takes in a hall. */
+  readonly minutes?: number;
+  /** A question to answer in writing, and the points that an answer should make. */
+  readonly exercise?: string;
+  readonly marking?: readonly string[];
+}
+
+/** A prediction whose options the reader carries out. The next step of its scene shows the right one. */
+export interface ScenarioTurn<Detour> {
+  /** Who the reader is; null: the client. */
+  readonly server: ServerId | null;
+  /** What comes of each wrong option. */
+  readonly detours: readonly (Detour & { readonly option: number })[];
+}
+
 /** What a lesson may say of a step. */
 export interface StepDetails {
   /** Identifies it in addresses. */
@@ -173,6 +195,7 @@ export interface StepDetails {
   readonly part?: string;
   /** For the lecturer. */
   readonly note?: string;
+  readonly teaching?: PartTeaching;
   /** In place of what its sentence names. */
   readonly about?: StepSubject;
   /** What the next step begins with, and the reader may do by hand. */
@@ -194,6 +217,7 @@ export interface ParsedStep extends StepDetails {
   readonly options: readonly QuestionOption[] | null;
   readonly instructions: readonly NumberedInstruction[];
   readonly view: ScenarioView<ServerRef>;
+  readonly turn?: ScenarioTurn<ParsedStep>;
 }
 
 /** Something that the reader may do. */
@@ -208,6 +232,8 @@ export interface ParsedScenario {
   /** Where the scene begins, from 1. */
   readonly line: number;
   readonly title: string | null;
+  /** Another case of the turn before it, for a reader who missed that. It is no part of the sequence of steps. */
+  readonly isSecondCase?: true;
   readonly table: LogTable;
   readonly notes: readonly ReadingNote[];
   /** The lines that make the table, from 1. */
@@ -226,7 +252,7 @@ export interface ParsedScenario {
   readonly figure: FigureOptions;
 }
 
-export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' | 'about'> {
+export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' | 'about' | 'turn'> {
   /** The step plays from `from`, where the one before it stopped, to `at`. They are equal if nothing happens in it. */
   readonly from: Microseconds;
   readonly at: Microseconds;
@@ -235,10 +261,12 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
   readonly view: ScenarioView;
   /** If it ends with `until sent` or `until S2 answers`: since when those messages are on their way. */
   readonly sentSince: Microseconds | null;
+  /** Each detour is the scene once more, up to this step, and then the step of its option. */
+  readonly turn?: ScenarioTurn<CompiledScenario>;
 }
 
 export interface CompiledScenario
-  extends Pick<ParsedScenario, 'line' | 'title' | 'table' | 'notes' | 'buttons' | 'figure'> {
+  extends Pick<ParsedScenario, 'line' | 'title' | 'isSecondCase' | 'table' | 'notes' | 'buttons' | 'figure'> {
   readonly run: Run;
   /** Whether the text gives times or waits for something. Then the clock and the timers' milliseconds matter. */
   readonly isTimed: boolean;

@@ -194,6 +194,7 @@ const options = changedFieldsCodec<RaftOptions>(LINK_V1_BASE_CONFIG.options, {
   priorities: listCodec(naturalNumberCodec(1), smallNumberCodec(4), RUN_LIMITS.serversMost),
   heartbeatsWait: booleanCodec,
   followerReads: booleanCodec,
+  retryLookup: booleanCodec,
 });
 
 export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(LINK_V1_BASE_CONFIG, {

@@ -133,6 +133,7 @@ const options: Validator = objectValidator({
   priorities: listValidator(integerValidator(0, RUN_LIMITS.priority), RUN_LIMITS.serversMost),
   heartbeatsWait: optionalValidator(booleanValidator),
   followerReads: optionalValidator(booleanValidator),
+  retryLookup: optionalValidator(booleanValidator),
 } satisfies Checks<RunConfig['options']>);
 
 /** The voters of a membership change: at least one, no duplicates, in ascending order. */

@@ -43,6 +43,7 @@ function withSteps(lesson: Lesson): ScenarioPreview {
   const all = stepsOfLesson(lesson);
   const steps = lesson.scenes.flatMap((scene, i): TextStep[] => {
     const [first, ...rest] = all.filter((step) => step.scene === scene);
+    if (first === undefined) return [];
     const setup = parsed.ok ? parsed.value.scenes[i].setup.at(0) : undefined;
     const line = i === 0 ? null : scene.line;
     if (setup === undefined) return [{ ...first, line }, ...rest];

@@ -1,36 +1,14 @@
 /** Finds the decisions that are up to the reader, and judges them by what Raft itself would have answered. */
 import type { ServerId } from '../../engine/cluster-model';
-import type {
-  AnswerWithRule,
-  DecisionAnswer,
-  DecisionAnswerOf,
-  DecisionId,
-  DecisionMessage,
-  PersistentState,
-  RaftServer,
-  RuleId,
-} from '../../engine/raft';
-import { advanceCluster, createRaftCluster, type Microseconds, type RecordedAction, type Run } from '../../engine/sim';
+import type { DecisionAnswer, DecisionAnswerOf, DecisionId, DecisionMessage, RuleId } from '../../engine/raft';
+import type { RecordedAction, Run } from '../../engine/sim';
+import { type DueDecision, isRaftsAnswer, nextDueDecision } from '../../engine/sim/due-decision';
 import { type BeAServerLevel, type LevelDecisionKind, USER_PLAYED_SERVER_ID } from './level-types';
 
-/** A decision that is due. */
-export type PendingLevelDecision = { readonly [D in LevelDecisionKind]: DueDecision<D> }[LevelDecisionKind];
-
-interface DueDecision<D extends DecisionId> {
-  readonly decision: D;
-  readonly at: Microseconds;
-  /** The server that decides. */
-  readonly by: ServerId;
-  /** What is on its disk. */
-  readonly disk: Readonly<PersistentState>;
-  /** The rest of what the reader knows. */
-  readonly server: Pick<RaftServer, 'role' | 'votesGranted' | 'matchIndex' | 'commitIndex' | 'configuration'>;
-  readonly message: DecisionMessage<D>;
-  /** What Raft answers, and why. */
-  readonly raftAnswer: AnswerWithRule<DecisionAnswerOf<D>>;
-  /** What the reader can answer. */
-  readonly choices: readonly DecisionAnswerOf<D>[];
-}
+/** A decision that is due, with what the reader can answer. */
+export type PendingLevelDecision = {
+  readonly [D in LevelDecisionKind]: DueDecision<D> & { readonly choices: readonly DecisionAnswerOf<D>[] };
+}[LevelDecisionKind];
 
 /** A decision that the reader has made. */
 export interface JudgedLevelDecision {
@@ -69,41 +47,16 @@ export function nextPendingLevelDecision(
   answers: LevelAnswers,
   readers: readonly ServerId[] = [USER_PLAYED_SERVER_ID],
 ): PendingLevelDecision | null {
-  const run = levelRunWithAnswers(level, answers);
-  const cluster = createRaftCluster(run);
-  let due: PendingLevelDecision | null = null;
-  advanceCluster(
-    cluster,
-    run,
+  const due = nextDueDecision(
+    levelRunWithAnswers(level, answers),
     level.until,
-    () => due === null,
-    (decision, raftAnswer, server, message) => {
-      const isDecided = (level.decides as readonly DecisionId[]).includes(decision);
-      if (due !== null || !readers.includes(server.id) || cluster.time < level.from || !isDecided)
-        return raftAnswer.answer;
-      const { role, votesGranted, matchIndex, commitIndex, configuration } = server;
-      const choices = choicesOf(decision, raftAnswer, server, message);
-      if (choices.length < 2) return raftAnswer.answer;
-      due = {
-        decision,
-        at: cluster.time,
-        by: server.id,
-        disk: cluster.hosts[server.id - 1].durable,
-        server: {
-          role,
-          votesGranted: [...votesGranted],
-          matchIndex: [...matchIndex],
-          commitIndex,
-          configuration,
-        },
-        message,
-        raftAnswer,
-        choices,
-      } as PendingLevelDecision;
-      return raftAnswer.answer;
-    },
+    (one) =>
+      readers.includes(one.by) &&
+      one.at >= level.from &&
+      (level.decides as readonly DecisionId[]).includes(one.decision) &&
+      choicesOf(one).length > 1,
   );
-  return due;
+  return due && ({ ...due, choices: choicesOf(due) } as PendingLevelDecision);
 }
 
 /** Every decision of a level, as long as Raft makes them all. */
@@ -113,20 +66,16 @@ export function allLevelDecisions(level: BeAServerLevel): readonly PendingLevelD
 }
 
 /** The sensible answers, right and wrong; fewer than two if there is nothing to decide. */
-function choicesOf<D extends DecisionId>(
-  decision: D,
-  { answer, rule }: AnswerWithRule<DecisionAnswerOf<D>>,
-  { log, commitIndex, votesGranted }: Readonly<RaftServer>,
-  message: DecisionMessage<D>,
-): readonly DecisionAnswerOf<D>[] {
-  const upTo = (...indexes: readonly unknown[]) =>
-    [...new Set(indexes as number[])].sort((a, b) => a - b) as readonly DecisionAnswerOf<D>[];
+function choicesOf({ decision, raftAnswer, server, message }: DueDecision): readonly DecisionAnswer['answer'][] {
+  const { answer, rule } = raftAnswer;
+  const { log, commitIndex, votesGranted } = server;
+  const upTo = (...indexes: readonly unknown[]) => [...new Set(indexes as number[])].sort((a, b) => a - b);
   // An accepted heartbeat needs no decision, and neither does counting only one's own vote.
   if (rule === 'acceptHeartbeat' || (decision === 'countVotes' && votesGranted.length < 2)) return [];
   if (decision === 'commitEntries') return upTo(commitIndex, answer, log.index);
   if (decision === 'keepEntries')
     return upTo((message as DecisionMessage<'keepEntries'>).prevLogIndex, answer, log.index);
-  return [true, false] as readonly unknown[] as readonly DecisionAnswerOf<D>[];
+  return [true, false];
 }
 
 /** What the reader has decided, in order. */
@@ -135,7 +84,7 @@ export function judgedLevelDecisions(level: BeAServerLevel, answers: LevelAnswer
     const due = nextPendingLevelDecision(level, answers.slice(0, i));
     if (due === null || action.type !== 'decide') return [];
     const { answer } = action.decision;
-    return [{ due, answer, isRight: answer === due.raftAnswer.answer }];
+    return [{ due, answer, isRight: isRaftsAnswer(due, answer) }];
   });
 }
 

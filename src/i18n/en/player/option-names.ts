@@ -45,4 +45,5 @@ export const booleanOptionNames = {
   stickyLeader: 'Sticky leader',
   heartbeatsWait: 'Heartbeats wait for the disk',
   followerReads: 'Follower reads',
+  retryLookup: 'Retries are looked up in the log',
 };

@@ -97,6 +97,20 @@ function describeProblem(problem: ScenarioProblem): string {
       return 'A step asks one question. Begin another step with “>”.';
     case 'unansweredPrediction':
       return 'A prediction needs a step after it, which shows the answer.';
+    case 'unansweredTurn':
+      return 'A turn needs a step after it, in the same scene, which shows the right option and asks nothing.';
+    case 'oneRightOption':
+      return 'A turn has exactly one right option, marked “- [x]”.';
+    case 'oneDetour':
+      return `Say once what comes of the wrong option “${problem.text}”, on a line that begins “if ${problem.text}:”.`;
+    case 'badSecondCase':
+      return '“scene after a miss” follows a scene with a turn, and has two steps: a turn and its answer.';
+    case 'neverDecides':
+      return `${problem.server} has nothing of this kind to decide in this step. Put the decision before the line that brings it about.`;
+    case 'asRaft':
+      return `This option is marked as wrong, but ${problem.server} decides as Raft does.`;
+    case 'notAsRaft':
+      return `This step shows the right option, but ${problem.server} does not decide as Raft does.`;
     case 'emptyInvitation':
       return 'This step invites the reader to do something that the next step of its scene does not do.';
     case 'sameStepName':

@@ -42,4 +42,5 @@ export const booleanOptionNames: typeof enFlags = {
   stickyLeader: '领导者在任时忽略投票请求',
   heartbeatsWait: '心跳等待磁盘',
   followerReads: '跟随者读',
+  retryLookup: '重试先查日志',
 };

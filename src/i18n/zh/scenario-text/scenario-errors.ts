@@ -89,6 +89,20 @@ function describeProblem(problem: ScenarioProblem): string {
       return '一步只能问一个问题。请用“>”另起一步。';
     case 'unansweredPrediction':
       return '预测后面还要有一步，用来揭晓答案。';
+    case 'unansweredTurn':
+      return '“轮到”之后，同一场景里还要有一步来演示正确的选项，这一步不能再提问。';
+    case 'oneRightOption':
+      return '“轮到”只能有一个正确选项，用“- [x]”标出。';
+    case 'oneDetour':
+      return `错误选项“${problem.text}”的后果要写一次，以“如果 ${problem.text}：”开头。`;
+    case 'badSecondCase':
+      return '“场景 答错之后”要紧跟在有“轮到”的场景后面，而且只有两步：提问和答案。';
+    case 'neverDecides':
+      return `这一步里 ${problem.server} 没有遇到这种决定。请把决定写在引出它的那一行之前。`;
+    case 'asRaft':
+      return `这个选项标成了错的，可 ${problem.server} 的决定和 Raft 一样。`;
+    case 'notAsRaft':
+      return `这一步演示的是正确选项，可 ${problem.server} 的决定和 Raft 不一样。`;
     case 'emptyInvitation':
       return '这一步请读者动手，可同一场景的下一步里并没有这个动作。';
     case 'sameStepName':
