@@ -3,11 +3,12 @@
  * dependencies.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { build, type InlineConfig } from 'vite';
 import { treeshakeOptions } from './build-options.ts';
+import { licences } from './licences.ts';
 
 const FOLDER = 'lib';
 
@@ -89,39 +90,6 @@ export async function main(): Promise<number> {
 
 /** Peer dependencies of the components. `draw` works without them, so it has its own copy of React's elements. */
 const REACT = /^react(-dom)?(\/|$)/;
-
-/** The libraries bundled into `dist/` or `lib/`. */
-const BUNDLED = [
-  'codemirror',
-  '@codemirror/lang-javascript',
-  'd3',
-  'fflate',
-  'framer-motion',
-  'gifenc',
-  'mediabunny',
-  'minisearch',
-  'open',
-  'preact',
-  'react',
-  'react-dom',
-  'uqr',
-  'zustand',
-];
-
-/** The licences of these libraries, of their dependencies, and of the fonts. */
-function licences(): string {
-  const namesOf = new Map([[readFileSync('src/ui/fonts/OFL.txt', 'utf8').trim(), ['Fonts']]]);
-  const found = new Set(BUNDLED);
-  for (const name of found) {
-    const folder = join('node_modules', name);
-    const { dependencies = {} } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-    for (const other of Object.keys(dependencies)) found.add(other);
-    const file = readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
-    const text = file === undefined ? `See the package ${name}.` : readFileSync(join(folder, file), 'utf8').trim();
-    namesOf.set(text, [...(namesOf.get(text) ?? []), name]);
-  }
-  return [...namesOf].map(([text, names]) => `${names.join(', ')}\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`);
-}
 
 /** What the embed's component and element need, so that it does not end up in the figure's file. */
 const EMBED_GROUP = {

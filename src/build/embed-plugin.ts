@@ -6,6 +6,7 @@ import { BROWSER_TARGETS, PREACT_ALIAS, SITE_URL_DEFINE, treeshakeOptions } from
 import { bundleScript, viteBuildInMemory } from './bundle-script.ts';
 import { EMBED_CHUNKS } from './chunk-groups.ts';
 import { embedPageWithCsp } from './content-security-policy.ts';
+import { licences } from './licences.ts';
 
 /** Runs first in `embed.html`. */
 export const EMBED_BOOTSTRAP_FILE = 'embed-start.js';
@@ -112,9 +113,8 @@ export function embedPlugin(): Plugin {
           emit(fileName, asClassicScript(dependencies, file.code));
         }
       }
-      // Downloaded slides include these files. Workers are left out: they do not run from `file://`.
-      const names = files.map(({ fileName }) => fileName).filter((name) => name.startsWith('embed/'));
-      emit('embed-files.json', JSON.stringify(names));
+      emit('embed-files.json', JSON.stringify(files.map(({ fileName }) => fileName)));
+      emit('licences.txt', licences());
       for (const name of Object.keys(SCRIPTS)) emit(name, await buildEmbedScript(name));
     },
   };

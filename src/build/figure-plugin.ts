@@ -12,10 +12,16 @@ const ON_PREACT: Plugin = {
   config: () => ({ resolve: { alias: PREACT_ALIAS }, build: { cssCodeSplit: false } }),
 };
 
+const NOTICE =
+  '/*! Raftarium (MIT), with Preact (MIT) and D3 (ISC). Their notices are in licences.txt of the same build. */';
+
 /** In ASCII, because a classic script is read in the encoding of the page that loads it. */
 async function figureScript(): Promise<string> {
   const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, [ON_PREACT]);
-  return code.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return `${NOTICE}\n${code}`.replace(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 /** As any author would publish it: Markdown, a style sheet of its own, and the one script. */

@@ -6,6 +6,7 @@ import { SITE_URL_DEFINE } from './build-options.ts';
 import { viteBuildInMemory } from './bundle-script.ts';
 import { singleFileCsp, withCspMeta } from './content-security-policy.ts';
 import { buildEmbedScript } from './embed-plugin.ts';
+import { licences } from './licences.ts';
 import { sandboxedFrameHtml, USER_CODE_FRAME_RELAY_SCRIPT } from './user-code-frame-plugin.ts';
 
 const THREAD = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/;
@@ -37,7 +38,10 @@ export const singleFilePlugin = (): Plugin => ({
   name: 'raftarium:single-file',
   apply: 'build',
   async writeBundle({ dir = 'dist' }) {
-    writeFileSync(join(dir, 'raftarium.html'), await buildSingleFile());
+    writeFileSync(
+      join(dir, 'raftarium.html'),
+      `${await buildSingleFile()}<!--\n${licences().replaceAll('--', '==')}-->\n`,
+    );
   },
 });
 

@@ -49,7 +49,9 @@ async function loadLive(): Promise<readonly ZipEntry[]> {
     textOf('embed.html'),
     textOf('embed-files.json'),
   ]);
-  const files = ['embed-start.js', ...JSON.parse(names)].map(
+  // Workers are left out: they do not run from `file://`.
+  const chunks = JSON.parse(names).filter((name: string) => name.startsWith('embed/'));
+  const files = ['embed-start.js', 'licences.txt', ...chunks].map(
     async (name: string) => [`raftarium/${name}`, await textOf(name)] as const,
   );
   return [

@@ -1,0 +1,33 @@
+/** What the code imports is declared, and what it ships has its notice. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { licences } from '../../build/licences';
+
+const FILES = ['src', 'e2e']
+  .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
+  .map((file) => file.replaceAll('\\', '/'))
+  .filter((file) => /\.(?:tsx?|mjs)$/.test(file) && !file.startsWith('e2e/hosts/'));
+
+const IMPORT =
+  /(?:^(?:import|export|\}) (?:[^'`\n]* )?from |^import |\bimport\()'(?:[./]+node_modules\/)?((?:@[\w-]+\/)?\w[\w.-]*)['/]/gm;
+
+const packagesIn = (files: readonly string[]): string[] =>
+  [
+    ...new Set(files.flatMap((file) => [...readFileSync(file, 'utf8').matchAll(IMPORT)].map(([, name]) => name))),
+  ].sort();
+
+const { name: own, devDependencies, peerDependenciesMeta } = JSON.parse(readFileSync('package.json', 'utf8'));
+
+test('every imported package is declared', () => {
+  const imported = packagesIn(FILES);
+  expect(imported).toEqual(expect.arrayContaining(['@lezer/javascript', 'mediabunny', 'reveal.js']));
+  expect(imported.filter((name) => name !== own && !(name in devDependencies))).toEqual([]);
+});
+
+test('every package that is shipped has its notice', () => {
+  const shipped = FILES.filter((file) => !/^e2e\/|^src\/(?:build|testing)\/|\.test\.|run\.mjs$/.test(file));
+  const notices = licences();
+  const bundled = packagesIn(shipped).filter((name) => name !== own && !(name in peerDependenciesMeta));
+  expect(bundled.filter((name) => !notices.includes(`/package/${name})`))).toEqual([]);
+  expect(notices).toContain('Mozilla Public License');
+});
