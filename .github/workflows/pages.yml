@@ -17,6 +17,8 @@ concurrency:
 
 jobs:
   test:
+    # A fork that only publishes need not wait for tests. Its pull requests are still tested.
+    if: github.event_name == 'pull_request' || !github.event.repository.fork
     strategy:
       fail-fast: false
       matrix:
@@ -40,6 +42,7 @@ jobs:
 
   # Types, lint and unit tests on the systems of most lecturers.
   check:
+    if: github.event_name == 'pull_request' || !github.event.repository.fork
     strategy:
       fail-fast: false
       matrix:
@@ -59,7 +62,9 @@ jobs:
 
   build:
     needs: test
-    if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
+    if: >-
+      !cancelled() && (needs.test.result == 'success' || needs.test.result == 'skipped') &&
+      github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -86,6 +91,8 @@ jobs:
 
   publish:
     needs: build
+    # Without this, a skipped test would skip it, too.
+    if: ${{ !cancelled() && needs.build.result == 'success' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

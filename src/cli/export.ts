@@ -1,20 +1,22 @@
 /** `raftarium export DIR`: writes the page and the embed as files for any static host. */
-import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { EMBED_FILES, EMBED_INDEX_PAGE } from '../engine/share/embed-files';
 import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import { PACKAGE_ROOT } from './package-info';
 
 const HELP = `
 Writes the page and the embed into a folder, for any path of any static host.
 
-  raftarium export DIR [--site https://your.host/path/]
+  raftarium export DIR [--site https://your.host/path/] [--embed]
 
+  --embed       only the files that embeds and figures need
   --site URL    where the folder will be found: links to chapters and scenarios then have previews with a picture
 `;
 
 export async function main(argv: string[]): Promise<number> {
   if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, { site: { type: 'string' } });
+  const read = parseCommandLine(argv, { site: { type: 'string' }, embed: { type: 'boolean' } });
   if (!read.ok) return printUsageError('export', read.error);
   const { flags, positionals } = read.value;
   const site = typeof flags.site === 'string' ? flags.site : null;
@@ -26,13 +28,22 @@ export async function main(argv: string[]): Promise<number> {
   try {
     const isOther = existsSync(folder) && readdirSync(folder).length > 0 && !existsSync(join(folder, 'embed-deck.js'));
     if (isOther) return printUsageError('export', `${folder} holds other files; name a new folder`);
-    await write(folder, site);
+    if (flags.embed) writeEmbed(folder);
+    else await write(folder, site);
   } catch (error) {
     process.stderr.write(`export: ${error instanceof Error ? error.message : String(error)}\n`);
     return 1;
   }
-  process.stdout.write(`The page is in ${folder}\n`);
+  process.stdout.write(`The ${flags.embed ? 'embed' : 'page'} is in ${folder}\n`);
   return 0;
+}
+
+function writeEmbed(folder: string): void {
+  const built = join(PACKAGE_ROOT, 'dist');
+  const names = [...EMBED_FILES, ...JSON.parse(readFileSync(join(built, 'embed-files.json'), 'utf8'))];
+  for (const name of names) cpSync(join(built, name), join(folder, name));
+  // A whole site that was exported here before keeps its page.
+  if (!existsSync(join(folder, 'index.html'))) writeFileSync(join(folder, 'index.html'), EMBED_INDEX_PAGE);
 }
 
 async function write(folder: string, site: string | null): Promise<void> {

@@ -20,7 +20,7 @@ import type { HostPageConnection } from '../protocol/host-message-queue';
 import { describeClusterForScreenReader } from './describe-cluster';
 import type { EmbedContent } from './embed-content-types';
 import type { EmbedModel } from './embed-state-types';
-import { fullPageUrl, fullPageUrlForEmbed } from './full-page-url';
+import { fullPageUrl, lessonAddressOf } from './full-page-url';
 import { fetchEmbedContent, shownLanguage } from './load-content';
 
 /** Carries out the command in a message, if there is one and its sender may give it, and replies. */
@@ -149,8 +149,7 @@ function refusalOf(embed: EmbedModel, { type }: EmbedCommand): string | null {
   return isWaiting ? 'The challenge is paused until the reader has predicted.' : null;
 }
 
-const linkOf = async ({ store, state }: EmbedModel): Promise<string> =>
-  (state().content.challenge === null ? null : fullPageUrlForEmbed(store, state().content)) ?? store.link();
+const linkOf = async (embed: EmbedModel): Promise<string> => lessonAddressOf(embed) ?? embed.store.link();
 
 /** Embed code for this run at this instant, with the other options as they are. */
 async function embedCode(embed: EmbedModel): Promise<string> {
@@ -163,12 +162,17 @@ async function embedCode(embed: EmbedModel): Promise<string> {
   const { challenge } = content;
   if (challenge !== null)
     return iframeCode({ ...own, t: undefined, challenge: challenge.id, seed: challenge.variant }, fullPageUrl(hash));
+  const [story, run, cue] = ['story', 'run', 'cue'].map((name) => fields.get(name));
+  const { from, to } = content.what;
+  if (cue !== null) {
+    const first = from ?? (to === null ? null : (`cue:${state().player?.steps[0].id}` as const));
+    return iframeCode({ ...own, story, run, t: { type: 'cue', id: cue }, from: first, to }, fullPageUrl(hash));
+  }
   const t = { type: 'time', at: store.time() } as const;
-  const run = fields.get('run');
   // Some scenarios need only their name.
   const named = { protocol: fields.get('protocol') as NonRaftProtocolId, scenario: fields.get('scenario') };
-  const { from, to } = content.what;
-  return iframeCode({ ...own, ...(run === null ? named : { run }), t, from, to }, fullPageUrl(hash));
+  const times = content.story === null ? { from, to } : { from: null, to: null };
+  return iframeCode({ ...own, ...(run === null ? named : { run }), t, ...times }, fullPageUrl(hash));
 }
 
 async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { type: 'seek' }>): Promise<void> {

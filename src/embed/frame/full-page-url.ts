@@ -1,12 +1,22 @@
-import type { AppStore } from '../../store';
-import type { EmbedContent } from './embed-content-types';
+import { toldStepIndex } from '../../steps/step';
+import { chapterAddress } from '../../store/route';
+import type { EmbedModel } from './embed-state-types';
 
 /** The address of the full page, which is in the folder of the embed. */
 export function fullPageUrl(hash: string): string {
   return new URL(`./${hash}`, window.location.href.replace(/[?#].*$/, '')).href;
 }
 
-/** The address of the same challenge, or the same run and instant, on the full page. Null until it is known. */
-export function fullPageUrlForEmbed(store: AppStore, { challenge }: EmbedContent): string | null {
-  return challenge === null ? store.address() : challenge.address;
+/** The address of the same challenge, or of the same step in the reader. Null where only a run can say what is shown. */
+export function lessonAddressOf({ state, isUntouched }: EmbedModel): string | null {
+  const { content, player } = state();
+  const { challenge, story, what } = content;
+  if (challenge !== null) return challenge.address;
+  if (story === null || player === null || !isUntouched()) return null;
+  const { id: cue } = player.steps[toldStepIndex(player.position())];
+  return chapterAddress(story.id === null ? { chapter: 'own', run: what.run ?? '', cue } : { chapter: story.id, cue });
 }
+
+/** The address of what the embed shows, on the full page. Null until it is known. */
+export const fullPageUrlForEmbed = (embed: EmbedModel): string | null =>
+  lessonAddressOf(embed) ?? embed.store.address();

@@ -89,7 +89,7 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
   let sentAt = Number.NEGATIVE_INFINITY;
   const now = () => ({ t: Number(formatLinkTime(store.time())) });
   const link = () => {
-    const hash = fullPageUrlForEmbed(store, embed.state().content);
+    const hash = fullPageUrlForEmbed(embed);
     if (hash !== null) tell('link', { hash, ...now() });
   };
   const ends = [
@@ -129,6 +129,7 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
       if (player.position().index === index && !hasArrived) return;
       index = player.position().index;
       tell('cue', { id: player.steps[index].id, index, ...now() });
+      link();
     });
   };
   followCues();

@@ -1,5 +1,6 @@
 /** Keyboard shortcuts of the embed. They work while the focus is inside the frame. */
 
+import { chapterActionForKey } from '../../steps/reader-keys';
 import { type UiCommandId, uiCommandById, uiCommandForKey } from '../../store';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { navigateSlideDeck } from '../slides/navigate-deck';
@@ -28,7 +29,15 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
       if (!(hasSteps && embed.visibility.isVisible() && embed.step(page))) navigateSlideDeck(bridge, page, event.code);
       return;
     }
-    const { exercisePlayer } = embed.state();
+    const { exercisePlayer, content, player } = embed.state();
+    const isRead = hotkeys !== 'off' && content.story !== null && embed.isUntouched();
+    const action = isRead ? chapterActionForKey(event) : null;
+    if (action !== null && player !== null) {
+      event.preventDefault();
+      if (action === 'next' || action === 'back') player[action]();
+      else player.goTo(action === 'first' ? 0 : player.steps.length - 1);
+      return;
+    }
     // A challenge has its own form, and moving through the run would reveal the answer.
     const found =
       hotkeys === 'off' || exercisePlayer !== null ? null : uiCommandForKey(event, store.getState().settings.shortcuts);

@@ -1,11 +1,14 @@
+// @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
 import { encodeRun } from '../../engine/share/run-link';
-import { createRaftRun } from '../../engine/sim';
+import { createRaftRun, defaultRunConfig } from '../../engine/sim';
 import { FEATURED_SCENARIOS } from '../../lessons/featured-scenarios';
 import { createFakeEnvironment } from '../../store/fake-environment';
+import { createEmbedModel } from './embed-model';
 import type { EmbedModel } from './embed-state-types';
+import { fullPageUrlForEmbed } from './full-page-url';
 import { fetchEmbedContent, showEmbedContent } from './load-content';
 import { pauseAtEnd } from './pause-at-end';
 
@@ -121,4 +124,27 @@ test('what cannot be opened gives way to a new cluster of its protocol', async (
   const { content, store } = await shown({ protocol: 'paxos', run: 'BAM' });
   expect(content.fault).toBe('run');
   expect(store.getState().session.run.protocol).toBe('paxos');
+});
+
+test('`to` ends a story at a step, and a link out of it opens the same step in the reader', async () => {
+  const options: EmbedOptions = {
+    ...EMBED_DEFAULTS,
+    story: 'tour-2',
+    t: { type: 'cue', id: 'index' },
+    to: 'cue:commit-index',
+  };
+  const hidden = { isVisible: () => false, onChange: () => () => undefined } as unknown as EmbedModel['visibility'];
+  const embed = createEmbedModel(hidden, options, await fetchEmbedContent(options));
+  expect(embed.state().player?.steps.map(({ id }) => id)).toEqual(['index', 'entry-term', 'commit-index']);
+  embed.goToCue('entry-term');
+  expect(fullPageUrlForEmbed(embed)).toBe('#story=tour-2&cue=entry-term');
+  for (const what of [{ story: 'tour-2' }, { scenario: 'split-vote' }])
+    expect((await fetchEmbedContent({ ...EMBED_DEFAULTS, ...what, to: 'cue:none' })).fault).toBe('cue');
+});
+
+test('`from` and `to` may name bookmarks', async () => {
+  const bookmarks = [100, 200, 300, 400].map((at) => ({ at: at * MS, name: '', caption: `at ${at}`, notes: '' }));
+  const run = encodeRun({ ...createRaftRun(1, defaultRunConfig(3)), bookmarks });
+  const content = await fetchEmbedContent({ ...EMBED_DEFAULTS, run, from: 'cue:2', to: 'cue:3' });
+  expect(content).toMatchObject({ fault: null, time: 200 * MS, from: 200 * MS, until: 300 * MS });
 });

@@ -3,7 +3,7 @@
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { loadProtocol, protocolIdOf } from '../../engine/protocols/kit-registry';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
-import type { EmbedOptions } from '../../engine/share/embed-options';
+import { type EmbedOptions, timeOfBound } from '../../engine/share/embed-options';
 import { type Language, negotiateLanguage } from '../../i18n';
 import { loadScenario } from '../../lessons/load-scenario';
 import type { Story } from '../../steps/step';
@@ -16,6 +16,7 @@ import {
   type StoreEnvironment,
 } from '../../store';
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
+import { stepsInRange } from './step-range';
 import type { EmbedVisibility } from './visibility';
 
 export const shownLanguage = (): Language =>
@@ -37,7 +38,7 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
     import('./views/EmbedBookmarkCaption'),
   ]);
   const story = run.bookmarks ? null : (await import('../../learn/chapter/load-lesson')).storyOfRun(run);
-  if (story !== null && needsReader(story)) {
+  if (story !== null && (what.story === 'own' || needsReader(story))) {
     const [{ withStory }, { encodeRun }] = await Promise.all([import('./load-story'), importLinkCodec()]);
     const scene = [...new Set(story.steps.map((step) => step.run))].find((one) => encodeRun(one) === what.run);
     const first = story.steps.findIndex((step) => step.run === scene && step.time >= content.time);
@@ -45,11 +46,17 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   }
   const told = story?.steps.some(({ id }) => id !== '0') ? story.steps : [];
   const all = [...stepsOfBookmarks(run), ...told.map((step) => ({ ...step, run }))];
-  const steps = all.filter(({ time }) => time >= from && time <= (until ?? time));
+  if (all.length === 0) return content;
+  const range = stepsInRange(all, what);
+  if (range === null) return { ...content, fault: 'cue' };
+  const steps = range.filter(({ time }) => time >= from && time <= (until ?? time));
   if (steps.length === 0) return content;
   const named = steps.find(({ id }) => what.t.type === 'cue' && id === what.t.id);
   const bookmarks = { steps, createPlayer: createBookmarkPlayer };
-  return named === undefined ? { ...content, bookmarks } : { ...content, bookmarks, time: named.time, fault: null };
+  const start = range[0] === all[0] ? from : steps[0].time;
+  const end = typeof what.to === 'string' ? steps[steps.length - 1].time : until;
+  const part = { ...content, bookmarks, from: start, until: end, time: Math.max(start, content.time) };
+  return named === undefined ? part : { ...part, time: named.time, fault: null };
 }
 
 /** One timeline cannot show several scenes, the reader's word, or what the reader does. */
@@ -58,15 +65,15 @@ const needsReader = ({ steps }: Story): boolean =>
     ({ run, picture, invites, voice }) => run !== steps[0].run || picture?.words || invites || voice?.isForeign,
   );
 
-/** Applies `from` and `to`. Chapters and challenges ignore them. */
+/** Applies the times in `from` and `to`. Chapters and challenges ignore them. */
 function trimmed(content: EmbedContent): EmbedContent {
   const { what, time, story, challenge, fault } = content;
-  if (story !== null || challenge !== null || (fault ?? 'cue') !== 'cue' || (what.from ?? what.to) === null)
-    return content;
-  const from = what.from ?? 0;
-  const until = what.to ?? (content.until !== null && content.until > from ? content.until : null);
+  const [start, end] = [what.from, what.to].map(timeOfBound);
+  if (story !== null || challenge !== null || (fault ?? 'cue') !== 'cue' || (start ?? end) === null) return content;
+  const from = start ?? 0;
+  const until = end ?? (content.until !== null && content.until > from ? content.until : null);
   const isNamed = what.t.type === 'time' && what.t.at > 0;
-  const first = isNamed || what.from === null ? time : from;
+  const first = isNamed || start === null ? time : from;
   return { ...content, from, until, time: first >= from && first <= (until ?? first) ? first : from };
 }
 
@@ -99,7 +106,7 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
   if (what.challenge !== null)
     return (await import('./load-challenge')).fetchEmbedChallenge(plain, what.challenge, what);
   if (what.story !== null) return (await import('./load-story')).fetchEmbedStory(plain, what.story, language);
-  const fault = cue === null ? null : 'cue';
+  const fault = cue !== null || [what.from, what.to].some((at) => typeof at === 'string') ? 'cue' : null;
   const name = qualifiedScenarioName(what.protocol, what.scenario);
   // A protocol alone begins with its first scenario.
   const isNew = what.scenario === null && (what.servers !== null || what.seed !== null);

@@ -6,6 +6,7 @@ import { type Story, stepsWithWord } from '../../steps/step';
 import { createStepPlayer } from '../../steps/step-player';
 import { storePlayback } from '../../store/playback/store-playback';
 import type { EmbedContent, EmbedStoryContent } from './embed-content-types';
+import { stepsInRange } from './step-range';
 
 export async function fetchEmbedStory(plain: EmbedContent, id: string, language: Language): Promise<EmbedContent> {
   const { t } = plain.what;
@@ -20,8 +21,10 @@ export async function fetchEmbedStory(plain: EmbedContent, id: string, language:
 /** @param usual the index of the first step, unless the options name one */
 export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0): EmbedContent {
   const { t, word } = plain.what;
-  const steps = stepsWithWord(story, word ?? '');
-  const named = t.type === 'cue' ? steps.findIndex(({ id }) => id === t.id) : usual;
+  const all = stepsWithWord(story, word ?? '');
+  const range = stepsInRange(all, plain.what);
+  const steps = range ?? all;
+  const named = t.type === 'cue' ? steps.findIndex(({ id }) => id === t.id) : Math.max(0, steps.indexOf(all[usual]));
   const first = Math.max(0, named);
   const { run, time, scenario = null } = steps[first];
   const createPlayer: EmbedStoryContent['createPlayer'] = (store, drivesPlayback) =>
@@ -31,6 +34,6 @@ export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0
     ...{ run, scenario, from: 0, time: plain.time || time },
     until: steps.findLast((step) => step.run === run)?.time ?? null,
     story: { ...story, key, createPlayer },
-    fault: named < 0 ? 'cue' : null,
+    fault: named < 0 || range === null ? 'cue' : null,
   };
 }

@@ -27,9 +27,9 @@ export function pauseAtEnd(embed: EmbedModel): void {
 
 /** Keeps the play head within the trimmed range, unless the reader has changed the run. */
 function keepWithinTrim({ store, state, isUntouched }: EmbedModel): void {
-  const { from, until, what } = state().content;
+  const { from, until, what, story } = state().content;
   // A distant instant is reached over several frames.
   const time = store.goal() ?? store.time();
   if (time < from) store.seek(from);
-  else if (what.to !== null && until === what.to && time > until && isUntouched()) store.seek(until);
+  else if (what.to !== null && until !== null && story === null && time > until && isUntouched()) store.seek(until);
 }

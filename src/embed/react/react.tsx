@@ -40,9 +40,9 @@ export interface RaftariumParameters {
   readonly run?: string;
   /** The first instant to show, or `cue:` and the id of a cue of the chapter. */
   readonly t?: number | string;
-  /** The part of the run to show. */
-  readonly from?: number;
-  readonly to?: number;
+  /** The part to show: times, or `cue:` and the ids of its first and last step. */
+  readonly from?: number | string;
+  readonly to?: number | string;
   readonly servers?: number;
   readonly seed?: number;
   readonly autoplay?: boolean;

@@ -3,8 +3,8 @@
  * without what is usual, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none.
  */
 
+import { forAudience, hasSpeakerNotes } from '../share/for-audience';
 import { runLinkErrorMessage } from '../share/link-errors';
-import { withoutNoteLines } from '../share/note-lines';
 import { RUN_LIMITS } from '../share/run-limits';
 import { decodeRun as decodeRaftRun, encodeRun as encodeRaftRun } from '../share/run-link';
 import { crc16, fromBase64Url, fromUtf8, toBase64Url, toUtf8 } from '../share/text-encoding';
@@ -81,10 +81,5 @@ export const checkRunLink = (text: string): Result<Pick<RunFields, 'bookmarks'>>
 /** A link as it may be published: its bookmarks keep their names and captions. The same text if it has no notes. */
 export function linkWithoutSpeakerNotes(text: string): string {
   const read = checkRunLink(text);
-  if (!read.ok) return text;
-  const run = read.value as AnyRun;
-  const told = typeof run.text === 'string' ? withoutNoteLines(run.text) : run.text;
-  const marks = Array.isArray(run.bookmarks) ? run.bookmarks : undefined;
-  if (told === run.text && !marks?.some((mark) => mark?.notes)) return text;
-  return encodeAnyRun({ ...run, text: told, bookmarks: marks?.map((mark) => ({ ...mark, notes: '' })) });
+  return read.ok && hasSpeakerNotes(read.value) ? encodeAnyRun(forAudience(read.value) as AnyRun) : text;
 }

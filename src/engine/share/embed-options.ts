@@ -18,10 +18,14 @@ export type EmbedInstant =
   | { readonly type: 'time'; readonly at: Microseconds }
   | { readonly type: 'cue'; readonly id: string };
 
+/** Microseconds, which are milliseconds in links, or a step. */
+export type EmbedBound = Microseconds | `cue:${string}`;
+
 export interface EmbedOptions {
   /** Null: none is named. */
   readonly protocol: ProtocolId | null;
   readonly scenario: string | null;
+  /** `own`: the lesson in `run`. */
   readonly story: string | null;
   /** The reader's word in a tour or lesson, until they type their own. */
   readonly word: string | null;
@@ -32,9 +36,9 @@ export interface EmbedOptions {
   readonly run: string | null;
   /** The first instant to show. In milliseconds in links. */
   readonly t: EmbedInstant;
-  /** The part of a run that is shown, in microseconds; null: from its start, to its end. In milliseconds in links. */
-  readonly from: Microseconds | null;
-  readonly to: Microseconds | null;
+  /** The part of a run that is shown; null: from its start, to its end. */
+  readonly from: EmbedBound | null;
+  readonly to: EmbedBound | null;
   /** Number of servers of a new cluster, 3 to 9; null: five, or a scenario of the protocol. */
   readonly servers: number | null;
   /** Seed of a new cluster; null: random. */
@@ -131,10 +135,16 @@ const number = (min: number, max: number, pattern = /^\d{1,10}(\.\d{1,6})?$/) =>
   write: (value: unknown) => String(value),
 });
 
-const time: EmbedParameterCodec<Microseconds | null> = {
-  read: (text) => (text === '' ? undefined : (parseLinkTime(text) ?? undefined)),
-  write: (at) => formatLinkTime(at ?? 0),
+const bound: EmbedParameterCodec<EmbedBound | null> = {
+  read: (text) => {
+    const instant = readInstant(text);
+    return instant?.type === 'cue' ? `cue:${instant.id}` : instant?.at;
+  },
+  write: (at) => (typeof at === 'string' ? at : formatLinkTime(at ?? 0)),
 };
+
+export const timeOfBound = (at: EmbedBound | null | undefined): Microseconds | null =>
+  typeof at === 'number' ? at : null;
 
 const INTEGER = /^\d{1,10}$/;
 
@@ -164,8 +174,8 @@ export const EMBED_PARAMETER_CODECS: { readonly [Name in EmbedOptionName]: Embed
   code: packed(RUN_LIMITS.code),
   run: packed(RUN_LIMITS.link),
   t: { read: readInstant, write: (t) => (t.type === 'cue' ? `cue:${t.id}` : formatLinkTime(t.at)) },
-  from: time,
-  to: time,
+  from: bound,
+  to: bound,
   servers: number(RUN_LIMITS.serversLeast, RUN_LIMITS.serversMost, INTEGER),
   seed: number(0, 2 ** 32 - 1, INTEGER),
   autoplay: { read: (text) => ({ 0: false, 1: true })[text], write: (on) => (on ? '1' : '0') },
@@ -233,7 +243,7 @@ export function parseEmbedOptions(
     else options[name] = value;
   }
   const { from, to } = options as unknown as EmbedOptions;
-  if (to !== null && to <= (from ?? 0)) {
+  if (typeof to === 'number' && to <= (timeOfBound(from) ?? 0)) {
     faults.push({ type: 'wrong', name: 'to', value: formatLinkTime(to) });
     options.to = null;
   }

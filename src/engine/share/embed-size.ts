@@ -23,5 +23,5 @@ const TOUR: EmbedSize = { width: 640, height: 580, least: (height) => `max(${Mat
 
 export function defaultEmbedSize({ challenge, story }: { challenge?: unknown; story?: unknown }): EmbedSize {
   if (typeof challenge === 'string') return CHALLENGE;
-  return typeof story === 'string' && story.startsWith('tour') ? TOUR : CLUSTER;
+  return typeof story === 'string' && /^tour|^own$/.test(story) ? TOUR : CLUSTER;
 }

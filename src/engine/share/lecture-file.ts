@@ -3,11 +3,11 @@
  * Files are JSON of the
  * format `raftarium-lecture`; a link holds the same JSON, packed. Both are read strictly.
  */
-import { checkRunLink } from '../protocols/run-link';
+import { checkRunLink, linkWithoutSpeakerNotes } from '../protocols/run-link';
 import type { Microseconds } from '../sim';
 import { compressText, decompressText } from './compress-text';
+import { forAudience } from './for-audience';
 import { parseRunLinkError } from './link-errors';
-import { withoutNoteLines } from './note-lines';
 import { RUN_LIMITS } from './run-limits';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
 import {
@@ -166,9 +166,10 @@ export function decodeLecture(link: string): LectureReading {
 export function withoutSpeakerNotes({ name, steps }: Lecture): Lecture {
   return {
     name,
-    steps: steps.map(({ notes: _, ...step }) =>
-      step.type === 'scenario' ? { ...step, text: withoutNoteLines(step.text) } : step,
-    ),
+    steps: steps.map(({ notes: _, ...step }) => {
+      if (step.type === 'run') return { ...step, run: linkWithoutSpeakerNotes(step.run) };
+      return step.type === 'scenario' ? forAudience(step) : step;
+    }),
   };
 }
 

@@ -2,7 +2,7 @@
 
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Sentence } from '../../engine/scenario-text';
-import { withoutNoteLines } from '../../engine/share/note-lines';
+import { forAudience } from '../../engine/share/for-audience';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { runOfRaftGroup, withBookmarks } from '../../engine/sim';
@@ -23,7 +23,7 @@ export const withoutAnyNotes = (plan: LecturePlan): LecturePlan => ({
   cues: plan.cues.map((cue) => ({
     ...cue,
     notes: '',
-    run: { ...withBookmarks(cue.run, []), text: cue.run.text && withoutNoteLines(cue.run.text) },
+    run: forAudience(withBookmarks(cue.run, [])),
   })),
 });
 

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { describe, expect, it } from 'vitest';
-import { chapterActionForKey, listenToSwipes } from './chapter-keys-and-swipes';
+import { chapterActionForKey } from '../../steps/reader-keys';
+import { listenToSwipes } from './chapter-keys-and-swipes';
 
 const press = (key: string, more: Partial<Parameters<typeof chapterActionForKey>[0]> = {}) =>
   chapterActionForKey({

@@ -1,21 +1,6 @@
 /** Keyboard shortcuts and swipes of a chapter. */
 import { useLayoutEffect } from 'react';
-
-interface StoryKeys {
-  next(): void;
-  back(): void;
-  first(): void;
-  last(): void;
-}
-
-const NEXT = [' ', 'Enter', 'ArrowRight', 'ArrowDown', 'PageDown'];
-const BACK = ['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'];
-
-/** Elements that handle Space and Enter themselves. */
-const HANDLES_ACTIVATION_KEYS =
-  'a[href], button, summary, input, select, textarea, [role="menuitem"], [role="menuitemradio"]';
-/** Elements that handle the arrow keys themselves. */
-const HANDLES_ARROW_KEYS = 'input, select, textarea, [role="menu"], [role="group"][tabindex="0"]';
+import { chapterActionForKey, type StoryKeys } from '../../steps/reader-keys';
 
 export function useChapterKeys(keys: StoryKeys): void {
   useLayoutEffect(() => {
@@ -28,24 +13,6 @@ export function useChapterKeys(keys: StoryKeys): void {
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);
   }, [keys]);
-}
-
-type Press = Pick<
-  KeyboardEvent,
-  'key' | 'target' | 'defaultPrevented' | 'altKey' | 'ctrlKey' | 'metaKey' | 'isComposing' | 'repeat'
->;
-
-/** The action for a key press, or null if it is not a shortcut. */
-export function chapterActionForKey(press: Press): keyof StoryKeys | null {
-  const { key, target, altKey, ctrlKey, metaKey } = press;
-  if (press.defaultPrevented || altKey || ctrlKey || metaKey || press.isComposing || press.repeat) return null;
-  const isIn = (selector: string) => target instanceof Element && target.closest(selector) !== null;
-  const isPress = key === ' ' || key === 'Enter';
-  if (isPress ? isIn(HANDLES_ACTIVATION_KEYS) : isIn(HANDLES_ARROW_KEYS)) return null;
-  if (NEXT.includes(key)) return 'next';
-  if (BACK.includes(key)) return 'back';
-  if (key === 'Home') return 'first';
-  return key === 'End' ? 'last' : null;
 }
 
 /** The shortest swipe in pixels, and the minimum ratio of horizontal to vertical movement. */

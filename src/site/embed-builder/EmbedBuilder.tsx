@@ -17,7 +17,6 @@ import {
 } from '../../engine/share/embed-snippet';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { toPublicUrl } from '../../lecture/qr/public-url';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { protocolAddress, scenarioAddress } from '../../store/route';
@@ -28,6 +27,7 @@ import {
   DEFAULT_EMBED_DRAFT,
   draftFromPageLink,
   draftFromPastedLink,
+  draftFromPreview,
   draftFullPageAddress,
   draftToEmbedOptions,
   EMBED_SIZE_LIMITS,
@@ -40,9 +40,11 @@ import {
   protocolOfEmbedOptions,
   updateEmbedDraft,
 } from './embed-draft';
+import { type FilesPlace, FilesPlaceField } from './FilesPlace';
+import { useChosenStory } from './PartFields';
 
 /** Options on one side, the preview and the code to copy on the other. */
-export function EmbedBuilder({ link }: { readonly link: string | null }) {
+export function EmbedBuilder({ link, place }: { readonly link: string | null; readonly place: FilesPlace }) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const [draft, setDraft] = useState<EmbedDraft>(() =>
     draftFromPageLink(DEFAULT_EMBED_DRAFT, link ?? lastRunAddress()),
@@ -96,7 +98,7 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
         onTake={async () => {
           const taken = await preview.current?.link();
           if (taken !== undefined && (await preloadForAddress(taken)))
-            setDraft((before) => draftFromPageLink({ ...before, views }, taken));
+            setDraft((before) => draftFromPreview({ ...before, views }, taken));
         }}
       />
       <div className="builder__made">
@@ -110,6 +112,7 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
           onReady={setShown}
         />
         <Code
+          place={place}
           draft={draft}
           options={options}
           width={width}
@@ -129,6 +132,7 @@ interface LoadedPreview {
 }
 
 interface CodeProps {
+  readonly place: FilesPlace;
   readonly draft: EmbedDraft;
   readonly options: Partial<EmbedOptions>;
   readonly width: number;
@@ -140,11 +144,12 @@ interface CodeProps {
 }
 
 /** The code for each kind of page, with its address and length. */
-function Code({ draft, options, width, height, preview, shown, onChange }: CodeProps) {
+function Code({ place, draft, options, width, height, preview, shown, onChange }: CodeProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { common } = useTexts();
   const { names } = useTexts(PROTOCOL_TEXTS);
-  const base = window.location.href.replace(/[^/]*([?#].*)?$/, '');
+  const { base } = place;
+  const { story, part } = useChosenStory(draft);
   const address = `${base}${embedRelativeUrl(options)}`;
   const isChallenge = draft.content === 'challenge';
   const protocol = names[protocolOfEmbedOptions(options)];
@@ -152,7 +157,8 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
     ({ value }) => value === draft.scenario,
   );
   const about = scenario === undefined ? texts.captionOf(protocol) : common.labelled(protocol, scenario.label);
-  const usual = isChallenge ? texts.captionChallenge : about;
+  const lesson = story?.title && part ? common.labelled(story.title, part.title) : story?.title;
+  const usual = isChallenge ? texts.captionChallenge : lesson || about;
   const caption = draft.caption.trim() || usual;
   const picture = usePreviewPicture(preview, shown, draft.kind === 'element' && draft.picture);
   const [slide, setSlide] = useState(nameOfSlide);
@@ -177,7 +183,7 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
   };
   return (
     <section className="builder__code" aria-label={texts.code}>
-      {toPublicUrl(base) === null ? <p className="builder__warning">{texts.localAddress(base)}</p> : null}
+      <FilesPlaceField place={place} />
       <div className="flow quiet">
         <CopyButton label={texts.copy} text={code} renew={renew} />
         <span>{texts.length(code.length)}</span>

@@ -9,6 +9,7 @@ import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { PageShell } from '../shell/PageShell';
 import { EmbedBuilder } from './EmbedBuilder';
 import { FigureBuilder } from './FigureBuilder';
+import { useFilesPlace } from './FilesPlace';
 import './builder.css';
 
 /** The text that the run of a link was made from, or null. */
@@ -17,12 +18,17 @@ function textIn(link: string | null): string | null {
   return (run.ok && run.value.text) || null;
 }
 
-/** Makes a figure, or an embed. The figure comes first, unless the page was opened for a run that has no text. */
+/** Makes a figure, or an embed. The figure comes first, unless the page was opened for a story, or a run without a text. */
 export function EmbedBuilderPage({ link }: { readonly link: string | null }) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const given = useMemo(() => textIn(link), [link]);
   const atHand = useMemo(() => given ?? textIn(lastRunAddress()) ?? exampleDraft(), [given]);
-  const builders = [<FigureBuilder key={`figure ${given}`} given={atHand} />, <EmbedBuilder key="embed" link={link} />];
+  const place = useFilesPlace();
+  const builders = [
+    <FigureBuilder key={`figure ${given}`} given={atHand} place={place} />,
+    <EmbedBuilder key="embed" link={link} place={place} />,
+  ];
+  const isFromReader = new URLSearchParams(linkFragmentOf(link ?? '') ?? '').has('story');
   return (
     <PageShell look="builder" page="embed">
       <SiteSectionLinks page="embed" />
@@ -30,7 +36,7 @@ export function EmbedBuilderPage({ link }: { readonly link: string | null }) {
         <div className="builder__title intro">
           <PageHeading>{texts.title}</PageHeading>
         </div>
-        {link === null || given !== null ? builders : builders.toReversed()}
+        {link === null || (given !== null && !isFromReader) ? builders : builders.toReversed()}
       </main>
     </PageShell>
   );

@@ -38,6 +38,7 @@ import {
   type EmbedDraft,
   parseEmbedSize,
 } from './embed-draft';
+import { PartFields } from './PartFields';
 
 interface ChoicesProps {
   readonly draft: EmbedDraft;
@@ -92,7 +93,7 @@ function ContentFields({ draft, faults, onChange, onTake }: ChoicesProps) {
             const scenario = compileScenario(event.clipboardData.getData('text/plain'));
             if (!scenario.ok) return;
             event.preventDefault();
-            onChange({ link: `#run=${encodeAnyRun(scenario.value.run)}`, instant: '' });
+            onChange({ link: `#run=${encodeAnyRun(scenario.value.run)}`, instant: '', from: '', to: '' });
           }}
         >
           <span className="builder__hint" role="status">
@@ -100,6 +101,7 @@ function ContentFields({ draft, faults, onChange, onTake }: ChoicesProps) {
           </span>
         </TextField>
       ) : null}
+      <PartFields draft={draft} onChange={onChange} />
       {draftHasSpeakerNotes(draft) ? (
         <Checkbox label={texts.notes} checked={draft.notes} onChange={(notes) => onChange({ notes })}>
           {texts.notesHint}

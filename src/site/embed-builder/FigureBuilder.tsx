@@ -3,15 +3,15 @@ import { createPortal } from 'react-dom';
 import { FIGURE_MARKS, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useTexts } from '../../i18n';
-import { toPublicUrl } from '../../lecture/qr/public-url';
 import { exampleAddress } from '../../store/route';
 import { Checkbox, SegmentedControl } from '../../ui';
 import { CopyButton } from './CopyButton';
 import { CheckboxGroup } from './EmbedOptionsForm';
+import { type FilesPlace, FilesPlaceField, siteFolder } from './FilesPlace';
 import { FIGURE_CODE_KINDS, type FigureCodeKind, figureCode, withFigureLine } from './figure-code';
 
 /** A scenario's text and its options on one side, the figure and its code on the other. */
-export function FigureBuilder({ given }: { readonly given: string | null }) {
+export function FigureBuilder({ given, place }: { readonly given: string | null; readonly place: FilesPlace }) {
   const { figure: texts } = useTexts(EMBED_BUILDER_TEXTS);
   const figureTexts = useTexts(FIGURE_TEXTS);
   const { language } = useTexts();
@@ -21,7 +21,7 @@ export function FigureBuilder({ given }: { readonly given: string | null }) {
   const shown = useDeferredValue(text);
   const parsed = useMemo(() => parseScenario(text), [text]);
   const options = parsed.ok ? parsed.value.figure : null;
-  const base = window.location.href.replace(/[^/]*([?#].*)?$/, '');
+  const { base } = place;
   const code = figureCode(kind, { text, base, language, sandbox: options?.sandbox === true });
   return (
     <section className="builder__main">
@@ -46,7 +46,14 @@ export function FigureBuilder({ given }: { readonly given: string | null }) {
         {options && <Options options={options} onChange={(changed) => setText(withFigureLine(text, changed))} />}
       </div>
       <div className="builder__made">
-        <ShadowFigure portal={createPortal} className="builder__figure" text={shown} texts={figureTexts} base={base} />
+        <ShadowFigure
+          portal={createPortal}
+          className="builder__figure"
+          text={shown}
+          texts={figureTexts}
+          base={siteFolder()}
+        />
+        <FilesPlaceField place={place} />
         <div className="wrap">
           <SegmentedControl
             label={texts.code}
@@ -56,9 +63,7 @@ export function FigureBuilder({ given }: { readonly given: string | null }) {
           />
           <CopyButton text={code} label={texts.copy} />
         </div>
-        <p className="builder__hint">
-          {kind === 'React' ? texts.reactHint : toPublicUrl(base) === null ? texts.localHint : texts.scriptHint}
-        </p>
+        <p className="builder__hint">{kind === 'React' ? texts.reactHint : texts.scriptHint}</p>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
         <pre translate="no" className="builder__figure-code" tabIndex={0}>
           {code}

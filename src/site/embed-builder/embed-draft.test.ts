@@ -3,6 +3,7 @@ import { emptyRun } from '../../engine/protocols/default-config';
 import { loadAllProtocols, loadProtocol } from '../../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
+import { compileScenario } from '../../engine/scenario-text';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { createRaftRun, SECOND, withBookmarks } from '../../engine/sim';
@@ -16,6 +17,7 @@ import {
   draftFieldsFromPastedRunLink,
   draftFromPageLink,
   draftFromPastedLink,
+  draftFromPreview,
   draftFullPageAddress,
   draftHasSpeakerNotes,
   draftToEmbedOptions,
@@ -25,6 +27,7 @@ import {
   protocolOfEmbedOptions,
   updateEmbedDraft,
 } from './embed-draft';
+import { folderAddressOf } from './folder-address';
 
 beforeAll(() => loadAllScenarios());
 
@@ -203,3 +206,36 @@ test('a run is trimmed, until another is chosen', () => {
   expect(draftToEmbedOptions({ ...trimmed, to: '300' })).toMatchObject({ options: { to: undefined }, faults: ['to'] });
   expect(updateEmbedDraft(trimmed, { scenario: 'figure-8' })).toMatchObject({ from: '', to: '' });
 });
+
+test('a part of a tour is embedded alone, and keeps its range when another step is taken from the preview', () => {
+  const draft = draftFromPageLink(DEFAULT_EMBED_DRAFT, '#story=tour-2&cue=on-majority&to=figure-8');
+  expect(embedRelativeUrl(draftToEmbedOptions(draft).options)).toContain(
+    'story=tour-2&t=cue:on-majority&to=cue:figure-8',
+  );
+  const { options } = draftToEmbedOptions(draftFromPreview(draft, '#story=tour-2&cue=rival'));
+  expect(embedRelativeUrl(options)).toContain('t=cue:rival&from=cue:on-majority&to=cue:figure-8');
+  expect(draftFullPageAddress(options)).toBe('#story=tour-2&cue=rival');
+});
+
+test('a typed lesson has the height of the reader, and links to its step there without its notes', () => {
+  const scenario = compileScenario('servers 3\n> One\nnote secret\n> Two\nelect S1');
+  if (!scenario.ok) throw new Error('faulty');
+  const draft = draftFromPageLink(DEFAULT_EMBED_DRAFT, `#story=own&run=${encodeAnyRun(scenario.value.run)}&cue=2`);
+  const { options } = draftToEmbedOptions(draft);
+  expect(embedDraftHeight(draft, null)).toBe(580);
+  expect(draftFullPageAddress(options)).toBe(`#story=own&run=${options.run}&cue=2`);
+  expect(decodeAnyRun(options.run ?? '')).toMatchObject({ value: { text: expect.not.stringContaining('secret') } });
+});
+
+test.each([
+  ['blog.example/raftarium', 'https://blog.example/raftarium/'],
+  [' https://blog.example/r/embed.html ', 'https://blog.example/r/'],
+  ['localhost:8000/r', 'http://localhost:8000/r/'],
+  ['127.0.0.1:8000', 'http://127.0.0.1:8000/'],
+  ['/raftarium', '/raftarium/'],
+  ['raftarium', 'raftarium/'],
+  ['../r/', '../r/'],
+  ['my blog', null],
+  ['ftp://blog.example/', null],
+  ['', null],
+])('the folder “%s”', (typed, address) => expect(folderAddressOf(typed)).toBe(address));

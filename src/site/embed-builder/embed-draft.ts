@@ -6,16 +6,18 @@ import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS, type ProtocolId } from '../../engine/protocols/protocol-registry';
 import { decodeAnyRun, encodeAnyRun, linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
 import { parseScenarioName, qualifiedScenarioName } from '../../engine/protocols/scenario-name';
-import { EMBED_DEFAULTS, type EmbedOptions, parseEmbedOptions } from '../../engine/share/embed-options';
+import { EMBED_DEFAULTS, type EmbedOptions, parseEmbedOptions, timeOfBound } from '../../engine/share/embed-options';
 import { defaultEmbedSize } from '../../engine/share/embed-size';
 import { EMBED_SNIPPET_KINDS, type EmbedSnippetKind } from '../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
+import { storyOfRun } from '../../learn/chapter/load-lesson';
 import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
 import { findChapter } from '../../lessons/chapters/catalogue';
 import { levelChallengeId, levelIdOfChallenge } from '../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { isTour } from '../../lessons/tours/catalogue';
+import type { Story } from '../../steps/step';
 import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../store';
 import { loadedScenario } from '../../store/loading/preload-for-address';
 import { challengeAddress, chapterAddress, levelAddress, scenarioAddress } from '../../store/route';
@@ -121,11 +123,9 @@ export const growEmbedPreviewHeight = (
 ): EmbedPreviewHeight => (before?.preview === now.preview && before.height > now.height ? before : now);
 
 /** The height of the embed, in pixels: the author's, the default, or whatever its preview needs. */
-export function embedDraftHeight(
-  { height, least, content, challenge, story }: EmbedDraft,
-  room: EmbedPreviewHeight | null,
-): number {
-  const usual = defaultEmbedSize(content === 'challenge' ? { challenge } : content === 'story' ? { story } : {}).height;
+export function embedDraftHeight(draft: EmbedDraft, room: EmbedPreviewHeight | null): number {
+  const { height, least, content, challenge } = draft;
+  const usual = defaultEmbedSize(content === 'challenge' ? { challenge } : { story: storyOfDraft(draft) }).height;
   return (
     parseEmbedSize(height, EMBED_SIZE_LIMITS.height) ??
     Math.min(EMBED_SIZE_LIMITS.height[1], Math.max(least, usual, room?.height ?? 0))
@@ -185,11 +185,19 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
     scale: read('scale', draft.scale, 'scale'),
   };
   const t = read('t', draft.instant, 'instant');
-  const from = draftSupportsStartTime(draft) ? read('from', draft.from, 'from') : undefined;
-  const end = draftSupportsStartTime(draft) ? read('to', draft.to, 'to') : undefined;
-  const isBackwards = end != null && end <= (from ?? 0);
+  const story = storyOfDraft(draft);
+  const isTrimmed = story !== null || draftSupportsStartTime(draft);
+  const from = isTrimmed ? read('from', draft.from, 'from') : undefined;
+  const end = isTrimmed ? read('to', draft.to, 'to') : undefined;
+  const isBackwards = typeof end === 'number' && end <= (timeOfBound(from) ?? 0);
   if (isBackwards) faults.push('to');
   const times = { t, from, to: isBackwards ? undefined : end };
+  // A range that begins at the first step to show needs no `from`.
+  const steps = {
+    ...times,
+    t: t?.type === 'cue' ? t : undefined,
+    ...(end && from === draft.instant && { from: undefined }),
+  };
   switch (draft.content) {
     case 'fresh': {
       const protocol = read('protocol', draft.protocol, 'protocol') ?? DEFAULT_PROTOCOL;
@@ -204,7 +212,7 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
       return { options: { ...common, protocol: read('protocol', protocol, 'protocol'), scenario, ...times }, faults };
     }
     case 'story':
-      return { options: { ...common, story: draft.story, t: t?.type === 'cue' ? t : undefined }, faults };
+      return { options: { ...common, story, ...steps }, faults };
     case 'challenge': {
       const seed = read('seed', draft.variant, 'variant');
       const code = read('code', draft.code, 'code');
@@ -214,7 +222,7 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
       const whole = runOfLink(draft.link);
       if (whole === null && draft.link.trim() !== '') faults.push('link');
       const run = whole === null || draft.notes ? whole : linkWithoutSpeakerNotes(whole);
-      return { options: { ...common, run, ...times }, faults };
+      return { options: { ...common, run, ...(story === null ? times : { story, ...steps }) }, faults };
     }
   }
 }
@@ -225,7 +233,9 @@ export const draftHasRandomSeed = ({ protocol, seed }: EmbedDraft): boolean =>
 
 /** An instant of a random cluster means nothing. */
 export const draftSupportsStartTime = (draft: EmbedDraft): boolean =>
-  draft.content === 'fresh' ? !draftHasRandomSeed(draft) : draft.content === 'scenario' || draft.content === 'link';
+  draft.content === 'fresh'
+    ? !draftHasRandomSeed(draft)
+    : draft.content !== 'challenge' && storyOfDraft(draft) === null;
 
 /** A new cluster with a writing client. One named only by its protocol is idle, as in released embeds. */
 function busyRun({ protocol, servers, seed }: Partial<EmbedOptions>): string {
@@ -251,6 +261,23 @@ function isTypedScenario({ content, link }: EmbedDraft): boolean {
   return run?.ok === true && run.value.text !== undefined;
 }
 
+let latest: { readonly link: string; readonly lesson: Story | null } | undefined;
+
+/** The lesson in a pasted link; null if it has no steps. The last is kept, because a long one takes time to compile. */
+export function lessonOfDraft({ content, link }: EmbedDraft): Story | null {
+  if (content !== 'link') return null;
+  if (latest?.link !== link) {
+    const run = decodeAnyRun(runOfLink(link) ?? '');
+    const story = run.ok ? storyOfRun(run.value) : null;
+    latest = { link, lesson: story !== null && story.steps.length > 1 ? story : null };
+  }
+  return latest.lesson;
+}
+
+/** The parameter `story` of its embed. */
+const storyOfDraft = (draft: EmbedDraft): string | null =>
+  draft.content === 'story' ? draft.story : lessonOfDraft(draft) && 'own';
+
 export function draftHasSpeakerNotes({ content, link }: EmbedDraft): boolean {
   const run = content === 'link' ? runOfLink(link) : null;
   return run !== null && linkWithoutSpeakerNotes(run) !== run;
@@ -275,7 +302,7 @@ export function draftFullPageAddress({
   t,
 }: Partial<EmbedOptions>) {
   if (challenge) return linkToChallenge(challenge, seed ?? 1, code ?? null);
-  if (story) return chapterAddress({ chapter: story, cue: t?.type === 'cue' ? t.id : null });
+  if (story) return chapterAddress({ chapter: story, run: run ?? undefined, cue: t?.type === 'cue' ? t.id : null });
   const from = t?.type === 'time' ? `&t=${formatLinkTime(t.at)}` : '';
   if (run) return `#run=${run}${from}`;
   if (scenario) return `${scenarioAddress(qualifiedScenarioName(protocol, scenario))}${from}`;
@@ -295,8 +322,23 @@ function linkToChallenge(challenge: string, seed: number, code: string | null): 
 
 /** Applies a pasted link and its instant. */
 export function draftFieldsFromPastedRunLink(link: string): Partial<EmbedDraft> {
-  const t = new URLSearchParams(linkFragmentOf(link) ?? '').get('t');
+  const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
+  if (fields.has('story')) return { link, ...placeIn(fields) };
+  const t = fields.get('t');
   return t === null ? { link } : { link, instant: t };
+}
+
+/** Where a link begins. With `to`, it names the steps from `cue` to that one. */
+function placeIn(fields: URLSearchParams): Pick<EmbedDraft, 'instant' | 'from' | 'to'> {
+  const [cue, to] = ['cue', 'to'].map((name) => (fields.has(name) ? `cue:${fields.get(name)}` : ''));
+  return { instant: cue || (fields.get('t') ?? ''), from: to && cue, to };
+}
+
+/** The draft for the link that its preview gives. Another step of the same lesson keeps the chosen part. */
+export function draftFromPreview(draft: EmbedDraft, link: string): EmbedDraft {
+  const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
+  const isSame = fields.has('story') && fields.get('story') === storyOfDraft(draft);
+  return isSame ? { ...draft, instant: placeIn(fields).instant } : draftFromPageLink(draft, link);
 }
 
 /** The draft for a pasted link to a scenario, chapter or challenge. Other links leave it unchanged. */
@@ -322,11 +364,12 @@ export function draftFromPageLink(draft: EmbedDraft, link: string | null): Embed
     const code = fields.get('code') ?? '';
     return { ...draft, content: 'challenge', challenge: exerciseChallengeId(exercise.id), variant: '', code };
   }
-  if (fields.has('run')) return { ...draft, content: 'link', link, instant };
-  if (story !== null) {
-    const cue = fields.get('cue');
-    return { ...draft, content: 'story', story, instant: cue === null ? '' : `cue:${cue}` };
+  if (fields.has('run')) {
+    // Times still hold for another instant of a run; the steps of a story do not.
+    const keepsTrim = storyOfDraft(draft) === null && story === null;
+    return { ...draft, content: 'link', link, ...(keepsTrim ? { instant } : placeIn(fields)) };
   }
+  if (story !== null) return { ...draft, content: 'story', story, ...placeIn(fields) };
   const protocol = fields.get('protocol');
   if (scenario !== null) {
     const chosen = { content: 'scenario', scenario: qualifiedScenarioName(protocol, scenario) } as const;

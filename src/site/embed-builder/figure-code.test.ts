@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../engine/scenario-text';
 import { DEFAULT_FIGURE_OPTIONS, type FigureOptions } from '../../engine/scenario-text/figure-options';
-import { figureCode, withFigureLine } from './figure-code';
+import { FIGURE_CODE_KINDS, figureCode, withFigureLine } from './figure-code';
 
 test('options become one line below the title, which reads as the same options', () => {
   const options: FigureOptions = { arrangement: 'ring', play: 'loop', sandbox: true, without: ['timers', 'terms'] };
@@ -16,4 +16,9 @@ test('no text breaks out of its code', () => {
   expect(figureCode('HTML', parts)).toContain('<pre>\n> &lt;/pre> &amp; ``` $x \\\n</pre>');
   expect(figureCode('Markdown', parts)).toContain(`\`\`\`\`raft\n${parts.text}\n\`\`\`\`\n`);
   expect(figureCode('React', parts)).toContain('{`\n> </pre> & \\`\\`\\` \\$x \\\\\n`}');
+});
+
+test.each(FIGURE_CODE_KINDS)('the code for %s has no notes', (kind) => {
+  const text = 'servers 3\n> One\nnote secret';
+  expect(figureCode(kind, { text, base: '/', language: 'en', sandbox: false })).toMatch(/^(?!.*secret).*One/s);
 });

@@ -1,6 +1,7 @@
 /** A figure's text with other options, and the code that puts it into a page. */
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, type FigureOptions } from '../../engine/scenario-text/figure-options';
 import { normalize } from '../../engine/scenario-text/words';
+import { forAudience } from '../../engine/share/for-audience';
 
 /** The text with one `figure` line that says these options, below its title; without one for the defaults. */
 export function withFigureLine(text: string, { arrangement, play, sandbox, speed, without }: FigureOptions): string {
@@ -29,7 +30,7 @@ interface FigureCodeParts {
 }
 
 export function figureCode(kind: FigureCodeKind, { text: typed, base, language, sandbox }: FigureCodeParts): string {
-  const text = typed.trim();
+  const text = forAudience({ text: typed }).text.trim();
   const script = `<script src="${base}figure.js"></script>`;
   if (kind === 'Markdown') {
     const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);

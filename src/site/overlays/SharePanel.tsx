@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { DIALOG_TEXTS, languageSuffix, NOTICE_TEXTS, useTexts } from '../../i18n';
 import { CurrentStateQrCode } from '../../lecture/qr/CurrentStateQrCode';
 import { type UiCommandId, uiCommandById, useAppState, useAppStore } from '../../store';
@@ -43,7 +44,7 @@ export function SharePanel() {
   return (
     <div className="panel-stack">
       <p>{texts.share.intro}</p>
-      {shared.bookmarks?.some(({ notes }) => notes !== '') ? <p>{texts.share.withNotes}</p> : null}
+      {hasSpeakerNotes(shared) ? <p>{texts.share.withNotes}</p> : null}
       {oneBranch}
       <textarea
         translate="no"

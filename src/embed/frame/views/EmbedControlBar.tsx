@@ -84,14 +84,15 @@ const Shape = (path: SVGProps<SVGPathElement>) => (
   </svg>
 );
 
-/** Opens the full page with the same run at the same instant. */
+/** Opens the full page with the same step, or the same run at the same instant. */
 export function FullPageLink() {
   const store = useAppStore();
-  const content = useEmbedState((state) => state.content);
+  const model = useEmbedModel();
+  useEmbedState((state) => state.content);
   const texts = useTexts(EMBED_TEXTS);
   const link = useRef<HTMLAnchorElement>(null);
   const update = () => {
-    const address = fullPageUrlForEmbed(store, content);
+    const address = fullPageUrlForEmbed(model);
     const { current } = link;
     if (address === null || current === null) return;
     current.href = fullPageUrl(address);

@@ -48,13 +48,13 @@ export function EmbedPlayer() {
   const { language, protocolOverrides } = useTexts();
   const texts = useTexts(EMBED_TEXTS);
   const scale = useAppState((state) => state.settings.scale);
-  useDocumentSettings(language, protocolOverrides?.name ?? texts.title, scale);
   const embed = useEmbedModel();
   const challenge = useEmbedState((state) => state.content.challenge);
   const exercisePlayer = useEmbedState((state) => state.exercisePlayer);
   const { controls } = useEmbedState((state) => state.options);
   const story = useEmbedState((state) => state.content.story);
   const player = useEmbedState((state) => state.player);
+  useDocumentSettings(language, story?.title || (protocolOverrides?.name ?? texts.title), scale);
   if (story && player)
     return <LazyEmbedStory {...{ story, player }} layOut={(parts) => <RunView scale={scale} {...parts} />} />;
   if (challenge === null) return <RunView scale={scale} />;

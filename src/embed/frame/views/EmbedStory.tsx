@@ -15,6 +15,7 @@ import { Button } from '../../../ui';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import type { EmbedStoryContent } from '../embed-content-types';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
+import { stepsInRange } from '../step-range';
 import { useEmbedView } from './EmbedCluster';
 import { FullPageLink } from './EmbedControlBar';
 
@@ -40,7 +41,11 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
   const options = useEmbedState((state) => state.options);
   const word = options.word ?? '';
   const told = useLocalizedResource(story.key === '' ? null : STORY_CACHE, story.key).data ?? story;
-  const steps = useMemo(() => stepsWithWord(told, word), [told, word]);
+  const what = useEmbedState((state) => state.content.what);
+  const steps = useMemo(() => {
+    const all = stepsWithWord(told, word);
+    return stepsInRange(all, what) ?? all;
+  }, [told, word, what]);
   useLayoutEffect(() => player.retell(steps), [player, steps]);
   const position = useChapterPosition();
   const step = player.steps[toldStepIndex(position)];

@@ -135,7 +135,7 @@ export const toolPanelTexts = {
     intro: 'Anyone who opens this address sees this run at this instant.',
     oneBranch:
       'Links and files have only the branch that is open. To keep another one with its bookmarks, open it and save it, too.',
-    withNotes: 'The address has the notes of your bookmarks, too. Frames and the QR code leave them out.',
+    withNotes: 'The address has your notes, too. Frames and the QR code leave them out.',
     address: 'Address',
     preview: 'With a preview',
     previewIntro: 'In chats and posts, this address shows what the scenario is about. It opens at the start.',

@@ -1,0 +1,21 @@
+/** Whatever goes to an audience passes through here: links, QR codes, embeds, figures and slides. */
+import { withoutNoteLines } from './note-lines';
+
+/** A run, or anything else with a lesson's text. It need not be validated yet. */
+interface Annotated {
+  readonly text?: unknown;
+  readonly bookmarks?: unknown;
+}
+
+/** The same without what only the lecturer may see. Bookmarks keep their names and captions. */
+export function forAudience<Value extends Annotated>(value: Value): Value {
+  const { text, bookmarks } = value;
+  return {
+    ...value,
+    ...(typeof text === 'string' && { text: withoutNoteLines(text) }),
+    ...(Array.isArray(bookmarks) && { bookmarks: bookmarks.map((mark) => ({ ...mark, notes: '' })) }),
+  };
+}
+
+export const hasSpeakerNotes = ({ text, bookmarks }: Annotated): boolean =>
+  forAudience({ text }).text !== text || (Array.isArray(bookmarks) && bookmarks.some((mark) => mark?.notes));

@@ -1,0 +1,79 @@
+/** Where the author's page finds our files, and those files to download. */
+import { useState } from 'react';
+import { EMBED_FILES, EMBED_INDEX_PAGE } from '../../engine/share/embed-files';
+import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
+import { toPublicUrl } from '../../lecture/qr/public-url';
+import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { Button, Icon, TextField } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
+import { folderAddressOf } from './folder-address';
+
+const KEY = 'raftarium.embed-folder';
+
+export interface FilesPlace {
+  readonly typed: string;
+  /** With a trailing slash. This site's, unless another is typed. */
+  readonly base: string;
+  type(text: string): void;
+}
+
+export const siteFolder = (): string => new URL('.', window.location.href).href;
+
+export function useFilesPlace(): FilesPlace {
+  const [typed, setTyped] = useState(() => browserStorage('localStorage')?.getItem(KEY) ?? '');
+  const type = (text: string) => {
+    setTyped(text);
+    saveToStorage('localStorage', KEY, text || null);
+  };
+  return { typed, base: folderAddressOf(typed) ?? siteFolder(), type };
+}
+
+export function FilesPlaceField({ place: { typed, type } }: { readonly place: FilesPlace }) {
+  const texts = useTexts(EMBED_BUILDER_TEXTS).files;
+  const [download, setDownload] = useState<'making' | 'saved' | 'failed' | null>(null);
+  const isOwn = folderAddressOf(typed) !== null;
+  const isWrong = !isOwn && typed.trim() !== '';
+  const isLocal = !isOwn && toPublicUrl(siteFolder()) === null;
+  const save = async () => {
+    setDownload('making');
+    downloadBlobWithSafeName(await zipEmbedFiles(), 'raftarium', 'zip');
+    setDownload('saved');
+  };
+  return (
+    <div className="builder__place">
+      <TextField
+        label={texts.address}
+        inputMode="url"
+        spellCheck={false}
+        placeholder="https://blog.example/raftarium/"
+        value={typed}
+        aria-invalid={isWrong}
+        onChange={type}
+      />
+      <Button
+        icon={<Icon name="save" />}
+        disabled={download === 'making'}
+        onClick={() => save().catch(() => setDownload('failed'))}
+      >
+        {texts.download}
+      </Button>
+      <p className={isWrong || isLocal ? 'builder__warning' : 'builder__hint'} role="status">
+        {isWrong ? texts.wrong : isLocal ? texts.local : isOwn ? texts.own : texts.usual} {download && texts[download]}
+      </p>
+    </div>
+  );
+}
+
+async function bytesOf(name: string): Promise<Uint8Array> {
+  const response = await fetch(name);
+  if (!response.ok) throw new Error(`${name} is missing.`);
+  return new Uint8Array(await response.arrayBuffer());
+}
+
+async function zipEmbedFiles(): Promise<Blob> {
+  const [{ zipFiles }, list] = await Promise.all([import('../../engine/share/zip'), bytesOf('embed-files.json')]);
+  const names: readonly string[] = [...EMBED_FILES, ...JSON.parse(new TextDecoder().decode(list))];
+  const files = await Promise.all(names.map(async (name) => [`raftarium/${name}`, await bytesOf(name)] as const));
+  const zip = zipFiles([['raftarium/index.html', EMBED_INDEX_PAGE], ...files]);
+  return new Blob([zip as BlobPart], { type: 'application/zip' });
+}

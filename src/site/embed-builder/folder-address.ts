@@ -1,0 +1,11 @@
+/** A typed address or path of a folder, with a trailing slash. Null if it is neither. */
+export function folderAddressOf(typed: string): string | null {
+  const text = typed.trim().replace(/(?:embed|index)\.html$/, '');
+  if (!/^(?:https?:\/\/[^/]|[./]|[\p{L}\d-]+(?:$|[./]|:\d))/u.test(text) || /[\s"'`<>?#\\]/.test(text)) return null;
+  const scheme = /^localhost\b|^[\d.]+(?::\d|\/)(?<!\.\/)/.test(text)
+    ? 'http://'
+    : /^[\p{L}\d-]+\./u.test(text)
+      ? 'https://'
+      : '';
+  return `${scheme}${text}`.replace(/\/?$/, '/');
+}
