@@ -16,6 +16,7 @@ import {
   isImpossibleRow,
   isScenarioText,
   type LogTable,
+  notesOfLesson,
   parseScenario,
   printTable,
 } from './engine/scenario-text';
@@ -25,6 +26,7 @@ import { frameAt } from './engine/trace/frame-at';
 import { createTrace } from './engine/trace/trace-operations';
 import { answerTexts as englishAnswers } from './i18n/en/scenario-text/answers';
 import { scenarioErrorTexts as englishErrors } from './i18n/en/scenario-text/scenario-errors';
+import { chapterTitles } from './i18n/en/stories/contents';
 import { answerTexts as chineseAnswers } from './i18n/zh/scenario-text/answers';
 import { scenarioErrorTexts as chineseErrors } from './i18n/zh/scenario-text/scenario-errors';
 
@@ -109,7 +111,8 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   const { scene, at } = asked;
   const { run, tableAt } = scene;
   const typed = typedTable(scene.table, run.config.options);
-  const told = { notes: scene.notes.map(texts.note), ...(scene.end > 0 && { happened: happeningsOf(run, at) }) };
+  const notes = notesOfLesson(compiled.value, Object.keys(chapterTitles)).map(texts.note);
+  const told = { notes, ...(scene.end > 0 && { happened: happeningsOf(run, at) }) };
   if (step === undefined)
     return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts);
   const later = at === tableAt ? typed : tableOfFrame(frameAt(createTrace(run), at));

@@ -1,7 +1,7 @@
 /** Turns an instruction into actions on the real engine, or refuses it with Raft's reason. */
 import type { ServerId } from '../cluster-model';
 import { raftActionRefusalReason } from '../protocols/raft/action-refusals';
-import { MILLISECOND, type Microseconds, SECOND, type Transition } from '../sim';
+import { MILLISECOND, type Microseconds, SECOND, type ServerHost, type Transition } from '../sim';
 import { ExchangeRunner } from './carry-out-exchange';
 import { GoalRunner } from './carry-out-goal';
 import { carryOutTiming } from './carry-out-timing';
@@ -13,6 +13,16 @@ import type { Instruction, InstructionOf, ReadingNote, ScenarioView, ServerRef, 
 
 /** Between two lines, so that each can be seen by itself. */
 const GAP = 8 * MILLISECOND;
+
+type StatusChange = 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot';
+
+const STATUS_BEFORE: Readonly<Record<StatusChange, readonly ServerHost['status'][]>> = {
+  crash: ['up', 'paused'],
+  restart: ['crashed'],
+  pause: ['up'],
+  resume: ['paused', 'crashed'],
+  snapshot: ['up'],
+};
 
 /** Whether the lines after `until sent` count their time from the sending. Other lines find the messages half way. */
 export function startsFromSending(later: readonly Instruction[], isExact: boolean): boolean {
@@ -92,8 +102,11 @@ export class InstructionRunner {
       case 'waitUntil':
         this.waitUntil(instruction.until);
         return;
-      default:
-        for (const id of this.servers.ids(instruction.servers)) this.changeStatus(instruction.type, id);
+      default: {
+        const { type, servers } = instruction;
+        for (const id of servers === null ? this.allThatCan(type) : this.servers.ids(servers))
+          this.changeStatus(type, id);
+      }
     }
   }
 
@@ -126,10 +139,13 @@ export class InstructionRunner {
     if (!hasHappened) this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
   }
 
-  private changeStatus(
-    wanted: InstructionOf<'crash' | 'restart' | 'pause' | 'resume' | 'snapshot'>['type'],
-    id: ServerId,
-  ): void {
+  /** If none can, the first, which then says why. */
+  private allThatCan(change: StatusChange): ServerId[] {
+    const able = this.servers.named().filter(({ status }) => STATUS_BEFORE[change].includes(status));
+    return able.length > 0 ? able.map(({ id }) => id) : [1];
+  }
+
+  private changeStatus(wanted: StatusChange, id: ServerId): void {
     const { status } = this.servers.host(id);
     const server = this.servers.name(id);
     // Chinese has one word for both.

@@ -22,7 +22,8 @@ const CONDITIONS = rewrites({
   [`${WHO} 收到`]: '$1 hears',
 });
 
-const CLAUSE_START = /,? ?(?=来自客户端|只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)/;
+const CLAUSE_START =
+  /,? ?(?=来自客户端|只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)|, ?(?=only to |until |from client |\w+ lost)/;
 
 const CLAUSES = rewrites({
   '只发给 (.+)': 'only to $1',
@@ -33,7 +34,7 @@ const CLAUSES = rewrites({
 });
 
 const LINES = rewrites({
-  '(\\d+) 个节点': 'servers $1',
+  '(\\d+) [个台](?:节点|服务器)': 'servers $1',
   '起始索引:? (\\d+)': 'first entry $1',
   '启用 ([^:]+)': 'with $1',
   '关闭 ([^:]+)': 'without $1',

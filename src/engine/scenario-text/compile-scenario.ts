@@ -17,8 +17,9 @@ import type {
   ParsedStep,
 } from './scenario-types';
 import { subjectOf } from './sentences';
+import { highestIndexIn } from './step-subject';
 import { initialStatesOf } from './table';
-import { normalize } from './words';
+import { normalize } from './typography';
 
 /** Messages that leave together arrive one after another, but before any answer. */
 const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
@@ -118,10 +119,16 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   const tableAt = recorder.now;
   const stops = [play(setup)];
   const opening = { view: runner.resolve(scene.view), sentSince: runner.exchanges.sentSince };
+  const lastIndex = () => Math.max(...recorder.cluster.hosts.map(({ server }) => server.log.index));
   const played = told.map(({ instructions, about, turn, ...step }) => {
     const from = recorder.now;
     const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
+    const lastBefore = lastIndex();
     stops.push(play(instructions));
+    const highest = highestIndexIn(about);
+    if (highest > Math.max(lastBefore, lastIndex())) {
+      notes.push({ type: 'unknownEntry', line: step.detailLines.about ?? step.line, text: `${highest}` });
+    }
     const present = names.slice(0, recorder.cluster.hosts.length);
     const subject = about ?? { ...subjectOf(step.sentence.text, present), ...(heartbeats && { heartbeats }) };
     const sentSince =

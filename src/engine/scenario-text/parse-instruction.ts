@@ -10,6 +10,7 @@ import type { Exchange, Instruction, Reach, TimingInstruction, Until } from './s
 import {
   commandText,
   findServer,
+  meansAll,
   namesIn,
   parseCommand,
   serverRef,
@@ -118,7 +119,9 @@ function commandOf(text: string, names: readonly string[]): Instruction | null {
   const many = (list: string) => serverRefs(names, list);
 
   const status = /^(crash|restart|pause|resume|snapshot) (.+)$/i.exec(text);
-  if (status) return { type: status[1].toLowerCase() as 'crash', servers: many(status[2]) };
+  if (status) {
+    return { type: status[1].toLowerCase() as 'crash', servers: meansAll(names, status[2]) ? null : many(status[2]) };
+  }
   if (/^heal$/i.test(text)) return { type: 'heal' };
   const between = /^cut (?:the )?(?:link )?between ([^|]+) and ([^|]+)$/i.exec(text);
   if (between) return { type: 'cutBetween', from: many(between[1]), to: many(between[2]) };

@@ -73,3 +73,13 @@ test.each([
   ['elect S1\nwrite, from client 3', 'numbered up to 2'],
   [`> ${'字'.repeat(20_000)}`, 'counts as three'],
 ])('a fault is named, case %#', (lines, error) => expect(() => lessonOrThrow(`servers 3\n${lines}`)).toThrow(error));
+
+test.each([
+  ['servers 3\nelect S1\n## Two\nwith no-op\nA: 1\nB: 1\nC:\nD:', [3, 4]],
+  ['servers 3\n> Three.\n## Two\n> Five.\nservers 5', [3, 5]],
+  ['## One\nA: 1 / B: 1 / C: 1\n## Two\nA: 2 / B: 2 / C: 2', [3, 3]],
+  ['servers 3\n> Three.\n## Two\n> Still three.\nelect S1', [3]],
+  ['## Left\nA: 1\nB: 1\nC: 1\n## Right\nD: 1\nE: 1\nF: 1', [6]],
+])('a part with a cluster of its own begins a scene: %j', (text, sizes) => {
+  expect(lessonOrThrow(text).scenes.map(({ table }) => table.rows.length)).toEqual(sizes);
+});

@@ -1,13 +1,15 @@
 /** Reads a whole text: its title, parts and words, and one scenario for each scene. */
 import { utf8Length } from '../share/run-limits';
 import { closestSpelling } from '../spelling-suggestions';
+import { strayPlaceholdersIn, wrappedSentencesIn } from './lesson-notes';
 import { LESSON_LABELS, type LessonLabel } from './lesson-words';
 import { refuseLine } from './line-examples';
 import { SceneReader, withoutComment } from './parse-scenario';
 import { checkTurns, SECOND_CASE_LINE } from './parse-turn';
 import { atLine, attempt, excerpt, refuse, SCENARIO_LIMITS, type ScenarioResult, withinLimit } from './scenario-errors';
 import type { Lesson, ParsedScenario, ParsedStep } from './scenario-types';
-import { commandText, normalize, QUOTED, unquote } from './words';
+import { normalize, withUsualMarks } from './typography';
+import { commandText, QUOTED, unquote } from './words';
 
 export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 
@@ -24,31 +26,84 @@ export const parseScenario = (text: string): ScenarioResult<ParsedScenario> =>
 
 export function readLesson(text: string): Lesson<ParsedScenario> {
   const head = text.slice(0, SCENARIO_LIMITS.characters + 1);
-  const lines = linesOf(head.trimEnd());
+  const lines = linesOf(head.trimEnd()).map(withUsualMarks);
   atLine(lines.length, () => withinLimit('characters', utf8Length(head)));
   atLine(SCENARIO_LIMITS.lines + 1, () => withinLimit('lines', lines.length));
   const reader = new LessonReader();
-  for (const [i, line] of lines.entries()) atLine(i + 1, () => reader.add(i + 1, line.trim()));
-  return { text, ...reader.finish() };
+  const read = attempt(() => {
+    for (const [i, line] of lines.entries()) atLine(i + 1, () => reader.add(i + 1, line));
+    return reader.finish();
+  });
+  const wrapped = wrappedSentencesIn(lines);
+  if (!read.ok) {
+    const { error } = read;
+    const rest = wrapped.find(({ line, text }) => line === error.line && !text.startsWith('>'));
+    return atLine(error.line, () => refuse(rest ? { type: 'wrapped', text: rest.text } : error));
+  }
+  const notes = [...wrapped, ...strayPlaceholdersIn(lines, reader.wordLine)];
+  const scenes = read.value.scenes.map((scene, i, all) => {
+    const own = notes.filter(
+      ({ line }) =>
+        i ===
+        Math.max(
+          0,
+          all.findLastIndex((other) => other.line <= line),
+        ),
+    );
+    return { ...scene, notes: [...scene.notes, ...own] };
+  });
+  return { ...read.value, text, scenes };
 }
 
 class LessonReader {
+  wordLine: number | null = null;
   private language: string | null = null;
   private word: string | null = null;
   private readonly labels: Partial<Record<LessonLabel, string>> = {};
   private readonly headings: { readonly line: number; readonly level: number; readonly title: string }[] = [];
   private readonly scenes = [new SceneReader(1)];
+  /** The lines since the last `scene` or part. Whether a part begins a scene is known only at its end. */
+  private waiting: { readonly line: number; readonly typed: string; readonly word: string | null }[] = [];
+  private partLine: number | null = null;
 
   add(line: number, typed: string): void {
     const heading = HEADING.exec(typed);
     const statement = withoutComment(normalize(typed));
     const setting = SETTING.exec(statement);
     const isSecondCase = SECOND_CASE_LINE.test(statement);
-    if (heading !== null) this.headings.push({ line, level: heading[1].length, title: heading[2].trim() });
-    else if (isSecondCase || /^(?:scene|场景)$/i.test(statement))
-      withinLimit('scenes', this.scenes.push(new SceneReader(line, isSecondCase)));
-    else if (setting !== null) this.set((setting[1] ?? setting[2]).toLowerCase(), setting[3], statement);
-    else this.scenes[this.scenes.length - 1].add(line, typed, this.word);
+    if (heading !== null) {
+      this.headings.push({ line, level: heading[1].length, title: heading[2].trim() });
+      if (heading[1].length === 1) return;
+      this.endPart();
+      this.partLine = line;
+    } else if (isSecondCase || /^(?:scene|场景)$/i.test(statement)) {
+      this.endPart();
+      this.beginScene(line, isSecondCase);
+    } else if (setting !== null) {
+      this.set((setting[1] ?? setting[2]).toLowerCase(), setting[3], statement);
+      if (this.word !== null) this.wordLine ??= line;
+    } else {
+      this.waiting.push({ line, typed, word: this.word });
+    }
+  }
+
+  private beginScene(line: number, isSecondCase = false): void {
+    atLine(line, () => withinLimit('scenes', this.scenes.push(new SceneReader(line, isSecondCase))));
+  }
+
+  private endPart(): void {
+    const { waiting, partLine, scenes } = this;
+    const addTo = (scene: SceneReader) => {
+      for (const { line, typed, word } of waiting) atLine(line, () => scene.add(line, typed, word));
+    };
+    if (partLine !== null) {
+      const alone = new SceneReader(partLine);
+      attempt(() => addTo(alone));
+      if (scenes[scenes.length - 1].isEndedBy(alone)) this.beginScene(partLine);
+    }
+    addTo(scenes[scenes.length - 1]);
+    this.waiting = [];
+    this.partLine = null;
   }
 
   private set(name: string, value: string, statement: string): void {
@@ -67,6 +122,7 @@ class LessonReader {
   }
 
   finish(): Omit<Lesson<ParsedScenario>, 'text'> {
+    this.endPart();
     const { language, labels, word, headings } = this;
     const title = headings[0]?.title ?? null;
     // A single heading is the title, whatever its level.

@@ -8,15 +8,24 @@ import { WORD_PLACEHOLDER } from './lesson-words';
 import { beginsWithVerb, refuseLine } from './line-examples';
 import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
 import { detailsOf, SKIP_LINE, type StepLine, stepLineOf, teachingWith } from './parse-step';
-import { checkedFirstIndex, isTableLine, parseTable } from './parse-table';
+import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from './parse-table';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 import { RULE_NAMES, ruleNamed, squeezed } from './rule-names';
-import { atLine, excerpt, refuse } from './scenario-errors';
-import type { ParsedScenario, ParsedStep, PartTeaching, QuestionOption, Sentence, StepDetails } from './scenario-types';
+import { atLine, attempt, excerpt, refuse } from './scenario-errors';
+import type {
+  ParsedScenario,
+  ParsedStep,
+  PartTeaching,
+  QuestionOption,
+  ReadingNote,
+  Sentence,
+  StepDetails,
+} from './scenario-types';
 import { parseSentence } from './sentences';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from './table-layout';
-import { normalize, QUOTED, splitOutsideQuotes, unquote } from './words';
+import { BULLETS, LIST_MARK, normalize, optionOf } from './typography';
+import { QUOTED, splitOutsideQuotes, unquote } from './words';
 
 /** What `with` switches on. */
 export const SCENARIO_OPTIONS = {
@@ -36,12 +45,18 @@ const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
 const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅])\)?)*[\s,]*$/iu;
 
 /** In front of a name or a word, and so no empty log and no entry. */
-const BULLET = /^(?:[•·◦▪■●○‣▸►➢] ?|(?:[-–—+*]|\d[.)]) (?=[\p{L}(*`])(?!t\d|term))/iu;
+const BULLET = new RegExp(`^(?:[${BULLETS}]\\s?|(?:[-–—+*]|\\d[.)]) (?=[\\p{L}(*\`])(?!t\\d|term))`, 'iu');
+
+/** A row may begin with a dash or a number of its own, so other marks of a list go only in front of an instruction. */
+function withoutListMark(line: string): string {
+  const item = line.replace(LIST_MARK, '');
+  return item !== line && (isInstruction(inEnglish(normalize(item))) || stepLineOf(item)) ? item : line;
+}
 
 export const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
 
 const COUNT =
-  /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster(?: size| of)?|节点数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
+  /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster(?: size| of)?|(?:节点|服务器)数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
 
 interface DraftStep {
   readonly line: number;
@@ -51,6 +66,7 @@ interface DraftStep {
   readonly views: SourceLine[];
   readonly details: SourceLine[];
   note?: string;
+  next?: string;
   isSkipped?: true;
   teaching?: PartTeaching;
   turn?: { readonly who: SourceLine; readonly detours: (DraftStep & { readonly option: number })[] };
@@ -68,6 +84,7 @@ export class SceneReader {
   private figure = DEFAULT_FIGURE_OPTIONS;
   private hasBegun = false;
   private readonly rows: SourceLine[] = [];
+  private readonly notes: ReadingNote[] = [];
   private readonly tableLines: number[] = [];
   private readonly timing: SourceLine[] = [];
   private readonly views: SourceLine[] = [];
@@ -87,23 +104,26 @@ export class SceneReader {
   }
 
   /** @param word what the placeholder means in rows and instructions */
-  add(line: number, typed: string, word: string | null): void {
+  add(line: number, source: string, word: string | null): void {
+    const typed = withoutListMark(source);
     if (typed === '' || /^(?:\/\/|```|~~~)/.test(typed)) return;
     this.isEmpty = false;
-    const option = /^[-*] ?\[([ xX]?)\](.*)$/.exec(typed);
     const { step } = this;
+    const options = step?.prediction?.options ?? step?.options;
+    // Elsewhere, empty brackets are an empty log.
+    const option = options || /^[-*] ?\[/.test(typed) ? optionOf(typed) : null;
     const { turn, prediction } = this.steps.at(-1) ?? {};
     const detour = turn && prediction && detourLineOf(typed, prediction.options);
     const detail = stepLineOf(typed);
-    if (/^[>＞?？]/.test(typed)) {
-      this.beginStep(line, typed.slice(1), /^[?？]/.test(typed) ? [] : null);
+    if (/^[>?]/.test(typed)) {
+      this.beginStep(line, typed.slice(1), typed.startsWith('?') ? [] : null);
     } else if (detour) {
       turn.detours.push({ ...draftStep(line, detour.sentence, null), option: detour.option });
     } else if (SKIP_LINE.test(typed)) {
       (step ?? refuse({ type: 'strayDetail' })).isSkipped = true;
     } else if (option !== null) {
-      const options = step?.prediction?.options ?? step?.options ?? refuse({ type: 'strayOption' });
-      options.push({ ...parseSentence(option[2]), correct: /x/i.test(option[1]) });
+      (options ?? refuse({ type: 'strayOption' })).push({ ...parseSentence(option.text), correct: option.mark !== '' });
+      if (/[×✗✘]/.test(option.mark)) this.notes.push({ type: 'cross', line, text: option.mark });
     } else if (detail !== null && ((step && this.tableLines.length > 0) || !isTableLine(normalize(typed)))) {
       addDetail(step ?? refuse({ type: 'strayDetail' }), detail, { line, text: withoutComment(normalize(typed)) });
     } else {
@@ -160,21 +180,33 @@ export class SceneReader {
     if (first !== null) {
       this.firstIndex = checkedFirstIndex(Number(first[1]));
     } else if (servers !== null) {
-      const count = Number(servers[1] ?? servers[2] ?? servers[3]);
-      if (count !== 1 && (count < RUN_LIMITS.serversLeast || count > RUN_LIMITS.serversMost))
-        refuse({ type: 'serverCount', count });
-      this.count = count;
+      this.count = checkedCount(Number(servers[1] ?? servers[2] ?? servers[3]));
     } else {
       const isAction = !/[:\t]/.test(text) && (this.hasBegun || beginsWithVerb(text));
       this.rows.push(!isAction && (isTableLine(text) || BARE_NAME.test(text)) ? { line, text } : refuseLine(text));
     }
   }
 
+  /** Whether a part with these lines is about another cluster than this scene. */
+  isEndedBy(part: SceneReader): boolean {
+    const hasTable = part.tableLines.length >= RUN_LIMITS.serversLeast || attempt(() => part.readTable()).ok;
+    if (this.tableLines.length === 0 || part.tableLines.length === 0 || !hasTable) return false;
+    const isCountedTwice = this.count !== null && part.count !== null;
+    const isOneTable = !isCountedTwice && attempt(() => this.readTable([...this.rows, ...part.rows])).ok;
+    return this.hasBegun || this.steps.length > 0 || !isOneTable;
+  }
+
+  private readTable(lines = this.rows): ReadTable {
+    const lone = singularCountIn(lines);
+    const rows = lines.filter(({ line }) => line !== lone?.line);
+    return parseTable(withSemicolonsAsCommas(rows), this.firstIndex, this.count ?? lone?.count ?? null);
+  }
+
   finish(): Omit<ParsedScenario, 'title'> {
     const { line, options, figure } = this;
     if (this.tableLines.length === 0) atLine(line, () => refuse({ type: 'serverCount', count: 0 }));
-    refuseSingularCount(this.rows);
-    const { table, notes } = parseTable(withSemicolonsAsCommas(this.rows), this.firstIndex, this.count);
+    const { table, notes: ofTable } = this.readTable();
+    const notes = [...ofTable, ...this.notes];
     const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
     const tableLines = this.tableLines.filter((line) => !headings.includes(line));
     let names: readonly string[] = table.rows.map(({ name }) => name);
@@ -200,8 +232,13 @@ export class SceneReader {
       if (choices !== null && choices.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
       const instructions = lines.map(read);
       const said: StepDetails = {};
-      for (const { line, text } of details) atLine(line, () => Object.assign(said, detailsOf(text, names)));
-      const parsed = { ...step, ...said, instructions, view: viewAfter(views) };
+      const detailLines: Record<string, number> = {};
+      for (const { line, text } of details) {
+        const detail = atLine(line, () => detailsOf(text, names));
+        Object.assign(said, detail);
+        for (const key of Object.keys(detail)) detailLines[key] = line;
+      }
+      const parsed = { ...step, ...said, detailLines, instructions, view: viewAfter(views) };
       if (turn === undefined) return parsed;
       const detours = turn.detours.map((detour) => {
         const outcome = { ...stepOf(detour), option: detour.option };
@@ -251,6 +288,8 @@ function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceL
   const teaching = teachingWith(step.teaching, { keyword, rest });
   if (teaching !== null) step.teaching = teaching;
   else if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
+  // A button's words without quotes around them keep their own punctuation.
+  else if (keyword === 'next' && !/^\p{Quotation_Mark}|\/\/| # /u.test(rest)) step.next = rest;
   else if (keyword !== 'predict' && keyword !== 'turn') step.details.push(source);
   else if (step.options || step.prediction) refuse({ type: 'twoQuestions' });
   else {
@@ -260,12 +299,20 @@ function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceL
   }
 }
 
-/** `server 7` is a row only beside others of its kind. */
-function refuseSingularCount(rows: readonly SourceLine[]): void {
-  const [only, more] = rows.filter(({ text }) => /^(?:server|node) /i.test(text));
-  const count = more === undefined ? /^\w+ (\d+)$/.exec(only?.text ?? '')?.[1] : undefined;
-  if (count === undefined) return;
-  atLine(only.line, () => refuse({ type: 'unknownLine', text: excerpt(only.text), hint: `servers ${excerpt(count)}` }));
+function checkedCount(count: number): number {
+  const isPossible = count === 1 || (count >= RUN_LIMITS.serversLeast && count <= RUN_LIMITS.serversMost);
+  return isPossible ? count : refuse({ type: 'serverCount', count });
+}
+
+/** `server 7` is a row only beside others of its kind. Chinese has no plural, so there it counts the servers. */
+function singularCountIn(rows: readonly SourceLine[]): { readonly line: number; readonly count: number } | null {
+  const [only, more] = rows.filter(({ text }) => /^(?:server |node |节点|服务器)/i.test(text));
+  const [, english, count] = (!more && /^(?:(\w+) |(?:节点|服务器):? ?)(\d+)$/.exec(only?.text ?? '')) || [];
+  if (count === undefined) return null;
+  return atLine(only.line, () => {
+    if (english) refuse({ type: 'unknownLine', text: excerpt(only.text), hint: `servers ${excerpt(count)}` });
+    return { line: only.line, count: checkedCount(Number(count)) };
+  });
 }
 
 const optionNamed = (name: string) =>

@@ -76,7 +76,7 @@ export function detailsOf(text: string, names: readonly string[]): StepDetails {
     case 'chapter':
       return /^\p{L}[\p{L}\d-]{0,39}$/u.test(rest) ? { [keyword]: rest } : refuseLine(text);
     case 'next':
-      return { next: /^".*"$/.test(rest) ? unquote(rest) : rest };
+      return { next: /^".*"$/.test(rest) ? unquote(rest) : rest.replace(/^[“„«](.*)[“”»]$/, '$1') };
     case 'invite':
       return { invites: keyOf(INVITATIONS, rest) ?? refuseWord(rest, INVITATIONS) };
     default:
@@ -110,6 +110,13 @@ function refuseWord(word: string, words: object): never {
 
 const ENTRIES = /^(?:entry|entries|条目) ?([1-9]\d{0,8})(?: ?(?:to|[-–到]) ?([1-9]\d{0,8}))?$/i;
 
+/** Topics are in lower case, so `Bob` is a name, unless it nearly spells one of them. */
+function isMeantAsServer(word: string, names: readonly string[]): boolean {
+  if (findServer(names, word) !== null || /\d$/.test(word)) return true;
+  if (keyOf(TOPICS, word) || closestSpelling(word, Object.keys(TOPICS))) return false;
+  return /^\p{Lu}|^.$/u.test(word) || names.some((name) => !/^\p{Lu}/u.test(name));
+}
+
 /** A list such as `S1 S2, entry 3, client`. */
 function subjectIn(list: string, names: readonly string[]): StepSubject {
   const servers: ServerId[] = [];
@@ -122,7 +129,7 @@ function subjectIn(list: string, names: readonly string[]): StepSubject {
       continue;
     }
     for (const word of keyOf(TOPICS, item) ? [item] : namesIn(names, item)) {
-      if (findServer(names, word) !== null || /\d$/.test(word)) servers.push(serverNamed(names, word));
+      if (isMeantAsServer(word, names)) servers.push(serverNamed(names, word));
       else topics.push(keyOf(TOPICS, word) ?? refuseWord(word, TOPICS));
     }
   }

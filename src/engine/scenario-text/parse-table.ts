@@ -131,6 +131,7 @@ class TableReader {
       if (numbers.length === 1 && line !== ruled && !/^(?:log ?|日志)?\p{L}+:?\s?\d+$/iu.test(text))
         refuseRow({ line, text });
       if (!isSaid && !isLabelled) this.note('indexes', { line, text });
+      if (numbers.length === 0 && line !== ruled && !text.includes('\t')) this.note('heading', { line, text });
       this.setFirstIndex(line, numbers);
       return false;
     });

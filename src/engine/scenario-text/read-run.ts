@@ -6,7 +6,7 @@ import { compileLesson } from './compile-scenario';
 import { isInstruction } from './parse-instruction';
 import { linesOf, parseScenario } from './parse-lesson';
 import { SCENARIO_LIMITS, type ScenarioError } from './scenario-errors';
-import { normalize } from './words';
+import { normalize } from './typography';
 
 /** Whether a text is meant as a scenario, faulty or not. Links, JSON and prose are not. */
 export function isScenarioText(text: string): boolean {

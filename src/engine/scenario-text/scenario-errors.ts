@@ -54,7 +54,8 @@ export type ScenarioProblem =
         | 'unknownColumn'
         | 'sameStepName'
         | 'oneDetour'
-        | 'timeInLine';
+        | 'timeInLine'
+        | 'wrapped';
       readonly text: string;
     }
   | { readonly type: 'strayNumber'; readonly server: string; readonly text: string }

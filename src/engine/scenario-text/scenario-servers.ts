@@ -54,6 +54,8 @@ export class ScenarioServers {
     return ref <= this.recorder.cluster.hosts.length ? ref : refuse({ type: 'notAdded', server: this.name(ref) });
   }
 
+  /** Beside a single server, a run has hosts that the text never names. */
+  readonly named = (): ServerHost[] => this.recorder.cluster.hosts.slice(0, this.names.length);
   readonly ids = (refs: readonly ServerRef[]): ServerId[] => [...new Set(refs.map((ref) => this.id(ref)))];
   readonly host = (id: ServerId): ServerHost => this.recorder.cluster.hosts[id - 1];
   readonly name = (id: ServerId): string => this.names[id - 1] ?? `S${id}`;

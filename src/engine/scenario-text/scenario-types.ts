@@ -47,10 +47,17 @@ export interface ReadingNote {
     | 'transposed'
     | 'moreRows'
     | 'cutsUnnamed'
-    | 'endsCut';
+    | 'endsCut'
+    | 'cross'
+    | 'wrapped'
+    | 'placeholder'
+    | 'unknownEntry'
+    | 'unknownChapter';
   readonly line: number;
   /** What is read in that way. */
   readonly text: string;
+  /** What may have been meant. */
+  readonly hint?: string | undefined;
 }
 
 /** `leader`: whoever leads when the line's turn comes. */
@@ -113,7 +120,11 @@ export type Instruction =
       readonly to: readonly ServerRef[];
       readonly upTo: LogIndex | null;
     }
-  | { readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot'; readonly servers: readonly ServerRef[] }
+  | {
+      readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot';
+      /** Null: all that can. */
+      readonly servers: readonly ServerRef[] | null;
+    }
   | { readonly type: 'cut'; readonly groups: readonly (readonly ServerRef[])[] }
   | {
       readonly type: 'cutOneWay' | 'cutBetween';
@@ -211,6 +222,8 @@ export interface StepDetails {
 export interface ParsedStep extends StepDetails {
   /** Of its `>` or `?`, from 1. */
   readonly line: number;
+  /** Where its details stand. */
+  readonly detailLines: Readonly<Partial<Record<keyof StepDetails, number>>>;
   /** The sentence or the question; may be empty. */
   readonly sentence: Sentence;
   /** Null unless the step asks. Then nothing happens in it. */

@@ -5,24 +5,10 @@ import type { ServerRef } from './scenario-types';
 
 /** Text in quotes, in which a backslash keeps the next character. */
 export const QUOTED = String.raw`(?<!\\)"(?:[^"\\]|\\.)*"`;
-const ANY_QUOTES = /((?<!\\)"(?:[^"\\]|\\.)*"|[“＂][^“”＂]*[”＂]|「[^「」]*」)/;
 
 export const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
 export const unquote = (text: string): string =>
   text.startsWith('"') ? text.slice(1, -1).replace(/\\(["\\])/g, '$1') : text;
-
-/** A line with ASCII punctuation, straight quotes and single spaces. What is in quotes stays as it is. */
-export function normalize(line: string): string {
-  const parts = line.split(ANY_QUOTES).map((part, i) => {
-    if (i % 2 === 1) return part.startsWith('"') ? part : quote(part.slice(1, -1));
-    return part
-      .replace(/[！-～]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
-      .replace(/、/g, ',')
-      .replace(/[\u200b\ufeff]/g, '')
-      .replace(/\s+/g, (space) => (space.includes('\t') ? space.replace(/[^\t]/g, '') : ' '));
-  });
-  return parts.join('').trim();
-}
 
 export const mapOutsideQuotes = (text: string, change: (part: string) => string): string =>
   text
@@ -105,6 +91,12 @@ export function namesIn(names: readonly string[], list: string): string[] {
   return found.length > 0 ? found : [list.trim()];
 }
 
+/** Whether a list means every server. A server may also be called so. */
+export const meansAll = (names: readonly string[], list: string): boolean =>
+  /^(?:all(?: (?:the )?(?:servers|nodes))?|every(?:body|one| server| node)|(?:全部|所有)(?:节点|服务器)?都?)$/i.test(
+    list,
+  ) && findServer(names, list) === null;
+
 export const serverRefs = (names: readonly string[], list: string): ServerRef[] => [
-  ...new Set(namesIn(names, list).map((name) => serverRef(names, name))),
+  ...new Set((meansAll(names, list) ? names : namesIn(names, list)).map((name) => serverRef(names, name))),
 ];

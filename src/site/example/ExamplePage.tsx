@@ -2,11 +2,13 @@
 import '../../learn/code-editor/code-editor.css';
 import './example.css';
 import { useDeferredValue, useState } from 'react';
-import { withTable } from '../../engine/scenario-text';
+import { notesOfLesson, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { LazyScenarioEditor } from '../../learn/example/LazyScenarioEditor';
 import { stepIndexOfLine } from '../../learn/example/preview';
 import { usePreview } from '../../learn/example/usePreview';
+import { CHAPTERS } from '../../lessons/chapters/catalogue';
+import { TOURS } from '../../lessons/tours/catalogue';
 import type { ExampleLink } from '../../store/route';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -16,6 +18,8 @@ import { ExampleActions } from './ExampleActions';
 import { ExampleDownloads } from './ExampleDownloads';
 import { ExamplePicture } from './ExamplePicture';
 import { useExampleAddress, useExampleText } from './useExampleText';
+
+const STORY_IDS = [...TOURS, ...CHAPTERS].map(({ id }) => id);
 
 export function ExamplePage({ link }: { readonly link: ExampleLink }) {
   const words = useTexts(EXAMPLE_TEXTS);
@@ -65,7 +69,7 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
             {example.isUnreadable ? words.unreadable : error && errors.error(error)}
           </p>
           <ul className="example__notes quiet" aria-live="polite">
-            {(isCurrent ? preview.lesson.scenes.flatMap(({ notes }) => notes) : []).map(errors.note).map((note) => (
+            {(isCurrent ? notesOfLesson(preview.lesson, STORY_IDS) : []).map(errors.note).map((note) => (
               <li key={note}>{note}</li>
             ))}
           </ul>

@@ -88,7 +88,9 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'badUntil':
       return `“${problem.text}” is not understood. Try “until S2 answers” or “until entry 3 commits”.`;
     case 'lateSetup':
-      return 'Servers and options come before the first thing that happens.';
+      return 'Servers and options come before the first thing that happens. The line “scene” begins another cluster.';
+    case 'wrapped':
+      return NOTES.wrapped(problem.text);
     case 'strayOption':
       return 'An option belongs below a question, which begins with “?”.';
     case 'strayDetail':
@@ -201,7 +203,7 @@ function describeProblem(problem: ScenarioProblem): string {
   }
 }
 
-const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
+const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) => string>> = {
   heading: (text) => `“${text}” is taken for a heading, and passed over.`,
   indexes: (text) => `“${text}” is read as the indexes, not as a server.`,
   server: (text) => `“${text}” is read as a server. If it is none, put “//” before it.`,
@@ -215,10 +217,17 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
     `This also cuts ${text} off from the named servers. One broken link reads “cut between S1 and S3”.`,
   endsCut: () => 'This ends the earlier cut. To keep both, name all sides: “cut S1 | S2 | S3”.',
   moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
+  cross: (text) => `“${text}” marks this option as right. Leave the box of a wrong option empty.`,
+  wrapped: (text) =>
+    `“${text}” is not read as a part of the sentence above it. Write a sentence on one line, or put an empty line between the two.`,
+  placeholder: (text) =>
+    `“${text}” is shown as it is. Only {word} is replaced, in sentences and commands below a line such as “word tea”.`,
+  unknownEntry: (text) => `No server has entry ${text} in this step.`,
+  unknownChapter: (text, hint) => `There is no chapter “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
 };
 
 export const scenarioErrorTexts = {
-  note: ({ type, line, text }: ReadingNote): string => `Line ${line}: ${NOTES[type](text)}`,
+  note: ({ type, line, text, hint }: ReadingNote): string => `Line ${line}: ${NOTES[type](text, hint)}`,
   /** Without the line, for an editor that marks it. */
   problem: describeProblem,
   error: (error: ScenarioError): string => `Line ${error.line}: ${describeProblem(error)}`,

@@ -80,7 +80,9 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'badUntil':
       return `看不懂“${problem.text}”。可以写“直到 S2 回复”或“直到条目 3 提交”。`;
     case 'lateSetup':
-      return '节点和选项要写在第一个动作之前。';
+      return '节点和选项要写在第一个动作之前。要换一个集群，先写一行“场景”。';
+    case 'wrapped':
+      return NOTES.wrapped(problem.text);
     case 'strayOption':
       return '选项要紧跟在以“?”开头的问题下面。';
     case 'strayDetail':
@@ -194,7 +196,7 @@ function describeProblem(problem: ScenarioProblem): string {
   }
 }
 
-const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
+const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) => string>> = {
   heading: (text) => `“${text}”被当作标题，跳过了。`,
   indexes: (text) => `“${text}”被当作索引，而不是节点。`,
   server: (text) => `“${text}”被当作节点。如果它不是，请在前面加上“//”。`,
@@ -206,10 +208,15 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
   cutsUnnamed: (text) => `没点到名的 ${text} 也被隔开了。只断一条链路，请写“切断 S1 和 S3 之间”。`,
   endsCut: () => '先前的分区到此结束。两个都要保留，就把各方写全：“分区 S1 | S2 | S3”。',
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
+  cross: (text) => `打了“${text}”的选项被当作正确答案。错误选项的方框请留空。`,
+  wrapped: (text) => `“${text}”不会接在上一行的句子后面。一句话请写在同一行；如果是两回事，中间空一行。`,
+  placeholder: (text) => `“${text}”会原样显示。只有句子和命令里的 {word} 会被替换，而且前面要有“读者的词 茶”这样一行。`,
+  unknownEntry: (text) => `到这一步，还没有哪个节点有条目 ${text}。`,
+  unknownChapter: (text, hint) => `没有“${text}”这一章。${hint === undefined ? '' : `是不是 ${hint}？`}`,
 };
 
 export const scenarioErrorTexts: typeof english = {
-  note: ({ type, line, text }) => `第 ${line} 行：${NOTES[type](text)}`,
+  note: ({ type, line, text, hint }) => `第 ${line} 行：${NOTES[type](text, hint)}`,
   problem: describeProblem,
   error: (error) => `第 ${error.line} 行：${describeProblem(error)}`,
 };

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { lessonOrThrow } from '../../testing/scenario-helpers';
+import { notesOfLesson } from '.';
+
+const TABLE = 'S1: 1 |, leader / S2: 1 / S3: 1\n';
+
+test.each([
+  ['> Yours.\nwrite x←{word}', 'placeholder 3'],
+  ['word Tee\n> Schick {Wort}.', 'placeholder 3'],
+  ['word 茶\n> 发送｛词｝。', 'placeholder 3'],
+  ['write x←{word}\nword tea', 'placeholder 2'],
+  ['> {word} reaches {S1} and `{code}`.\nword tea\nwrite x←｛word｝', ''],
+  ['> The leader sends, and both\n> followers answer.', 'wrapped 3'],
+  ['> 领导者发出心跳，\n> 跟随者回复。', 'wrapped 3'],
+  ['> One step.\n> Another.\n\n> a third\nS1 sends heartbeats', ''],
+  ['> They wait for the\nnext heartbeat.', 'wrapped 3'],
+  ['> It names the last\nentry’s index and term.', 'heading 3, wrapped 3'],
+  ['> It asks.\nThe index counts.', 'heading 3'],
+  ['> New.\nabout S1, entry 2', 'unknownEntry 3'],
+  ['> New.\nabout S1, entry 2, copies', 'unknownEntry 3'],
+  ['> New.\nabout S3, entries 1 to 2\nwrite at S1, only to S2', ''],
+  ['> More.\nchapter raeds\n\n> Most.\nchapter reads', 'unknownChapter 3 reads'],
+  ['? Who?\n- [×] S1\n- [√] S2', 'cross 3'],
+  ['scene\nservers 3\n> {word}', 'placeholder 4'],
+])('%j gets the notes "%s"', (lines, expected) => {
+  const notes = notesOfLesson(lessonOrThrow(TABLE + lines), ['reads']);
+  expect(notes.map(({ type, line, hint = '' }) => `${type} ${line} ${hint}`.trim()).join(', ')).toBe(expected);
+});
+
+test.each([
+  ['> Both followers\nanswer at once.', 'Line 3: “answer at once.” is not read as a part of the sentence above it.'],
+  ['> Bob follows.\nabout Bob', 'Line 3: There is no server “Bob”, only S1, S2 and S3.'],
+  ['> One.\ncrash S1\n## Two\nwiat 300 ms', 'Line 5: “wiat 300 ms” is not understood.'],
+])('%j is refused for its cause', (lines, error) => expect(() => lessonOrThrow(TABLE + lines)).toThrow(error));

@@ -1,0 +1,71 @@
+/** Finds what a lesson says against its author's likely intent. Such texts play, so these are notes and no errors. */
+import { closestSpelling } from '../spelling-suggestions';
+import { WORD_PLACEHOLDER } from './lesson-words';
+import { stepLineOf } from './parse-step';
+import { excerpt } from './scenario-errors';
+import type { Lesson, ReadingNote } from './scenario-types';
+import { optionOf } from './typography';
+
+const isComment = (line: string) => /^(?:\/\/|```|~~~)/.test(line);
+
+const PROSE_KEYWORDS = ['note', 'predict', 'turn', 'exercise', 'marking'];
+
+const isProse = (line: string) =>
+  /^(?:[>?]|(?:if |如果).*[:：])/i.test(line) ||
+  optionOf(line) !== null ||
+  PROSE_KEYWORDS.includes(stepLineOf(line)?.keyword ?? '');
+
+const endsSentence = (line: string) => /[\p{Sentence_Terminal}…][\p{Quotation_Mark})）*_`]*$/u.test(line.slice(-9));
+
+/** Editors wrap at 72 columns or so. */
+const LONG_LINE = 60;
+
+/** Whether a line looks like the rest of the sentence directly above it. */
+function continues(above: string, line: string): boolean {
+  if (!isProse(above) || isComment(line)) return false;
+  if (line.startsWith('>')) {
+    return (
+      above.startsWith('>') && (!endsSentence(above) || above.length > LONG_LINE || /^>\s*(?:\p{Ll}|$)/u.test(line))
+    );
+  }
+  return !isProse(line) && !line.startsWith('#') && !endsSentence(above) && endsSentence(line);
+}
+
+/** @param lines of the whole text, with the usual marks */
+export const wrappedSentencesIn = (lines: readonly string[]): ReadingNote[] =>
+  lines.flatMap((text, i) =>
+    i > 0 && continues(lines[i - 1], text) ? { type: 'wrapped', line: i + 1, text: excerpt(text) } : [],
+  );
+
+/** `{a}` and `{S1}` are sets. */
+const PLACEHOLDER = /[{｛] ?(?:[\p{L}\p{M}]{2,20}|\p{sc=Han}) ?[}｝]/gu;
+
+/**
+ * The first use of each placeholder that stays as it is.
+ *
+ * @param wordLine the number of the line `word`, or null
+ */
+export function strayPlaceholdersIn(lines: readonly string[], wordLine: number | null): ReadingNote[] {
+  const notes = new Map<string, ReadingNote>();
+  for (const [i, line] of lines.entries()) {
+    if (isComment(line)) continue;
+    const hasWord = wordLine !== null && !line.startsWith('#') && (i >= wordLine || isProse(line));
+    for (const [text] of line.replace(/`[^`]*`/g, '').matchAll(PLACEHOLDER)) {
+      if (notes.has(text) || (hasWord && text === WORD_PLACEHOLDER)) continue;
+      notes.set(text, { type: 'placeholder', line: i + 1, text });
+    }
+  }
+  return [...notes.values()];
+}
+
+/** The notes of all scenes, in the order of their lines. The engine knows no chapters, so the caller names them. */
+export function notesOfLesson({ scenes }: Lesson, chapters: readonly string[]): ReadingNote[] {
+  const unknown = scenes
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ chapter, line, detailLines }): ReadingNote[] => {
+      if (chapter === undefined || chapters.includes(chapter)) return [];
+      const hint = closestSpelling(chapter, chapters) ?? undefined;
+      return [{ type: 'unknownChapter', line: detailLines.chapter ?? line, text: chapter, hint }];
+    });
+  return [...scenes.flatMap(({ notes }) => notes), ...unknown].sort((a, b) => a.line - b.line);
+}

@@ -1,0 +1,72 @@
+/** Turns what keyboards and word processors type into the ASCII marks of the grammar. */
+import { WORD_PLACEHOLDER } from './lesson-words';
+import { QUOTED, quote } from './words';
+
+const INVISIBLE = String.raw`[\u00ad\u200b\u200e\u200f\u2060\ufeff]`;
+
+/** The last two are Word's, as they are pasted. */
+export const BULLETS = String.raw`•·◦▪■●○‣▸►➢⁃・∙\uf0b7\uf0a7`;
+
+/** What begins an item of a list: a bullet, a dash, or a number. */
+export const LIST_MARK = new RegExp(
+  String.raw`^(?:[-–—−－+*＊${BULLETS}]|o(?=\t)|[(（]?(?:\d{1,3}|[a-zA-Z])[.)．）](?!\d)|\d{1,3}、(?=\s*\p{L}))\s*`,
+  'u',
+);
+
+/** A line with the usual mark at its start. Its words stay as typed, since they may be a sentence. */
+export function withUsualMarks(typed: string): string {
+  const line = typed
+    .replace(new RegExp(String.raw`^(?:\s|${INVISIBLE})+`), '')
+    .trimEnd()
+    .replaceAll('｛word｝', WORD_PLACEHOLDER);
+  const item = line.replace(LIST_MARK, '');
+  if (/^[?？]/.test(item)) return `?${item.slice(1)}`;
+  const sentence = /^(?:\\?>|[＞》〉]|[»›](?=\s))(.*)/.exec(item);
+  return sentence === null ? line.replace(/^(?:、、|／／)/, '//') : `>${sentence[1]}`;
+}
+
+const CHECKBOX = /^(?:\\?[[［【〔(（]\s*([xｘ✓✔√×✗✘]?)\s*\\?[\]］】〕)）]|[☐□]|([☑☒✅]))\ufe0f?(.*)$/i;
+
+/** An option of a question, with the mark in its box. Null for any other line. */
+export function optionOf(line: string): { readonly mark: string; readonly text: string } | null {
+  const found = CHECKBOX.exec(line) ?? CHECKBOX.exec(line.replace(LIST_MARK, ''));
+  return found && { mark: found[1] ?? found[2] ?? '', text: found[3] };
+}
+
+const ANY_QUOTES = new RegExp(
+  `(${[
+    QUOTED,
+    '[“”„＂][^“”„＂"]*[“”＂"]',
+    '"[^“”"]*”',
+    '「[^「」]*」',
+    '『[^『』]*』',
+    '«[^«»]*»',
+    '»[^«»]*«',
+    // Not the apostrophes of two words.
+    String.raw`(?<![\p{sc=Latin}\d])(?:[‘‚][^‘’]*[‘’]|(?<= )'[^']*')(?![\p{sc=Latin}\d])`,
+  ].join('|')})`,
+  'u',
+);
+
+const inStraightQuotes = (text: string): string =>
+  new RegExp(`^${QUOTED}$`).test(text) ? text : quote(text[0] === '«' ? text.slice(1, -1).trim() : text.slice(1, -1));
+
+const inAscii = (text: string): string =>
+  text
+    .replace(new RegExp(INVISIBLE, 'g'), '')
+    .replace(/[！-～]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
+    .replace(/、/g, ',')
+    .replace(/[‐‑−]/g, '-')
+    .replace(/[¦∣]|(?<!\p{sc=Han})丨|丨(?!\p{sc=Han})/gu, '|')
+    .replace(/<[–—]|《[-–—]|[⟵⬅\uf0df]\ufe0f?/g, '←')
+    // Around a log or a role. In a command they are its text.
+    .replace(/(?<![←=] ?)【([\d\s,|]*|leader|follower|领导者|跟随者)】/gi, '[$1]')
+    .replace(/\s+/g, (space) => (space.includes('\t') ? space.replace(/[^\t]/g, '') : ' '));
+
+/** A line with ASCII punctuation, straight quotes and single spaces. What is in quotes stays as it is. */
+export const normalize = (line: string): string =>
+  line
+    .split(ANY_QUOTES)
+    .map((part, i) => (i % 2 === 1 ? inStraightQuotes(part) : inAscii(part)))
+    .join('')
+    .trim();
