@@ -1,14 +1,34 @@
 /** What happened in a run, as the lines of a short table. */
-import type { LogIndex, ServerId, Term } from '../cluster-model';
+import type { Log, LogIndex, ServerId, Term } from '../cluster-model';
 import { findViolations } from '../invariants';
 import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
+import { termAt } from '../raft';
 import { printCommand } from '../scenario-text/words';
-import { MILLISECOND, type Microseconds, type Packet, type Run, simulateRaftRun, type Transition } from '../sim';
+import {
+  advanceCluster,
+  createRaftCluster,
+  isLinkCut,
+  MILLISECOND,
+  type Microseconds,
+  type Packet,
+  type Run,
+  type Transition,
+} from '../sim';
 
 type Deed =
-  | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' }
-  | { readonly what: 'votes' | 'refuses'; readonly candidate: string }
-  | { readonly what: 'commits'; readonly index: LogIndex }
+  | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' | 'pauses' | 'resumes' }
+  | { readonly what: 'votes' | 'refuses' | 'ignores' | 'grantsPreVote' | 'refusesPreVote'; readonly candidate: string }
+  | { readonly what: 'commits' | 'takesSnapshot' | 'installsSnapshot'; readonly index: LogIndex }
+  /** The entries from `index` to `last`. */
+  | { readonly what: 'deletes'; readonly index: LogIndex; readonly last: LogIndex }
+  /** Their term is over, or the log lacks the entry before them. */
+  | { readonly what: 'refusesOldLeader' | 'refusesEntries'; readonly leader: string }
+  /** `next` is the second list of a joint consensus. */
+  | { readonly what: 'hasMembers'; readonly members: readonly string[]; readonly next: readonly string[] | null }
+  /** Whom it cannot reach from now on. Without others, it reaches all again. */
+  | { readonly what: 'isCutOff'; readonly others: readonly string[] }
+  /** For a majority to confirm that it leads, or for the commit of an entry of its own term. */
+  | { readonly what: 'readAwaitsMajority' | 'readAwaitsOwnTerm' }
   /** When the client sends its request. The command of a read is its key. */
   | { readonly what: 'isAskedToWrite' | 'isAskedToRead'; readonly client: number; readonly command: string }
   /** When the answer arrives, or is lost. */
@@ -18,19 +38,29 @@ type Deed =
 
 export type Happening = Deed & { readonly ms: number; readonly server: string; readonly term: Term };
 
-/** Elections, crashes, commits, the requests of clients with their answers, and broken properties, up to an instant. */
+/** What has changed for each server up to an instant, what clients have asked and heard, and which properties broke. */
 export function happeningsOf(run: Run, until: Microseconds): Happening[] {
   const nameOf = (id: ServerId) => run.config.names?.[id - 1] ?? `S${id}`;
   const violations = findViolations(run, until, SAFETY_PROPERTY_IDS.length);
   const terms = run.config.initial?.map(({ currentTerm }) => currentTerm) ?? [];
   const all: Happening[] = [];
-  simulateRaftRun(run, until, (transition) => {
+  const cluster = createRaftCluster(run);
+  const unreached: string[] = [];
+  const isCut = (from: ServerId, to: ServerId) => from !== to && isLinkCut(cluster.network, from, to);
+  advanceCluster(cluster, run, until, (transition) => {
     const { at, seq, server, after, flight } = transition;
     const tell = (id: ServerId, deed: Deed) =>
       all.push({ ms: Math.round(at / MILLISECOND), server: nameOf(id), term: terms[id - 1] ?? 0, ...deed });
     if (server !== null && after !== null) {
       terms[server - 1] = after.currentTerm;
       for (const deed of deedsIn(transition, nameOf)) tell(server, deed);
+    }
+    if (transition.kind === 'action') {
+      for (const { id } of cluster.hosts) {
+        const others = cluster.hosts.flatMap((other) => (isCut(id, other.id) ? nameOf(other.id) : []));
+        if (`${others}` !== (unreached[id - 1] ?? '')) tell(id, { what: 'isCutOff', others });
+        unreached[id - 1] = `${others}`;
+      }
     }
     for (const [id, deed] of clientDeedsIn(transition)) tell(id, deed);
     for (const { property, servers } of violations.filter((one) => one.seq === seq)) {
@@ -44,21 +74,54 @@ const packetsIn = ({ events }: Transition, type: 'send' | 'lose'): Packet[] =>
   events.flatMap((event) => (event.type === type ? event.flight.packet : []));
 
 function* deedsIn(transition: Transition, nameOf: (id: ServerId) => string): Generator<Deed> {
-  const { kind, before, after } = transition;
+  const { kind, before, after, rules, events, flight } = transition;
   if (before === null || after === null) return;
   if ((before.status === 'crashed') !== (after.status === 'crashed')) {
     yield { what: after.status === 'crashed' ? 'crashes' : 'restarts' };
     return;
   }
+  if (before.status !== after.status) yield { what: after.status === 'paused' ? 'pauses' : 'resumes' };
   if (kind === 'electionTimeout') yield { what: 'timesOut' };
   if (after.role !== before.role && after.role === 'leader') yield { what: 'leads' };
   if (after.role !== before.role && after.role === 'follower') yield { what: 'follows' };
   if (after.role === 'leader' && after.commitIndex > before.commitIndex)
     yield { what: 'commits', index: after.commitIndex };
-  for (const packet of packetsIn(transition, 'send')) {
-    if (packet.type !== 'RequestVoteResponse') continue;
-    yield { what: packet.voteGranted ? 'votes' : 'refuses', candidate: nameOf(packet.to) };
+  for (const event of events) {
+    if (event.type === 'takeSnapshot') yield { what: 'takesSnapshot', index: event.snapshot.last.index };
+    if (event.type === 'restore') yield { what: 'installsSnapshot', index: event.snapshot.last.index };
   }
+  const index = firstDeletedIndex(before.log, after.log);
+  if (index <= before.log.index) yield { what: 'deletes', index, last: before.log.index };
+  const { voters, next } = after.configuration;
+  if (`${voters} ${next}` !== `${before.configuration.voters} ${before.configuration.next}`) {
+    yield { what: 'hasMembers', members: voters.map(nameOf), next: next?.map(nameOf) ?? null };
+  }
+  if (rules.includes('readAwaitsOwnTerm')) yield { what: 'readAwaitsOwnTerm' };
+  else if (rules.includes('beginRead') && !rules.includes('serveRead')) yield { what: 'readAwaitsMajority' };
+  if (flight !== null) {
+    const { type, from } = flight.packet;
+    if (rules.includes('ignoreWhileLed') && type === 'RequestVote') yield { what: 'ignores', candidate: nameOf(from) };
+    if (rules.includes('failConsistencyCheck')) yield { what: 'refusesEntries', leader: nameOf(from) };
+    if (rules.includes('refuseOlderTerm') && (type === 'AppendEntries' || type === 'InstallSnapshot')) {
+      yield { what: 'refusesOldLeader', leader: nameOf(from) };
+    }
+  }
+  for (const packet of packetsIn(transition, 'send')) {
+    const candidate = nameOf(packet.to);
+    if (packet.type === 'RequestVoteResponse') yield { what: packet.voteGranted ? 'votes' : 'refuses', candidate };
+    if (packet.type === 'PreVoteResponse')
+      yield { what: packet.voteGranted ? 'grantsPreVote' : 'refusesPreVote', candidate };
+  }
+}
+
+/** Beyond the old log, if nothing is deleted. What a snapshot replaces has no term, and is not deleted. */
+function firstDeletedIndex(before: Log, after: Log): LogIndex {
+  const isDeleted = (index: LogIndex) =>
+    index > after.index ||
+    (termAt(after, index) >= 0 && termAt(before, index) > 0 && termAt(after, index) !== termAt(before, index));
+  let index = before.index;
+  while (index > 0 && isDeleted(index)) index--;
+  return index + 1;
 }
 
 function* clientDeedsIn(transition: Transition): Generator<[ServerId, Deed]> {

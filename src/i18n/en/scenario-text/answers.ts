@@ -128,8 +128,30 @@ function happening(event: Happening): string {
       return `votes for ${event.candidate}`;
     case 'refuses':
       return `refuses ${event.candidate}`;
+    case 'ignores':
+      return `ignores ${event.candidate}, since it hears a leader`;
+    case 'grantsPreVote':
+      return `gives ${event.candidate} its pre-vote`;
+    case 'refusesPreVote':
+      return `refuses ${event.candidate} its pre-vote`;
     case 'commits':
       return `commits entry ${event.index}`;
+    case 'deletes':
+      return event.index === event.last
+        ? `deletes entry ${event.index}`
+        : `deletes entries ${event.index} to ${event.last}`;
+    case 'refusesEntries':
+      return `tells ${event.leader} that their logs do not match`;
+    case 'refusesOldLeader':
+      return `tells ${event.leader} that there is a later term`;
+    case 'takesSnapshot':
+      return `takes a snapshot up to entry ${event.index}`;
+    case 'installsSnapshot':
+      return `installs a snapshot up to entry ${event.index}`;
+    case 'hasMembers':
+      return `now has the members ${event.members.join(', ')}${event.next ? `, jointly with ${event.next.join(', ')}` : ''}`;
+    case 'isCutOff':
+      return event.others.length === 0 ? 'is no longer cut off' : `is cut off from ${listOf(event.others)}`;
     case 'isAskedToWrite':
       return `is asked by client ${event.client} to write ${event.command || 'an entry'}`;
     case 'isAskedToRead':
@@ -149,6 +171,10 @@ function happening(event: Happening): string {
         follows: 'becomes a follower',
         crashes: 'crashes',
         restarts: 'restarts',
+        pauses: 'is paused',
+        resumes: 'goes on',
+        readAwaitsMajority: 'lets the read wait until a majority confirms that it leads',
+        readAwaitsOwnTerm: 'lets the read wait until an entry of its own term commits',
       }[event.what];
   }
 }

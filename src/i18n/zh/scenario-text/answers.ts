@@ -1,4 +1,4 @@
-import type { EntryId, Future, Impossibility } from '../../../engine/log-questions';
+import type { EntryId, Future, Happening, Impossibility } from '../../../engine/log-questions';
 import type { answerTexts as english } from '../../en/scenario-text/answers';
 import { propertyNames } from '../core/property-names';
 import { describeObstacle, listOf } from './scenario-errors';
@@ -37,6 +37,63 @@ function impossibility(reason: Impossibility): string {
 const wins = ({ leader, isIndirect }: Future) =>
   isIndirect ? `先有别的领导者覆盖一些条目，再由 ${leader} 当选` : ` ${leader} 当选`;
 
+function happening(event: Happening): string {
+  switch (event.what) {
+    case 'votes':
+      return `投给 ${event.candidate}`;
+    case 'refuses':
+      return `拒绝 ${event.candidate}`;
+    case 'ignores':
+      return `还能听到领导者，不理会 ${event.candidate}`;
+    case 'grantsPreVote':
+      return `同意 ${event.candidate} 的预投票`;
+    case 'refusesPreVote':
+      return `拒绝 ${event.candidate} 的预投票`;
+    case 'commits':
+      return `提交条目 ${event.index}`;
+    case 'deletes':
+      return `删除条目 ${event.index}${event.index === event.last ? '' : ` 到 ${event.last}`}`;
+    case 'refusesEntries':
+      return `告诉 ${event.leader} 日志对不上`;
+    case 'refusesOldLeader':
+      return `告诉 ${event.leader} 已有更新的任期`;
+    case 'takesSnapshot':
+      return `生成快照，到条目 ${event.index} 为止`;
+    case 'installsSnapshot':
+      return `安装快照，到条目 ${event.index} 为止`;
+    case 'hasMembers':
+      return event.next
+        ? `进入联合共识：旧成员 ${event.members.join('、')}，新成员 ${event.next.join('、')}`
+        : `成员改为 ${event.members.join('、')}`;
+    case 'isCutOff':
+      return event.others.length === 0 ? '网络恢复' : `联系不上 ${listOf(event.others)}`;
+    case 'isAskedToWrite':
+      return `客户端 ${event.client} 向它请求写入 ${event.command}`.trim();
+    case 'isAskedToRead':
+      return `客户端 ${event.client} 向它请求读取 ${event.command}`;
+    case 'answers':
+      return `客户端 ${event.client} 收到回复：完成，${event.value === null ? '没有值' : `值为 ${event.value}`}`;
+    case 'redirects':
+      return `告诉客户端 ${event.client} 自己不是领导者`;
+    case 'losesAnswer':
+      return `给客户端 ${event.client} 的回复丢了`;
+    case 'breaks':
+      return `破坏了${propertyNames[event.property]}`;
+    default:
+      return {
+        timesOut: '超时',
+        leads: '当选',
+        follows: '变回跟随者',
+        crashes: '宕机',
+        restarts: '重启',
+        pauses: '暂停',
+        resumes: '恢复运行',
+        readAwaitsMajority: '先不回答读请求，等多数派确认它仍是领导者',
+        readAwaitsOwnTerm: '先不回答读请求，等当前任期有条目提交',
+      }[event.what];
+  }
+}
+
 export const answerTexts: typeof english = {
   about: {
     table: '读到的表：',
@@ -59,20 +116,7 @@ export const answerTexts: typeof english = {
   happened: {
     title: '发生了什么',
     columns: ['毫秒', '节点', '事件', '任期'],
-    what(event) {
-      if (event.what === 'commits') return `提交条目 ${event.index}`;
-      if (event.what === 'breaks') return `破坏了${propertyNames[event.property]}`;
-      if ('command' in event)
-        return `客户端 ${event.client} 向它请求${event.what === 'isAskedToRead' ? '读取' : '写入'} ${event.command}`.trim();
-      if ('value' in event)
-        return `客户端 ${event.client} 收到回复：完成，${event.value === null ? '没有值' : `值为 ${event.value}`}`;
-      if ('client' in event)
-        return event.what === 'redirects'
-          ? `告诉客户端 ${event.client} 自己不是领导者`
-          : `给客户端 ${event.client} 的回复丢了`;
-      if ('candidate' in event) return event.what === 'votes' ? `投给 ${event.candidate}` : `拒绝 ${event.candidate}`;
-      return { timesOut: '超时', leads: '当选', follows: '变回跟随者', crashes: '宕机', restarts: '重启' }[event.what];
-    },
+    what: happening,
   },
   questions: { possible: '这种情况可能出现吗？', candidates: '下一次选举谁能当选？', entries: '哪些条目是安全的？' },
   fateNames: { safe: '安全', doomed: '注定丢失', open: '还说不准', unknown: '未能判定' },
