@@ -4,7 +4,8 @@ import type { DecisionAnswer } from '../raft';
 import { refuseLine } from './line-examples';
 import { atLine, excerpt, refuse } from './scenario-errors';
 import type { Instruction, ParsedScenario, ParsedStep, QuestionOption } from './scenario-types';
-import { findServer, normalize, serverNamed, serverRef } from './words';
+import { normalize } from './typography';
+import { findServer, serverNamed, serverRef } from './words';
 
 export const SECOND_CASE_LINE = /^(?:scene,? after a miss|场景,? ?答错之后)$/i;
 
