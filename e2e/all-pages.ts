@@ -11,7 +11,7 @@ const STAGE = '[data-server="1"]';
 export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: string, selector: string])[]>> = {
   home: [['#home', `.hero ${STAGE}`]],
   learn: [['#learn', 'a[href^="#story="]']],
-  story: randomSample(CHAPTERS, 3).map(({ id }) => [`#story=${id}`, '.narration__caption']),
+  story: randomSample(CHAPTERS, 3).map(({ id }) => [`#story=${id}`, '.tour__sentence']),
   play: [
     ['#play', STAGE],
     ['#protocol=paxos', STAGE],

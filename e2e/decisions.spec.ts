@@ -201,7 +201,7 @@ for (const language of Object.keys(LANGUAGES) as Language[]) {
               i + 1,
               cue.figure === undefined ? '[data-server="1"]' : ':is(.beside, .drawing)',
             );
-            const sentence = await page.locator('.narration__caption').innerText();
+            const sentence = await page.locator('.tour__sentence').innerText();
             const faults = async () => [
               ...miscounted(sentence, language, await stripsIn(page)),
               ...(await overlapsIn(page)),

@@ -23,7 +23,7 @@ const JOURNEYS: Readonly<Record<string, (tab: BrowserTab) => Promise<void>>> = {
   '#story=leader-election': async (tab) => {
     await click(tab, 'Next');
     await expect.poll(() => tab.evaluate('location.hash')).toMatch(/&cue=(?!silence$)/);
-    await expect.poll(() => textOf(tab, '.narration__caption')).toMatch(/\w/);
+    await expect.poll(() => textOf(tab, '.tour__sentence')).toMatch(/\w/);
   },
   '#seed=3&servers=5': (tab) => expect.poll(() => leadersIn(tab)).toBe(1),
   'embed.html?seed=3': async (tab) => {

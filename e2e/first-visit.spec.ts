@@ -119,7 +119,7 @@ test.describe('on a phone', () => {
 
   for (const [what, address, sentence] of [
     ['the sandbox', '#play', '.head__name'],
-    ['a chapter', '#story=leader-election', '.narration__caption'],
+    ['a chapter', '#story=leader-election', '.tour__sentence'],
     ['a question', '#question=two-leaders', '.question__answer'],
     ['a scenario', '#scenario=figure-8', '.head__run'],
     ['another protocol', '#scenario=paxos/duel', '.head__run'],
@@ -172,8 +172,8 @@ test('chapters with pictures of their own are drawn with the styles of these', a
   needsDeepLinks();
   await page.setViewportSize({ width: 390, height: 844 });
   for (const [chapter, marks] of [
-    ['same-trouble', '.together__one, .narration__caption'],
-    ['snapshots', '[data-cell], .narration__caption'],
+    ['same-trouble', '.together__one, .tour__sentence'],
+    ['snapshots', '[data-cell], .tour__sentence'],
   ]) {
     const places = (root: string) =>
       page
@@ -187,7 +187,7 @@ test('chapters with pictures of their own are drawn with the styles of these', a
         );
     const release = await holdScripts(page);
     await page.goto(`./#story=${chapter}`, { waitUntil: 'commit' });
-    await expect(page.locator('[data-prerendered] .narration__caption')).toBeVisible();
+    await expect(page.locator('[data-prerendered] .tour__sentence')).toBeVisible();
     const before = await places('[data-prerendered]');
     release();
     await expect(page.locator('[data-prerendered]')).toHaveCount(0);

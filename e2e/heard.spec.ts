@@ -48,7 +48,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   for (let i = 2; i <= count; i++) {
     await page.keyboard.press('Enter');
     await expect(step).toHaveAttribute('aria-valuenow', String(i));
-    const shown = await page.locator('.narration__caption, .narration__section').allInnerTexts();
+    const shown = await page.locator('.tour__sentence').allInnerTexts();
     const said: string[] = [];
     await expect.poll(async () => said.push(...(await takeAnnouncements(page)))).toBeGreaterThan(0);
     expect(said).toEqual([shown.join(' ').replaceAll(/\s+/g, ' ')]);

@@ -55,6 +55,17 @@ export async function toggleTool(page: Page, name: string): Promise<void> {
   await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name, exact: true }).click();
 }
 
+/** Opens a menu, and chooses an item of it, or of its submenus. */
+export async function chooseFromMenu(page: Page, menu: string | RegExp, ...path: (string | RegExp)[]): Promise<void> {
+  await page.getByRole('button', { name: menu, exact: true }).click();
+  for (const name of path) {
+    const [plain, choice] = (['menuitem', 'menuitemradio'] as const).map((role) =>
+      page.getByRole(role, { name, exact: true }),
+    );
+    await plain.or(choice).click();
+  }
+}
+
 /** A run with this many servers, whose client does nothing by itself or writes about every `interval` milliseconds. */
 export function quietRun(seed = 3, servers = 5, interval = 0): Run {
   const config = defaultRunConfig(servers);

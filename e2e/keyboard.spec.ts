@@ -289,7 +289,7 @@ test('keys typed while the search loads are for the search, also where frames co
 
 test('a key pressed while a chapter gives way to its lecture is for the lecture', async ({ page }) => {
   await page.goto('./#story=leader-election');
-  await expect(page.locator('.narration__caption')).toBeVisible();
+  await expect(page.locator('.tour__sentence')).toBeVisible();
   await page.evaluate(() => {
     const press = () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
     addEventListener('hashchange', press, { once: true });

@@ -194,7 +194,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await page.goto('./#teach');
   await page.getByRole('button', { name: 'New lecture' }).click();
   await page.goto('./#story=leader-election&cue=vote');
-  await expect(page.locator('.narration__caption')).toBeVisible();
+  await expect(page.locator('.tour__sentence')).toBeVisible();
   // The keys are there a moment after the chapter.
   await expect(async () => {
     await page.keyboard.press('?');

@@ -69,7 +69,7 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
 
   await page.getByRole('link', { name: 'Learn' }).click();
   await page.getByRole('link', { name: /Leader election/ }).click();
-  await expect(page.locator('.narration__caption')).toBeVisible();
+  await expect(page.locator('.tour__sentence')).toBeVisible();
   await page.keyboard.press('ArrowRight');
   await expect(page).toHaveURL(/#story=leader-election&cue=/);
 

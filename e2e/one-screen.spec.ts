@@ -256,13 +256,13 @@ for (const [scale, width, height] of [
     await presetSettings(page, { scale, motion: 'reduce' });
     await page.goto('./#story=leader-election');
     await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await page.locator('.narration__caption .term').first().click();
+    await page.locator('.tour__sentence .term').first().click();
     const card = page.locator('.term-card');
     await expect(card).toBeInViewport({ ratio: 1 });
     expect((await card.boundingBox())?.width).toBeCloseTo(300 * scale, 0);
     // Below the line at its top.
     const foot = ((await page.locator('.story__foot').boundingBox())?.y ?? 0) + scale;
-    for (const part of ['.stage', '.narration__caption']) {
+    for (const part of ['.stage', '.tour__sentence']) {
       const box = await page.locator(part).boundingBox();
       expect(box === null ? height : box.y + box.height).toBeLessThanOrEqual(foot);
     }

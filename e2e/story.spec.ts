@@ -6,6 +6,7 @@ import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtCue, findCuePositio
 import { CHAPTER_SYLLABUS } from '../src/store/texts/syllabus';
 import { accessibilityViolations } from './axe.ts';
 import {
+  chooseFromMenu,
   emulateReducedMotion,
   expect,
   goTo,
@@ -53,16 +54,7 @@ function layoutFaults(page: Page): Promise<string[]> {
     const { scrollWidth, scrollHeight } = document.documentElement;
     if (scrollHeight > innerHeight) faults.push(`the page scrolls down by ${scrollHeight - innerHeight}`);
     if (scrollWidth > innerWidth) faults.push(`the page scrolls sideways by ${scrollWidth - innerWidth}`);
-    const parts = [
-      '.head',
-      '.narration__said',
-      '.controls',
-      '.step-progress',
-      '.try',
-      '.story__stage',
-      '.drawing',
-      '.beside',
-    ];
+    const parts = ['.head', '.tour__sentence', '.controls', '.step-progress', '.try', '.tour__stage'];
     const boxes = parts.flatMap((part) => {
       const box = document.querySelector(part)?.getBoundingClientRect();
       return box === undefined ? [] : [{ part, box }];
@@ -76,13 +68,13 @@ function layoutFaults(page: Page): Promise<string[]> {
         if (across > 1 && down > 1) faults.push(`${part} overlaps ${other.part}`);
       }
     }
-    const said = document.querySelector('.narration__said');
+    const said = document.querySelector('.tour__sentence');
     if (said !== null && said.scrollHeight > said.clientHeight + 1) faults.push('the caption is cut off');
     return faults;
   });
 }
 
-const caption = (page: Page) => page.locator('.narration__caption');
+const caption = (page: Page) => page.locator('.tour__sentence');
 /** Shown after the first picture. */
 const words = async (page: Page) => {
   const region = page.getByRole('region', { name: /^(The cluster in words|集群的文字说明)$/ });
@@ -95,6 +87,9 @@ async function expectCue(page: Page, said: Said, index: number): Promise<void> {
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(index + 1));
   await expect(page).toHaveURL(new RegExp(`#story=[a-z0-9-]+&cue=${said.id}$`));
 }
+
+/** Then the answers stand in the place of Next. */
+const isAsking = (page: Page) => page.getByRole('button', { name: 'Skip' }).isVisible();
 
 const KEYS = ['Space', 'Enter', 'ArrowRight', 'PageDown'];
 
@@ -114,10 +109,9 @@ test.describe('on a screen of 1280 × 720', () => {
     const place = await next.boundingBox();
     for (const [i, position] of said.entries()) {
       await expectCue(page, position, i);
-      await expect(page.locator('.step-progress .is-seen')).toHaveCount(i + 1);
       expect(await layoutFaults(page), position.id).toEqual([]);
       if (i + 1 === said.length) break;
-      expect(await next.boundingBox()).toEqual(place);
+      if (!(await isAsking(page))) expect(await next.boundingBox()).toEqual(place);
       await pressNext(page, i);
     }
     expect(await page.getByRole('button', { name: 'Next chapter' }).boundingBox()).toEqual(place);
@@ -128,7 +122,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('End');
     await page.keyboard.press('Space');
     await expectCue(page, (await saidIn('split-votes', 'en'))[0], 0);
-    await page.getByRole('link', { name: 'Learn' }).click();
+    await chooseFromMenu(page, /^Split votes/, 'All chapters');
     await expect(page.getByRole('link', { name: /Split votes.*Begin$/ })).toBeVisible();
     await expect(page.getByRole('link', { name: /Leader election.*Finished/ })).toBeVisible();
   });
@@ -149,10 +143,10 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectCue(page, said[3], 3);
     await waitForPaint(page);
     expect(await words(page)).toBe(before);
-    // Two presses are two steps, and a step can be played again.
-    await Promise.all([pressNext(page, 0), pressNext(page, 2)]);
+    // A press during a move finishes it, and a step can be played again.
+    for (let i = 0; i < 3; i++) await pressNext(page, i);
     await expectCue(page, said[5], 5);
-    await page.getByRole('button', { name: 'Play this step again' }).click();
+    await chooseFromMenu(page, 'More', 'Play this step again');
     await expect(page).toHaveURL(new RegExp(`cue=${said[4].id}$`));
     await expectCue(page, said[5], 5);
   });
@@ -242,8 +236,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectCue(page, said[said.length - 1], said.length - 1);
     await page.mouse.click(box.x + 4, box.y + box.height / 2);
     await expectCue(page, said[0], 0);
-    await page.getByRole('button', { name: /^Chapter \d+\. Split votes/ }).click();
-    await page.getByRole('menuitemradio', { name: /Log replication/ }).click();
+    await chooseFromMenu(page, /^Split votes/, 'Choose a chapter', /Log replication/);
     await expectCue(page, (await saidIn('log-replication', 'en'))[0], 0);
     await page.getByRole('button', { name: '中文界面' }).click();
     const [first] = await saidIn('log-replication', 'zh-CN');
@@ -295,12 +288,12 @@ test.describe('on a phone', () => {
       await send('touchEnd', to);
     };
     const controls = page.getByRole('group', { name: 'Steps' });
-    const next = controls.getByRole('button', { name: /^Next/ });
+    const next = controls.locator('.controls__next');
     const place = await next.boundingBox();
     for (const [i, position] of said.entries()) {
       await expectCue(page, position, i);
       expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-      expect(await next.boundingBox()).toEqual(place);
+      if (!(await isAsking(page))) expect(await next.boundingBox()).toEqual(place);
       if (i + 1 === said.length) break;
       // Two steps are played; the others need not be.
       if (i === 2) await emulateReducedMotion(page);
@@ -316,18 +309,18 @@ test.describe('on a phone', () => {
       const box = await button.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     }
-    await controls.getByRole('button', { name: 'Take over' }).tap();
+    await page.getByRole('button', { name: 'Take over' }).tap();
     await page.getByRole('link', { name: 'Back to the chapter' }).tap();
     await expectCue(page, said[said.length - 2], said.length - 2);
     // The warning that a rule is off leaves room for the way back.
     await openPage(page, '#story=earlier-terms&cue=off');
-    await controls.getByRole('button', { name: 'Take over' }).tap();
+    await page.getByRole('button', { name: 'Take over' }).tap();
     await expect(page.locator('.head__off')).toBeVisible();
     await page.getByRole('link', { name: 'Back to the chapter' }).tap();
     await expect(page).toHaveURL(/#story=earlier-terms&cue=off$/);
     // The last task is for an earlier cluster, which has all rules.
     await openPage(page, '#story=earlier-terms&cue=off-broken');
-    await controls.getByRole('button', { name: 'Take over' }).tap();
+    await page.getByRole('button', { name: 'Take over' }).tap();
     await expect(page.getByRole('main')).toContainText('Back in (c)');
     await expect(serverLocator(page, 1)).toHaveAccessibleName(/leader/);
     await expect(page.locator('.head__off')).toBeHidden();

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { accessibilityViolations } from './axe.ts';
-import { emulateReducedMotion, expect, openPage, serverLocator, test } from './helpers.ts';
+import { chooseFromMenu, emulateReducedMotion, expect, openPage, serverLocator, test } from './helpers.ts';
 
 const sentence = (page: Page) => page.locator('.tour__sentence');
 
@@ -89,7 +89,7 @@ test('the reader does the tour, and takes over', async ({ page }) => {
 
 test('it plays by itself, and opens as a text, which can be read', async ({ page }) => {
   await openPage(page, '#story=tour&cue=followers');
-  await page.getByRole('button', { name: 'Play by itself' }).click();
+  await chooseFromMenu(page, 'More', 'Play by itself');
   await expect(sentence(page)).toContainText('it becomes a candidate');
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Make it yours' }).click();

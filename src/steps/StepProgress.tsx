@@ -1,5 +1,6 @@
 import './step-progress.css';
 import type { PointerEvent } from 'react';
+import { clamp } from '../engine/utils';
 import { useTexts } from '../i18n';
 import { preventTouchScroll } from '../picture/gestures/prevent-touch-scroll';
 
@@ -10,16 +11,14 @@ interface StepProgressProps {
   readonly onGo: (index: number) => void;
 }
 
-/** One bar over all steps, divided into parts. Its arrow keys are the shortcuts of the page. */
+/** One line over all steps. Its arrow keys are the shortcuts of the page. */
 export function StepProgress({ titles, index, onGo }: StepProgressProps) {
   const texts = useTexts().pages.story;
-  const firsts = titles.flatMap((title, i) => (i === 0 || title !== undefined ? [i] : []));
-  const parts = firsts.map((first, i) => ({ first, count: (firsts[i + 1] ?? titles.length) - first }));
-  const current = firsts.findLast((first) => first <= index) ?? 0;
+  const count = titles.length;
+  const position = texts.progressValue(index + 1, count, titles.slice(0, index + 1).findLast(Boolean) ?? '');
   const go = ({ currentTarget, clientX }: PointerEvent) => {
-    const lefts = [...currentTarget.querySelectorAll('i')].map((step) => step.getBoundingClientRect().left);
-    const step = lefts.findLastIndex((left) => left <= clientX);
-    onGo(Math.max(0, step));
+    const { left, width } = currentTarget.getBoundingClientRect();
+    onGo(clamp(Math.floor(((clientX - left) / width) * count), 0, count - 1));
   };
   return (
     <div
@@ -27,11 +26,12 @@ export function StepProgress({ titles, index, onGo }: StepProgressProps) {
       className="step-progress"
       role="slider"
       tabIndex={0}
+      title={position}
       aria-label={texts.progress}
       aria-valuemin={1}
-      aria-valuemax={titles.length}
+      aria-valuemax={count}
       aria-valuenow={index + 1}
-      aria-valuetext={texts.progressValue(index + 1, titles.length, titles[current] ?? '')}
+      aria-valuetext={position}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
@@ -41,19 +41,7 @@ export function StepProgress({ titles, index, onGo }: StepProgressProps) {
         if (event.currentTarget.hasPointerCapture(event.pointerId)) go(event);
       }}
     >
-      {parts.map(({ first, count }) => (
-        <div key={first} className={first === current ? 'is-current' : undefined} style={{ flexGrow: count }}>
-          <div className="step-progress__steps">
-            {Array.from({ length: count }, (_, i) => first + i).map((step) => (
-              <i key={step} className={step <= index ? 'is-seen' : undefined} />
-            ))}
-          </div>
-          <p>
-            {titles[first]}
-            {first === current && <span dir="ltr">{`${index + 1} / ${titles.length}`}</span>}
-          </p>
-        </div>
-      ))}
+      <i style={{ width: `${(100 * (index + 1)) / count}%` }} />
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** The question of a step: the reader chooses, and then the run decides. */
 import './step-question.css';
-import { useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useState, useSyncExternalStore } from 'react';
 import type { QuestionOption, Sentence } from '../engine/scenario-text';
 import { STEP_QUESTION_TEXTS, useTexts } from '../i18n';
 import { Button, Icon, UnstyledButton } from '../ui';
@@ -43,7 +43,11 @@ export function QuestionOptions(props: QuestionOptionsProps) {
   };
   const isJudged = right.length > 0 && chosen.length > 0;
   return (
-    <fieldset className="step-question wrap" aria-label={label.text} lang={voice?.language}>
+    <fieldset
+      className={`step-question wrap${onChoose ? ' is-open' : ''}`}
+      aria-label={label.text}
+      lang={voice?.language}
+    >
       {repeatsLabel ? (
         <p>
           <SentenceText sentence={label} target="_blank" />
@@ -87,13 +91,25 @@ interface StepQuestionProps {
   readonly player: StepPlayer;
   /** The options are about to be disabled, and lose the focus. */
   readonly onAnswered?: () => void;
+  /** What follows the question, such as the button that goes on. `isOpen`: the reader has yet to answer. */
+  readonly children?: (isOpen: boolean) => ReactNode;
 }
 
 /**
  * Stands below the sentence of any player. At a step that asks, it offers the options, and a choice plays on; at the step
  * after it, it marks the answer. Next skips the question.
  */
-export function StepQuestion({ player, onAnswered }: StepQuestionProps) {
+export function StepQuestion({ player, onAnswered, children }: StepQuestionProps) {
+  const question = useQuestion(player, onAnswered);
+  return (
+    <>
+      {question && <QuestionOptions key={question.id} {...question} />}
+      {children?.(Boolean(question?.onChoose))}
+    </>
+  );
+}
+
+function useQuestion(player: StepPlayer, onAnswered?: () => void): (QuestionOptionsProps & { id: string }) | null {
   const { index, goal } = useSyncExternalStore(player.subscribe, player.position, player.position);
   const [choices, setChoices] = useState<ReadonlyMap<Step, readonly number[]>>(new Map());
   const { steps } = player;
@@ -113,15 +129,15 @@ export function StepQuestion({ player, onAnswered }: StepQuestionProps) {
     if (runDecides) player.next();
     onAnswered?.();
   };
-  return (
-    <QuestionOptions
-      key={step.id}
-      {...{ options, chosen, isRevealed }}
-      label={sentence}
-      voice={step.voice}
-      repeatsLabel={isAside || isLeft}
-      isMultiple={rightChoicesOf(options).length > 1}
-      onChoose={isRevealed || goal !== null ? null : choose}
-    />
-  );
+  return {
+    id: step.id,
+    options,
+    chosen,
+    isRevealed,
+    label: sentence,
+    voice: step.voice,
+    repeatsLabel: isAside || isLeft,
+    isMultiple: rightChoicesOf(options).length > 1,
+    onChoose: isRevealed || goal !== null ? null : choose,
+  };
 }

@@ -8,7 +8,7 @@ import { storePlayback } from '../store/playback/store-playback';
 import { planMove, sampleMove } from './move';
 import { createStandalonePlayback } from './standalone-playback';
 import { toldStepIndex } from './step';
-import { createStepPlayer, type StepPlayer, type StepPlayerOptions } from './step-player';
+import { createStepPlayer, pressNext, type StepPlayer, type StepPlayerOptions } from './step-player';
 
 let page: ReturnType<typeof createFakeEnvironment>['page'];
 
@@ -69,6 +69,13 @@ describe('next', () => {
     for (let i = 0; i < 2 * positions.length; i++) player.next();
     expect(player.position().index).toBe(positions.length - 1);
     expect(player.next()).toBe(false);
+  });
+
+  it('only finishes the move when a reader presses during it', () => {
+    pressNext(player);
+    expect(pressNext(player)).toBe(true);
+    pass(6000);
+    expect([store.time(), player.position()]).toEqual([positions[1].time, { index: 1, goal: null }]);
   });
 
   it('jumps there with reduced motion', () => {

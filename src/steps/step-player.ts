@@ -16,6 +16,8 @@ export interface StepPlayer<S extends Step = Step> {
   };
   /** Plays to the next step. A move to a later step is finished first, so two presses are two steps. Returns false at the end. */
   next(): boolean;
+  /** Ends a move at the later of its two steps. */
+  finish(): void;
   /** Rewinds to the previous step. A move to an earlier step is finished first. Returns false at the start. */
   back(): boolean;
   /** Plays the way to the current step once more. */
@@ -40,6 +42,13 @@ export interface StepPlayerOptions {
   readonly tracksPlayhead?: boolean;
   /** Whether this window decides when a step is reached; otherwise it waits for another one. */
   readonly drivesPlayback?: () => boolean;
+}
+
+/** What a reader's press on Next does. During a move it only finishes that move, so no question passes unseen. */
+export function pressNext(player: StepPlayer): boolean {
+  if (player.position().goal === null) return player.next();
+  player.finish();
+  return true;
 }
 
 export function createStepPlayer<S extends Step>(
@@ -154,6 +163,9 @@ export function createStepPlayer<S extends Step>(
       if (current !== index) set({ index: current, goal: null });
     }
   };
+  const finish = () => {
+    if (position.goal !== null) arrive(Math.max(position.index, position.goal));
+  };
   const stopListening = playback.subscribeTime(look);
   const within = (index: number) => clamp(index, 0, steps.length - 1);
   const limited = ({ index, goal }: StepPosition) => ({
@@ -177,9 +189,10 @@ export function createStepPlayer<S extends Step>(
     position: () => position,
     subscribe: (listener) => add(onPosition, listener),
     progress: { getSnapshot: () => progress, subscribe: (listener) => add(onProgress, listener) },
+    finish,
     next: () => {
       const { index, goal } = position;
-      if (goal !== null) arrive(Math.max(index, goal));
+      finish();
       if (goal !== null && goal < index) return true;
       const to = position.index + (side() < 0 ? 0 : 1);
       if (to < steps.length) go(to, planMove);

@@ -1,10 +1,10 @@
-/** A step of a lesson: one large picture, one sentence below it, and what the reader may do. */
+/** A step of a tour, a chapter or a typed lesson: one large picture, one sentence below it, and what the reader may do. */
 import './reader.css';
-import { type ReactNode, useSyncExternalStore } from 'react';
+import { type ComponentType, type ReactNode, useSyncExternalStore } from 'react';
+import type { Sentence } from '../../engine/scenario-text';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
 import { SentenceText } from '../../steps/SentenceText';
-import { StepQuestion } from '../../steps/StepQuestion';
 import { toldStepIndex } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { MAX_WORD_LENGTH } from '../../store/stored-keys';
@@ -17,16 +17,28 @@ interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
   readonly player: StepPlayer;
   readonly word: string;
   readonly onWord: (word: string) => void;
+  /** In place of the plain stage. */
+  readonly picture?: ReactNode;
+  /** Writes the sentence, for a page that explains its words. */
+  readonly Words?: ComponentType<{ readonly sentence: Sentence }>;
   /** Below the sentence. */
   readonly children?: ReactNode;
 }
 
-export function LessonScene({ player, view, word, onWord, children }: LessonSceneProps) {
+/** A story with a sentence of more letters than this gets smaller type. A Chinese character counts as three. */
+const SHORT_SENTENCE = 110;
+
+const PlainWords = ({ sentence }: { readonly sentence: Sentence }) => (
+  <SentenceText sentence={sentence} target="_blank" />
+);
+
+export function LessonScene({ player, view, word, onWord, picture, Words = PlainWords, children }: LessonSceneProps) {
   const { app, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
   const { id, sentence, question, usualWord, voice } = player.steps[toldStepIndex(position)];
   const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
+  const isLong = longest.replace(/\p{Script=Han}/gu, '   ').length > SHORT_SENTENCE;
   const spans = sentence.spans.map((span) => ({ ...span, text: withUnbrokenNumbers(span.text) }));
   const goOn = () => {
     player.next();
@@ -36,7 +48,7 @@ export function LessonScene({ player, view, word, onWord, children }: LessonScen
   return (
     <div className="tour__main" lang={voice?.language}>
       <section className={`tour__stage${handlers.onCut ? ' is-cutting' : ''}`} aria-label={app.regions.stage}>
-        <LiveStage {...{ player, view }} selection={null} onSelect={undefined} {...handlers} />
+        {picture ?? <LiveStage player={player} view={view} selection={null} onSelect={undefined} {...handlers} />}
       </section>
       {player.steps.some(({ run }) => run.config.options.off.length > 0) && (
         <div className="tour__rules">
@@ -44,14 +56,18 @@ export function LessonScene({ player, view, word, onWord, children }: LessonScen
         </div>
       )}
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
-        <p className="tour__sentence" data-longest={longest} aria-live="polite" aria-atomic="true">
+        <p
+          className={`tour__sentence${isLong ? ' is-long' : ''}`}
+          data-longest={longest}
+          aria-live="polite"
+          aria-atomic="true"
+        >
           <span key={id}>
-            <SentenceText sentence={{ ...sentence, spans }} target="_blank" />
+            <Words sentence={{ ...sentence, spans }} />
             {question?.sentence && <span className="unseen"> {question.sentence.text}</span>}
           </span>
         </p>
         <div className="tour__hand">
-          <StepQuestion player={player} onAnswered={focusNext} />
           {usualWord !== undefined && (
             <input
               className="input"

@@ -1,21 +1,20 @@
-/** The controls and the progress of every story, on its page and in an embed. */
+/** The one row of controls below every story, on its page and in an embed. */
 import './reader.css';
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { readingTimeOf } from '../../steps/pacing';
 import { StepProgress } from '../../steps/StepProgress';
+import { StepQuestion } from '../../steps/StepQuestion';
 import { toldStepIndex } from '../../steps/step';
-import type { StepPlayer } from '../../steps/step-player';
-import { Button, Icon, IconButton } from '../../ui';
+import { pressNext, type StepPlayer } from '../../steps/step-player';
+import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 
 interface ReaderControlsProps {
   readonly player: StepPlayer;
+  readonly autoplay: Autoplay;
   /** What follows the last step. */
   readonly end: { readonly label: string; go(): void };
-  readonly onTakeOver: (() => void) | null;
-  /** At the start of the row. */
-  readonly aside?: ReactNode;
-  /** At its end. */
+  /** At the end of the row. It makes room for a question's answers. */
   readonly children?: ReactNode;
 }
 
@@ -23,86 +22,125 @@ interface ReaderControlsProps {
 export const focusNext = (): void =>
   document.querySelector<HTMLElement>('.controls__next')?.focus({ preventScroll: true });
 
-export function ReaderControls({ player, end, onTakeOver, aside, children }: ReaderControlsProps) {
+export const useToldIndex = (player: StepPlayer): number =>
+  toldStepIndex(useSyncExternalStore(player.subscribe, player.position));
+
+export function ReaderControls({ player, autoplay, end, children }: ReaderControlsProps) {
   const { story } = useTexts().pages;
   const texts = useTexts(TOUR_TEXTS);
-  const position = useSyncExternalStore(player.subscribe, player.position);
-  const index = toldStepIndex(position);
+  const index = useToldIndex(player);
   const { next, voice } = player.steps[index];
-  const labels = { next: story.next, back: story.back, 'take-over': story.takeOver, ...voice?.labels };
+  const labels = { next: story.next, back: story.back, ...voice?.labels };
   const isLast = index + 1 === player.steps.length;
-  const [isPlaying, setPlaying] = useAutoplay(player);
+  const skip = voice?.isForeign ? labels.next : texts.skip;
   return (
     <div className="reader__bar" lang={voice?.language}>
       <fieldset className="controls" aria-label={story.controls}>
-        <div>
-          {aside}
-          <IconButton
-            icon={<Icon name={isPlaying ? 'pause' : 'play'} />}
-            label={isPlaying ? texts.pause : texts.play}
-            tip="above-start"
-            disabled={isLast}
-            onClick={() => {
-              if (!isPlaying && position.goal === null) player.next();
-              setPlaying(!isPlaying);
-            }}
-          />
+        <div className="controls__start">
           <IconButton
             className="controls__back"
-            icon={<Icon name="previous" />}
+            icon={<Icon name="previous" size={18} />}
             label={labels.back}
-            tip="above"
+            tip="above-start"
             disabled={index === 0}
             onClick={() => {
-              setPlaying(false);
+              autoplay.stop();
               player.back();
             }}
           />
-        </div>
-        <Button variant="primary" className="controls__next" onClick={() => player.next() || end.go()}>
-          {isLast ? end.label : (next ?? labels.next)}
-        </Button>
-        <div>
-          <IconButton
-            className="controls__again"
-            icon={<Icon name="again" />}
-            label={story.again}
-            tip="above"
-            disabled={index === 0}
-            onClick={player.again}
-          />
-          {onTakeOver && (
-            <button
-              type="button"
-              className="button button--plain controls__hand"
-              title={story.takeOverHint}
-              onClick={onTakeOver}
-            >
-              <Icon name="hand" size={18} />
-              <span>{labels['take-over']}</span>
-            </button>
+          {autoplay.isOn && (
+            <IconButton icon={<Icon name="pause" />} label={texts.pause} tip="above" onClick={autoplay.stop} />
           )}
-          {children}
         </div>
+        <div className="controls__main">
+          <StepQuestion player={player} onAnswered={focusNext}>
+            {(isOpen) => (
+              <Button
+                variant={isOpen ? 'plain' : 'primary'}
+                className="controls__next"
+                onClick={() => pressNext(player) || end.go()}
+              >
+                {isLast ? end.label : isOpen ? skip : (next ?? labels.next)}
+              </Button>
+            )}
+          </StepQuestion>
+        </div>
+        <div className="controls__end">{children}</div>
       </fieldset>
       <StepProgress titles={player.steps.map(({ part }) => part)} index={index} onGo={player.goTo} />
     </div>
   );
 }
 
+export function TakeOverButton({ player, onClick }: { readonly player: StepPlayer; readonly onClick: () => void }) {
+  const { story } = useTexts().pages;
+  const { voice } = player.steps[useToldIndex(player)];
+  return (
+    <Button variant="plain" className="controls__hand" title={story.takeOverHint} onClick={onClick}>
+      <Icon name="hand" size={18} />
+      <span lang={voice?.language}>{voice?.labels['take-over'] ?? story.takeOver}</span>
+    </Button>
+  );
+}
+
+interface ReaderMenuProps {
+  readonly player: StepPlayer;
+  readonly autoplay: Autoplay;
+  /** What follows the ways to play. */
+  readonly items: () => readonly MenuItem[];
+}
+
+/** What most readers never press. */
+export function ReaderMenu({ player, autoplay, items }: ReaderMenuProps) {
+  const { story } = useTexts().pages;
+  const texts = useTexts(TOUR_TEXTS);
+  const index = useToldIndex(player);
+  const allItems = (): MenuItem[] => [
+    {
+      type: 'item',
+      id: 'play',
+      label: autoplay.isOn ? texts.pause : texts.play,
+      disabled: index + 1 === player.steps.length,
+      onSelect: autoplay.isOn ? autoplay.stop : autoplay.start,
+    },
+    { type: 'item', id: 'again', label: story.again, disabled: index === 0, onSelect: player.again },
+    { type: 'rule' },
+    ...items(),
+  ];
+  return (
+    <MenuButton className="button button--plain button--icon" label={texts.more} items={allItems} hideArrow>
+      <Icon name="more" size={18} />
+    </MenuButton>
+  );
+}
+
+/** The parts of a story, with a mark at the current one. */
+export function partItems({ steps, position, goTo }: StepPlayer): Extract<MenuItem, { type: 'item' }>[] {
+  const current = steps.slice(0, toldStepIndex(position()) + 1).findLastIndex(({ part }) => part);
+  return steps.flatMap(({ id, part }, i) =>
+    part ? { type: 'item', id, label: part, checked: i === current, onSelect: () => goTo(i) } : [],
+  );
+}
+
 /** A reader who only watches gets this long to make a prediction, in real milliseconds. */
 const GUESSING_MS = 3000;
 
+export type Autoplay = ReturnType<typeof useAutoplay>;
+
 /** Goes on when a sentence has been read. It stops at the end, and for a reader who types. */
-function useAutoplay(player: StepPlayer) {
+export function useAutoplay(player: StepPlayer) {
   const position = useSyncExternalStore(player.subscribe, player.position);
-  const [isPlaying, setPlaying] = useState(false);
+  const [isOn, setOn] = useState(false);
   useEffect(() => {
-    if (!isPlaying || position.goal !== null) return;
+    if (!isOn || position.goal !== null) return;
     const { sentence, question } = player.steps[position.index];
-    const goOn = () => setPlaying(!(document.activeElement instanceof HTMLInputElement) && player.next());
+    const goOn = () => setOn(!(document.activeElement instanceof HTMLInputElement) && player.next());
     const timer = setTimeout(goOn, readingTimeOf(sentence.text) + (question ? GUESSING_MS : 0));
     return () => clearTimeout(timer);
-  }, [isPlaying, position, player]);
-  return [isPlaying, setPlaying] as const;
+  }, [isOn, position, player]);
+  const start = () => {
+    if (position.goal === null) player.next();
+    setOn(true);
+  };
+  return { isOn, start, stop: () => setOn(false) };
 }

@@ -1,17 +1,17 @@
-/** The page of a tour, a chapter or a typed lesson. They differ only in how a step is laid out. */
+/** The page of a tour, a chapter or a typed lesson. */
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_COMPARISONS } from '../../learn/chapter/lazy-pictures';
 import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
 import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../learn/progress/reading-progress';
 import { LessonScene } from '../../learn/reader/LessonScene';
-import { ReaderControls } from '../../learn/reader/ReaderControls';
+import { ReaderControls, useAutoplay } from '../../learn/reader/ReaderControls';
 import { runToTakeOver } from '../../learn/reader/take-over';
 import type { SideBySideRun } from '../../lessons/chapters';
 import { isTour, TOURS } from '../../lessons/tours/catalogue';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { type Step, type Story, stepsWithWord, toldStepIndex } from '../../steps/step';
-import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
@@ -25,18 +25,16 @@ import {
 } from '../../store/route';
 import { storedWord, storeWord } from '../../store/stored-keys';
 import { endsCore, nextChapterOf } from '../../store/texts/syllabus';
-import { Button, Icon } from '../../ui';
+import { Button } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
-import { layoutClassNames, useFooterHeightCssVariable, usePageLayout } from '../../views/layout/layout-hooks';
+import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { PageHeader } from '../shell/PageHeader';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
-import { ChapterMenu } from './ChapterMenu';
-import { ChapterFoot, ChapterScene, knowsRoles } from './ChapterScene';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
-import { StoryMenu } from './StoryMenu';
+import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource } from './chapter-parts';
+import { StoryHeader } from './StoryHeader';
 
 interface StoryReaderProps {
   readonly story: Story;
@@ -76,7 +74,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   const { pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
   const layout = usePageLayout();
-  const foot = useFooterHeightCssVariable();
+  const autoplay = useAutoplay(player);
   const index = toldStepIndex(usePositionInAddress(link, player, wanted));
   const step = player.steps[index];
   const here = { ...link, cue: step.id };
@@ -84,7 +82,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   const takeOver = useTakeOver(story, player);
   const keys = useMemo(
     () => ({
-      next: () => player.next() || end.go(),
+      next: () => pressNext(player) || end.go(),
       back: player.back,
       first: () => player.goTo(0),
       last: () => player.goTo(player.steps.length - 1),
@@ -96,7 +94,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
   const tour = TOURS.find(({ id }) => id === story.id);
-  // A wrong answer leads to a step of a finished tour, and that leads back.
+  // A wrong answer leads to a step of a finished story, and that leads back.
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
   const isLookedUp = wasFinished && index === wanted && index > 0 && index + 1 < player.steps.length;
   const chapter = chapterOfPart(player.steps, index);
@@ -104,51 +102,50 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
     chapter !== undefined && Object.hasOwn(contents, chapter) && !step.voice?.isForeign
       ? { label: texts.chapter(contents[chapter].title), address: chapterAddress({ chapter, cue: null }) }
       : undefined;
-  const kind = isChapter ? `learn--story learn--chapter${step.together ? ' learn--several' : ''}` : 'tour';
+  const isLast = index + 1 === player.steps.length;
+  const isNarrow = layout.form === 'narrow';
+  const source = step.source && <StepSource source={step.source} />;
+  const [isLost] = useState(wanted < 0);
   const mayTakeOver = !isChapter || (knowsRoles(step) && step.together === undefined);
   return (
-    <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} ${kind}`}>
-      <PageHeader
-        page="story"
-        content="narration"
-        title={isChapter ? <ChapterMenu id={link.chapter} contents={contents} /> : <span>{story.title}</span>}
+    <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
+      <StoryHeader
+        story={story}
+        link={here}
+        contents={contents}
+        player={player}
+        autoplay={autoplay}
+        more={more}
+        onTakeOver={mayTakeOver ? () => takeOver() : null}
       />
-      <main className={isChapter ? 'story' : undefined} ref={swipes}>
+      <main ref={swipes}>
         <PageHeading className="unseen">{story.title}</PageHeading>
-        {isChapter ? (
-          <ChapterScene id={link.chapter} {...{ contents, player, wanted }} onOpen={takeOver} />
-        ) : (
-          <LessonScene {...{ player, word, onWord }}>
-            {isLookedUp && <LazyNextStepLink className="button" />}
-            {tour !== undefined && index + 1 === player.steps.length && (
-              <>
-                <Button icon={<Icon name="hand" size={18} />} onClick={() => takeOver()}>
-                  {texts.breakIt}
-                </Button>
-                {tour.offersSummary && (
-                  <a className="button" href={summaryAddress()}>
-                    {pages.summary}
-                  </a>
-                )}
-              </>
-            )}
-          </LessonScene>
-        )}
-      </main>
-      <footer ref={foot} className={isChapter ? 'story__foot' : 'tour__foot'}>
-        {isChapter && <ChapterFoot player={player} step={step} />}
-        <ReaderControls
-          {...{ player, end }}
-          onTakeOver={mayTakeOver ? () => takeOver() : null}
-          aside={
-            more && (
-              <a className="controls__aside" href={more.address}>
-                {more.label}
-              </a>
-            )
-          }
+        <LessonScene
+          player={player}
+          word={word}
+          onWord={onWord}
+          picture={isChapter ? <ChapterPicture player={player} onOpen={takeOver} /> : undefined}
+          Words={isChapter ? ChapterWords : undefined}
         >
-          <StoryMenu story={story} link={here} more={more} />
+          {isChapter && isLost && index === 0 && <p role="status">{pages.story.noCue}</p>}
+          {isChapter && <ChapterTask id={link.chapter} step={step} isLast={isLast} />}
+          {isNarrow && source}
+          {isLookedUp && <LazyNextStepLink className="button" />}
+          {tour !== undefined && isLast && (
+            <>
+              <Button onClick={() => takeOver()}>{texts.breakIt}</Button>
+              {tour.offersSummary && (
+                <a className="button" href={summaryAddress()}>
+                  {pages.summary}
+                </a>
+              )}
+            </>
+          )}
+        </LessonScene>
+      </main>
+      <footer>
+        <ReaderControls player={player} autoplay={autoplay} end={end}>
+          {!isNarrow && (more ? <a href={more.address}>{more.label}</a> : source)}
         </ReaderControls>
       </footer>
       <ScreenReaderText announces={false} />

@@ -1,14 +1,14 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
-import { useAppStore } from '../../store';
 import type { PageId } from '../../store/route';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { availablePages, sectionOfPage, siteSections } from '../../views/layout/site-sections';
+import { sectionOfPage, siteSections } from '../../views/layout/site-sections';
 import { LanguageButton, ThemeButton } from './PreferenceButtons';
 import { SkipLink } from './SkipLink';
 import { Search, SearchButton } from './search/Search';
+import { linkItem, usePageItems, usePreferenceItems } from './site-menu';
 
 interface PageHeaderProps {
   readonly page: PageId;
@@ -25,25 +25,15 @@ interface PageHeaderProps {
 }
 
 /** The header of all pages: name, links to the pages, language and theme; a menu on phones. */
-export function PageHeader({
-  page,
-  content = '',
-  title,
-  tools,
-  menu = <PageMenu />,
-  sandbox = page === 'play',
-}: PageHeaderProps) {
+export function PageHeader({ page, content, title, tools, menu = <PageMenu />, sandbox }: PageHeaderProps) {
   const { form } = usePageLayout();
   return (
-    <header className="head">
-      <SkipLink target={content} />
-      <Name page={page} />
+    <HeaderFrame page={page} content={content} sandbox={sandbox}>
       {form === 'narrow' ? (
         <>
           <span className="head__title">{title}</span>
           <SearchButton />
           {menu}
-          <OtherLanguage />
         </>
       ) : (
         <>
@@ -55,7 +45,24 @@ export function PageHeader({
           <ThemeButton />
         </>
       )}
+    </HeaderFrame>
+  );
+}
+
+interface HeaderFrameProps extends Pick<PageHeaderProps, 'page' | 'content' | 'sandbox'> {
+  readonly children: ReactNode;
+}
+
+/** What every header has: the name, which leads home, and the search's shortcut. */
+export function HeaderFrame({ page, content = '', sandbox = page === 'play', children }: HeaderFrameProps) {
+  const { form } = usePageLayout();
+  return (
+    <header className="head">
+      <SkipLink target={content} />
+      <Name page={page} />
+      {children}
       <Search page={sandbox ? 'play' : page} />
+      {form === 'narrow' && <OtherLanguage />}
     </header>
   );
 }
@@ -105,32 +112,14 @@ function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
 
 /** On phones: pages, language and theme. */
 function PageMenu() {
-  const store = useAppStore();
   const texts = useTexts();
-  const go = (hash: string) => () => {
-    window.location.hash = hash;
-  };
+  const pages = usePageItems();
+  const preferences = usePreferenceItems();
   const items = (): MenuItem[] => [
-    { type: 'item', id: 'home', label: texts.pages.home, onSelect: go('#home') },
-    ...availablePages().map(
-      ({ id, href }): MenuItem => ({ type: 'item', id, label: texts.pages[id], onSelect: go(href) }),
-    ),
+    linkItem('home', texts.pages.home, '#home'),
+    ...pages(),
     { type: 'rule' },
-    {
-      type: 'item',
-      id: 'language',
-      label: languageInfo(nextLanguage(texts.language)).name,
-      onSelect: () => store.setSettings({ language: nextLanguage(texts.language) }),
-    },
-    ...(['auto', 'light', 'dark'] as const).map(
-      (id): MenuItem => ({
-        type: 'item',
-        id: `theme-${id}`,
-        label: texts.app.header.themes[id],
-        checked: store.getState().settings.theme === id,
-        onSelect: () => store.setSettings({ theme: id }),
-      }),
-    ),
+    ...preferences(),
   ];
   return (
     <MenuButton hideArrow className="button button--plain button--icon" label={texts.pages.menu} items={items}>

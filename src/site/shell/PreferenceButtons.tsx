@@ -1,7 +1,8 @@
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
-import { type UserSettings, useAppState, useAppStore } from '../../store';
-import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { useAppStore } from '../../store';
+import { Button, Icon, MenuButton } from '../../ui';
 import { useTheme } from '../../views/layout/document-hooks';
+import { useThemeItems } from './site-menu';
 
 /** Switches to the other language. The label is in that language. */
 export function LanguageButton() {
@@ -19,24 +20,11 @@ export function LanguageButton() {
   );
 }
 
-const THEMES: readonly UserSettings['theme'][] = ['auto', 'light', 'dark', 'projector'];
-
 export function ThemeButton() {
-  const store = useAppStore();
   const { app, common } = useTexts();
   const texts = app.header;
-  const chosen = useAppState((state) => state.settings.theme);
   const theme = useTheme();
-  const items = () =>
-    THEMES.map(
-      (id): MenuItem => ({
-        type: 'item',
-        id,
-        label: texts.themes[id],
-        checked: id === chosen,
-        onSelect: () => store.setSettings({ theme: id }),
-      }),
-    );
+  const items = useThemeItems();
   return (
     <MenuButton
       hideArrow

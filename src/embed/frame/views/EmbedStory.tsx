@@ -4,7 +4,14 @@ import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
 import { STORY_CACHE } from '../../../learn/chapter/load-story';
 import { LessonScene } from '../../../learn/reader/LessonScene';
-import { focusNext, ReaderControls } from '../../../learn/reader/ReaderControls';
+import {
+  focusNext,
+  partItems,
+  ReaderControls,
+  ReaderMenu,
+  TakeOverButton,
+  useAutoplay,
+} from '../../../learn/reader/ReaderControls';
 import { runToTakeOver } from '../../../learn/reader/take-over';
 import { SentenceText } from '../../../steps/SentenceText';
 import { StepQuestion } from '../../../steps/StepQuestion';
@@ -52,6 +59,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
   const { sentence, source, voice } = step;
   const className = layoutClassNames(useMeasuredPageLayout(), 'reader');
   const view = useEmbedView();
+  const autoplay = useAutoplay(player);
   useAppState(({ session }) => session.run);
   if (!model.isUntouched()) {
     const label = voice?.labels.back ?? texts.backToStory;
@@ -70,16 +78,22 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
     if (!store.isMotionReduced()) store.play();
   };
   const onWord = (typed: string) => model.set({ options: { ...options, word: typed || null } });
+  // With all controls, the answers take the place of Next.
+  const question = options.controls !== 'full' && <StepQuestion player={player} onAnswered={focusNext} />;
   return layOut({
     className,
-    scene: story.lesson && <LessonScene {...{ player, view, word, onWord }} />,
+    scene: story.lesson && (
+      <LessonScene player={player} view={view} word={word} onWord={onWord}>
+        {question}
+      </LessonScene>
+    ),
     words: (
       <>
         <p className="why__sentence" lang={voice?.language}>
           <SentenceText sentence={sentence} target="_blank" />
         </p>
         {source && <p className="why__section">{source.text}</p>}
-        <StepQuestion player={player} onAnswered={focusNext} />
+        {question}
       </>
     ),
     controls: options.controls === 'full' && (
@@ -87,8 +101,10 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
         <ReaderControls
           player={player}
           end={{ label: voice?.isForeign ? '↺' : texts.startAgain, go: () => player.goTo(0) }}
-          onTakeOver={options.allow.length === 0 ? null : takeOver}
+          autoplay={autoplay}
         >
+          {options.allow.length > 0 && <TakeOverButton player={player} onClick={takeOver} />}
+          <ReaderMenu player={player} autoplay={autoplay} items={() => partItems(player)} />
           <FullPageLink />
         </ReaderControls>
       </div>

@@ -79,7 +79,6 @@ export const pageTexts = {
   story: {
     chapter: (number: number, title: string) => `Chapter ${number}. ${title}`,
     chapters: 'All chapters',
-    lecture: 'Present this chapter',
     addToLecture: 'Add to a lecture…',
     chooseChapter: 'Choose a chapter',
     step: (number: number, count: number) => `${number} of ${count}`,

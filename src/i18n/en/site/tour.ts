@@ -7,6 +7,7 @@ export const tourTexts = {
   breakIt: 'Break it yourself',
   play: 'Play by itself',
   pause: 'Pause',
+  skip: 'Skip',
   more: 'More',
   makeItYours: 'Make it yours',
   chapter: (title: string) => `More on this: ${title}`,

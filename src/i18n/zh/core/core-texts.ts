@@ -74,7 +74,6 @@ const pages: typeof enPages = {
   story: {
     chapter: (number, title) => `第 ${number} 章　${title}`,
     chapters: '全部章节',
-    lecture: '用本章讲课',
     addToLecture: '加到课里…',
     chooseChapter: '选择章节',
     step: (number, count) => `第 ${number} 步，共 ${count} 步`,

@@ -8,6 +8,7 @@ export const tourTexts: typeof english = {
   breakIt: '亲手折腾',
   play: '自动播放',
   pause: '暂停',
+  skip: '跳过',
   more: '更多',
   makeItYours: '改成你自己的',
   chapter: (title) => `细讲：${title}`,

@@ -1,0 +1,109 @@
+/** The header of the reader: where the reader is, Take over, and one menu for all else. */
+import { useState } from 'react';
+import { type ChapterListTexts, TOUR_TEXTS, useTexts } from '../../i18n';
+import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../learn/reader/ReaderControls';
+import { LazyAddChapterStepToLecture } from '../../lecture/lazy-lecture-components';
+import type { Story } from '../../steps/step';
+import type { StepPlayer } from '../../steps/step-player';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import {
+  type ChapterLink,
+  chapterAddress,
+  chapterLectureAddress,
+  exampleAddress,
+  handoutAddress,
+} from '../../store/route';
+import { hasLecture } from '../../store/stored-keys';
+import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
+import { MenuButton, type MenuItem } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { HeaderFrame } from '../shell/PageHeader';
+import { LanguageButton } from '../shell/PreferenceButtons';
+import { linkItem, useSiteMenuItems } from '../shell/site-menu';
+
+const DownloadsDialog = lazyComponent(async () => (await import('../../lecture/DownloadsDialog')).DownloadsDialog);
+
+interface StoryHeaderProps {
+  readonly story: Story;
+  /** With the current step. */
+  readonly link: ChapterLink;
+  readonly contents: ChapterListTexts;
+  readonly player: StepPlayer;
+  readonly autoplay: Autoplay;
+  /** The chapter that tells more of this part. */
+  readonly more?: { readonly label: string; readonly address: string };
+  readonly onTakeOver: (() => void) | null;
+}
+
+export function StoryHeader(props: StoryHeaderProps) {
+  const { player, onTakeOver } = props;
+  const isNarrow = usePageLayout().form === 'narrow';
+  return (
+    <HeaderFrame page="story" content="narration">
+      <PartMenu {...props} />
+      <div className="head__space" />
+      {onTakeOver && <TakeOverButton player={player} onClick={onTakeOver} />}
+      {!isNarrow && <LanguageButton />}
+      <StoryMenu {...props} />
+    </HeaderFrame>
+  );
+}
+
+/** The name of the part, which opens the list of parts and of the other stories. */
+function PartMenu({ story, player, contents }: StoryHeaderProps) {
+  const texts = useTexts().pages.story;
+  const parts = partItems(player);
+  const part = parts.find(({ checked }) => checked)?.label;
+  const chapters = CHAPTER_SYLLABUS.map(({ id }, i) => ({
+    ...linkItem(id, texts.chapter(i + 1, contents[id].title), chapterAddress({ chapter: id, cue: null })),
+    checked: id === story.id,
+  }));
+  const items = (): MenuItem[] => [
+    ...parts,
+    ...(parts.length > 0 ? [{ type: 'rule' } as const] : []),
+    { type: 'group', id: 'chapters', label: texts.chooseChapter, items: chapters },
+    linkItem('all', texts.chapters, '#learn'),
+  ];
+  const label = [story.title, part].filter(Boolean).join(' / ') || texts.chapters;
+  return (
+    <MenuButton className="button button--plain reader__place" label={label} items={items}>
+      {story.title && part && <span className="reader__title">{`${story.title} / `}</span>}
+      <span>{part ?? label}</span>
+    </MenuButton>
+  );
+}
+
+/** The other outlets of a story, and the rest of the site. */
+function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: StoryHeaderProps) {
+  const { pages } = useTexts();
+  const texts = useTexts(TOUR_TEXTS);
+  const siteItems = useSiteMenuItems();
+  const [dialog, setDialog] = useState<'download' | 'lecture' | null>(null);
+  const close = () => setDialog(null);
+  const lecture = chapterLectureAddress({ ...link, cue: null });
+  const embedded = link.run === undefined ? `story=${link.chapter}` : `run=${link.run}`;
+  const add: MenuItem = {
+    type: 'item',
+    id: 'add',
+    label: pages.story.addToLecture,
+    onSelect: () => setDialog('lecture'),
+  };
+  const items = (): MenuItem[] => [
+    ...(more ? [linkItem('chapter', more.label, more.address)] : []),
+    ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text))] : []),
+    linkItem('lecture', texts.present, chapterLectureAddress(link)),
+    ...(lesson === undefined && hasLecture() ? [add] : []),
+    linkItem('handout', texts.handout, handoutAddress(lecture)),
+    ...(steps[0].together ? [] : [linkItem('embed', texts.embed, `#embed&${embedded}`)]),
+    { type: 'item', id: 'download', label: texts.download, onSelect: () => setDialog('download') },
+    { type: 'rule' },
+    ...siteItems(),
+  ];
+  return (
+    <>
+      <ReaderMenu player={player} autoplay={autoplay} items={items} />
+      {dialog === 'download' && <DownloadsDialog title={texts.download} address={lecture} onClose={close} />}
+      {dialog === 'lecture' && <LazyAddChapterStepToLecture chapter={link.chapter} onClose={close} />}
+    </>
+  );
+}

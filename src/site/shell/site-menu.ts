@@ -1,0 +1,57 @@
+/** The site's header as menu items, for pages and phones that have no room for it. */
+import { languageInfo, nextLanguage, useTexts } from '../../i18n';
+import { type UserSettings, useAppStore } from '../../store';
+import type { MenuItem } from '../../ui';
+import { availablePages } from '../../views/layout/site-sections';
+
+const THEMES: readonly UserSettings['theme'][] = ['auto', 'light', 'dark', 'projector'];
+
+export const linkItem = (id: string, label: string, address: string) =>
+  ({ type: 'item', id, label, onSelect: () => window.location.assign(address) }) as const;
+
+export function usePageItems(): () => MenuItem[] {
+  const { pages } = useTexts();
+  return () => availablePages().map(({ id, href }) => linkItem(id, pages[id], href));
+}
+
+export function useThemeItems(): () => MenuItem[] {
+  const store = useAppStore();
+  const { themes } = useTexts().app.header;
+  return () =>
+    THEMES.map((id) => ({
+      type: 'item',
+      id,
+      label: themes[id],
+      checked: id === store.getState().settings.theme,
+      onSelect: () => store.setSettings({ theme: id }),
+    }));
+}
+
+export function usePreferenceItems(): () => MenuItem[] {
+  const store = useAppStore();
+  const { app, language } = useTexts();
+  const themes = useThemeItems();
+  const other = languageInfo(nextLanguage(language));
+  return () => [
+    { type: 'item', id: 'language', label: other.name, onSelect: () => store.setSettings({ language: other.tag }) },
+    { type: 'group', id: 'theme', label: app.header.theme, items: themes() },
+  ];
+}
+
+export function useSiteMenuItems(): () => MenuItem[] {
+  const store = useAppStore();
+  const { pages, keyName } = useTexts();
+  const pageItems = usePageItems();
+  const preferences = usePreferenceItems();
+  return () => [
+    {
+      type: 'item',
+      id: 'search',
+      label: pages.search,
+      keyName: keyName('Ctrl+k'),
+      onSelect: () => store.showPanel('palette'),
+    },
+    { type: 'group', id: 'pages', label: pages.nav, items: pageItems() },
+    ...preferences(),
+  ];
+}
