@@ -1,4 +1,5 @@
 /** What the stage is asked to show. */
+import type { ServerId } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
 import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -34,6 +35,8 @@ export interface StageView {
   readonly notes?: readonly (string | null)[];
   /** The reader has to work out what happens, so the picture shows only what each server knows. */
   readonly isQuestion?: boolean;
+  /** The server whose decision the reader makes. */
+  readonly you?: ServerId;
   /** Draws a client although the run has no request yet. */
   readonly expectsClient?: boolean;
 }
