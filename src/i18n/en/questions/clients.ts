@@ -9,7 +9,7 @@ export const faqTexts = {
   'read-index': {
     ask: 'What is ReadIndex, and what is so clever about it?',
     answer:
-      'It answers a read safely without writing anything to the log. The leader notes how far the log is committed, asks a majority “do you still follow me?”, and then answers from its own data. Many reads can share one such round.',
+      'It answers a read safely without writing anything to the log. Once it has committed an entry of its own term, the leader notes its commitIndex and asks a majority “do you still follow me?”. It answers when they have agreed and it has applied the log that far. Many reads can share one such round.',
     tryIt: 'Compare the log before and after the read: no entry was added.',
     also: 'readindex, read index, linearizable reads without log, etcd linearizable read, confirm leadership',
   },
@@ -23,7 +23,7 @@ export const faqTexts = {
   'lease-clocks': {
     ask: 'How can a leader answer reads without asking anybody, and what is the risk?',
     answer:
-      'With a lease. A majority has just answered its heartbeat, and these servers elect nobody else until an election timeout has passed. Until then, no other leader can have changed anything. The risk is the clocks: if the leader’s runs too slowly, it trusts its lease for too long.',
+      'With a lease. A majority has just answered its heartbeat, and by an extra rule these servers ignore vote requests until an election timeout has passed. Until then, no other leader can have changed anything. The risk is the clocks: if the leader’s runs too slowly, it trusts its lease for too long.',
     tryIt: 'Select S1 and slow down its clock. When does it answer with an old value?',
     also: 'lease read, leader lease, clock drift, lease based read, clock skew, heartbeat lease',
   },
@@ -37,21 +37,21 @@ export const faqTexts = {
   'request-lost': {
     ask: 'The leader crashes before it passes my request on. Is the request lost?',
     answer:
-      'At that server, yes. But the client notices that no answer comes, and sends the request again to another server. It was never told that the request was done.',
+      'Maybe, and the client cannot tell. If the request is on that server’s disk and the server wins again, it can still be committed. So the client, which gets no answer, sends it again under the same serial number.',
     tryIt: 'Play on until the client has its answer. How much time did the crash cost?',
     also: 'lost request, leader crash before replication, client timeout, retry request',
   },
   'ask-any-server': {
     ask: 'Do clients have to know the leader?',
     answer:
-      'No. They can ask any server: a follower tells them who leads, because it has heard from the leader itself. Some systems, such as etcd, pass the request on instead.',
+      'No. They can ask any server: a follower names the last leader that it has heard from. If it knows none, or that one is gone, the client tries another server. Some systems, such as etcd, pass the request on instead.',
     tryIt: 'Write to another follower, and watch where the client goes next.',
     also: 'redirect, leaderId, find the leader, forward request, which server do clients connect to, follower receives write',
   },
   'requests-without-leader': {
     ask: 'What happens to requests while there is no leader?',
     answer:
-      'They wait. No server can accept a write, so clients get no answer or an error, and try again. As soon as a leader is elected, the next attempt goes through.',
+      'They wait. No server can commit a write, so clients get no answer or an error, and try again. The first attempt that reaches the new leader goes through.',
     tryIt: 'Play on, and follow the client’s request.',
     also: 'no leader, writes during election, requests fail, cluster has no leader, leaderless',
   },

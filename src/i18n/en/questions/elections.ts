@@ -37,14 +37,14 @@ export const faqTexts = {
   'random-timeouts': {
     ask: 'Why are election timeouts random?',
     answer:
-      'If all servers waited equally long, they would all become candidates at once, vote for themselves, and nobody would win. Random timeouts let one of them be first, and it usually has the votes before the next one wakes up. When there is a tie all the same, everybody draws a new timeout.',
+      'If all servers waited equally long, they would often become candidates at once and vote for themselves, again and again. Random timeouts let one of them be first, and it usually has the votes before the next one wakes up. When there is a tie all the same, everybody draws a new timeout.',
     tryIt: 'Open Timing in the menu, make all timeouts almost equal, then crash the leader.',
     also: 'randomized election timeout, split vote, random timer, 150-300ms, tie',
   },
   'endless-elections': {
     ask: 'Can an election go on for ever?',
     answer:
-      'In theory yes: ties can repeat, as here. In practice each new term draws new random timeouts, so a long row of ties is very unlikely. If your elections do not end, the timeouts are too short for the network, or too few servers can reach each other.',
+      'In theory yes: ties can repeat, as here. In practice each new term draws new random timeouts, so a long row of ties is very unlikely. If your elections do not end, look for timeouts that are too short or hardly random, and for servers that cannot reach each other.',
     tryIt: 'Play on. In which term does somebody win?',
     also: 'livelock, infinite election, split votes forever, never elects a leader, keeps electing, election loop, FLP',
   },
@@ -58,14 +58,14 @@ export const faqTexts = {
   'election-pause': {
     ask: 'How long does the cluster stand still during an election?',
     answer:
-      'From the last heartbeat until a new leader is elected: one election timeout and one round of messages, often a few hundred milliseconds. Writes wait that long, and nothing is lost. For planned work, hand the leadership over first, and the pause almost disappears.',
+      'From the last heartbeat until a new leader is elected: one election timeout and one round of messages, often a few hundred milliseconds, and again as long for each tie. Writes wait that long, and nothing committed is lost. For planned work, hand the leadership over first, and the pause almost disappears.',
     tryIt: 'Play on, and read off the timeline how long there is no leader.',
     also: 'downtime during election, unavailable, failover time, how fast is failover, leader election pause',
   },
   'terms-differ': {
     ask: 'Why are my servers in different terms?',
     answer:
-      'A server raises its term when it starts an election, and otherwise takes over the higher terms that it hears of. One that is cut off hears nothing, so it stays behind or, if it keeps starting elections, runs ahead. The first message between them brings both to the higher term.',
+      'A server raises its term when it starts an election, and otherwise takes over the higher terms that it hears of. One that is cut off hears nothing, so it stays behind or, if it keeps starting elections, runs ahead. The first message that arrives from the higher term brings the other server up to it.',
     tryIt: 'Heal the network. Which server changes its term, and on which message?',
     also: 'currentTerm differs, when is currentTerm incremented, term mismatch, terms not equal, term keeps increasing',
   },
@@ -79,7 +79,7 @@ export const faqTexts = {
   'sticky-voters': {
     ask: 'If servers ignore vote requests while they have a leader, when do they ever vote?',
     answer:
-      'As soon as they have not heard from the leader for an election timeout. Then they no longer believe in it and answer vote requests as usual. So a dead leader is replaced, and a living one is not disturbed.',
+      'As soon as they have not heard from the leader for an election timeout. Then they no longer believe in it and answer vote requests as usual. So a dead leader is replaced, and one that a majority still hears is not disturbed.',
     tryIt: 'Step back a little. What did the voter hear last from the old leader?',
     also: 'disregard RequestVote, leader stickiness, minimum election timeout, believe current leader exists, check quorum',
   },

@@ -63,7 +63,7 @@ export const glossaryTexts = {
   'read-index': {
     name: 'ReadIndex',
     forms: ['ReadIndex'],
-    says: 'A way to read safely without a log entry: the leader first asks a majority whether it still leads.',
+    says: 'A way to read safely without a log entry: a leader that has committed in its own term asks a majority whether it still leads, and applies all that was committed before it answers.',
   },
   'joint-consensus': {
     name: 'Joint consensus',
@@ -98,7 +98,7 @@ export const glossaryTexts = {
   linearizable: {
     name: 'Linearizable',
     forms: ['linearizable', 'linearizability'],
-    says: 'As if there were only one server: whoever asks later never gets an older value.',
+    says: 'As if one server did each operation at one instant, between its request and its answer.',
   },
   'multi-raft': {
     name: 'Multi-Raft',

@@ -32,7 +32,7 @@ export const faqTexts = {
   'survives-or-not': {
     ask: 'The leader crashed halfway through copying an entry. Will the entry survive?',
     answer:
-      'It depends on who wins. If the next leader has the entry, the entry stays and is committed later; if not, it is deleted. Both are correct, because no client has been told that the write was done.',
+      'That stays open until some leader commits at that index or beyond: the entry survives if that leader has it. Winning the next election settles nothing, since the winner may crash before it commits. Both ends are correct, because no client has been told that the write was done.',
     tryIt: 'Let a server without the entry be the first candidate, then heal the network.',
     also: 'partially replicated entry, crash during replication, uncommitted entry after leader crash, entry on one follower',
   },
@@ -55,8 +55,8 @@ export const faqTexts = {
     answer:
       'nextIndex is a guess, matchIndex is knowledge, and commitIndex is what follows from the knowledge. The leader keeps the first two for each follower. Never count nextIndex towards a commit.',
     fields: {
-      nextIndex: 'the next entry to send. It starts right after the leader’s log, and goes back with each refusal',
-      matchIndex: 'the last entry that the follower has confirmed. It starts at 0, and only grows',
+      nextIndex: 'the next entry to send. It starts right after the leader’s log, and goes back with each mismatch',
+      matchIndex: 'the last entry that the follower has confirmed. Each leader starts it at 0, and it only grows',
       commitIndex: 'the last entry of the leader’s term that a majority of matchIndex has reached. Followers learn it',
     },
     tryIt: 'Restart S5 and step on. Its nextIndex goes back until the logs meet; only then does its matchIndex jump.',
@@ -72,7 +72,7 @@ export const faqTexts = {
   'different-logs': {
     ask: 'How can a follower have missing entries, or extra ones?',
     answer:
-      'It misses entries when it was down or cut off. It has extra ones when it led for a while, or followed a leader that crashed before it reached a majority. The current leader repairs both: it finds the last entry that they share, and replaces everything after it.',
+      'It misses entries when it was down or cut off. It has extra ones when it led for a while, or followed a leader that crashed before it reached a majority. The current leader repairs both: it finds the last entry that they share, and sends what follows. The first entry that conflicts is deleted, with all after it.',
     tryIt: 'Let S1 time out, and watch the six others take over its log.',
     also: 'figure 7, fig 7, inconsistent logs, extraneous entries, missing entries, log divergence, conflicting entries',
   },

@@ -2,7 +2,7 @@ export const faqTexts = {
   'two-leaders': {
     ask: 'Can Raft end up with two leaders, a split brain?',
     answer:
-      'For a while, two servers may both believe that they lead, but never in the same term. Only the one that reaches a majority can commit anything, so the data cannot split. When the network is whole again, the old leader hears of the newer term and steps down.',
+      'For a while, two servers may both believe that they lead, but never in the same term. But a majority has moved on to the newer term and takes no more entries from the old leader, so the data cannot split. When the network is whole again, the old leader hears of the newer term and steps down.',
     tryIt: 'Write to both leaders, then heal the network. Which write survives?',
     also: 'two leaders, split brain, two masters, dual leader, network partition, multiple leaders at the same time, brain split',
   },
@@ -51,7 +51,7 @@ export const faqTexts = {
   'two-sites': {
     ask: 'Does Raft make sense with only two data centres?',
     answer:
-      'It protects you from one of the two failing, but not from the other. One site has the majority; if that site is lost or cut off, the smaller one cannot go on alone. A single server in a third place is enough to change that.',
+      'At best, it protects you from one of the two failing. If the site with the majority is lost, the smaller one cannot go on alone; of two equal sites, neither can. With equal sites and one more server in a third place, any one site may fail.',
     tryIt: 'Crash all servers on one side, then try it again with the other side.',
     also: 'two datacenters, 2 dc, two regions, active active, third site, two availability zones',
   },

@@ -16,14 +16,14 @@ export const faqTexts = {
   'leader-leaves': {
     ask: 'What if the leader is not among the new members?',
     answer:
-      'It leads until the change is committed, and only then steps down. During that time it copies entries, but does not count itself. After that, the others elect a leader from among themselves.',
+      'It leads until the change is committed, and only then steps down. During that time it copies entries, but does not count itself among the new members. After that, the others elect a leader from among themselves.',
     tryIt: 'Play on until there is a new leader.',
     also: 'remove leader, leader not in Cnew, leader removes itself, demote leader',
   },
   'removed-disturbs': {
     ask: 'Why does a removed server disturb the others, and how do I stop it?',
     answer:
-      'Nobody tells it that it was removed. It gets no more heartbeats, so it starts elections with ever higher terms. Servers that hear their leader ignore such requests, and so the cluster stays calm. Shut the old server down all the same.',
+      'Nobody tells it that it was removed. It gets no more heartbeats, so it starts elections with ever higher terms. An extra rule keeps the cluster calm: servers that hear their leader ignore such requests. Shut the old server down all the same.',
     tryIt: 'Open Protocol options in the menu, and let servers answer every vote request. What happens to the leader?',
     also: 'removed node keeps requesting votes, disruptive servers, removed server elections, decommission',
   },
@@ -37,7 +37,7 @@ export const faqTexts = {
   learners: {
     ask: 'Why does a new server join without a vote at first?',
     answer:
-      'Its log is empty, so it cannot help to commit anything yet. If it had a vote at once, the majority would grow while the helpers stayed the same, and one failure could stop the cluster. So it first copies the log as a learner, and then gets its vote.',
+      'Its log is empty, so it cannot help to commit anything yet. If it had a vote at once, the majority could grow while the helpers stayed the same, and one failure could stop the cluster. So it first copies the log as a learner, and then gets its vote.',
     tryIt: 'Crash the new server now. Do writes go on?',
     also: 'learner, non-voting member, nonvoter, observer, add node catch up, etcd learner, promote learner',
   },
@@ -58,7 +58,7 @@ export const faqTexts = {
   'old-snapshot': {
     ask: 'Can a late snapshot set a server back in time?',
     answer:
-      'No. A server that already knows those entries to be committed ignores the snapshot and says so. And if the snapshot ends inside its log, it keeps the entries that follow.',
+      'No. A server that already knows those entries to be committed ignores the snapshot and says so. If its log has the snapshot’s last entry, with the same term, it keeps the entries that follow. Otherwise the whole log goes, and the snapshot holds all of it that was committed.',
     tryIt: 'Select the server and compare its log before and after the message.',
     also: 'stale snapshot, InstallSnapshot older, snapshot prefix of log, snapshot out of order, go back in time',
   },

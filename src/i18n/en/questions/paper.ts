@@ -9,7 +9,7 @@ export const faqTexts = {
   'leader-append-only': {
     ask: 'What does Leader Append-Only mean?',
     answer:
-      'A leader only ever adds entries to its own log. It never changes or deletes one. If another log differs, the other one has to give way.',
+      'As long as it leads, a leader only adds entries to its own log. It never changes or deletes one. If another log differs, the other one has to give way.',
     tryIt: 'Write something. Which entries of S4 and S5 have to go?',
     also: 'leader append-only, append only log, figure 3',
   },
@@ -59,7 +59,7 @@ export const faqTexts = {
       entries: 'the new entries; none in a heartbeat',
       leaderCommit: 'how far the leader has committed',
       'reply: term': 'a newer term makes the leader step down',
-      'reply: success': 'whether the follower had the entry before the new ones',
+      'reply: success': 'whether the term was current and the follower had the entry before the new ones',
     },
     tryIt: 'Write something, and select one of the messages to see these fields.',
     also: 'AppendEntries RPC, AppendEntries fields, AppendEntries arguments, term and index, leaderCommit, figure 2',
@@ -67,14 +67,14 @@ export const faqTexts = {
   liveness: {
     ask: 'Safety and liveness: can Raft get stuck?',
     answer:
-      'Raft is always safe: no delay and no crash makes it give a wrong answer. It makes progress only while a majority runs and messages arrive much faster than the election timeouts. No algorithm can promise progress without such a condition.',
+      'Raft is always safe: no delay and no crash makes it give a wrong answer. Progress needs a majority that runs and can talk, and is steady only while messages arrive much faster than the election timeouts. No algorithm can promise progress without such a condition.',
     tryIt: 'Crash S3 as well. Can the others still elect a leader?',
     also: 'liveness, progress, availability, flp, flp impossibility, deadlock, livelock, timing requirement',
   },
   cap: {
     ask: 'Where does Raft stand in the CAP theorem?',
     answer:
-      'Raft is CP: when the network splits, it prefers consistency to availability. The side with a majority goes on. The other side takes no writes until the network is whole again, as its answers could contradict.',
+      'Raft is CP: when the network splits, it prefers consistency to availability. If one side has a majority, it goes on. A side without one commits no writes until the network is whole again, as its answers could contradict.',
     tryIt: 'Write to S1, then heal the network. What does the client hear?',
     also: 'CAP, CAP theorem, CP or AP, consistency or availability, partition tolerance',
   },

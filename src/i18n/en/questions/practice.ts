@@ -59,14 +59,14 @@ export const faqTexts = {
   'dead-members': {
     ask: 'I replaced dead servers with new ones, and now the cluster is stuck. Why?',
     answer:
-      'The dead ones are still members, and members count for the majority whether they run or not. Each new server makes the majority larger, while the dead ones never answer. Removing them (“etcdctl member remove”, “consul force-leave”) needs a majority too, so first bring one back. If none comes back, recover as from a lost quorum.',
+      'The dead ones are still members, and members count for the majority whether they run or not. Every second new server makes the majority larger, while the dead ones never answer. Removing them (“etcdctl member remove”, “consul force-leave”) needs a leader, and electing one takes a majority, so first bring one back. If none comes back, recover as from a lost quorum.',
     tryIt: 'Crash one more server. How many of the four must run?',
     also: 'dead members count, stale peers, consul force-leave, ghost member, failed nodes quorum, replaced machine',
   },
   'leave-or-fail': {
     ask: 'Should a server leave politely, or just be switched off?',
     answer:
-      'For a restart, just switch it off: it stays a member, and the majority stays the same. Let it leave only if it will not come back, because then the others need one fewer. If all servers leave one after the other, each keeps another list of members, and the last one is alone on its own. When they return, they don’t agree on who belongs to the cluster.',
+      'For a restart, just switch it off: it stays a member, and the majority stays the same. Let it leave only if it will not come back, because then it no longer counts for the majority. If all servers leave one after the other, each keeps another list of members, and the last one is alone on its own. When they return, they don’t agree on who belongs to the cluster.',
     tryIt: 'Restart S1. Who leads now, and whom does it count as members?',
     also: 'consul leave, graceful leave, leave_on_terminate, shutdown, no leader after restart, all servers left, rolling restart',
   },

@@ -34,11 +34,11 @@ export const chapterCaptions = {
     },
     'some-store': { say: 'Third moment: because of a cut, entry {entry} reaches {holder}, but no other follower.' },
     'some-crash': {
-      say: '{dead} crashes. {holder} has entry {entry}, and {others} don’t. Will it survive? That depends on who wins.',
-      ask: 'Ask who could win here. Then take over, let another server time out first, and the entry is gone.',
+      say: '{dead} crashes. {holder} has entry {entry}, and {others} don’t. Will it survive? That depends on who commits next.',
+      ask: 'Ask who could win here. Then take over, let another server win and commit, and the entry is gone.',
     },
     'some-lead': {
-      say: '{leader} wins, so entry {entry} stays. Had a server without it won, it would be gone, and that would be correct, too.',
+      say: '{leader} wins, and has entry {entry}. Still it is not safe: if {leader} crashed now, a server without it could win and replace it.',
       tryIt: 'Let S3 time out first. What becomes of the entry?',
     },
     'some-commit': {
@@ -55,7 +55,7 @@ export const chapterCaptions = {
       ask: 'Ask: every server has the entry. Why is it not committed yet? Figure 8 is the reason.',
     },
     'all-lead': {
-      say: '{leader} wins. Every log has entry {entry}, but it is of the old term {old}, so its copies don’t count.',
+      say: '{leader} wins. Every log has entry {entry}, so it can’t be lost. But no leader knows that yet, and copies from the old term {old} are not counted.',
     },
     'all-commit': {
       say: 'Once {leader}’s own entry {own} is on a majority, entry {entry} is committed with it. It’s done, but nobody has said so.',

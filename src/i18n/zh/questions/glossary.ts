@@ -64,11 +64,11 @@ export const glossaryTexts: typeof en = {
   'read-index': {
     name: 'ReadIndex',
     forms: ['ReadIndex'],
-    says: '不写日志也能安全读取的办法：领导者先向多数派确认自己仍然在任。',
+    says: '不写日志也能安全读取的办法：领导者在当前任期提交过条目之后，向多数派确认自己仍然在任，应用完已提交的条目再回复。',
   },
   'joint-consensus': {
     name: '联合共识',
-    forms: ['联合共识', 'Cold,new'],
+    forms: ['联合共识', '共同一致', 'Cold,new'],
     says: '两份成员名单交替的阶段，每个决定都要同时得到两边的多数派。',
   },
   'split-vote': {
@@ -99,7 +99,7 @@ export const glossaryTexts: typeof en = {
   linearizable: {
     name: '线性一致性',
     forms: ['线性一致性', '线性一致'],
-    says: '就像只有一个节点：后来的请求绝不会读到更旧的值。',
+    says: '就像只有一个节点，每个操作都在请求与回复之间的某一瞬间完成。',
   },
   'multi-raft': {
     name: 'Multi-Raft',
@@ -128,7 +128,7 @@ export const glossaryTexts: typeof en = {
   },
   majority: {
     name: '多数派',
-    forms: ['多数派', '法定人数'],
+    forms: ['多数派', '大多数', '法定人数'],
     says: '全部成员的半数以上，宕机的也计入总数。任意两个多数派至少有一个重合。',
   },
   candidate: {
@@ -143,7 +143,7 @@ export const glossaryTexts: typeof en = {
   },
   leader: {
     name: '领导者',
-    forms: ['领导者'],
+    forms: ['领导者', '领导人'],
     says: '接受全部写入并复制给其他节点的那一个。一个任期至多一个。',
   },
   committed: {

@@ -56,7 +56,7 @@ function happening(event: Happening): string {
     case 'refusesEntries':
       return `告诉 ${event.leader} 日志对不上`;
     case 'refusesOldLeader':
-      return `告诉 ${event.leader} 已有更新的任期`;
+      return `告诉 ${event.leader} 已有更高的任期`;
     case 'takesSnapshot':
       return `生成快照，到条目 ${event.index} 为止`;
     case 'installsSnapshot':

@@ -28,11 +28,11 @@ export const chapterCaptions: typeof en = {
     'alone-gone': { say: '{actor} 重启。它的旧条目 {entry} 与领导者的冲突，被删除。从没有谁得到过承诺。' },
     'some-store': { say: '第三种：由于网络分区，条目 {entry} 只送到了 {holder}，别的跟随者都没有。' },
     'some-crash': {
-      say: '{dead} 宕机。{holder} 有条目 {entry}，{others} 没有。它能不能留下，要看谁当选。',
-      ask: '问听众：这时谁可能当选？再亲手让别的节点先超时，条目就丢了。',
+      say: '{dead} 宕机。{holder} 有条目 {entry}，{others} 没有。它能不能留下，要看接下来由谁提交。',
+      ask: '问听众：这时谁可能当选？再亲手让别的节点当选并提交，条目就丢了。',
     },
     'some-lead': {
-      say: '{leader} 当选，条目 {entry} 得以留下。如果当选的节点没有这个条目，它就会丢失，而那同样正确。',
+      say: '{leader} 当选，它有条目 {entry}。但这还不保险：{leader} 要是此刻宕机，没有这个条目的节点仍可能当选并覆盖它。',
       tryIt: '让 S3 先参选。这个条目会怎样？',
     },
     'some-commit': { say: '{leader} 提交自己的条目 {own}，条目 {entry} 随之提交：x 是 {value}。客户端还不知道。' },
@@ -42,7 +42,9 @@ export const chapterCaptions: typeof en = {
       say: '第四种：{holders} 都有了条目 {entry}，但 {dead} 一个回复也没等到就宕机了。',
       ask: '问听众：每个节点都有这个条目，为什么还不算提交？原因就在图 8。',
     },
-    'all-lead': { say: '{leader} 当选。每份日志都有条目 {entry}，但它属于旧任期 {old}，不能靠副本数提交。' },
+    'all-lead': {
+      say: '{leader} 当选。每份日志都有条目 {entry}，它丢不了。只是 {leader} 还不知道这一点，旧任期 {old} 的条目也不靠副本数提交。',
+    },
     'all-commit': {
       say: '{leader} 自己的条目 {own} 到了多数派，条目 {entry} 随之提交。写入已经成功，只是还没有谁告诉客户端。',
     },

@@ -62,6 +62,8 @@ export const chapter: Chapter = {
         }),
         defineCue('bread', on.append(3, 2), '§5.3', {
           part: 'sides',
+          // By now the client waits for the plums of the next step.
+          without: ['client'],
           facts: (at) => ({
             old: fact.servers(1),
             other: fact.servers(2),
