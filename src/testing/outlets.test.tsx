@@ -72,7 +72,7 @@ const marksOf = (still: StageMoment) =>
 const sightOf = (step: Step, still: StageMoment) => ({
   marks: marksOf(still),
   sentence: step.sentence,
-  question: step.question,
+  question: step.question && { sentence: step.question.sentence, options: step.question.options },
 });
 const sightsOf = (steps: readonly Step[]) => steps.map((step) => sightOf(step, stillOfStep(step, steps)));
 

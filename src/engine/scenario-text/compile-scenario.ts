@@ -88,6 +88,12 @@ function withTurns(scene: ParsedScenario, play: (steps: readonly ParsedStep[]) =
 
 const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
 
+/** No line looks past a turn, so that its question rests at the same instant whatever is chosen. */
+function instructionsUpToTurn(steps: readonly ParsedStep[]): Instruction[] {
+  const count = steps.findIndex(({ turn }) => turn) + 1 || steps.length;
+  return linesOfSteps(steps.slice(0, count)).map(({ instruction }) => instruction);
+}
+
 /** With those of detours, so that all options of a turn begin with the same cluster. */
 const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
   ...timing,
@@ -100,7 +106,7 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   const types = linesOfScene(scene).map(({ instruction }) => instruction.type);
   const isExact = types.some((type) => EXACT.includes(type));
   const isTimed = isExact || types.includes('waitUntil');
-  const later = [...timing, ...setup, ...linesOfSteps(told)].map(({ instruction }) => instruction);
+  const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(told)];
   const runner = new InstructionRunner(recorder, names, isExact);
   const notes = [...scene.notes];
   const play = (lines: readonly NumberedInstruction[]) => {
@@ -120,11 +126,12 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   const stops = [play(setup)];
   const opening = { view: runner.resolve(scene.view), sentSince: runner.exchanges.sentSince };
   const lastIndex = () => Math.max(...recorder.cluster.hosts.map(({ server }) => server.log.index));
-  const played = told.map(({ instructions, about, turn, ...step }) => {
+  const played = told.map(({ instructions, about, turn, ...step }, i) => {
     const from = recorder.now;
     const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
     const lastBefore = lastIndex();
     stops.push(play(instructions));
+    if (turn) later.push(...instructionsUpToTurn(told.slice(i + 1)));
     const highest = highestIndexIn(about);
     if (highest > Math.max(lastBefore, lastIndex())) {
       notes.push({ type: 'unknownEntry', line: step.detailLines.about ?? step.line, text: `${highest}` });

@@ -62,7 +62,8 @@ export function strayPlaceholdersIn(lines: readonly string[], wordLine: number |
 export function notesOfLesson({ scenes }: Lesson, chapters: readonly string[]): ReadingNote[] {
   const unknown = scenes
     .flatMap(({ steps }) => steps)
-    .flatMap(({ chapter, line, detailLines }): ReadingNote[] => {
+    .flatMap(({ chapter: place, line, detailLines }): ReadingNote[] => {
+      const chapter = place?.split('/')[0];
       if (chapter === undefined || chapters.includes(chapter)) return [];
       const hint = closestSpelling(chapter, chapters) ?? undefined;
       return [{ type: 'unknownChapter', line: detailLines.chapter ?? line, text: chapter, hint }];

@@ -54,6 +54,8 @@ const STEP_LINE = new RegExp(
   'i',
 );
 
+const NAME = /^\p{L}[\p{L}\d-]{0,39}$/u;
+
 export const SKIP_LINE = /^\s*(?:skip|跳过)\s*$/i;
 
 export interface StepLine {
@@ -73,8 +75,9 @@ export function detailsOf(text: string, names: readonly string[]): StepDetails {
   const { keyword, rest } = stepLineOf(text) ?? refuseLine(text);
   switch (keyword) {
     case 'name':
+      return NAME.test(rest) ? { name: rest } : refuseLine(text);
     case 'chapter':
-      return /^\p{L}[\p{L}\d-]{0,39}$/u.test(rest) ? { [keyword]: rest } : refuseLine(text);
+      return rest.split('/').every((name, i) => i < 2 && NAME.test(name)) ? { chapter: rest } : refuseLine(text);
     case 'next':
       return { next: /^".*"$/.test(rest) ? unquote(rest) : rest.replace(/^[“„«](.*)[“”»]$/, '$1') };
     case 'invite':

@@ -38,6 +38,8 @@ function isPlace(place: unknown): place is ReadingPosition {
 /** The former last steps of chapters that have grown since, so that they still count as read. */
 const EARLIER_ENDS: Readonly<Record<string, string>> = {
   tour: 'end',
+  'tour-2': 'end',
+  'tour-3': 'end',
   'replicated-state': 'answer',
   majorities: 'odd',
   'log-replication': 'round',

@@ -1,41 +1,13 @@
 /** What the sentences of the tours say about the cluster. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { findViolations } from '../../engine/invariants';
-import { type Microseconds, type Run, simulateRaftRun } from '../../engine/sim';
-import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
-import { CHAPTERS } from '../chapters/catalogue';
-
-function factsAt(run: Run, time: Microseconds) {
-  const { hosts, flights } = simulateRaftRun(run, time);
-  const servers = hosts.map(({ server }) => server);
-  const leader = servers.find(({ role }) => role === 'leader');
-  return {
-    ...clusterFacts(run, time),
-    votes: servers.map(({ votedFor }) => votedFor ?? '-').join(' '),
-    snapshots: servers.map(({ snapshot }) => snapshot?.last.index ?? '-').join(' '),
-    members: servers
-      .map(({ configuration: { voters, next } }) => voters.join('') + (next ? `+${next.join('')}` : '') || '-')
-      .join(' '),
-    nextAndMatchOfS1: `${leader?.nextIndex[1]} ${leader?.matchIndex[1]}`,
-    flying: [
-      ...new Set(
-        flights.map(({ packet }) =>
-          packet.type === 'AppendEntries' ? `after ${packet.prevLogIndex}/${packet.prevLogTerm}` : packet.type,
-        ),
-      ),
-    ]
-      .sort()
-      .join(', '),
-    broken: findViolations(run, time, 6)
-      .map(({ property }) => property)
-      .join(' '),
-  };
-}
+import { loadStory } from '../../learn/chapter/load-story';
+import { lessonOrThrow } from '../../testing/scenario-helpers';
+import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/tour-helpers';
 
 const all = (log: string, servers = 3) => Array(servers).fill(log).join(' / ');
 
-const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>> = {
+const CLAIMS: Record<string, Record<string, Claim>> = {
   tour: {
     remembers: { values: 'tea - -' },
     survives: { roles: 'down l1 f1', values: 'tea tea tea' },
@@ -77,7 +49,6 @@ const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>
     appended: { words: 'tea jam milk / tea cake milk / tea cake milk' },
     'applies-wrong': { values: 'jam cake cake', broken: 'logMatching stateMachineSafety' },
     'prev-log': { flying: 'after 2/2' },
-    'commit-cap': { commits: '1 2 1', values: 'tea cake tea' },
     'same-word': { terms: '11 122 12' },
     chain: { words: 'tea jam / tea cake milk / tea cake milk' },
     'heartbeat-check': { flying: 'after 3/2' },
@@ -86,6 +57,9 @@ const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>
     'steps-back': { nextAndMatchOfS1: '2 0', flying: 'after 1/1' },
     conflict: { words: all('tea cake milk'), nextAndMatchOfS1: '2 0' },
     'match-index': { nextAndMatchOfS1: '4 3' },
+    guess: { terms: '122 1223 122', commits: '3 3 3', nextAndMatchOfS1: '4 3', flying: '' },
+    piece: { words: 'tea jam / tea cake / tea cake', commits: '0 2 2' },
+    'commit-cap': { words: 'tea jam / tea cake / tea cake', commits: '1 2 2', values: 'tea cake cake' },
     overtakes: { terms: '11 11 1', answers: 'tea', flying: 'after 1/1' },
     'deletes-word': { words: 'milk tea / milk / milk' },
     'only-conflict': { words: 'milk tea / milk tea / milk', answers: 'tea', flying: '' },
@@ -95,17 +69,21 @@ const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>
     restriction: { roles: 'f4 down l4', words: all('milk tea') },
     rival: { roles: 'down f2 down', terms: '11 1 12' },
     returns: { roles: 'l3 f3 down', terms: '11 1 12' },
-    counted: { roles: 'l3 f3 down', terms: '11 11 12', commits: '2 1 0' },
+    counted: { roles: 'l3 f3 down', terms: '11 11 12', commits: '2 1 0', answers: 'tea / ?' },
     'rival-wins': { roles: 'down f4 l4', broken: 'leaderCompleteness' },
     'figure-8': { words: 'milk tea / milk jam / milk jam' },
     'own-term': { terms: '11 11 12', commits: '1 1 0' },
     'with-it': { terms: '113 113 12', commits: '3 1 0' },
     'rival-refused': { roles: 'down f4 c4', votes: '1 - 3' },
     'no-op': { words: 'milk tea noop / milk tea noop / milk jam', commits: '3 1 0' },
-    voter: { roles: 'down f2 c2', votes: '1 - 3' },
-    overlap: { words: 'tea / tea / -', votes: '1 2 2' },
-    'later-terms': { words: 'tea / tea cake / tea cake' },
-    'leader-completeness': { roles: 'f4 down l4', words: all('tea cake') },
+    completeness: { terms: '1 1 1 - -', commits: '1 0 0 0 0', roles: 'l1 f1 f1 f1 f1' },
+    'late-copy': { terms: '1 1 1 - 1' },
+    overlap: { roles: 'down f1 f2 f2 l2', votes: '1 1 5 5 5' },
+    voter: { terms: '1 1 1 - 1', flying: 'AppendEntriesResponse, after 1/1' },
+    'passed-on': { words: 'tea / tea / tea cake / tea cake / tea cake' },
+    'leader-completeness': { roles: 'down f3 f3 l3 down', terms: '1 12 12 12 12' },
+    'voted-first': { roles: 'down f2 l2', votes: '1 3 3', terms: '11 1 1' },
+    'gap-in-proof': { words: 'milk tea / milk / milk jam', terms: '11 1 12' },
     replaced: { roles: 'l1 l2 f2', commits: '0 0 0' },
     'late-commit': { roles: 'l1 l2 f2', commits: '1 0 0' },
     'older-term': { words: 'tea jam / tea / tea' },
@@ -117,13 +95,15 @@ const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>
     'early-yes': { commits: '2 1 1' },
     'log-lost': { roles: 'down l2 f2', words: 'milk tea / milk / milk', broken: 'leaderCompleteness' },
     volatile: { words: all('milk tea'), commits: '2 0 2', values: 'tea - tea' },
-    end: { values: 'tea tea tea' },
+    restored: { values: 'tea tea tea' },
   },
   'tour-3': {
     'answer-lost': { commits: '1 0 0', answers: '? / ', flying: '' },
     'other-client': { answers: '? / tea milk' },
     twice: { words: all('tea milk tea'), values: 'tea tea tea' },
     once: { words: all('tea milk tea'), commits: '3 2 2', values: 'milk milk milk', answers: 'tea / milk' },
+    'who-leads': { roles: 'down f2 l2', answers: '?' },
+    redirect: { terms: '1 12 12', answers: 'tea' },
     deposed: { roles: 'l2 l1 f2' },
     stale: { answers: 'tea / milk', broken: 'linearizability' },
     silent: { answers: 'tea / ?', flying: '' },
@@ -142,6 +122,7 @@ const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>
     behind: { snapshots: '3 3 -', terms: '111 111 11' },
     install: { flying: 'InstallSnapshot, after 3/1' },
     installed: { snapshots: '3 3 3', values: 'tea tea tea' },
+    'in-force': { members: '123 123 12345 - -', commits: '1 1 1 1 1' },
     switched: { terms: '1 1 11 11 11', commits: '1 1 2 1 1' },
     'old-list': { members: '123 123 12345 12345 12345', roles: 'f2 l2 l1 f1 f1' },
     'two-majorities': { terms: '12 12 11 11 11', commits: '1 2 2 1 1' },
@@ -149,22 +130,24 @@ const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>
     both: { members: '123 123 123+12345 123+12345 123+12345', commits: '1 1 1 1 1', flying: '' },
     'joint-commits': { commits: '1 1 2 1 1' },
     'new-list': { members: '12345 12345 12345 12345 12345', commits: '2 2 3 2 2' },
-    'one-server': { commits: '3 3 4 3 2' },
+    'one-server': { members: '12345 12345 1234 12345 12345' },
+    'one-at-a-time': { commits: '3 3 4 3 2' },
+    'first-change': { members: '1234 1234 12345 12345 12345', commits: '1 1 1 1 1' },
+    'second-change': { members: '123 123 12345 12345 12345', commits: '3 1 1 1 1', roles: 'l1 f1 l2 f2 f2' },
     'leaves-early': { roles: 'f1 f1 f1', members: '23 123 123' },
     undone: { members: '123 123 123' },
+    again: { roles: 'f2 f2 f2', members: '123 13 123' },
     'leads-on': { roles: 'l1 f1 f1', terms: '11 11 1', commits: '1 1 1', flying: '' },
     'steps-down': { roles: 'f1 f1 f1', commits: '2 1 1', members: '23 23 23' },
     end: { roles: 'down l2 f2', values: '- tea tea' },
   },
 };
 
-const CHINESE_WORDS: Readonly<Record<string, string>> = { tea: '茶', milk: '牛奶', cake: '蛋糕', jam: '果酱' };
-
 describe.each(Object.keys(CLAIMS))('%s', (id) => {
-  const [english, chinese] = ['en', 'zh'].map((language) =>
-    lessonOrThrow(readFileSync(new URL(`${id}.${language}.raft`, import.meta.url), 'utf8')),
-  );
-  const steps = english.scenes.flatMap(({ run, steps }) => steps.map((step) => ({ ...step, run })));
+  const [english, chinese] = ['en', 'zh'].map((language) => lessonOrThrow(tourText(id, language)));
+  const steps = english.scenes
+    .filter(({ isSecondCase }) => !isSecondCase)
+    .flatMap(({ run, steps }) => steps.map((step) => ({ ...step, run })));
 
   test.each(Object.entries(CLAIMS[id]))('%s', (cue, claim) => {
     const [{ run, at }] = steps.filter(({ name }) => name === cue);
@@ -178,23 +161,49 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
 
   test('both languages have the same runs and steps', () => {
     const runsOf = ({ scenes }: typeof english) => JSON.stringify(scenes.map(({ run }) => [run.config, run.actions]));
-    expect(runsOf(chinese)).toBe(runsOf(english).replace(/(?<="value":")\w+/g, (word) => CHINESE_WORDS[word]));
+    expect(runsOf(chinese)).toBe(withChineseWords(runsOf(english)));
     const stepsOf = ({ scenes }: typeof english) =>
       scenes.flatMap(({ steps }) =>
-        steps.map(({ name, at, view, subject, invites, chapter, part, next, prediction }) => ({
+        steps.map(({ name, at, view, subject, invites, chapter, part, next, prediction, teaching }) => ({
           ...{ name, at, view, subject, invites, chapter },
           has: [part, next].map(Boolean),
+          teaching: [teaching?.section, teaching?.minutes, teaching?.marking?.length],
           right: prediction?.options.map(({ correct }) => correct),
         })),
       );
     expect(stepsOf(chinese)).toEqual(stepsOf(english));
   });
 
-  test('each step has a name and a short sentence, and each part its chapter', () => {
-    for (const { name, sentence, part, chapter } of steps) {
+  test('each step has a name and a short sentence', () => {
+    for (const { name, sentence } of steps) {
       expect(name).toBeDefined();
       expect(sentence.text.split(' ').length, sentence.text).toBeLessThanOrEqual(15);
-      if (part !== undefined) expect(CHAPTERS.map((one) => one.id)).toContain(chapter);
     }
   });
+
+  test('each part has its place in the paper, a note, its minutes, and an exercise with a marking guide', () => {
+    for (const { name, note, teaching, chapter } of steps.filter(({ part }) => part)) {
+      const given = [chapter, note, teaching?.section, teaching?.minutes, teaching?.exercise, teaching?.marking?.[1]];
+      expect(given, name).not.toContain(undefined);
+    }
+  });
+
+  test('"More on this" names steps that the chapters have', async () => {
+    for (const place of steps.flatMap(({ chapter }) => chapter ?? [])) {
+      const [chapter, step] = place.split('/');
+      expect(
+        (await loadStory('en', chapter))?.steps.map((one) => one.id),
+        place,
+      ).toContain(step);
+    }
+  });
+});
+
+test('without its rule, commit-cap applies the wrong word', () => {
+  const row = 'S1: 1:x←{word} 1:x←jam\n';
+  const { scenes } = lessonOrThrow(tourText('tour-2', 'en').replace(row, `without commit-index-limit\n${row}`));
+  const values = scenes.flatMap(({ run, steps }) =>
+    steps.flatMap(({ name, at }) => (name === 'commit-cap' ? factsAt(run, at).values : [])),
+  );
+  expect(values).toEqual(['jam cake cake']);
 });

@@ -97,10 +97,10 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   // A wrong answer leads to a step of a finished story, and that leads back.
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
   const isLookedUp = wasFinished && index === wanted && index > 0 && index + 1 < player.steps.length;
-  const chapter = chapterOfPart(player.steps, index);
+  const [chapter, cue = null] = chapterOfPart(player.steps, index)?.split('/') ?? [];
   const more =
     chapter !== undefined && Object.hasOwn(contents, chapter) && !step.voice?.isForeign
-      ? { label: texts.chapter(contents[chapter].title), address: chapterAddress({ chapter, cue: null }) }
+      ? { label: texts.chapter(contents[chapter].title), address: chapterAddress({ chapter, cue }) }
       : undefined;
   const isLast = index + 1 === player.steps.length;
   const isNarrow = layout.form === 'narrow';

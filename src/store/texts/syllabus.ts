@@ -26,8 +26,13 @@ const SECONDS_A_STEP = 25;
 /** A tour's steps have one clause. The first tour needs little thought. */
 const secondsAStepOf = (id: string): number => (id === TOURS[0].id ? 9 : isTour(id) ? 14 : SECONDS_A_STEP);
 
-export const readingMinutesOf = ({ id, steps }: SyllabusChapter): number =>
-  Math.ceil((steps * secondsAStepOf(id)) / 60);
+/** To decide, besides reading the two steps of a turn. In the first tour, it has one fact to go by. */
+const secondsATurnOf = (id: string): number => (id === TOURS[0].id ? 5 : 10);
+
+export function readingMinutesOf({ id, steps }: SyllabusChapter): number {
+  const turns = TOURS.find((tour) => tour.id === id)?.turns ?? 0;
+  return Math.ceil((steps * secondsAStepOf(id) + turns * secondsATurnOf(id)) / 60);
+}
 
 function neighbourOf(id: string, by: -1 | 1): string | undefined {
   const all = isTour(id) ? TOURS : CHAPTER_SYLLABUS;
