@@ -49,7 +49,7 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await expect(page.locator('.controls__next')).toBeFocused();
   await goOnTo(page, 'lacks');
   await page.getByRole('button', { name: 'No', exact: true }).click();
-  await expect(sentence(page)).toContainText('refuses its vote');
+  await expect(sentence(page)).toContainText('refuse your vote');
   await expect(page.locator('.step-question .is-right')).toContainText('No');
 
   await goOnTo(page, 'five');
@@ -98,4 +98,32 @@ test('it plays by itself, and opens as a text, which can be read', async ({ page
   await expect(sentence(page)).toContainText('This is a server.');
   await page.keyboard.press('End');
   await expect(page).toHaveURL(/#story=own&run=.*&cue=end$/);
+});
+
+test('a missed turn is played, taken back, asked with another case, and offered again', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#story=tour-2&cue=turn-vote');
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await press('No');
+  await expect(sentence(page)).toContainText('Now nobody leads.');
+  await press('Take it back');
+  await expect(page.getByRole('button', { name: 'No (wrong)' })).toBeVisible();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await press('Yes');
+  await expect(page.getByRole('img', { name: /^S2, leader/ })).toBeVisible();
+  await press('Try another case');
+  await expect(sentence(page)).toContainText('S1 has crashed');
+  await press('No');
+  await expect(page.getByText('You were right.')).toBeVisible();
+
+  await page.keyboard.press('End');
+  const offer = page.locator('.missed-turns').getByRole('link');
+  await expect(offer).toHaveText(['Longest wins?']);
+  await page.goto('./#learn');
+  await page.reload();
+  await offer.click();
+  await press('Yes');
+  await page.keyboard.press('End');
+  await expect(sentence(page)).toContainText('That is why nothing is lost.');
+  await expect(offer).toHaveCount(0);
 });

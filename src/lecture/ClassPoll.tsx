@@ -2,8 +2,9 @@
 import './class-poll.css';
 import { useEffect, useState } from 'react';
 import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
+import { isTurnAt } from '../steps/turns';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
-import { Button } from '../ui';
+import { Button, Icon } from '../ui';
 import { CueLines } from './CueWords';
 import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
@@ -99,10 +100,24 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
           {isByPhone ? null : (
             <Button onClick={() => setCounting(true)}>{rounds.length === 0 ? words.hands : words.again}</Button>
           )}
+          <PlayOptionButtons poll={poll} words={words} />
         </>
       )}
     </div>
   );
+}
+
+/** At a turn, for a hall that calls its choice out. */
+function PlayOptionButtons({ poll, words }: Pick<BarsProps, 'poll' | 'words'>) {
+  const session = useLectureSession();
+  const { place, improvised } = useLectureState();
+  if (improvised || !isTurnAt(session.plan.cues, place.index)) return null;
+  return poll.parts[0].choices.map((choice, i) => (
+    <Button key={choice} variant="plain" aria-label={words.play(choice)} onClick={() => session.choose(i)}>
+      <Icon name="play" size={16} />
+      {choice[0]}
+    </Button>
+  ));
 }
 
 /** More choices than this leave little room for the logs. */

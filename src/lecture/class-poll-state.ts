@@ -1,5 +1,6 @@
 /** A class poll on a question of a lecture, and how a presenter's remote steps through it. */
 import { useLayoutEffect } from 'react';
+import { choiceOfHall } from '../steps/turns';
 import type { LectureSession } from './lecture-session';
 import type { LectureOverlayState } from './overlay-state';
 import { type ProjectedRunState, projectionOf, writeLook } from './phone-mirroring';
@@ -54,30 +55,31 @@ function wordingOf(
   };
 }
 
-/** In a class, the next step first closes the QR code. At a question it asks, then shows the bars, and only then goes on. */
+/**
+ * In a class, the next step first closes the QR code. At a question it asks, then shows the bars, and only then goes on.
+ * At a turn it goes on with the choice of the hall, also where hands were counted.
+ */
 export function usePollRemoteControl(session: LectureSession): void {
   const desk = useLecturerState();
   useLayoutEffect(() => {
     // An unreachable class server must not block the lecture.
-    if (desk?.outage !== null) return undefined;
+    const hasClass = desk?.outage === null;
     session.divert(() => {
       const { place, show, side, improvised } = session.state();
-      if (show.qr) {
+      if (hasClass && show.qr) {
         session.controls.qr();
         return true;
       }
-      const cue = session.plan.cues[place.index];
+      const { cues } = session.plan;
+      const cue = cues[place.index];
       const { poll, isQuestion } = cue;
       if (poll === undefined || !isQuestion) return false;
-      const { asked, rounds, ask, close } = classPollStateOf(
-        poll,
-        projectionOf(cue, session.plan.cues),
-        desk,
-        show.hands,
-      );
+      const { asked, rounds, ask, close } = classPollStateOf(poll, projectionOf(cue, cues), desk, show.hands);
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
-      if (asked?.isOpen) close(false);
-      else if (isAtQuestion && asked === null && rounds.length === 0) ask();
+      const choice = isAtQuestion ? choiceOfHall(cues, place, rounds.at(-1)?.[0] ?? []) : null;
+      if (hasClass && asked?.isOpen) close(false);
+      else if (choice !== null) session.choose(choice);
+      else if (hasClass && isAtQuestion && asked === null && rounds.length === 0) ask();
       else return false;
       return true;
     });

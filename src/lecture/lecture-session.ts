@@ -82,7 +82,6 @@ export const BROWSER_SERVICES: Pick<LectureEnvironment, 'hidden' | 'clock' | 'to
 };
 
 export class LectureSession {
-  readonly plan: LecturePlan;
   readonly source: LectureAddress['source'];
   /** Pictures read its progress. Move it through `controls`. */
   readonly player: StepPlayer<LectureCue>;
@@ -92,6 +91,7 @@ export class LectureSession {
   private readonly runs: ReturnType<typeof runTexts>;
   private readonly listeners = new Set<() => void>();
   private readonly endings: readonly (() => void)[];
+  private planOnStage: LecturePlan;
   private current: LectureState;
   /** The name of the sync channel of this lecture's windows; null: there is only this one. */
   private channel: string | null;
@@ -110,7 +110,7 @@ export class LectureSession {
     links: LinkCodec,
   ) {
     this.store = store;
-    this.plan = plan;
+    this.planOnStage = plan;
     this.source = address.source;
     this.address = address;
     this.environment = environment;
@@ -137,6 +137,13 @@ export class LectureSession {
     ];
     this.connect().catch(() => undefined);
     this.save();
+  }
+
+  /** In a turn, with the cues of the hall's choice. */
+  get plan(): LecturePlan {
+    const { steps: cues } = this.player;
+    if (cues !== this.planOnStage.cues) this.planOnStage = { ...this.planOnStage, cues };
+    return this.planOnStage;
   }
 
   readonly state = (): LectureState => this.current;
@@ -181,11 +188,14 @@ export class LectureSession {
   private addressNow(role = this.address.role): string {
     const { index, goal } = this.current.place;
     // A reload does not go on with a rewind.
-    const rewound = goal !== null && goal < index ? this.plan.cues[goal] : null;
+    const rewound = goal !== null && goal < index ? this.player.written[goal] : null;
+    // Nor with what only a choice has brought on stage.
+    const written = this.player.written[index];
+    const unchosen = written.run === this.plan.cues[index].run ? null : written;
     return serializeLectureAddress({
       ...this.address,
       cue: (rewound ?? this.plan.cues[index]).id,
-      time: rewound?.time ?? this.store.time(),
+      time: (rewound ?? unchosen)?.time ?? this.store.time(),
       now: this.isImprovised() ? this.runs.textOf(this.store.getState().session.run) : null,
       channel: this.channel,
       role,
@@ -369,6 +379,9 @@ export class LectureSession {
   readonly divert = (detour: (() => boolean) | null) => {
     this.detour = detour;
   };
+
+  /** Plays an option of the turn on the slide. */
+  readonly choose = (option: number) => this.step(() => this.player.choose(option));
 
   /** Adds the hands that were counted for a question. */
   readonly count = (question: string, tally: PollTally) => {

@@ -1,6 +1,6 @@
 /** The overlays and the position of a lecture, with their validation for sync. */
 import { clamp, isRecord } from '../engine/utils';
-import type { StepPosition } from '../steps/step';
+import { parseStepPosition } from '../steps/step-position';
 import type { SyncValueParser } from './sync';
 import type { PollTally } from './sync/class-messages';
 
@@ -43,11 +43,7 @@ function readAll<Item>(value: unknown, most: number, read: (item: unknown) => It
 }
 
 export const LECTURE_SYNC_PARSERS: Readonly<Record<'place' | 'show' | 'ink' | 'laser' | 'timer', SyncValueParser>> = {
-  place: (value): StepPosition | undefined => {
-    if (!isRecord(value) || !isInteger(value.index, 0, 1000)) return undefined;
-    const { index, goal } = value;
-    return goal === null || isInteger(goal, 0, 1000) ? { index, goal } : undefined;
-  },
+  place: parseStepPosition,
   show: parseLectureOverlays,
   ink: (value): readonly PenStroke[] | undefined =>
     readAll(value, MAX_PEN_STROKES, (stroke) => readAll(stroke, MAX_STROKE_POINTS, readPoint)) ?? undefined,

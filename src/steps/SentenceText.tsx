@@ -1,14 +1,25 @@
-import { Fragment, type ReactNode } from 'react';
+import { type ComponentType, Fragment, type ReactNode } from 'react';
 import type { Sentence, SentenceSpan } from '../engine/scenario-text';
 
-/** A sentence of a scenario with its bold, italics, code and links. All else stays text. */
-export function SentenceText({ sentence, target }: { readonly sentence: Sentence; readonly target?: '_blank' }) {
-  // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence have no state, and no other identity.
-  return sentence.spans.map((span, i) => <Fragment key={i}>{marked(span, target)}</Fragment>);
+interface SentenceTextProps {
+  readonly sentence: Sentence;
+  readonly target?: '_blank';
+  /** Writes what is in bold, for a page that explains its terms. */
+  readonly Term?: ComponentType<{ readonly children: string }>;
 }
 
-function marked({ text, bold, italic, code, href }: SentenceSpan, target?: string): ReactNode {
+/** A sentence of a scenario with its bold, italics, code and links. All else stays text. */
+export function SentenceText({ sentence, ...how }: SentenceTextProps) {
+  // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence have no state, and no other identity.
+  return sentence.spans.map((span, i) => <Fragment key={i}>{marked(span, how)}</Fragment>);
+}
+
+function marked(
+  { text, bold, italic, code, href }: SentenceSpan,
+  { target, Term }: Omit<SentenceTextProps, 'sentence'>,
+): ReactNode {
   let node: ReactNode = code ? <code translate="no">{text}</code> : text;
+  if (bold && Term && !code && href === undefined) node = <Term>{text}</Term>;
   if (italic) node = <em>{node}</em>;
   if (bold) node = <strong>{node}</strong>;
   if (href === undefined) return node;

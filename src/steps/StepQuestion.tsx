@@ -7,6 +7,7 @@ import { Button, Icon, UnstyledButton } from '../ui';
 import { SentenceText } from './SentenceText';
 import { rightChoicesOf, type Step, type Voice } from './step';
 import type { StepPlayer } from './step-player';
+import { isTurnAt } from './turns';
 
 interface QuestionOptionsProps {
   /** The question, for screen readers. */
@@ -21,14 +22,16 @@ interface QuestionOptionsProps {
   readonly isMultiple: boolean;
   /** Marks what is right. */
   readonly isRevealed: boolean;
+  /** Of a turn: the wrong options that have been played. */
+  readonly missed?: readonly number[];
   /** Null: the choice cannot be changed. */
   readonly onChoose: ((chosen: readonly number[]) => void) | null;
 }
 
-const SIGNS = { right: '✓', wrong: '✕', confirm: '✓', several: '☑ ☑', rightOption: '✓' };
+const SIGNS = { right: '✓', wrong: '✕', confirm: '✓', several: '☑ ☑', rightOption: '✓', wrongOption: '✕' };
 
 export function QuestionOptions(props: QuestionOptionsProps) {
-  const { label, voice, repeatsLabel = false, options, chosen, isMultiple, isRevealed, onChoose } = props;
+  const { label, voice, repeatsLabel = false, options, chosen, isMultiple, isRevealed, missed, onChoose } = props;
   const words = { ...useTexts(STEP_QUESTION_TEXTS), ...(voice?.isForeign && SIGNS), ...voice?.labels };
   const [draft, setDraft] = useState<readonly number[] | null>(null);
   const marked = (onChoose && draft) ?? chosen;
@@ -41,7 +44,7 @@ export function QuestionOptions(props: QuestionOptionsProps) {
     if (!isMultiple) confirm([i]);
     else setDraft(marked.includes(i) ? marked.filter((other) => other !== i) : [...marked, i].sort((a, b) => a - b));
   };
-  const isJudged = right.length > 0 && chosen.length > 0;
+  const isJudged = right.length > 0 && chosen.length > 0 && !missed?.length;
   return (
     <fieldset
       className={`step-question wrap${onChoose ? ' is-open' : ''}`}
@@ -50,12 +53,13 @@ export function QuestionOptions(props: QuestionOptionsProps) {
     >
       {repeatsLabel ? (
         <p>
+          {missed && onChoose && !voice?.isForeign ? <strong>{words.yourTurn} </strong> : null}
           <SentenceText sentence={label} target="_blank" />
         </p>
       ) : null}
       <div className="step-question__options">
         {options.map((option, i) => {
-          const isWrong = right.length > 0 && !option.correct && chosen.includes(i);
+          const isWrong = missed?.includes(i) || (right.length > 0 && !option.correct && chosen.includes(i));
           return (
             <UnstyledButton
               // biome-ignore lint/suspicious/noArrayIndexKey: two options may have the same words.
@@ -70,6 +74,7 @@ export function QuestionOptions(props: QuestionOptionsProps) {
                 <SentenceText sentence={option} />
               </span>
               {right.includes(i) ? <span className="unseen"> ({words.rightOption})</span> : null}
+              {missed?.includes(i) ? <span className="unseen"> ({words.wrongOption})</span> : null}
             </UnstyledButton>
           );
         })}
@@ -110,30 +115,39 @@ export function StepQuestion({ player, onAnswered, children }: StepQuestionProps
 }
 
 function useQuestion(player: StepPlayer, onAnswered?: () => void): (QuestionOptionsProps & { id: string }) | null {
-  const { index, goal } = useSyncExternalStore(player.subscribe, player.position, player.position);
+  const { index, goal, turn } = useSyncExternalStore(player.subscribe, player.position, player.position);
   const [choices, setChoices] = useState<ReadonlyMap<Step, readonly number[]>>(new Map());
   const { steps } = player;
   const asked = steps[index].question ? index : index - 1;
   const step = steps[asked];
   if (!step?.question || (goal !== null && goal > asked + 1)) return null;
   const { sentence = step.sentence, options } = step.question;
-  const chosen = choices.get(step) ?? [];
+  const isTurn = isTurnAt(steps, asked);
+  const { tried = [], detour = null } = turn?.index === asked ? turn : {};
   const isLeft = (goal ?? index) !== asked;
+  const played = tried.slice(-1).filter((option) => isLeft && (option === detour || options[option]?.correct));
+  const chosen = isTurn ? played : (choices.get(step) ?? []);
   const isAside = sentence !== step.sentence;
   if (isAside && isLeft && (chosen.length === 0 || (goal ?? index) < asked)) return null;
   const following = steps[asked + 1];
   const runDecides = following !== undefined && !following.question;
-  const isRevealed = runDecides ? index > asked : chosen.length > 0;
+  const isRevealed = runDecides ? index > asked && (isLeft || !isTurn) : chosen.length > 0;
+  // A choice is judged when it has been played.
+  const wrongOnes = tried.filter(
+    (option) => !options[option]?.correct && (option !== detour || goal === null || !isLeft),
+  );
   const choose = (choice: readonly number[]) => {
     setChoices(new Map(choices).set(step, choice));
-    if (runDecides) player.next();
+    if (isTurn) player.choose(choice[0]);
+    else if (runDecides) player.next();
     onAnswered?.();
   };
   return {
     id: step.id,
     options,
     chosen,
-    isRevealed,
+    isRevealed: isRevealed && detour === null,
+    missed: isTurn ? wrongOnes : undefined,
     label: sentence,
     voice: step.voice,
     repeatsLabel: isAside || isLeft,

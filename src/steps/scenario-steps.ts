@@ -4,7 +4,7 @@ import { subjectOfStep } from '../engine/scenario-text/step-subject';
 import type { Run } from '../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
-import { plainSentence, SILENCE, type Step, type StepPair, type StepPicture, type StepTurn } from './step';
+import { plainSentence, SILENCE, type Step, type StepPicture, type StepTurn } from './step';
 
 export interface TextStep extends Step {
   readonly run: Run;
@@ -79,15 +79,13 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
   const turnOf = (scene: CompiledScenario, i: number, number: number): StepTurn | undefined => {
     const { turn } = scene.steps[i];
     if (turn === undefined) return undefined;
-    const pairIn = (other: CompiledScenario, at: number, own?: typeof turn): StepPair => [
-      stepOf(other, at, number, own),
-      stepOf(other, at + 1, number + 1, own),
-    ];
-    const following = lesson.scenes[lesson.scenes.indexOf(scene) + 1];
-    const hasSecondCase = following?.isSecondCase && scene.steps.findLastIndex((step) => step.turn) === i;
+    const place = lesson.scenes.indexOf(scene);
+    const [before, following] = [lesson.scenes[place - 1], lesson.scenes[place + 1]];
+    const hasSecondCase = following?.isSecondCase && lastTurnIn(scene) === i;
     return {
-      detours: Object.fromEntries(turn.detours.map((detour) => [detour.option, pairIn(detour, i, turn)])),
-      secondCase: hasSecondCase ? pairIn(following, 0) : undefined,
+      detours: Object.fromEntries(turn.detours.map((one) => [one.option, stepOf(one, i + 1, number + 1, turn)])),
+      secondCase: hasSecondCase ? [stepOf(following, 0, number), stepOf(following, 1, number + 1)] : undefined,
+      goesOn: scene.isSecondCase && lastTurnIn(before) + 2 < before.steps.length,
     };
   };
   const told = scenes.flatMap((scene, place) => {
@@ -110,6 +108,8 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
   });
   return withoutSkipped(told);
 }
+
+const lastTurnIn = ({ steps }: CompiledScenario): number => steps.findLastIndex(({ turn }) => turn);
 
 /** The next step begins the part in place of a skipped one, and nothing asks what only a skipped one answers. */
 function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {

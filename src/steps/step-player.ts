@@ -2,10 +2,23 @@
 import { MILLISECOND } from '../engine/sim';
 import { clamp } from '../engine/utils';
 import { elapsedAt, type Move, planCut, planMove, planRewind, sampleMove } from './move';
-import { type Step, type StepPlayback, type StepPosition, type StepProgress, stepIndexAt, toldStepIndex } from './step';
+import {
+  type Step,
+  type StepPlayback,
+  type StepPosition,
+  type StepProgress,
+  stepIndexAt,
+  type TurnState,
+  toldStepIndex,
+} from './step';
+import { isSameTurn } from './step-position';
+import { isTurnAt, sequelOf, stepsInTurn, turnAfterChoice } from './turns';
 
 export interface StepPlayer<S extends Step = Step> {
+  /** In a turn, two of them change with what the reader chooses. */
   readonly steps: readonly S[];
+  /** The steps as they were given. */
+  readonly written: readonly S[];
   position(): StepPosition;
   /** Called when the position is set. `isOwn`: it was not set by `follow` or `mirror`. */
   subscribe(listener: (isOwn: boolean) => void): () => void;
@@ -16,6 +29,8 @@ export interface StepPlayer<S extends Step = Step> {
   };
   /** Plays to the next step. A move to a later step is finished first, so two presses are two steps. Returns false at the end. */
   next(): boolean;
+  /** Plays an option of the turn that is asked. Next plays the right one, or takes a wrong one back. */
+  choose(option: number): void;
   /** Ends a move at the later of its two steps. */
   finish(): void;
   /** Rewinds to the previous step. A move to an earlier step is finished first. Returns false at the start. */
@@ -56,7 +71,9 @@ export function createStepPlayer<S extends Step>(
   firstTold: readonly S[],
   { first = 0, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
 ): StepPlayer<S> {
-  let steps = firstTold;
+  let written = firstTold;
+  let turn: TurnState | undefined;
+  let steps = written;
   const onPosition = new Set<(isOwn: boolean) => void>();
   const onProgress = new Set<() => void>();
   if (first !== null) playback.show(steps[first]);
@@ -68,8 +85,12 @@ export function createStepPlayer<S extends Step>(
   let stopAnimation = () => {};
   let withdrawCourse = () => {};
 
-  const set = (next: StepPosition, isOwn = true) => {
-    position = next;
+  const setTurn = (next: TurnState | undefined) => {
+    if (!isSameTurn(next, turn)) steps = stepsInTurn(written, next);
+    turn = next;
+  };
+  const set = ({ index, goal }: StepPosition, isOwn = true) => {
+    position = { index, goal, ...(turn && { turn }) };
     for (const listener of onPosition) listener(isOwn);
   };
   const publish = (time = playback.time()) => {
@@ -166,6 +187,27 @@ export function createStepPlayer<S extends Step>(
   const finish = () => {
     if (position.goal !== null) arrive(Math.max(position.index, position.goal));
   };
+  const cutTo = (index: number, next?: TurnState) => {
+    const from = steps[position.index];
+    setTurn(next);
+    arrive(index, from === steps[index] ? null : planCut(from, steps[index]));
+  };
+  /** At a question, the runs of all options look alike. */
+  const switchRun = (next: TurnState) => {
+    setTurn(next);
+    arrive(position.index);
+  };
+  const leaveDetour = () => {
+    if (turn?.index === position.index && turn.detour !== null) switchRun({ ...turn, detour: null });
+  };
+  /** Returns whether the turn had more to show. */
+  const goOnInTurn = () => {
+    const sequel = sequelOf(steps, position);
+    if (turn === undefined || sequel === null) return false;
+    if (sequel === 'takeBack') go(turn.index, planRewind);
+    else cutTo(turn.index + (sequel === 'recap' ? 1 : 0), { ...turn, stage: sequel, tried: [], isMissed: false });
+    return true;
+  };
   const stopListening = playback.subscribeTime(look);
   const within = (index: number) => clamp(index, 0, steps.length - 1);
   const limited = ({ index, goal }: StepPosition) => ({
@@ -177,12 +219,17 @@ export function createStepPlayer<S extends Step>(
     get steps() {
       return steps;
     },
+    get written() {
+      return written;
+    },
     retell: (next) => {
-      if (next === steps) return;
+      if (next === written) return;
+      const before = steps;
+      written = next;
+      steps = stepsInTurn(written, turn);
       const told = toldStepIndex(position);
       // A lesson in another language writes other words.
-      const changesRun = playback.isOnStage(steps[told].run) && next[told]?.run !== steps[told].run;
-      steps = next;
+      const changesRun = playback.isOnStage(before[told].run) && steps[told]?.run !== before[told].run;
       if (changesRun || move !== null) arrive(within(told));
       else set(limited(position), false);
     },
@@ -193,31 +240,42 @@ export function createStepPlayer<S extends Step>(
     next: () => {
       const { index, goal } = position;
       finish();
-      if (goal !== null && goal < index) return true;
+      if ((goal !== null && goal < index) || goOnInTurn()) return true;
+      if (turn !== undefined && position.index < turn.index) setTurn(undefined);
+      leaveDetour();
       const to = position.index + (side() < 0 ? 0 : 1);
       if (to < steps.length) go(to, planMove);
       return to < steps.length || goal !== null;
+    },
+    choose: (option) => {
+      if (position.goal !== null || !isTurnAt(steps, position.index)) return;
+      switchRun(turnAfterChoice(steps, position, option));
+      go(position.index + 1, planMove);
     },
     back: () => {
       const { index, goal } = position;
       if (goal !== null) arrive(Math.min(index, goal));
       if (goal !== null && goal > index) return true;
+      leaveDetour();
       const to = position.index - (side() > 0 ? 0 : 1);
       if (to >= 0) go(to, planRewind);
       return to >= 0 || goal !== null;
     },
     again: () => {
+      leaveDetour();
       const index = toldStepIndex(position);
       arrive(Math.max(0, index - 1));
       if (index > 0) go(index, planMove);
     },
-    goTo: (index) => arrive(index, index === position.index ? null : planCut(steps[position.index], steps[index])),
+    goTo: (index) => cutTo(index),
     follow: (sent) => {
       const next = limited(sent);
       const { index, goal } = position;
+      const from = steps[index];
+      setTurn(sent.turn);
       if (next.goal === null) {
         if (next.index === goal) enter(move, move?.arrival);
-        else if (next.index !== index) enter(planCut(steps[index], steps[next.index]));
+        else if (next.index !== index) enter(planCut(from, steps[next.index]));
         else if (goal !== null) enter(null);
       } else if (next.goal !== goal) {
         position = next;
@@ -229,6 +287,7 @@ export function createStepPlayer<S extends Step>(
     },
     mirror: (sent) => {
       enter(null);
+      setTurn(sent.turn);
       set(limited(sent), false);
     },
     look,

@@ -25,15 +25,29 @@ export interface StepQuestion {
   readonly turn?: StepTurn;
 }
 
-/** A question, and what comes of one of its options. They share a run. */
-export type StepPair = readonly [question: Step, outcome: Step];
+export type StepPair = readonly [question: Step, answer: Step];
 
 /** What a player can show in place of a question and its answer. */
 export interface StepTurn {
-  /** By the index of a wrong option. */
-  readonly detours: Readonly<Record<number, StepPair>>;
+  /** What comes of each wrong option, by its index. Up to the question, its run is that of the question. */
+  readonly detours: Readonly<Record<number, Step>>;
   /** For a reader who has missed. */
   readonly secondCase?: StepPair;
+  /** Of a second case: the scene of the first one has more steps. */
+  readonly goesOn?: boolean;
+}
+
+/** What a reader has done in a turn. */
+export interface TurnState {
+  /** Of the step that asks. */
+  readonly index: number;
+  readonly stage: 'first' | 'second' | 'recap';
+  /** The options of this case that were chosen, the latest last. */
+  readonly tried: readonly number[];
+  /** One of them was wrong. */
+  readonly isMissed: boolean;
+  /** The wrong option that is on stage. */
+  readonly detour: number | null;
 }
 
 /** The language of a lesson, and its author's words for ours. */
@@ -123,6 +137,8 @@ export interface StepPosition {
   readonly index: number;
   /** The step that is being played to; null if there is none. */
   readonly goal: number | null;
+  /** The latest turn in which something was chosen. */
+  readonly turn?: TurnState;
 }
 
 /** The step whose sentence stands: that of a move comes first. */

@@ -13,6 +13,7 @@ import { LECTURE_SYNC_PARSERS } from '../../lecture/overlay-state';
 import { loadKeyMomentCues } from '../../lecture/plan/auto-captions';
 import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../lecture/sync';
 import type { StepPosition } from '../../steps/step';
+import { isSamePosition } from '../../steps/step-position';
 import { StoreProvider, UI_COMMAND_REGISTRY } from '../../store';
 import { EmbeddedLecture, type EmbeddedLectureRequest, prepareEmbeddedLecture } from './EmbeddedLecture';
 import type { EmbedModel } from './embed-state-types';
@@ -143,15 +144,12 @@ function tellsStory(embed: EmbedModel, { plan: { cues } }: LectureSession): bool
 function keepInStep(embed: EmbedModel, session: LectureSession): () => void {
   const { player } = embed.state();
   if (player === null) return () => undefined;
-  const isSame = () => {
-    const { index, goal } = session.state().place;
-    return player.position().index === index && player.position().goal === goal;
-  };
+  const isSame = () => isSamePosition(player.position(), session.state().place);
   const lead = () => {
     if (!isSame()) player.mirror(session.state().place);
   };
   const { index, goal } = player.position();
-  if (goal !== null && index === session.state().place.index) session.follow({ index, goal });
+  if (goal !== null && index === session.state().place.index) session.follow(player.position());
   else lead();
   const unsubscribes = [
     session.subscribe(lead),
@@ -185,7 +183,7 @@ async function requestOf(
   const isStory = story !== null && player !== null && embed.isUntouched();
   const end = seekBarEndTime(run, embed.isUntouched() ? content.until : null, trace.horizon);
   return {
-    story: isStory ? { ...story, steps: player.steps } : null,
+    story: isStory ? { ...story, steps: player.written } : null,
     cue: story !== null && player !== null ? player.steps[player.position().index].id : null,
     title: document.title,
     moments: await loadKeyMomentCues(run, keyMomentsUntil(trace, end), [content.time, end], language),
@@ -234,9 +232,7 @@ function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: bo
     isTaking = true;
     const state = session.state();
     const place = sync.value('place') as StepPosition | undefined;
-    if (place !== undefined && (place.index !== state.place.index || place.goal !== state.place.goal)) {
-      session.follow({ index: place.index, goal: place.goal });
-    }
+    if (place !== undefined && !isSamePosition(place, state.place)) session.follow(place);
     const other = OVERLAYS.filter((part) => sync.value(part) !== undefined && sync.value(part) !== state[part]);
     if (other.length > 0) session.applyOverlays(Object.fromEntries(other.map((part) => [part, sync.value(part)])));
     isTaking = false;

@@ -7,6 +7,7 @@ import { StepProgress } from '../../steps/StepProgress';
 import { StepQuestion } from '../../steps/StepQuestion';
 import { toldStepIndex } from '../../steps/step';
 import { pressNext, type StepPlayer } from '../../steps/step-player';
+import { sequelOf } from '../../steps/turns';
 import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 
 interface ReaderControlsProps {
@@ -28,10 +29,15 @@ export const useToldIndex = (player: StepPlayer): number =>
 export function ReaderControls({ player, autoplay, end, children }: ReaderControlsProps) {
   const { story } = useTexts().pages;
   const texts = useTexts(TOUR_TEXTS);
-  const index = useToldIndex(player);
+  const position = useSyncExternalStore(player.subscribe, player.position);
+  const index = toldStepIndex(position);
   const { next, voice } = player.steps[index];
   const labels = { next: story.next, back: story.back, ...voice?.labels };
-  const isLast = index + 1 === player.steps.length;
+  const sequel = sequelOf(player.steps, position);
+  const isLast = index + 1 === player.steps.length && sequel === null;
+  const inTurn = voice?.isForeign
+    ? { takeBack: `↶ ${labels.back}`, second: labels.next, recap: labels.next }
+    : { takeBack: texts.takeBack, second: texts.secondCase, recap: labels.next };
   const skip = voice?.isForeign ? labels.next : texts.skip;
   return (
     <div className="reader__bar" lang={voice?.language}>
@@ -60,7 +66,7 @@ export function ReaderControls({ player, autoplay, end, children }: ReaderContro
                 className="controls__next"
                 onClick={() => pressNext(player) || end.go()}
               >
-                {isLast ? end.label : isOpen ? skip : (next ?? labels.next)}
+                {isLast ? end.label : isOpen ? skip : sequel ? inTurn[sequel] : (next ?? labels.next)}
               </Button>
             )}
           </StepQuestion>

@@ -1,5 +1,16 @@
 import { type ChapterCueRef, chapterCueRef } from './faq-types';
 
+/** A question is about each of these, so a search leads to its answer, which says more. */
+export const TERMS_WITH_QUESTION: Readonly<Record<string, ChapterCueRef>> = {
+  'state-machine-safety': chapterCueRef('earlier-terms', 'off-broken'),
+  'log-matching': chapterCueRef('consistency-check', 'matching'),
+  'leader-append-only': chapterCueRef('repairing-logs', 'met'),
+  'leader-completeness': chapterCueRef('election-restriction', 'wins'),
+  'election-safety': chapterCueRef('terms-and-roles', 'leader'),
+  'figure-8': chapterCueRef('earlier-terms', 'a'),
+  consensus: chapterCueRef('replicated-state', 'plums'),
+};
+
 /** The glossary: each term with the cue that illustrates it. Its definition is in i18n, under the same id. */
 export const GLOSSARY_TERMS: Readonly<Record<string, ChapterCueRef>> = {
   'commit-index': chapterCueRef('log-replication', 'tell'),
@@ -22,6 +33,16 @@ export const GLOSSARY_TERMS: Readonly<Record<string, ChapterCueRef>> = {
   'serial-number': chapterCueRef('leader-crashes', 'some-once'),
   'no-op': chapterCueRef('leader-election', 'announce'),
   linearizable: chapterCueRef('reads', 'off-broken'),
+  'election-restriction': chapterCueRef('election-restriction', 'asks'),
+  'up-to-date': chapterCueRef('election-restriction', 'compare'),
+  'own-term': chapterCueRef('earlier-terms', 'c-held'),
+  conflict: chapterCueRef('repairing-logs', 'e'),
+  'stale-read': chapterCueRef('reads', 'stale'),
+  'broadcast-time': chapterCueRef('election-timeouts', 'matched'),
+  configuration: chapterCueRef('members', 'jump-entry'),
+  partition: chapterCueRef('partition', 'cut'),
+  index: chapterCueRef('log-replication', 'append'),
+  ...TERMS_WITH_QUESTION,
   'multi-raft': chapterCueRef('many-groups', 'split'),
   lease: chapterCueRef('reads', 'lease'),
   learner: chapterCueRef('members', 'one-learn'),

@@ -140,7 +140,8 @@ const factsOf = ({ run, time }: Step) => factsAt(run as Run, time);
 /** The question and the outcome of each option. */
 function optionsOf([asking, answer]: StepPair) {
   const { options = [], turn } = asking.question ?? {};
-  return options.map(({ correct }, i) => ({ correct, pair: turn?.detours[i] ?? ([asking, answer] as const) }));
+  const pairWith = (outcome: Step) => [{ ...asking, run: outcome.run }, outcome];
+  return options.map(({ correct }, i) => ({ correct, pair: pairWith(turn?.detours[i] ?? answer) }));
 }
 
 function casesIn(steps: readonly Step[]) {
@@ -168,7 +169,7 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
     for (const one of cases) {
       for (const { correct, pair } of optionsOf(one)) {
         const [before, after] = pair.map(factsOf);
-        expect([pair[0].time, before]).toEqual([one[0].time, factsOf(one[0])]);
+        expect(before).toEqual(factsOf(one[0]));
         if (correct) expect(after.broken).toBe('');
         for (const { sentence } of pair) {
           expect(sentence.text.split(' ').length, sentence.text).toBeLessThanOrEqual(15);

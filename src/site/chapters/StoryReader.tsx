@@ -3,6 +3,7 @@ import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyn
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_COMPARISONS } from '../../learn/chapter/lazy-pictures';
 import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
+import { saveTurn } from '../../learn/progress/missed-turns';
 import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../learn/progress/reading-progress';
 import { LessonScene } from '../../learn/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../learn/reader/ReaderControls';
@@ -33,7 +34,8 @@ import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
-import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource } from './chapter-parts';
+import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
+import { MissedTurns } from './MissedTurns';
 import { StoryHeader } from './StoryHeader';
 
 interface StoryReaderProps {
@@ -91,6 +93,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   );
   const swipes = useCallback((element: HTMLElement) => listenToSwipes(element, keys), [keys]);
   useChapterKeys(keys);
+  useSavedTurns(story, player);
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
   const tour = TOURS.find(({ id }) => id === story.id);
@@ -125,7 +128,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
           word={word}
           onWord={onWord}
           picture={isChapter ? <ChapterPicture player={player} onOpen={takeOver} /> : undefined}
-          Words={isChapter ? ChapterWords : undefined}
+          Words={isChapter ? ChapterWords : step.voice?.isForeign ? undefined : TourWords}
         >
           {isChapter && isLost && index === 0 && <p role="status">{pages.story.noCue}</p>}
           {isChapter && <ChapterTask id={link.chapter} step={step} isLast={isLast} />}
@@ -133,6 +136,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
           {isLookedUp && <LazyNextStepLink className="button" />}
           {tour !== undefined && isLast && (
             <>
+              <MissedTurns story={story} />
               <Button onClick={() => takeOver()}>{texts.breakIt}</Button>
               {tour.offersSummary && (
                 <a className="button" href={summaryAddress()}>
@@ -158,12 +162,21 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
 const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
   steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
 
-function usePositionInAddress({ chapter, run }: ChapterLink, player: StepPlayer, wanted: number) {
+/** Only the first choice of a turn counts. */
+function useSavedTurns({ id }: Story, player: StepPlayer): void {
+  const { turn } = useSyncExternalStore(player.subscribe, player.position);
+  useEffect(() => {
+    if (id !== null && turn?.stage === 'first') saveTurn(id, player.steps[turn.index].id, turn.isMissed);
+  }, [id, player, turn]);
+}
+
+function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: number) {
+  const { chapter, run } = link;
   const position = useSyncExternalStore(player.subscribe, player.position);
-  // The address was edited, or the user went back in the history.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a link may lead to the same step once more.
   useEffect(() => {
     if (wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
-  }, [wanted, player]);
+  }, [link, wanted, player]);
   useEffect(() => {
     const { id: cue } = player.steps[position.index];
     if (run === undefined) saveReadingStep(chapter, { cue, step: position.index + 1 });

@@ -4,6 +4,7 @@ import type { Sentence } from '../../engine/scenario-text';
 import { useTexts } from '../../i18n';
 import { ChapterFigures } from '../../learn/chapter/ChapterFigures';
 import { findChapter, type SideBySideRun } from '../../lessons/chapters';
+import { SentenceText } from '../../steps/SentenceText';
 import { type Step, showsStage } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { type StageSelection, useAppStore } from '../../store';
@@ -15,7 +16,7 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../views/raft/useRaftGroups';
 import { PaperCitation } from '../../views/why/PaperCitation';
-import { useGlossaryTerms } from '../shell/glossary/GlossaryText';
+import { GlossaryText, useGlossaryTerms } from '../shell/glossary/GlossaryText';
 
 const ClientWaitLanes = lazyComponent(
   async () => (await import('./ClientWaitLanes')).ClientWaitLanes,
@@ -75,6 +76,11 @@ export function ChapterWords({ sentence: { text } }: { readonly sentence: Senten
     </Fragment>
   ));
 }
+
+/** In a tour, only the terms in bold open their line. */
+export const TourWords = ({ sentence }: { readonly sentence: Sentence }) => (
+  <SentenceText sentence={sentence} target="_blank" Term={GlossaryText} />
+);
 
 function ServerName({ id }: { readonly id: number }) {
   const store = useAppStore();

@@ -16,6 +16,8 @@ import {
   syncStoreAcrossWindows,
   type WindowSync,
 } from '../../../lecture/sync';
+import type { StepPosition } from '../../../steps/step';
+import { parseStepPosition } from '../../../steps/step-position';
 import { filterHostMessages, refuseHostCommands } from '../../protocol/host-message-filter';
 import type { HostMessageQueue } from '../../protocol/host-message-queue';
 import { detectSpeakerWindow } from '../../slides/speaker-window';
@@ -184,23 +186,15 @@ function watchLecture(embed: EmbedModel, sync: WindowSync): () => void {
 
 // The position of synced embeds in their chapter.
 
-interface SyncedPosition {
+interface SyncedPosition extends StepPosition {
   /** The id of the chapter; empty for the bookmarks of a run. */
   readonly story: string;
-  readonly index: number;
-  readonly goal: number | null;
 }
 
-const STOPS_MOST = 1000;
-
-const isCueIndex = (value: unknown): value is number =>
-  Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) < STOPS_MOST;
-
 export const parseSyncedPosition: SyncValueParser = (value): SyncedPosition | undefined => {
-  if (!isRecord(value)) return undefined;
-  const { story, index, goal } = value;
-  if (typeof story !== 'string' || story.length > 100 || !isCueIndex(index)) return undefined;
-  return goal === null || isCueIndex(goal) ? { story, index, goal } : undefined;
+  const story = isRecord(value) ? value.story : undefined;
+  const position = parseStepPosition(value);
+  return position && typeof story === 'string' && story.length <= 100 ? { story, ...position } : undefined;
 };
 
 /** Syncs the position in the chapter. Positions in another chapter are ignored. */
@@ -232,11 +226,11 @@ function watchPlace(embed: EmbedModel, sync: WindowSync) {
   return {
     shown,
     quietly,
-    follow: ({ story, index, goal }: SyncedPosition) => {
+    follow: ({ story, index, goal, turn }: SyncedPosition) => {
       const { player, content } = embed.state();
       const last = (player?.steps.length ?? 0) - 1;
       if (player === null || (content.story?.id ?? '') !== story || index > last || (goal ?? 0) > last) return;
-      quietly(() => player.follow({ index, goal }));
+      quietly(() => player.follow({ index, goal, turn }));
     },
     end: () => {
       stop();

@@ -77,7 +77,7 @@ export const glossaryTexts = {
   },
   'election-timeout': {
     name: 'Election timeout',
-    forms: ['election timeout'],
+    forms: ['election timeout', 'timer'],
     says: 'How long a follower waits for its leader before it becomes a candidate itself. It is random.',
   },
   'state-machine': {
@@ -99,6 +99,86 @@ export const glossaryTexts = {
     name: 'Linearizable',
     forms: ['linearizable', 'linearizability'],
     says: 'As if one server did each operation at one instant, between its request and its answer.',
+  },
+  'state-machine-safety': {
+    name: 'State Machine Safety',
+    forms: ['State Machine Safety'],
+    says: 'No two servers ever apply different entries at the same index.',
+  },
+  'log-matching': {
+    name: 'Log Matching',
+    forms: ['Log Matching'],
+    says: 'If two logs have an entry with the same index and term, they are equal up to there.',
+  },
+  'leader-append-only': {
+    name: 'Leader Append-Only',
+    forms: ['Leader Append-Only'],
+    says: 'While it leads, a server never deletes or changes an entry of its own log.',
+  },
+  'leader-completeness': {
+    name: 'Leader Completeness',
+    forms: ['Leader Completeness'],
+    says: 'An entry that is committed in some term is in the log of every leader of a later term.',
+  },
+  'election-safety': {
+    name: 'Election Safety',
+    forms: ['Election Safety'],
+    says: 'A term has at most one leader.',
+  },
+  'election-restriction': {
+    name: 'Election restriction',
+    forms: ['election restriction'],
+    says: 'A server votes only for a candidate whose log is at least as up-to-date as its own.',
+  },
+  'up-to-date': {
+    name: 'Up-to-date',
+    forms: ['up-to-date', 'up to date', 'last entries’ terms'],
+    says: 'Of two logs, the one whose last entry has the later term is more up-to-date. With equal last terms, it is the longer one.',
+  },
+  'own-term': {
+    name: 'Own term',
+    forms: ['own term'],
+    says: 'The term in which a leader took an entry. Only in that term do its copies count; later, it commits with a newer entry.',
+  },
+  'figure-8': {
+    name: 'Figure 8',
+    forms: ['Figure 8'],
+    says: 'The paper’s example of an entry that is on a majority, and is overwritten all the same.',
+  },
+  conflict: {
+    name: 'Conflict',
+    forms: ['conflict'],
+    says: 'A follower’s entry with the same index as the leader’s, but another term. It is deleted, with all after it.',
+  },
+  'stale-read': {
+    name: 'Stale read',
+    forms: ['stale read'],
+    says: 'An answer that misses a write which was done before the read began.',
+  },
+  'broadcast-time': {
+    name: 'Broadcast time',
+    forms: ['broadcast time'],
+    says: 'How long it takes to send a message to all servers, and to get their answers.',
+  },
+  configuration: {
+    name: 'Configuration',
+    forms: ['configuration'],
+    says: 'The list of the servers whose votes and copies count. It is an entry of the log.',
+  },
+  partition: {
+    name: 'Partition',
+    forms: ['partition'],
+    says: 'The network splits, and servers on one side cannot hear those on the other.',
+  },
+  consensus: {
+    name: 'Consensus',
+    forms: ['consensus'],
+    says: 'Several servers agree on the same things in the same order, although some of them fail.',
+  },
+  index: {
+    name: 'Index',
+    forms: ['index'],
+    says: 'The place of an entry in the log, counted from 1.',
   },
   'multi-raft': {
     name: 'Multi-Raft',

@@ -12,6 +12,11 @@ export const tourTexts = {
   makeItYours: 'Make it yours',
   chapter: (title: string) => `More on this: ${title}`,
   startAgain: 'Start again',
+  backTo: (title: string) => `Back to “${title}”`,
+  takeBack: 'Take it back',
+  secondCase: 'Try another case',
+  missedTurns: (count: number): string =>
+    count === 1 ? 'You missed a turn. Try it again:' : 'You missed these turns. Try them again:',
   backToStory: 'Back to the story',
   present: 'Present',
   handout: 'Handout',

@@ -56,6 +56,7 @@ export const classPollTexts = {
   },
   ask: 'Ask the class',
   hands: 'Count hands',
+  play: (choice: string) => `Play ${choice}`,
   answered: (count: number, phones: number): string => `${formatNumber(count)} of ${formatNumber(phones)} answered`,
   show: 'Show the answers',
   again: 'Vote again',

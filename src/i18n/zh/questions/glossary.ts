@@ -78,7 +78,7 @@ export const glossaryTexts: typeof en = {
   },
   'election-timeout': {
     name: '选举超时',
-    forms: ['选举超时'],
+    forms: ['选举超时', '定时器'],
     says: '跟随者等待领导者的最长时间，超过就自己参选。这个时间是随机的。',
   },
   'state-machine': {
@@ -100,6 +100,86 @@ export const glossaryTexts: typeof en = {
     name: '线性一致性',
     forms: ['线性一致性', '线性一致'],
     says: '就像只有一个节点，每个操作都在请求与回复之间的某一瞬间完成。',
+  },
+  'state-machine-safety': {
+    name: '状态机安全性',
+    forms: ['状态机安全性'],
+    says: '任何两个节点，都不会在同一索引上应用不同的条目。',
+  },
+  'log-matching': {
+    name: '日志匹配',
+    forms: ['日志匹配'],
+    says: '两份日志只要有一个条目的索引和任期都相同，到此为止就完全一样。',
+  },
+  'leader-append-only': {
+    name: '领导者只追加',
+    forms: ['领导者只追加'],
+    says: '节点当领导者期间，从不删除或修改自己日志里的条目。',
+  },
+  'leader-completeness': {
+    name: '领导者完整性',
+    forms: ['领导者完整性'],
+    says: '在某个任期提交的条目，以后各任期的领导者都有。',
+  },
+  'election-safety': {
+    name: '选举安全性',
+    forms: ['选举安全性'],
+    says: '一个任期最多只有一个领导者。',
+  },
+  'election-restriction': {
+    name: '选举限制',
+    forms: ['选举限制'],
+    says: '节点只投给日志至少和自己一样新的候选人。',
+  },
+  'up-to-date': {
+    name: '日志的新旧',
+    forms: ['至少一样新', '末尾条目的任期'],
+    says: '两份日志，末尾条目任期大的较新；末尾任期相同，则长的较新。',
+  },
+  'own-term': {
+    name: '本任期',
+    forms: ['本任期', '写入它的那个任期'],
+    says: '领导者收下某个条目时的任期。只有在这个任期，副本过半才算提交；过后只能随后来的条目一起提交。',
+  },
+  'figure-8': {
+    name: '图 8',
+    forms: ['图 8'],
+    says: '论文里的例子：条目已在多数派上，却仍被覆盖。',
+  },
+  conflict: {
+    name: '冲突',
+    forms: ['冲突'],
+    says: '跟随者的条目与领导者的索引相同、任期不同。它和后面的条目都要删掉。',
+  },
+  'stale-read': {
+    name: '陈旧读',
+    forms: ['陈旧读'],
+    says: '读到的结果，漏掉了读取开始前就已完成的写入。',
+  },
+  'broadcast-time': {
+    name: '广播时间',
+    forms: ['广播时间'],
+    says: '向所有节点发出消息，再收到回复所需的时间。',
+  },
+  configuration: {
+    name: '配置',
+    forms: ['配置'],
+    says: '选票和副本都算数的节点名单。它本身也是日志里的一个条目。',
+  },
+  partition: {
+    name: '网络分区',
+    forms: ['网络分区'],
+    says: '网络断开，一边的节点听不到另一边。',
+  },
+  consensus: {
+    name: '共识',
+    forms: ['共识'],
+    says: '即使有节点出故障，多个节点仍对同样的内容和顺序达成一致。',
+  },
+  index: {
+    name: '索引',
+    forms: ['索引'],
+    says: '条目在日志里的位置，从 1 数起。',
   },
   'multi-raft': {
     name: 'Multi-Raft',

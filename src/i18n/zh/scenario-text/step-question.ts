@@ -4,6 +4,8 @@ export const stepQuestionTexts: typeof english = {
   several: '正确答案不止一个。',
   confirm: '就选这些',
   rightOption: '正确答案',
+  wrongOption: '错误',
+  yourTurn: '轮到你了：',
   answerIs: (options) => `正确答案：${options.join('；')}`,
   start: '集群一开始的样子。',
   right: '答对了。',

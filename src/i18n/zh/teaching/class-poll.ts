@@ -48,6 +48,7 @@ export const classPollTexts: typeof en = {
   },
   ask: '向全班提问',
   hands: '数举手',
+  play: (choice: string) => `演示 ${choice}`,
   answered: (count, phones) => `${formatNumber(phones)} 人中已有 ${formatNumber(count)} 人作答`,
   show: '显示结果',
   again: '再投一次',

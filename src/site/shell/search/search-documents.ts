@@ -19,7 +19,7 @@ import { GLOSSARY_TEXTS, loadFaqTexts } from '../../../i18n/faq-text-loaders';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { LEVEL_IDS } from '../../../lessons/levels/level-ids';
 import { FAQ_TOPICS } from '../../../lessons/questions';
-import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
+import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../lessons/questions/glossary';
 import { SUMMARY_PARTS, type SummaryPartId } from '../../../lessons/summary/summary-lines';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
@@ -131,9 +131,9 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     also: readonly string[] = [],
   ) => ({ kind, id, address, title, text, names: also });
   return [
-    ...Object.entries(terms).map(([id, { name, forms, says }]) =>
-      made('term', id, chapterAddress(GLOSSARY_TERMS[id]), name, says, forms),
-    ),
+    ...Object.entries(terms)
+      .filter(([id]) => !(id in TERMS_WITH_QUESTION))
+      .map(([id, { name, forms, says }]) => made('term', id, chapterAddress(GLOSSARY_TERMS[id]), name, says, forms)),
     ...Object.entries(questions).map(([id, { ask, answer, also }]) =>
       made('question', id, `#question=${id}`, ask, answer, also.split(', ')),
     ),

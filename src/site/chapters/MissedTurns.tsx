@@ -1,0 +1,33 @@
+import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { STORY_CACHE } from '../../learn/chapter/load-story';
+import { missedTurnsOf } from '../../learn/progress/missed-turns';
+import { partsOf } from '../../steps/parts';
+import type { Story } from '../../steps/step';
+import { chapterAddress } from '../../store/route';
+
+/** Offers the missed turns of a tour again, each under the name of its part. They lead back to the tour's end. */
+export function MissedTurns({ story: { id: tour, steps } }: { readonly story: Story }) {
+  const texts = useTexts(TOUR_TEXTS);
+  if (tour === null) return null;
+  const missed = missedTurnsOf(tour);
+  const turns = partsOf(steps).flatMap(({ title, steps: ofPart }) =>
+    ofPart.filter(({ id }) => missed.includes(id)).map(({ id }) => ({ id, title })),
+  );
+  if (turns.length === 0) return null;
+  return (
+    <p className="missed-turns wrap">
+      {texts.missedTurns(turns.length)}
+      {turns.map(({ id, title }) => (
+        <a key={id} href={chapterAddress({ chapter: tour, cue: id })}>
+          {title}
+        </a>
+      ))}
+    </p>
+  );
+}
+
+/** For a page that has not loaded the tour. */
+export function MissedTurnsOfTour({ tour }: { readonly tour: string }) {
+  const story = useLocalizedResource(STORY_CACHE, tour).data;
+  return story ? <MissedTurns story={story} /> : null;
+}

@@ -1,0 +1,65 @@
+/** Where a reader is within a turn. A turn always takes two steps, which show whatever the reader has brought about. */
+import type { Step, StepPair, StepPosition, TurnState } from './step';
+
+/** The question and the answer of the case that is being played. */
+function caseOf(steps: readonly Step[], { index, stage }: TurnState): StepPair {
+  const second = stage === 'second' ? steps[index].question?.turn?.secondCase : undefined;
+  return second ?? [steps[index], steps[index + 1]];
+}
+
+/** Whether a step asks for a choice that can be played. An excerpt may end before the answer. */
+export const isTurnAt = (steps: readonly Step[], index: number): boolean =>
+  steps[index]?.question?.turn !== undefined && index + 1 < steps.length;
+
+/** The steps with the case and the outcome on stage. Those keep the names and the places of the two that they replace. */
+export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState | undefined): readonly S[] {
+  if (turn === undefined || !isTurnAt(steps, turn.index)) return steps;
+  const [question, answer] = caseOf(steps, turn);
+  const detour = turn.detour === null ? undefined : question.question?.turn?.detours[turn.detour];
+  const shown = detour ? [{ ...question, run: detour.run }, detour] : [question, answer];
+  return steps.map((step, i) => {
+    const other = shown[i - turn.index] ?? step;
+    return other === step ? step : { ...step, ...other, id: step.id, part: step.part, chapter: step.chapter };
+  });
+}
+
+/** @param steps as they are on stage */
+export function turnAfterChoice(steps: readonly Step[], { index, turn }: StepPosition, option: number): TurnState {
+  const before = turn?.index === index ? turn : ({ index, stage: 'first', tried: [], isMissed: false } as const);
+  const isRight = steps[index].question?.options[option]?.correct === true;
+  return {
+    ...before,
+    tried: [...before.tried.filter((other) => other !== option), option],
+    isMissed: before.isMissed || !isRight,
+    detour: isRight ? null : option,
+  };
+}
+
+/**
+ * What follows an outcome in place of the next step: a wrong choice is taken back, and a miss gets the second case. After
+ * that, the answer of the first case comes once more if its scene goes on.
+ *
+ * @param steps as they are on stage
+ */
+export function sequelOf(steps: readonly Step[], { index, goal, turn }: StepPosition) {
+  if (turn === undefined || (goal ?? index) !== turn.index + 1) return null;
+  if (turn.detour !== null) return 'takeBack';
+  const { secondCase, goesOn } = steps[turn.index].question?.turn ?? {};
+  if (turn.stage === 'first') return turn.isMissed && secondCase ? 'second' : null;
+  return turn.stage === 'second' && goesOn ? 'recap' : null;
+}
+
+/**
+ * The option with the most votes; in a tie a wrong one, which has more to show. Null if the step is no turn, if nobody has
+ * voted, or if that option has been played.
+ */
+export function choiceOfHall(
+  steps: readonly Step[],
+  { index, turn }: StepPosition,
+  votes: readonly number[],
+): number | null {
+  const most = Math.max(1, ...votes);
+  const leading = isTurnAt(steps, index) ? votes.flatMap((count, i) => (count === most ? i : [])) : [];
+  const choice = leading.find((i) => !steps[index].question?.options[i]?.correct) ?? leading.at(0) ?? null;
+  return choice === null || (turn?.index === index && turn.tried.includes(choice)) ? null : choice;
+}
