@@ -30,7 +30,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   lab: [['#lab', `main:has(.opening ${STAGE}) a[href^="#lab="]`]],
   embed: [['#embed', 'iframe']],
   lecture: [['#lecture=leader-election', STAGE]],
-  teach: [['#teach', `main:has(.opening ${STAGE}) a[href^="#handout="]`]],
+  teach: [['#teach', 'main .parts__row']],
   course: [['#course=weeks', 'main h1']],
   handout: [['#handout=leader-election', '.server-body']],
   sheet: [['#sheet=near-tie.3,healing.1', 'main h1']],

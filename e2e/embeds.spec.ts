@@ -567,7 +567,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(page.getByText('640 × 302 px')).toBeVisible();
   await expect(code).toContainText('<iframe src="');
   // The warning is read before the code is copied.
-  await expect(page.locator('.builder__code')).toContainText(/^[^<]*only this computer can open[^<]*Copy/);
+  await expect(page.locator('.builder__code')).toContainText(/^[^<]*this computer, which others cannot open[^<]*Copy/);
   await expect(page.getByText(/An iframe cannot see the colours/)).toBeVisible();
   // Another run begins at its own moment, and its code links to it before the preview shows it.
   await page.getByLabel('Scenario').selectOption('two-leaders');
@@ -620,8 +620,8 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(page.getByText('This is not a link to a run.')).toBeVisible();
   // Other content, each with its list.
   const what = page.getByLabel('Show');
-  await what.selectOption('A chapter');
-  await page.getByLabel('Chapter').selectOption('5. Split votes');
+  await what.selectOption('A tour or chapter');
+  await page.getByLabel('Tour or chapter', { exact: true }).selectOption('5. Split votes');
   await expect(code).toContainText('story=split-votes');
   await what.selectOption('A challenge');
   await page.getByLabel('Challenge', { exact: true }).selectOption({ index: 1 });

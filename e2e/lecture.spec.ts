@@ -276,6 +276,10 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await deck.goto(pathToFileURL(info.outputPath('index.html')).href);
   await expect(deck.getByRole('heading', { name: /^S5 still has its vote/ })).toBeVisible();
   await expect(deck.frameLocator('iframe >> nth=0').getByRole('button', { name: /^S4, candidate/ })).toBeVisible();
+  // A live cluster would be printed in pieces.
+  await deck.goto(`${pathToFileURL(info.outputPath('index.html')).href}?print-pdf`);
+  await expect(deck.locator('.pdf-page img').first()).toBeVisible();
+  await expect(deck.locator('iframe')).toHaveCount(0);
   await hall.close();
 });
 
@@ -285,8 +289,9 @@ test('a slide is drawn once all it shows is there', async ({ page }) => {
     await route.continue();
   });
   await page.goto('./#teach');
-  const slides = page.locator('section', { has: page.getByRole('heading', { name: 'Slides to take away' }) });
-  await slides.getByRole('combobox').selectOption({ label: 'Four protocols, the same trouble' });
+  await page.getByText('Chapters', { exact: true }).click();
+  await page.getByRole('button', { name: 'Download “Four protocols, the same trouble”' }).click();
+  const slides = page.getByRole('dialog');
   const download = page.waitForEvent('download');
   await slides.getByRole('button', { name: 'Download pictures' }).click();
   const files = unzipSync(await readFile(await (await download).path()));

@@ -68,15 +68,17 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('./#teach');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Teach with it');
+  for (const fold of ['Chapters', 'Two courses to copy']) await page.getByText(fold, { exact: true }).click();
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'Copy the list' }).first().click();
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#story=leader-election)');
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#story=tour-2&cue=repair)');
   await page.getByRole('link', { name: 'Handout for “Figure 8' }).click();
   await expect(page.locator('.handout__steps > li')).toHaveCount(22);
   await expect(page.locator('.handout__steps > li').first()).toContainText('reach a majority');
 
   await page.goto('./#teach');
+  await page.getByText('Exercise sheets with pictures').click();
   await page.getByRole('link', { name: 'Make a sheet' }).click();
   await page.getByRole('checkbox', { name: 'The short log' }).uncheck();
   await page.getByRole('combobox', { name: 'Variant of “After the cut”' }).selectOption('7');

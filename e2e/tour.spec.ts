@@ -93,7 +93,7 @@ test('it plays by itself, and opens as a text, which can be read', async ({ page
   await expect(sentence(page)).toContainText('it becomes a candidate');
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Make it yours' }).click();
-  await expect(page.locator('.cm-content')).toContainText('> This is a server.');
+  await expect(page.locator('.cm-activeLine')).toContainText('it becomes a **candidate**');
   await page.getByRole('button', { name: 'Read', exact: true }).click();
   await expect(sentence(page)).toContainText('This is a server.');
   await page.keyboard.press('End');

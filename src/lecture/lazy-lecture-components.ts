@@ -1,3 +1,4 @@
+import { TEACH_PAGE_TEXTS } from '../i18n';
 import { lazyComponent } from '../store/loading/lazy-component';
 
 // The forms of “Add to a lecture”.
@@ -14,4 +15,8 @@ export const LazyLectureDownloads = lazyComponent(
 
 export const LazyAddScenarioToLecture = lazyComponent(
   async () => (await import('./AddToLecture')).AddScenarioToLecture,
+);
+
+export const LazyClassDialog = lazyComponent(
+  async (language) => (await Promise.all([import('./ClassDialog'), TEACH_PAGE_TEXTS.load(language)]))[0].ClassDialog,
 );

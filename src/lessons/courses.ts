@@ -1,57 +1,54 @@
-/** Courses to copy: chapters, challenges, tasks for the sandbox and quizzes in order. */
+/** The ready lecture, and courses to copy: parts of the tours, challenges, tasks for the sandbox and quizzes in order. */
 export interface CourseItem {
-  readonly kind: 'chapter' | 'challenge' | 'task' | 'quiz';
-  /** For a quiz: its questions, in the format of `serializeWorksheet`. */
+  readonly kind: 'part' | 'challenge' | 'task' | 'quiz';
+  /** For a part: its tour and first step. For a quiz: its questions, in the format of `serializeWorksheet`. */
   readonly id: string;
-  /** Minutes of a lecture, or the day of a self-study. */
-  readonly when: number;
+  /** Minutes of a lecture, or the day of a self-study. In a lecture, a part knows its own. */
+  readonly when?: number;
 }
 
-const chapter = (id: string, when: number): CourseItem => ({ kind: 'chapter', id, when });
+const parts = (tour: string, ids: string, when?: number): CourseItem[] =>
+  ids.split(' ').map((id) => ({ kind: 'part', id: `${tour}/${id}`, when }));
 const challenge = (id: string, when: number): CourseItem => ({ kind: 'challenge', id, when });
 const task = (id: string, when: number): CourseItem => ({ kind: 'task', id, when });
 const quiz = (id: string, when: number): CourseItem => ({ kind: 'quiz', id, when });
 
+/** The parts of "Raft in 45 minutes". */
+export const READY_LECTURE: readonly string[] = [
+  ...parts('tour', 'server raft ready what-if lacks'),
+  ...parts('tour-2', 'append longest on-majority'),
+].map(({ id }) => id);
+
 export const COURSES = {
   lecture: [
-    chapter('replicated-state', 10),
-    chapter('leader-election', 15),
-    challenge('first-candidate', 5),
-    chapter('log-replication', 15),
-    chapter('election-restriction', 10),
-    task('two-leaders', 10),
-    chapter('earlier-terms', 10),
-    quiz('near-tie.1,short-log.1,whose-answer.1,healing.1,figure-8.1', 15),
+    ...parts('tour', 'server raft ready what-if lacks five kept'),
+    ...parts('tour-2', 'entries append repair longest on-majority completeness disk'),
+    quiz('short-log.1,figure-8.1', 5),
   ],
   weeks: [
-    chapter('replicated-state', 1),
-    chapter('majorities', 1),
-    challenge('four-or-five', 1),
-    chapter('terms-and-roles', 2),
-    chapter('leader-election', 2),
-    challenge('first-candidate', 2),
-    chapter('split-votes', 3),
-    challenge('near-tie', 3),
-    chapter('log-replication', 4),
+    ...parts('tour', 'server raft', 1),
+    challenge('first-candidate', 1),
+    ...parts('tour', 'ready what-if lacks', 2),
+    challenge('near-tie', 2),
+    ...parts('tour', 'five kept', 3),
+    challenge('four-or-five', 3),
+    task('two-leaders', 3),
+    ...parts('tour-2', 'entries append', 4),
     challenge('whose-answer', 4),
-    chapter('consistency-check', 5),
-    chapter('repairing-logs', 5),
-    challenge('possible-followers', 5),
-    quiz('first-candidate.5,near-tie.5,forgotten-vote.5,whose-answer.5,legal-logs.5', 5),
-    chapter('election-restriction', 6),
-    challenge('short-log', 6),
-    chapter('earlier-terms', 7),
-    challenge('figure-8', 7),
-    task('overwritten', 7),
-    chapter('partition', 8),
-    task('two-leaders', 8),
-    chapter('leader-crashes', 8),
-    chapter('reads', 9),
-    challenge('stale-read', 9),
-    chapter('snapshots', 9),
-    chapter('members', 10),
+    ...parts('tour-2', 'repair longest', 5),
+    challenge('short-log', 5),
+    quiz('first-candidate.5,near-tie.5,whose-answer.5,legal-logs.5,short-log.5', 5),
+    ...parts('tour-2', 'on-majority', 6),
+    challenge('figure-8', 6),
+    task('overwritten', 6),
+    ...parts('tour-2', 'completeness disk', 7),
+    challenge('forgotten-vote', 7),
+    ...parts('tour-3', 'no-answer read', 8),
+    challenge('stale-read', 8),
+    ...parts('tour-3', 'timeouts grows', 9),
+    ...parts('tour-3', 'swap', 10),
     challenge('joint-majority', 10),
-    quiz('short-log.5,figure-8.5,healing.5,stale-read.5,snapshot-gap.5,joint-majority.5', 10),
+    quiz('forgotten-vote.5,figure-8.5,healing.5,stale-read.5,snapshot-gap.5,joint-majority.5', 10),
   ],
 } as const satisfies Readonly<Record<string, readonly CourseItem[]>>;
 
@@ -59,5 +56,5 @@ export const COURSES = {
 export function courseItemAddress({ kind, id }: CourseItem): string {
   if (kind === 'task') return '#challenges';
   if (kind === 'quiz') return `#quiz=${id}`;
-  return kind === 'chapter' ? `#story=${id}` : `#challenge=${id}&v=1`;
+  return kind === 'part' ? `#story=${id.replace('/', '&cue=')}` : `#challenge=${id}&v=1`;
 }

@@ -248,7 +248,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'handout':
       return <PAGES.handout lecture={route.lecture} notes={route.notes} slides={route.slides} />;
     case 'sheet':
-      return <PAGES.sheet items={route.items} show={route.show} />;
+      return <PAGES.sheet items={route.items} show={route.show} lecture={route.lecture} />;
     case 'quiz':
       return <PAGES.quiz key={route.items} items={route.items} />;
     case 'class':

@@ -7,12 +7,13 @@ export function browserStorage(kind: 'localStorage' | 'sessionStorage'): Storage
   }
 }
 
-/** Keeps a text for the next visit, or forgets it if it is null. Does nothing where storage is full or blocked. */
-export function saveToStorage(kind: 'localStorage' | 'sessionStorage', key: string, text: string | null): void {
+/** Keeps a text for the next visit, or forgets it if it is null. Returns false where storage is full or blocked. */
+export function saveToStorage(kind: 'localStorage' | 'sessionStorage', key: string, text: string | null): boolean {
   try {
-    if (text === null) browserStorage(kind)?.removeItem(key);
-    else browserStorage(kind)?.setItem(key, text);
+    if (text === null) window[kind].removeItem(key);
+    else window[kind].setItem(key, text);
+    return true;
   } catch {
-    // It lasts as long as the page.
+    return false;
   }
 }

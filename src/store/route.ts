@@ -29,10 +29,12 @@ export type SandboxOrigin =
   | { readonly question: string }
   | { readonly room: string };
 
-/** What "Your own example" opens: a scenario's text, or a run that holds one; neither: the reader's draft. */
+/** What "Your own example" opens: a scenario's text, or a run that holds one; neither: the text that was edited last. */
 export interface ExampleLink {
   readonly text: string | null;
   readonly run: string | null;
+  /** The step to begin at. */
+  readonly cue?: string;
 }
 
 export type Route =
@@ -63,8 +65,8 @@ export type Route =
   | { readonly page: 'course'; readonly course: string }
   /** A lecture to print. `lecture`: its address. `slides`: one page for each step. */
   | { readonly page: 'handout'; readonly lecture: string; readonly notes: boolean; readonly slides: boolean }
-  /** A worksheet to print. `items`: its exercises; null: a default selection. `show`: the parts to print. */
-  | { readonly page: 'sheet'; readonly items: string | null; readonly show: string | null }
+  /** A worksheet to print. `items`: its exercises; null: a default selection. `show`: the parts to print. `lecture`: the address of one whose written questions it has, too. */
+  | { readonly page: 'sheet'; readonly items: string | null; readonly show: string | null; readonly lecture?: string }
   /** A worksheet's exercises as an online quiz. */
   | { readonly page: 'quiz'; readonly items: string }
   /** A class. `desk`: the lecturer key, empty if saved in the browser; null on phones. `groups`: a class cluster. */
@@ -90,7 +92,8 @@ export function parseRoute(hash: string): Route | null {
   if (/^embed(&|$)/.test(text)) return { page: 'embed', link: text === 'embed' ? null : `#${text.slice(6)}` };
   const fields = new URLSearchParams(text);
   if (fields.get('home') === '') return { page: 'home', run: fields.get('run') };
-  if (fields.get('example') === '') return { page: 'example', text: fields.get('text'), run: fields.get('run') };
+  if (fields.get('example') === '')
+    return { page: 'example', text: fields.get('text'), run: fields.get('run'), cue: fields.get('cue') ?? undefined };
   if (fields.get('challenges') === '') return { page: 'challenges', variant: readVariant(fields.get('v')) };
   const place = fields.get('summary');
   if (place !== null) return { page: 'summary', place };
@@ -110,7 +113,10 @@ export function parseRoute(hash: string): Route | null {
     return { page: 'handout', lecture, notes: fields.get('notes') === '1', slides: fields.get('slides') === '1' };
   }
   if (fields.has('protocol') && !fields.has('lecture')) return { page: 'play', back: backOf(fields.get('back')) };
-  if (fields.has('sheet')) return { page: 'sheet', items: fields.get('sheet') || null, show: fields.get('show') };
+  if (fields.has('sheet')) {
+    const lecture = /&(lecture=.*)/.exec(text)?.[1].replace(/^/, '#');
+    return { page: 'sheet', items: fields.get('sheet') || null, show: fields.get('show'), lecture };
+  }
   const course = fields.get('course');
   if (course !== null) return { page: 'course', course };
   const quiz = fields.get('quiz');
@@ -139,6 +145,9 @@ export const handoutAddress = (lecture: string): string => lecture.replace('lect
 /** The same as slides, a page a step. */
 export const slidesAddress = (lecture: string): string => `${handoutAddress(lecture)}&slides=1`;
 
+/** The exercise sheet with the written questions of what this address presents. */
+export const sheetAddress = (lecture: string): string => `#sheet=none&${lecture.slice(1)}`;
+
 /** What this address means on paper: the handout of a chapter or lecture, or null for the page itself. */
 export function printVersionAddress(hash: string): string | null {
   const route = parseRoute(hash);
@@ -163,7 +172,8 @@ export const TOUR_ADDRESS = '#story=tour';
 export const summaryAddress = (place = ''): string =>
   place === '' ? '#summary' : `#summary=${encodeURIComponent(place)}`;
 
-export const exampleAddress = (text: string): string => `#example&${new URLSearchParams({ text })}`;
+export const exampleAddress = (text: string, cue: string | null = null): string =>
+  `#example&${new URLSearchParams({ text, ...(cue !== null && { cue }) })}`;
 
 export const levelAddress = (level: string): string => `#server=${level}`;
 

@@ -19,6 +19,7 @@ export interface EmbedStoryContent extends Story {
   /** Loads it in another language; see `STORY_CACHE`. Empty for a typed lesson. */
   readonly key: string;
   createPlayer(store: AppStore, drivesPlayback: () => boolean): StepPlayer;
+  pressNext(player: StepPlayer): boolean;
 }
 
 /** The bookmarks in the shown part of a run, which are its cues. */

@@ -34,7 +34,8 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
     const action = isRead ? chapterActionForKey(event) : null;
     if (action !== null && player !== null) {
       event.preventDefault();
-      if (action === 'next' || action === 'back') player[action]();
+      if (action === 'next') content.story?.pressNext(player);
+      else if (action === 'back') player.back();
       else player.goTo(action === 'first' ? 0 : player.steps.length - 1);
       return;
     }

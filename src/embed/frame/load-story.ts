@@ -3,7 +3,7 @@ import type { Language } from '../../i18n';
 import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
 import { findChapter } from '../../lessons/chapters/catalogue';
 import { type Story, stepsWithWord } from '../../steps/step';
-import { createStepPlayer } from '../../steps/step-player';
+import { createStepPlayer, pressNext } from '../../steps/step-player';
 import { storePlayback } from '../../store/playback/store-playback';
 import type { EmbedContent, EmbedStoryContent } from './embed-content-types';
 import { stepsInRange } from './step-range';
@@ -33,7 +33,7 @@ export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0
     ...plain,
     ...{ run, scenario, from: 0, time: plain.time || time },
     until: steps.findLast((step) => step.run === run)?.time ?? null,
-    story: { ...story, key, createPlayer },
+    story: { ...story, key, createPlayer, pressNext },
     fault: named < 0 || range === null ? 'cue' : null,
   };
 }

@@ -102,14 +102,14 @@ describe('a bad file', () => {
   test('is answered with its cause', () => {
     expect(faultOf({})).toBe('opens');
     expect(faultOf({ format: 'raft-trace' })).toBe('notALecture');
-    expect(faultOf({ version: 4 })).toBe('newer');
-    expect(faultOf({ version: 0 })).toBe('invalid: version must be one of 1, 2, 3, not 0');
+    expect(faultOf({ version: 5 })).toBe('newer');
+    expect(faultOf({ version: 0 })).toBe('invalid: version must be one of 1, 2, 3, 4, not 0');
     expect(faultOf({ name: 5 })).toBe('invalid: name must be a text');
     expect(faultOf({ steps: 'none' })).toBe('invalid: steps must be a list');
     expect(faultOf({ title: 'x' })).toBe('invalid: "title" is not known here');
     expect(stepFault({ minutes: -1 })).toBe('invalid: step 2: minutes must be between 0 and 600');
     expect(stepFault({ type: 'film' })).toBe(
-      'invalid: step 2: type must be one of chapter, challenge, run, scenario, text, not "film"',
+      'invalid: step 2: type must be one of chapter, part, challenge, run, scenario, text, not "film"',
     );
     expect(stepFault({ run: 'AQcA' })).toBe('invalid: step 2: run is damaged');
     expect(stepFault({ at: undefined })).toBe('invalid: step 2: at is missing');
@@ -129,4 +129,10 @@ describe('a bad file', () => {
     expect(decodeLecture('')).toMatchObject({ fault: { code: 'damaged' } });
     expect(decodeLecture('%%')).toMatchObject({ fault: { code: 'damaged' } });
   });
+});
+
+test('only a lecture with parts is of version 4', () => {
+  const lecture: Lecture = { name: 'x', steps: [{ type: 'part', chapter: 'tour', cue: 'raft', minutes: 6 }] };
+  expect(JSON.parse(lectureToJson(lecture)).version).toBe(4);
+  expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
 });

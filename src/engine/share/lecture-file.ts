@@ -39,6 +39,11 @@ export interface LectureChapterStep extends StepWords {
   readonly cue: string;
 }
 
+/** A whole part of a tour. `cue` names its first step. */
+export interface LecturePartStep extends Omit<LectureChapterStep, 'type'> {
+  readonly type: 'part';
+}
+
 export interface LectureChallengeStep extends StepWords {
   readonly type: 'challenge';
   readonly challenge: string;
@@ -72,6 +77,7 @@ export interface LectureTextStep extends StepWords {
 
 export type LectureStep =
   | LectureChapterStep
+  | LecturePartStep
   | LectureChallengeStep
   | LectureRunStep
   | LectureScenarioStep
@@ -83,8 +89,8 @@ export interface Lecture {
 }
 
 const LECTURE_FORMAT = 'raftarium-lecture';
-/** Version 2 adds names of steps, 3 scenarios and texts. */
-const VERSION = 3;
+/** Version 2 adds names of steps, 3 scenarios and texts, 4 parts. */
+const VERSION = 4;
 
 export const LECTURE_LIMITS = {
   name: 80,
@@ -113,6 +119,7 @@ const fault = (code: LectureFileError['code'], detail = ''): LectureReading => (
 
 /** The lowest version that can hold these steps, so that older pages can still open the file. */
 function versionFor(steps: readonly LectureStep[]): number {
+  if (steps.some(({ type }) => type === 'part')) return 4;
   if (steps.some(({ type }) => type === 'scenario' || type === 'text')) return 3;
   return steps.some((step) => 'name' in step) ? 2 : 1;
 }
@@ -199,6 +206,7 @@ const known: Validator = () => null;
 
 const STEPS: Readonly<Record<LectureStep['type'], Validator>> = {
   chapter: objectValidator({ type: known, chapter: id, cue: id, ...words }),
+  part: objectValidator({ type: known, chapter: id, cue: id, ...words }),
   challenge: objectValidator({
     type: known,
     challenge: id,
@@ -225,7 +233,7 @@ const step: Validator = (value, name) => {
 
 const file: Validator = objectValidator({
   format: known,
-  version: oneOfValidator([1, 2, VERSION]),
+  version: oneOfValidator([1, 2, 3, VERSION]),
   name: textValidator(LECTURE_LIMITS.name),
   steps: listValidator(step, LECTURE_LIMITS.steps, (_, i) => `step ${i + 1}`),
 });

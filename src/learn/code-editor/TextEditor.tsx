@@ -7,6 +7,7 @@ import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
 import { useEffect, useId, useRef } from 'react';
+import { changedRange } from './changed-range';
 
 export interface TextEditorProps {
   readonly label: string;
@@ -16,6 +17,8 @@ export interface TextEditorProps {
   readonly onChange: (source: string) => void;
   /** The user has typed, or moved the cursor. Lines count from 1. */
   readonly onCursor?: (line: number) => void;
+  /** The cursor goes to this line whenever it is a new object. The focus stays where it is. */
+  readonly goTo?: { readonly line: number };
   readonly fault: { readonly line: number; readonly text: string } | null;
 }
 
@@ -46,7 +49,7 @@ const GIVEN = Transaction.remote.of(true);
 
 /** @param props.language called once */
 export function TextEditor(props: TextEditorProps & { readonly language: () => Extension }) {
-  const { label, hint, source, fault } = props;
+  const { label, hint, source, goTo, fault } = props;
   const box = useRef<HTMLDivElement>(null);
   const hintId = useId();
   const view = useRef<EditorView | null>(null);
@@ -82,8 +85,24 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
   useEffect(() => {
     const editor = view.current;
     if (editor === null || editor.state.doc.toString() === source) return;
-    editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: source }, annotations: GIVEN });
+    editor.dispatch({ changes: changedRange(editor.state.doc.toString(), source), annotations: GIVEN });
   }, [source]);
+  useEffect(() => {
+    const editor = view.current;
+    if (editor === null || goTo === undefined || goTo.line < 1 || goTo.line > editor.state.doc.lines) return;
+    const { to } = editor.state.doc.line(goTo.line);
+    editor.dispatch({ selection: { anchor: to }, annotations: GIVEN });
+    // `scrollIntoView` would also scroll a phone's page, away from the picture. Heights are estimates until lines are drawn.
+    const scroll = (tries: number) =>
+      editor.requestMeasure({
+        read: ({ scrollDOM }) => editor.lineBlockAt(editor.state.selection.main.head).top - scrollDOM.clientHeight / 4,
+        write: (top, { scrollDOM }) => {
+          scrollDOM.scrollTo({ top });
+          if (tries > 1) scroll(tries - 1);
+        },
+      });
+    scroll(3);
+  }, [goTo]);
   useEffect(() => {
     const editor = view.current;
     if (editor === null || fault === null || fault.line > editor.state.doc.lines) return;

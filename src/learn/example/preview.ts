@@ -15,10 +15,17 @@ import { stepsOfLesson, type TextStep } from '../../steps/scenario-steps';
 import { plainSentence } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 
+export interface PreviewStep extends TextStep {
+  /** The cursor belongs to it from this line on, if that is above its sentence. */
+  readonly from?: number;
+  /** It shows the table before the lines above the first step. The reader has no such step. */
+  readonly isTable?: true;
+}
+
 export interface ScenarioPreview {
   readonly lesson: Lesson;
   /** The first of each scene shows its table as it is typed. */
-  readonly steps: readonly TextStep[];
+  readonly steps: readonly PreviewStep[];
 }
 
 export interface ReadText {
@@ -41,25 +48,30 @@ export function previewOf(text: string): ReadText {
 function withSteps(lesson: Lesson): ScenarioPreview {
   const parsed = parseLesson(lesson.text);
   const all = stepsOfLesson(lesson);
-  const steps = lesson.scenes.flatMap((scene, i): TextStep[] => {
+  const steps = lesson.scenes.flatMap((scene, i): PreviewStep[] => {
     const [first, ...rest] = all.filter((step) => step.scene === scene);
     if (first === undefined) return [];
     const setup = parsed.ok ? parsed.value.scenes[i].setup.at(0) : undefined;
-    const line = i === 0 ? null : scene.line;
-    if (setup === undefined) return [{ ...first, line }, ...rest];
+    const from = scene.line;
+    if (setup === undefined) return [{ ...first, from }, ...rest];
     const { run, picture, number } = first;
     const sentence = plainSentence(lesson.title ?? '');
-    const table = { id: 'table', run, scene, number, picture, line, sentence, time: scene.tableAt };
-    return [table, { ...first, line: setup.line }, ...rest];
+    const table = { id: 'table', run, scene, number, picture, from, line: null, sentence, time: scene.tableAt };
+    return [{ ...table, isTable: true }, { ...first, from: setup.line }, ...rest];
   });
   return { lesson, steps };
 }
 
+const firstLineOf = ({ from, line }: PreviewStep): number => from ?? line ?? 1;
+
+/** Where the cursor goes to show a step. */
+export const lineOfStep = (step: PreviewStep): number => step.line ?? firstLineOf(step);
+
 /** The step that a line belongs to. */
-export const stepIndexOfLine = (steps: readonly TextStep[], line: number): number =>
+export const stepIndexOfLine = (steps: readonly PreviewStep[], line: number): number =>
   Math.max(
     0,
-    steps.findLastIndex((step) => step.line !== null && step.line <= line),
+    steps.findLastIndex((step) => firstLineOf(step) <= line),
   );
 
 /** The questions ignore cuts, which must be said where the picture shows one. */

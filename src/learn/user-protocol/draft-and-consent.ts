@@ -14,7 +14,7 @@ export function loadProtocolDraft(): string | null {
   }
 }
 
-export const saveProtocolDraft = (source: string): void => saveToStorage('localStorage', KEY, source);
+export const saveProtocolDraft = (source: string): void => void saveToStorage('localStorage', KEY, source);
 
 /** What is wrong with the code; `lost`: it did not answer. */
 export type UserProtocolFault = UserCodeError | 'lost';

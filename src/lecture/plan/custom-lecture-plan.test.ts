@@ -13,7 +13,6 @@ import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
 import { levelChallengeId } from '../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { nonRaftScenarioById } from '../../lessons/protocols';
-import { EXAMPLE_LECTURE } from '../../site/teach/example-lecture';
 import {
   lectureStepToMove,
   moveLectureStep,
@@ -21,6 +20,7 @@ import {
   plannedLectureMinutes,
   withEditedLectureStep,
 } from '../../site/teach/lecture-edits';
+import { EXAMPLE_LECTURE } from '../../testing/saved-lecture';
 import { USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import { createSavedLectureStore } from '../saved-lectures';
 import {

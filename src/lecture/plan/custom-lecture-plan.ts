@@ -9,6 +9,7 @@ import {
   type Lecture,
   type LectureChallengeStep,
   type LectureChapterStep,
+  type LecturePartStep,
   type LectureRunStep,
   type LectureScenarioStep,
   type LectureStep,
@@ -22,6 +23,7 @@ import { serverNoteValues } from '../../learn/challenge/stage-overlay';
 import { storyKeyOf } from '../../learn/chapter/load-story';
 import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../lessons/challenges';
 import { loadLevel } from '../../lessons/levels/catalogue';
+import { partsOf } from '../../steps/parts';
 import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 import type { LinkCodec } from '../../store';
@@ -77,8 +79,8 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     const id = String(index + 1);
     const cues = await cuesOf(step, id);
     const sentence = (await import('../../engine/scenario-text/sentences')).parseSentence(step.caption ?? '');
-    // A scenario has steps of its own, which count.
-    const further = step.type === 'scenario' ? {} : ({ continues: true } as const);
+    // A scenario or a part has steps of its own, which count.
+    const further = step.type === 'scenario' || step.type === 'part' ? {} : ({ continues: true } as const);
     return cues.map((cue, i) => (i === 0 ? withWords(cue, step, sentence) : { ...cue, ...further }));
   };
 
@@ -86,6 +88,8 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     switch (step.type) {
       case 'chapter':
         return cuesOfChapter(step, id);
+      case 'part':
+        return cuesOfPart(step, id);
       case 'challenge':
         return cuesOfChallenge(step, id, context.texts);
       case 'run':
@@ -109,15 +113,25 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   async function cuesOfScenario({ text }: LectureScenarioStep, id: string): Promise<readonly LectureCue[]> {
     const known = scenarios.get(text) ?? loadScenario(text);
     scenarios.set(text, known);
-    return (await known).map((cue, i) => ({ ...cue, id: i === 0 ? id : `${id}-${cue.id}` }));
+    return numbered(await known, id);
   }
 
-  async function cuesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly LectureCue[]> {
+  async function cuesOfStory(chapter: string, cue: string): Promise<readonly LectureCue[]> {
     // Cues of one run share it, so that the cluster plays from one to the next.
     const key = storyKeyOf(chapter, cue);
     const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, cue);
     chapters.set(key, known);
-    return ((await known)?.cues ?? []).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
+    return (await known)?.cues ?? [];
+  }
+
+  async function cuesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly LectureCue[]> {
+    return (await cuesOfStory(chapter, cue)).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
+  }
+
+  async function cuesOfPart({ chapter, cue }: LecturePartStep, id: string): Promise<readonly LectureCue[]> {
+    // A later version may begin the part with another step.
+    const part = partsOf(await cuesOfStory(chapter, cue)).find(({ steps }) => steps.some((one) => one.id === cue));
+    return numbered(part?.steps ?? [], id);
   }
 
   async function loadRun(link: string): Promise<ReturnType<LinkCodec['decodeRun']>> {
@@ -137,9 +151,13 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   }
 }
 
+/** The first cue of a step has its number, and the others begin with it. */
+const numbered = (cues: readonly LectureCue[], id: string): readonly LectureCue[] =>
+  cues.map((cue, i) => ({ ...cue, id: i === 0 ? id : `${id}-${cue.id}` }));
+
 /** The lecturer's own words replace the caption and come before the other notes. */
 function withWords(cue: LectureCue, step: LectureStep, sentence: Sentence): LectureCue {
-  const { caption = '', notes = '', minutes } = step;
+  const { caption = '', notes = '', minutes = step.type === 'scenario' ? cue.minutes : undefined } = step;
   // A question is about all servers, whichever it names.
   const named = cue.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
   const name = (step.type === 'run' && step.name) || cue.heading || sentence.text || cue.name;

@@ -24,11 +24,15 @@ export async function planOfStory(story: Story, language: Language, word = store
   const cueOf = (step: Step, answer: readonly string[] = []): LectureCue => {
     const isUnsaid = step.sentence.text === '' && !step.voice?.isForeign;
     const sentence = isUnsaid && step.id === '0' ? plainSentence(words.start) : step.sentence;
+    const section = step.teaching?.section;
+    const source = step.source ?? (section === undefined ? undefined : { section, text: section });
     return {
       ...step,
       sentence,
       name: sentence.text || formatInstant(step.time),
-      notes: [step.source?.text, step.notes, step.tryIt, ...answer].filter(Boolean).join('\n'),
+      source,
+      minutes: step.teaching?.minutes,
+      notes: [source?.text, step.notes, step.tryIt, ...answer].filter(Boolean).join('\n'),
       showsFaults: story.lesson !== undefined,
       explains: isUnsaid && sentence.text === '',
       origin: { story: story.id, cue: step.id, word },

@@ -1,6 +1,7 @@
 import './qr.css';
-import { type FormEvent, useEffect, useId, useState } from 'react';
+import { type FormEvent, useEffect, useId, useMemo, useState } from 'react';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -9,7 +10,7 @@ import { useAppState, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
 import { useLecturerState } from '../sync/lecturer-client';
 import { publicPageUrl, setPublicPageUrl, toPublicUrl } from './public-url';
-import { QrCode } from './QrCode';
+import { MAX_QR_LENGTH, QrCode } from './QrCode';
 
 const timeOf = (frame: Frame) => frame.time;
 
@@ -18,8 +19,8 @@ const LETTERS_MOST = 160;
 
 interface CurrentStateQrCodeProps {
   readonly tooLong: string;
-  /** From `#` on; by default that of the run on stage. */
-  readonly address?: string;
+  /** From `#` on, and at most this long. Without one, the code has that of the run on stage. */
+  readonly address?: (most: number) => string | null;
 }
 
 /** A QR code of the current instant, with its address as text. Hidden during playback. */
@@ -37,9 +38,10 @@ export function CurrentStateQrCode({ tooLong, address }: CurrentStateQrCodeProps
     window.addEventListener('storage', onStorage);
     return () => window.removeEventListener('storage', onStorage);
   }, []);
+  const own = useMemo(() => address?.(MAX_QR_LENGTH - (page?.length ?? 0)) ?? null, [address, page]);
   if (page === null) return <PublicUrlPrompt onKnown={() => setPage(publicPageUrl())} />;
   if (playing) return <div className="qr-place" />;
-  const link = address === undefined ? linkOfInstant(page, run, time) : `${page}${address}`;
+  const link = own === null ? linkOfInstant(page, run, time) : `${page}${own}`;
   return (
     <div className="qr-place">
       <QrCode text={link} tooLong={tooLong} />
@@ -84,7 +86,10 @@ export function PublicUrlPrompt({ onKnown }: { readonly onKnown: () => void }) {
   );
 }
 
-// The link to the instant, without the presenter's notes
-
-const linkOfInstant = (page: string, run: AnyRun, time: Microseconds): string =>
-  `${page}#run=${encodeAnyRun(withBookmarks(run, []))}&t=${formatLinkTime(time)}`;
+/** The run plays the same without a text that is too long for a code. */
+function linkOfInstant(page: string, run: AnyRun, time: Microseconds): string {
+  const linkOf = (given: AnyRun) => `${page}#run=${encodeAnyRun(given)}&t=${formatLinkTime(time)}`;
+  const bare = forAudience(withBookmarks(run, []));
+  const link = linkOf(bare);
+  return link.length <= MAX_QR_LENGTH ? link : linkOf({ ...bare, text: undefined });
+}

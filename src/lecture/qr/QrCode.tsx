@@ -8,7 +8,7 @@ interface QrCodeProps {
 }
 
 /** Phones cannot read larger codes from a projector. */
-const MAX_QR_LENGTH = 1500;
+export const MAX_QR_LENGTH = 1500;
 /** The quiet zone that scanners need, in modules. */
 const BORDER = 4;
 

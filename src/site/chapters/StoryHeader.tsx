@@ -81,7 +81,6 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
   const [dialog, setDialog] = useState<'download' | 'lecture' | null>(null);
   const close = () => setDialog(null);
   const lecture = chapterLectureAddress({ ...link, cue: null });
-  const embedded = link.run === undefined ? `story=${link.chapter}` : `run=${link.run}`;
   const add: MenuItem = {
     type: 'item',
     id: 'add',
@@ -90,11 +89,11 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
   };
   const items = (): MenuItem[] => [
     ...(more ? [linkItem('chapter', more.label, more.address)] : []),
-    ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text))] : []),
+    ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.cue))] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
     linkItem('handout', texts.handout, handoutAddress(lecture)),
-    ...(steps[0].together ? [] : [linkItem('embed', texts.embed, `#embed&${embedded}`)]),
+    ...(steps[0].together ? [] : [linkItem('embed', texts.embed, chapterAddress(link).replace('#', '#embed&'))]),
     { type: 'item', id: 'download', label: texts.download, onSelect: () => setDialog('download') },
     { type: 'rule' },
     ...siteItems(),

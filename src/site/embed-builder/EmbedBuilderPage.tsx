@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
 import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
-import { exampleDraft } from '../../learn/example/example-draft';
+import { latestText } from '../../learn/example/saved-texts';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
@@ -22,7 +22,7 @@ function textIn(link: string | null): string | null {
 export function EmbedBuilderPage({ link }: { readonly link: string | null }) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const given = useMemo(() => textIn(link), [link]);
-  const atHand = useMemo(() => given ?? textIn(lastRunAddress()) ?? exampleDraft(), [given]);
+  const atHand = useMemo(() => given ?? textIn(lastRunAddress()) ?? latestText()?.text ?? null, [given]);
   const place = useFilesPlace();
   const builders = [
     <FigureBuilder key={`figure ${given}`} given={atHand} place={place} />,

@@ -1,10 +1,11 @@
 /** Takes an example elsewhere: to the projector, into a link, a file, a lecture, an embed or a handout. */
 import { useState } from 'react';
 import type { Lesson } from '../../engine/scenario-text';
+import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import { DownloadsDialog } from '../../lecture/DownloadsDialog';
-import { LazyAddScenarioToLecture } from '../../lecture/lazy-lecture-components';
-import { handoutAddress, slidesAddress } from '../../store/route';
+import { LazyAddScenarioToLecture, LazyClassDialog } from '../../lecture/lazy-lecture-components';
+import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -28,9 +29,13 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
   const words = useTexts(EXAMPLE_TEXTS).actions;
   const [isRefused, setRefused] = useState(false);
   const [isAdding, setAdding] = useState(false);
-  const go = (addressOf: (run: string) => string) => () => {
-    if (whole !== null) window.location.hash = addressOf(runFieldOf(whole));
-  };
+  const [isInClass, setInClass] = useState(false);
+  const hasNotes = hasSpeakerNotes({ text });
+  const go =
+    (addressOf: (run: string) => string, isForAudience = false) =>
+    () => {
+      if (whole !== null) window.location.hash = addressOf(runFieldOf(whole, isForAudience));
+    };
   const lectureOf = (run: string) => `#lecture=own&${run}`;
   usePageShortcuts({ lecture: go(lectureOf) });
   const item = (id: keyof typeof words, onSelect: () => void): MenuItem => ({
@@ -40,6 +45,7 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
   });
   const others = () => [
     item('translate', () => whole && onText(withLabelLines(whole, stage.labels, language))),
+    item('class', () => setInClass(true)),
     ...(hasLecture() ? [item('lecture', () => setAdding(true))] : []),
     item(
       'handout',
@@ -48,6 +54,10 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
     item(
       'slides',
       go((run) => slidesAddress(lectureOf(run))),
+    ),
+    item(
+      'sheet',
+      go((run) => sheetAddress(lectureOf(run))),
     ),
     item('download', () => setDownloading(true)),
     ...(availablePages().some(({ id }) => id === 'embed')
@@ -66,13 +76,13 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
       <Button icon={<Icon name="expand" />} disabled={whole === null} onClick={go(lectureOf)}>
         {words.present}
       </Button>
-      <Button disabled={whole === null} onClick={go((run) => `#story=own&${run}`)}>
+      <Button disabled={whole === null} onClick={go((run) => `#story=own&${run}`, true)}>
         {words.read}
       </Button>
       <CopyLink
         text={header.copy}
         copied={header.copied}
-        address={() => addressOfExample(text, whole)}
+        address={() => addressOfExample(text, whole, true)}
         onRefused={() => setRefused(true)}
       />
       <Button icon={<Icon name="save" />} onClick={save}>
@@ -88,6 +98,15 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
           onClose={() => setDownloading(false)}
         />
       ) : null}
+      {isInClass && whole && (
+        <LazyClassDialog
+          title={whole.title ?? ''}
+          file={{ text, ending: 'raft' }}
+          address={lectureOf(runFieldOf(whole))}
+          onClose={() => setInClass(false)}
+        />
+      )}
+      {hasNotes && <p className="example__notes quiet">{words.notes}</p>}
       {isAdding ? <LazyAddScenarioToLecture text={text} onClose={() => setAdding(false)} /> : null}
       {isRefused ? <p role="alert">{words.notCopied}</p> : null}
     </div>

@@ -2,10 +2,11 @@
 import '../../learn/code-editor/code-editor.css';
 import './example.css';
 import { useDeferredValue, useState } from 'react';
-import { notesOfLesson, withTable } from '../../engine/scenario-text';
+import { linesOf, notesOfLesson, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { LazyScenarioEditor } from '../../learn/example/LazyScenarioEditor';
-import { stepIndexOfLine } from '../../learn/example/preview';
+import { lineOfStep, stepIndexOfLine } from '../../learn/example/preview';
+import { latestText, savedTexts, withTitles } from '../../learn/example/saved-texts';
 import { usePreview } from '../../learn/example/usePreview';
 import { CHAPTERS } from '../../lessons/chapters/catalogue';
 import { TOURS } from '../../lessons/tours/catalogue';
@@ -17,75 +18,119 @@ import { PageShell } from '../shell/PageShell';
 import { ExampleActions } from './ExampleActions';
 import { ExampleDownloads } from './ExampleDownloads';
 import { ExamplePicture } from './ExamplePicture';
-import { useExampleAddress, useExampleText } from './useExampleText';
+import { Outline } from './Outline';
+import { type ExampleText, useExampleAddress, useExampleText } from './useExampleText';
 
 const STORY_IDS = [...TOURS, ...CHAPTERS].map(({ id }) => id);
 
 export function ExamplePage({ link }: { readonly link: ExampleLink }) {
+  const example = useExampleText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
+  return (
+    <PageShell page="example" className="example">
+      <Example key={example.opened} example={example} />
+    </PageShell>
+  );
+}
+
+function Example({ example }: { readonly example: ExampleText }) {
   const words = useTexts(EXAMPLE_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const examples = useTexts(SCENARIO_EXAMPLES);
-  const example = useExampleText(link, examples.threeLogs);
   const text = useDeferredValue(example.text);
   const { preview, isCurrent, error, fault } = usePreview(text);
-  const [cursor, setCursor] = useState({ link, line: 0 });
-  if (cursor.link !== link) setCursor({ link, line: 0 });
+  const { steps } = preview;
+  // The picture follows `cursor`, and the editor `goal`.
+  const [cursor, setCursor] = useState(() => {
+    const first = steps.find(({ id }) => id === example.cue);
+    return { line: first === undefined ? 0 : lineOfStep(first) };
+  });
+  const [goal, setGoal] = useState(cursor);
+  const goTo = (line: number) => {
+    setCursor({ line });
+    setGoal({ line });
+  };
+  const index = stepIndexOfLine(steps, cursor.line);
   const whole = error === null ? preview.lesson : null;
   useExampleAddress(example.isUnreadable ? null : text, whole);
   usePageTitle(`${preview.lesson.title || words.title} · Raftarium`);
-  const replace = (next: string) => {
-    example.replace(next);
-    setCursor({ link, line: 0 });
+  const skip = (line: number) => {
+    example.replace(linesOf(text).toSpliced(line, 0, words.skip.line).join('\n'));
+    const following = steps.find((step) => lineOfStep(step) > line && !step.isTable);
+    goTo(following === undefined ? line : lineOfStep(following) + 1);
   };
   const { undo } = example;
+  const isEditable = isCurrent && text === example.text;
+  const own = (): MenuItem[] =>
+    withTitles(savedTexts()).map(({ key, title, text: other }) => ({
+      type: 'item',
+      id: key,
+      label: title,
+      checked: key === example.saved?.key,
+      onSelect: () => example.open(other),
+    }));
+  const manage: MenuItem = {
+    type: 'item',
+    id: 'all',
+    label: words.manage,
+    onSelect: () => window.location.assign('#teach'),
+  };
   const starts = (): MenuItem[] =>
     Object.entries(examples).map(([id, start]) => ({
       type: 'item',
       id,
       label: start.slice('# '.length, start.indexOf('\n')),
-      onSelect: () => replace(start),
+      onSelect: () => example.open(start),
     }));
   return (
-    <PageShell page="example" className="example">
-      <main className="example__main">
-        <div className="example__text">
-          <div className="wrap">
-            <PageHeading>{words.title}</PageHeading>
-            {undo === null ? null : <IconButton label={words.undo} icon={<Icon name="undo" />} onClick={undo} />}
-            <MenuButton label={words.examples} items={starts}>
-              {words.examples}
+    <main className="example__main">
+      <div className="example__text">
+        <div className="wrap">
+          <PageHeading>{words.title}</PageHeading>
+          {undo === null ? null : <IconButton label={words.undo} icon={<Icon name="undo" />} onClick={undo} />}
+          {(example.saved !== null || latestText() !== null) && (
+            <MenuButton label={words.own} items={() => [...own(), { type: 'rule' }, manage]}>
+              {words.own}
             </MenuButton>
-          </div>
-          <LazyScenarioEditor
-            label={words.editor}
-            hint={words.leave}
-            source={example.text}
-            names={preview.steps[stepIndexOfLine(preview.steps, cursor.line)].scene.table.rows.map(({ name }) => name)}
-            fault={fault}
-            onChange={example.type}
-            onCursor={(line) => setCursor({ link, line })}
-          />
-          <p className="example__error" role="status">
-            {example.isUnreadable ? words.unreadable : error && errors.error(error)}
-          </p>
-          <ul className="example__notes quiet" aria-live="polite">
-            {(isCurrent ? notesOfLesson(preview.lesson, STORY_IDS) : []).map(errors.note).map((note) => (
-              <li key={note}>{note}</li>
-            ))}
-          </ul>
-          <ExampleActions text={example.text} whole={whole} onText={replace} />
-          <ExampleDownloads whole={whole} />
-          <Grammar />
+          )}
+          <MenuButton label={words.examples} items={starts}>
+            {words.examples}
+          </MenuButton>
         </div>
-        <ExamplePicture
-          preview={preview}
-          cursor={cursor}
-          fault={error}
-          onUndo={undo}
-          onTable={!isCurrent ? null : (table, scene) => replace(withTable(example.text, table, scene) ?? example.text)}
+        <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
+        <LazyScenarioEditor
+          label={words.editor}
+          hint={words.leave}
+          source={example.text}
+          names={steps[index].scene.table.rows.map(({ name }) => name)}
+          fault={fault}
+          onChange={example.type}
+          goTo={goal}
+          onCursor={(line) => setCursor({ line })}
         />
-      </main>
-    </PageShell>
+        <p className="example__error" role="status">
+          {example.isUnreadable ? words.unreadable : error && errors.error(error)} {example.isUnsaved && words.unsaved}
+        </p>
+        <ul className="example__notes quiet" aria-live="polite">
+          {(isCurrent ? notesOfLesson(preview.lesson, STORY_IDS) : []).map(errors.note).map((note) => (
+            <li key={note}>{note}</li>
+          ))}
+        </ul>
+        <ExampleActions text={example.text} whole={whole} onText={example.replace} />
+        <ExampleDownloads whole={whole} />
+        <Grammar />
+      </div>
+      <ExamplePicture
+        preview={preview}
+        cursor={cursor}
+        fault={error}
+        onUndo={undo}
+        onStep={(step) => goTo(lineOfStep(step))}
+        onSkip={isEditable && error === null ? skip : null}
+        onTable={
+          !isCurrent ? null : (table, scene) => example.replace(withTable(example.text, table, scene) ?? example.text)
+        }
+      />
+    </main>
   );
 }
 

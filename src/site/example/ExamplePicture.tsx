@@ -11,12 +11,18 @@ import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { LogQuestions } from '../../learn/example/LogQuestions';
-import { hasCutLink, previewOf, type ScenarioPreview, stepIndexOfLine, tableAtStep } from '../../learn/example/preview';
+import {
+  hasCutLink,
+  type PreviewStep,
+  previewOf,
+  type ScenarioPreview,
+  stepIndexOfLine,
+  tableAtStep,
+} from '../../learn/example/preview';
 import { impossibilityIn, useLogAnswers } from '../../learn/example/useLogAnswers';
 import { useTableEditor } from '../../learn/example/useTableEditor';
 import { SentenceText } from '../../steps/SentenceText';
 import { StepQuestion } from '../../steps/StepQuestion';
-import type { TextStep } from '../../steps/scenario-steps';
 import { plainSentence, toldStepIndex } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { traceOfStep } from '../../steps/step-stage';
@@ -36,6 +42,10 @@ interface ExamplePictureProps {
   readonly cursor: { readonly line: number };
   /** Null while the text cannot be read. */
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
+  /** The reader has gone to another step. */
+  readonly onStep: (step: PreviewStep) => void;
+  /** Gets the line of a step. Null while the text has an error. */
+  readonly onSkip: ((line: number) => void) | null;
   readonly onUndo: (() => void) | null;
   /** Of the text as it is now. */
   readonly fault: ScenarioError | null;
@@ -47,52 +57,58 @@ interface Detour extends ScenarioPreview {
   readonly from: ScenarioPreview;
 }
 
-export function ExamplePicture({ preview, cursor, onTable, onUndo, fault }: ExamplePictureProps) {
+export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUndo, fault }: ExamplePictureProps) {
   const store = useAppStore();
   const [taken, setDetour] = useState<Detour | null>(null);
   const detour = taken?.from === preview ? taken : null;
-  const [player, setPlayer] = useState<StepPlayer<TextStep> | null>(null);
-  /** Where the example stood when a detour began. */
-  const left = useRef<{ readonly from: ScenarioPreview; readonly index: number } | null>(null);
+  const [player, setPlayer] = useState<StepPlayer<PreviewStep> | null>(null);
+  const played = useRef<ScenarioPreview | null>(null);
+  const latest = useRef(cursor);
+  latest.current = cursor;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cursor alone needs no new player.
   useLayoutEffect(() => {
     const { steps } = detour ?? preview;
-    const own = left.current?.from === preview ? left.current.index : stepIndexOfLine(steps, cursor.line);
-    const next = createStepPlayer(storePlayback(store), steps, { first: detour === null ? own : 0 });
+    const first = detour === null ? stepIndexOfLine(steps, cursor.line) : 0;
+    const next = createStepPlayer(storePlayback(store), steps, { first });
+    played.current = detour ?? preview;
     setPlayer(next);
     if (detour !== null) next.next();
-    return () => {
-      if (detour === null) left.current = { from: preview, index: next.position().index };
-      next.dispose();
-    };
+    return next.dispose;
   }, [store, preview, detour]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a move of the cursor moves the picture.
   useEffect(() => {
     const index = stepIndexOfLine(preview.steps, cursor.line);
-    left.current = { from: preview, index };
     setDetour(null);
-    if (player?.steps === preview.steps && index !== toldStepIndex(player.position())) player.goTo(index);
+    if (player !== null && played.current === preview && index !== toldStepIndex(player.position())) player.goTo(index);
   }, [cursor]);
+  useEffect(() => {
+    if (player === null || played.current !== preview) return;
+    return player.subscribe(() => {
+      const told = toldStepIndex(player.position());
+      if (told !== stepIndexOfLine(preview.steps, latest.current.line)) onStep(preview.steps[told]);
+    });
+  }, [player, preview, onStep]);
   if (player === null) return <div className="example__picture" />;
   return (
     <Steps
       {...{ player, preview, detour, fault }}
       onTable={detour === null ? onTable : null}
+      onSkip={detour === null ? onSkip : null}
       onLeave={detour === null ? onUndo : () => setDetour(null)}
       onDetour={(next) => setDetour({ ...next, from: preview })}
     />
   );
 }
 
-interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'fault'> {
-  readonly player: StepPlayer<TextStep>;
+interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onSkip' | 'fault'> {
+  readonly player: StepPlayer<PreviewStep>;
   readonly detour: Detour | null;
   /** Goes back from the first step. */
   readonly onLeave: (() => void) | null;
   readonly onDetour: (detour: ScenarioPreview) => void;
 }
 
-function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: StepsProps) {
+function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDetour }: StepsProps) {
   const { story } = useTexts().pages;
   const words = useTexts(EXAMPLE_TEXTS);
   const answers = useTexts(ANSWER_TEXTS);
@@ -117,10 +133,10 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
   const isOutdated = onTable === null && detour === null;
   const impossible = isOutdated ? null : impossibilityIn(typedSearch);
   /** What the reader has pointed at, or could not do, at a step. */
-  const [note, setNote] = useState<{ step: TextStep; subject?: StepSubject; error?: ScenarioError } | null>(null);
+  const [note, setNote] = useState<{ step: PreviewStep; subject?: StepSubject; error?: ScenarioError } | null>(null);
   const { subject: pointed, error } =
     note?.step === step && position.goal === null ? note : { subject: undefined, error: undefined };
-  const [revealed, setRevealed] = useState<TextStep | null>(null);
+  const [revealed, setRevealed] = useState<PreviewStep | null>(null);
   const isAsking = step.question !== undefined && revealed !== step;
   const marked =
     isAtTable && asked === typed && !isAsking && impossible !== null ? { cells: impossible.cells } : undefined;
@@ -132,8 +148,11 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
     onTable?.(table, lesson.scenes.indexOf(scenario)),
   );
   const takeOver = useTakeOver(steps[steps.length - 1]);
-  const back = () => player.back() || onLeave?.();
-  useStepKeys(player.next, back);
+  // Only the cursor leads to the table of a later scene, as the reader has no such step.
+  const next = () => (steps[told + 1]?.isTable ? player.goTo(told + 2) : player.next());
+  const back = () => (told > 1 && steps[told - 1].isTable ? player.goTo(told - 2) : player.back() || onLeave?.());
+  useStepKeys(next, back);
+  const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
   const box = useRef<HTMLDivElement>(null);
   const play = (text: string) => {
     const proof = previewOf(text);
@@ -157,6 +176,7 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
     onDetour({ lesson, steps: [{ ...step, run }, after] });
   };
   const { sentence } = steps[told];
+  const line = preview.steps[told]?.line ?? null;
   return (
     <div
       className="example__picture"
@@ -188,18 +208,27 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
       {editor.menu}
       <div className="wrap">
         {steps.length === 1 ? null : (
-          <Button icon={<Icon name="previous" />} disabled={told === 0} onClick={player.back}>
+          <Button icon={<Icon name="previous" />} disabled={told === 0} onClick={back}>
             {story.back}
           </Button>
         )}
         <Button
           variant={steps.length === 1 ? 'outline' : 'primary'}
           icon={<Icon name={isLast ? 'hand' : 'next'} />}
-          onClick={isLast ? takeOver : player.next}
+          onClick={isLast ? takeOver : next}
         >
           {isLast ? story.takeOver : story.next}
         </Button>
-        {steps.length === 1 ? null : <span className="quiet">{story.step(told + 1, steps.length)}</span>}
+        {steps.length === 1 ? null : (
+          <span className="quiet">
+            {steps[told].isTable ? words.table.name : story.step(countUpTo(told + 1), countUpTo(steps.length))}
+          </span>
+        )}
+        {onSkip !== null && line !== null && countUpTo(steps.length) > 1 && (
+          <Button variant="plain" title={words.skip.hint} onClick={() => onSkip(line)}>
+            {words.skip.label}
+          </Button>
+        )}
         {(isLast ? scenario.buttons : []).map((button) => (
           <Button key={button.line} onClick={() => carryOut(button)}>
             {button.label}
@@ -244,7 +273,7 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
 }
 
 /** Hands the cluster to the sandbox, where timers run. */
-function useTakeOver({ run, time }: TextStep): () => void {
+function useTakeOver({ run, time }: PreviewStep): () => void {
   const sandboxOf = useSandboxContext();
   return async () => {
     // A sandbox that is opened for the first time reads the address.

@@ -9,7 +9,6 @@ import { CueStill } from './CueStill';
 const OPENING_STEPS = {
   lab: { chapter: 'split-votes', cue: 'tie' },
   questions: { chapter: 'terms-and-roles', cue: 'two' },
-  teach: { chapter: 'earlier-terms', cue: 'c-copy' },
   levels: { chapter: 'leader-election', cue: 'counted' },
 } as const satisfies Record<string, ChapterCueRef>;
 

@@ -21,8 +21,7 @@ export function CiteThisProject({ texts, address }: CiteProps) {
     );
   };
   return (
-    <section>
-      <h2>{texts.cite}</h2>
+    <section className="stack" aria-label={texts.cite}>
       <p className="teach__citation">{line}</p>
       <div className="wrap">
         <Button icon={<Icon name={isCopied ? 'check' : 'copy'} />} onClick={copy}>

@@ -1,13 +1,16 @@
 import { useState } from 'react';
 import { escapeHtml } from '../../engine/share/text-encoding';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { runAddress } from '../../learn/challenge/run-address';
+import { TOUR_PARTS } from '../../learn/chapter/tour-parts';
 import { findSandboxGoalTask } from '../../lessons/challenges/sandbox-tasks';
 import { parseWorksheet } from '../../lessons/challenges/worksheet-items';
 import { COURSES, type CourseItem, courseItemAddress } from '../../lessons/courses';
 import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { lectureOfParts } from './chosen-parts';
+import { lectureAddress } from './useLectureFileActions';
 
 interface CourseProps {
   readonly id: keyof typeof COURSES;
@@ -21,13 +24,15 @@ interface CourseProps {
 export function CourseOutline({ id, address, alone = false }: CourseProps) {
   const { common } = useTexts();
   const texts = useTexts(TEACH_PAGE_TEXTS);
-  const chapters = useTexts(CHAPTER_LIST_TEXTS);
+  const parts = useTexts(TOUR_PARTS);
+  const partOf = ({ id }: CourseItem) => parts.find(({ key }) => key === id);
   const challenges = useTexts(CHALLENGE_LIST_TEXTS);
   const [copied, setCopied] = useState(false);
   const items: readonly CourseItem[] = COURSES[id];
   const titles: Readonly<Record<string, string>> = challenges.titles;
   const titleOf = (item: CourseItem): string => {
-    if (item.kind === 'chapter') return chapters[item.id].title;
+    const part = partOf(item);
+    if (part !== undefined) return common.labelled(part.tour.title, part.title);
     if (item.kind === 'quiz') return texts.quizOf(parseWorksheet(item.id).length);
     return item.kind === 'challenge'
       ? titles[item.id]
@@ -37,7 +42,12 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
     const task = item.kind === 'task' ? findSandboxGoalTask(item.id) : null;
     return task === null ? courseItemAddress(item) : withSandboxOrigin(runAddress(task.start), { task: task.id });
   };
-  const whenOf = ({ when }: CourseItem) => (id === 'lecture' ? texts.minutes(when) : texts.day(when));
+  const whenOf = (item: CourseItem) =>
+    (id === 'lecture' ? texts.minutes : texts.day)(item.when ?? partOf(item)?.minutes ?? 0);
+  const lecture = lectureOfParts(
+    texts.courseNames[id],
+    items.flatMap((item) => partOf(item) ?? []),
+  );
   const copy = () => {
     const lines = items.map((item) => ({
       when: common.labelled(whenOf(item), texts.kinds[item.kind]),
@@ -76,7 +86,14 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
           </li>
         ))}
       </ul>
-      <Button onClick={copy}>{copied ? texts.copied : texts.copy}</Button>
+      <div className="wrap">
+        <Button onClick={copy}>{copied ? texts.copied : texts.copy}</Button>
+        {id === 'lecture' && (
+          <a className="button" href={lectureAddress(lecture)}>
+            {texts.present}
+          </a>
+        )}
+      </div>
     </article>
   );
 }

@@ -1,14 +1,28 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
-import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { LazyLectureDownloads } from '../../lecture/lazy-lecture-components';
+import {
+  LECTURE_LIMITS,
+  type Lecture,
+  type LecturePartStep,
+  type LectureStep,
+  lectureToJson,
+} from '../../engine/share/lecture-file';
+import {
+  CHALLENGE_LIST_TEXTS,
+  CHAPTER_LIST_TEXTS,
+  LECTURE_EDITOR_TEXTS,
+  TEACH_PAGE_TEXTS,
+  TOUR_TEXTS,
+  useLocalizedResource,
+  useTexts,
+} from '../../i18n';
+import { LazyClassDialog, LazyLectureDownloads } from '../../lecture/lazy-lecture-components';
 import { createLectureStepLoader } from '../../lecture/plan/custom-lecture-plan';
 import type { LectureCue } from '../../lecture/plan/lecture-plan';
 import { getSavedLectureStore } from '../../lecture/saved-lectures';
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { handoutAddress } from '../../store/route';
+import { exampleAddress, handoutAddress, sheetAddress } from '../../store/route';
 import { Button, Icon, IconButton, TextField, useStoreSelector } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
@@ -28,10 +42,9 @@ import { StepThumbnail } from './StepThumbnail';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { markdownOf } from '../../engine/scenario-text/sentences';
-import { TOUR_TEXTS, useLocalizedResource } from '../../i18n';
 import { STORY_CACHE } from '../../learn/chapter/load-story';
+import { TOUR_PARTS } from '../../learn/chapter/tour-parts';
 import { isTour } from '../../lessons/tours/catalogue';
-import { exampleAddress } from '../../store/route';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {
@@ -41,7 +54,7 @@ export function LectureEditor({ id }: { readonly id: string }) {
     if (lecture !== undefined) document.title = texts.pageTitle(lecture.name);
   }, [lecture, texts]);
   return (
-    <main className="teach editor">
+    <main className="teach editor page-body">
       <BackToListLink href="#teach">{texts.back}</BackToListLink>
       {lecture === undefined ? <p role="status">{texts.gone}</p> : <Fields id={id} lecture={lecture} />}
     </main>
@@ -94,6 +107,21 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     if (!step) return;
     setBefore(lecture);
     change((one) => ({ ...one, steps: one.steps.with(at, step) }));
+  };
+  const parts = useLocalizedResource(TOUR_PARTS).data;
+  const split = (at: number, part: LecturePartStep) => {
+    const cues = parts?.find(({ key }) => key === `${part.chapter}/${part.cue}`)?.steps.map(({ id }) => id) ?? [
+      part.cue,
+    ];
+    if (lecture.steps.length + cues.length > LECTURE_LIMITS.steps + 1)
+      return tools.say(texts.faults.full(LECTURE_LIMITS.steps));
+    setBefore(lecture);
+    const steps = cues.map(
+      (cue, i): LectureStep => ({ ...(i === 0 && part), type: 'chapter', chapter: part.chapter, cue }),
+    );
+    change((one) => ({ ...one, steps: one.steps.toSpliced(at, 1, ...steps) }));
+    setOpen(-1);
+    setPlace(null);
   };
   const show = (step: number) => {
     setOpen(step === open ? -1 : step);
@@ -160,8 +188,10 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
             {i === open ? (
               <>
                 <MoveTo place={i} count={lecture.steps.length} onMove={(to) => moveTo(i, to)}>
-                  {step.type === 'chapter' && isTour(step.chapter) ? (
-                    <MakeItYours tour={step.chapter} />
+                  {step.type === 'part' ? (
+                    <Button onClick={() => split(i, step)}>{texts.split}</Button>
+                  ) : step.type === 'chapter' && isTour(step.chapter) ? (
+                    <MakeItYours tour={step.chapter} cue={step.cue} />
                   ) : step.type === 'chapter' || step.type === 'run' ? (
                     <Button onClick={() => changeCluster(i).catch(() => tools.say(app.missing.text))}>
                       {texts.changeCluster}
@@ -198,12 +228,12 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
 }
 
 /** A tour is changed as a whole, in its text. */
-function MakeItYours({ tour }: { readonly tour: string }) {
+function MakeItYours({ tour, cue }: { readonly tour: string; readonly cue: string }) {
   const text = useLocalizedResource(STORY_CACHE, tour).data?.lesson?.text;
   const label = useLocalizedResource(TOUR_TEXTS).data?.makeItYours;
   return (
     text && (
-      <a className="button" href={exampleAddress(text)}>
+      <a className="button" href={exampleAddress(text, cue)}>
         {label}
       </a>
     )
@@ -239,6 +269,8 @@ interface ToTakeAwayProps {
 }
 
 function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
+  const { hall, sheet } = useTexts(TEACH_PAGE_TEXTS);
+  const [isInClass, setInClass] = useState(false);
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   return (
     <>
@@ -259,8 +291,22 @@ function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
         <a className="button" href={handoutAddress(lectureAddress(lecture))}>
           {texts.handout}
         </a>
+        {lecture.steps.some(({ type }) => type === 'part' || type === 'scenario') && (
+          <a className="button" href={sheetAddress(lectureAddress(lecture))}>
+            {sheet}
+          </a>
+        )}
+        <Button onClick={() => setInClass(true)}>{hall.title}</Button>
       </div>
       <LazyLectureDownloads address={lectureAddress(lecture)} />
+      {isInClass && (
+        <LazyClassDialog
+          title={lecture.name}
+          file={{ text: lectureToJson(lecture), ending: 'lecture.json' }}
+          address={lectureAddress(lecture)}
+          onClose={() => setInClass(false)}
+        />
+      )}
     </>
   );
 }
@@ -274,6 +320,7 @@ function useSources(): (step: LectureStep) => string {
   const titles: Readonly<Record<string, string>> = useTexts(CHALLENGE_LIST_TEXTS).titles;
   return (step) => {
     if (step.type === 'chapter') return chapters[step.chapter]?.title ?? step.chapter;
+    if (step.type === 'part') return common.labelled(texts.part, chapters[step.chapter]?.title ?? step.chapter);
     if (step.type === 'challenge') return common.labelled(texts.challenge, titles[step.challenge] ?? step.challenge);
     if (step.type === 'scenario') return texts.scenario;
     if (step.type === 'text') return texts.textStep;
@@ -417,7 +464,11 @@ function StepRow({
       <button type="button" className="editor__what" aria-expanded={isOpen} onClick={onOpen}>
         <small>{where}</small>
         <StepThumbnail cue={cue} />
-        <span>{cue === null ? missing : cue?.heading || cue?.sentence.text || step.caption || cue?.name}</span>
+        <span>
+          {cue === null
+            ? missing
+            : (step.type === 'part' && cue?.part) || cue?.heading || cue?.sentence.text || step.caption || cue?.name}
+        </span>
         {step.notes === undefined ? null : <em>{step.notes}</em>}
       </button>
       <label className="editor__minutes row quiet">
@@ -503,7 +554,7 @@ function Words({ step, cue, onChange }: WordsProps) {
           value={step.notes ?? ''}
           onChange={(text) => onChange({ notes: text })}
         />
-        {step.type === 'scenario' ? null : (
+        {step.type === 'scenario' || step.type === 'part' ? null : (
           <TextField
             label={isText ? texts.text : texts.caption}
             hint={isText ? undefined : texts.captionHint}

@@ -1,10 +1,12 @@
 import { useRef, useState } from 'react';
+import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { compileScenario } from '../../engine/scenario-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, useTexts } from '../../i18n';
+import { removeText, restoreText, type SavedText, savedTexts, withTitles } from '../../learn/example/saved-texts';
 import { lectureStepsOfFile } from '../../lecture/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture } from '../../lecture/saved-lectures';
-import { handoutAddress } from '../../store/route';
+import { exampleAddress, handoutAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
-import { EXAMPLE_LECTURE } from './example-lecture';
 import { plannedLectureMinutes } from './lecture-edits';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
@@ -13,27 +15,44 @@ const openEditor = (id: string) => {
   window.location.hash = `teach=${id}`;
 };
 
-/** The lectures saved on this device, and how to begin one. */
+/** The lectures and texts saved on this device, and how to begin one. */
 export function LectureList() {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const shelf = getSavedLectureStore();
   const all = useStoreSelector(shelf);
   const tools = useLectureFileActions();
-  const [removed, setRemoved] = useState(false);
+  const [own, setOwn] = useState(savedTexts);
+  const [removal, setRemoval] = useState<{ undo(): void } | null>(null);
+  const removed = (name: string, undo: () => void) => {
+    setOwn(savedTexts());
+    setRemoval({ undo });
+    tools.say(texts.removed(name));
+  };
   const file = useRef<HTMLInputElement>(null);
   const open = async (chosen: File | undefined) => {
     if (chosen === undefined) return;
-    setRemoved(false);
+    setRemoval(null);
     const found = await lectureStepsOfFile(await chosen.text().catch(() => ''));
     if (found.ok) openEditor(shelf.add({ name: found.name || nameOfFile(chosen.name), steps: found.steps }));
     else tools.say(lectureFileErrorText(found.fault, texts));
   };
   return (
-    <section className="teach__wide lectures">
+    <section className="lectures stack">
       <h2>{texts.title}</h2>
-      <p>{shelf.isSaved() ? texts.about : texts.notKept}</p>
-      {all.length === 0 ? null : (
+      <p className="quiet">{shelf.isSaved() ? texts.about : texts.notKept}</p>
+      {all.length + own.length === 0 ? null : (
         <ul className="lectures__list ruled" aria-label={texts.list}>
+          {withTitles(own).map((saved) => (
+            <li key={saved.key}>
+              <TextRow
+                {...saved}
+                onRemove={() => {
+                  removeText(saved);
+                  removed(saved.title, () => restoreText(saved));
+                }}
+              />
+            </li>
+          ))}
           {all.map((kept) => (
             <li key={kept.id}>
               <Row
@@ -41,8 +60,7 @@ export function LectureList() {
                 tools={tools}
                 onRemove={() => {
                   shelf.remove(kept.id);
-                  setRemoved(true);
-                  tools.say(texts.removed(kept.lecture.name));
+                  removed(kept.lecture.name, shelf.restore);
                 }}
               />
             </li>
@@ -51,12 +69,13 @@ export function LectureList() {
       )}
       <div className="lectures__said" role="status">
         {tools.statusMessage}
-        {removed && tools.statusMessage !== '' ? (
+        {removal && tools.statusMessage !== '' ? (
           <Button
             icon={<Icon name="undo" />}
             onClick={() => {
-              shelf.restore();
-              setRemoved(false);
+              removal.undo();
+              setOwn(savedTexts());
+              setRemoval(null);
               tools.say('');
             }}
           >
@@ -66,23 +85,17 @@ export function LectureList() {
       </div>
       <div className="wrap">
         <Button
-          variant={all.length === 0 ? 'outline' : 'primary'}
           icon={<Icon name="pen" />}
           onClick={() => openEditor(shelf.add({ name: texts.unnamed(all.length + 1), steps: [] }))}
         >
           {texts.new}
         </Button>
-        <Button
-          variant={all.length === 0 ? 'primary' : 'outline'}
-          icon={<Icon name="copy" />}
-          onClick={() => openEditor(shelf.add({ name: texts.exampleName, steps: EXAMPLE_LECTURE }))}
-        >
-          {texts.example}
-        </Button>
         <Button icon={<Icon name="open" />} onClick={() => file.current?.click()}>
           {texts.open}
         </Button>
-        <a href="#example">{texts.own}</a>
+        <a className="button" href="#example">
+          {texts.own}
+        </a>
         <input
           ref={file}
           type="file"
@@ -94,7 +107,6 @@ export function LectureList() {
           }}
         />
       </div>
-      {all.length === 0 ? <p className="lectures__hint">{texts.exampleAbout}</p> : null}
     </section>
   );
 }
@@ -107,6 +119,30 @@ export function lectureFileErrorText(
 ): string {
   const text = faults[code];
   return typeof text === 'string' ? text : text(detail as never);
+}
+
+function TextRow({ text, title, onRemove }: SavedText & { readonly title: string; readonly onRemove: () => void }) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const present = () => {
+    const scene = compileScenario(text);
+    // The editor tells what is wrong with it.
+    window.location.assign(scene.ok ? `#lecture=own&run=${encodeAnyRun(scene.value.run)}` : exampleAddress(text));
+  };
+  const items = (): MenuItem[] => [{ type: 'item', id: 'remove', label: texts.remove, onSelect: onRemove }];
+  return (
+    <div className="lectures__row">
+      <a href={exampleAddress(text)} aria-label={texts.editOf(title)}>
+        {title}
+      </a>
+      <span>{texts.text}</span>
+      <Button icon={<Icon name="play" />} aria-label={texts.presentOf(title)} onClick={present}>
+        {texts.present}
+      </Button>
+      <MenuButton hideArrow className="button button--plain button--icon" label={texts.more(title)} items={items}>
+        <Icon name="more" />
+      </MenuButton>
+    </div>
+  );
 }
 
 interface RowProps {

@@ -20,7 +20,7 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import type { LmsQuizDownloadsProps } from './LmsQuizDownloads';
 import { QuestionWorksheet, SolutionWorksheet } from './Worksheets';
-import { loadWorksheetQuestions, type WorksheetQuestion } from './worksheet-questions';
+import { loadWorksheetQuestions, loadWrittenQuestions, type WorksheetQuestion } from './worksheet-questions';
 
 const LmsQuizDownloads = lazyComponent<LmsQuizDownloadsProps>(
   async () => (await import('./LmsQuizDownloads')).LmsQuizDownloads,
@@ -40,7 +40,7 @@ interface SheetPageProps {
 }
 
 /** Chooses exercises and shows them as they will be printed. */
-export function WorksheetPage(props: SheetPageProps) {
+export function WorksheetPage({ lecture, ...props }: SheetPageProps & { readonly lecture?: string }) {
   // Local state: the address updates a moment later, and a checkbox must not wait for it.
   const [{ items, show }, setChoice] = useState(props);
   useEffect(() => setChoice({ items: props.items, show: props.show }), [props.items, props.show]);
@@ -50,18 +50,20 @@ export function WorksheetPage(props: SheetPageProps) {
   return (
     <Sheets
       chosen={chosen}
+      lecture={lecture}
       lacks={items !== null && items !== NONE && worksheetHasUnknownChallenge(items)}
       shown={shown}
       onChoose={(choice) => {
         setChoice(choice);
         // Replaced, so that Back leads to the page before this one.
-        window.location.replace(addressOf(choice));
+        window.location.replace(`${addressOf(choice)}${lecture?.replace('#', '&') ?? ''}`);
       }}
     />
   );
 }
 
 interface SheetsProps {
+  readonly lecture?: string;
   /** The address names a question that does not exist. */
   readonly lacks: boolean;
   readonly chosen: readonly WorksheetItem[];
@@ -71,49 +73,66 @@ interface SheetsProps {
 
 const loadSheet = (language: Language, sheet: string) => loadWorksheetQuestions(language, parseWorksheet(sheet));
 
-function Sheets({ lacks, chosen, shown, onChoose }: SheetsProps) {
+function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
   const texts = useTexts(WORKSHEET_TEXTS);
   const [site, setSite] = useState(() => publicPageUrl());
   const { data, failed, retry } = useLocalizedResource(loadSheet, serializeWorksheet(chosen));
-  const isReady = data !== undefined;
+  const asked = useLocalizedResource(loadWrittenQuestions, lecture ?? '');
+  const written = asked.data?.questions.length ? asked.data : null;
+  const isReady = data !== undefined && asked.data !== undefined;
   // While others load, the previous ones stay.
   const last = useRef<readonly WorksheetQuestion[]>([]);
-  if (isReady) last.current = data;
+  if (data !== undefined) last.current = data;
   const questions = last.current;
+  const isEmpty = chosen.length === 0 && written === null;
+  const hasFailed = failed || asked.failed;
+  // Written questions are the same for neighbours.
+  const versions = questions.length === 0 && shown.includes('a') ? (['a'] as const) : (['a', 'b'] as const);
+  const chooser = <Chooser {...{ chosen, shown, onChoose }} />;
   return (
     <main className="handout sheets">
       <div className="handout__tools">
         <a className="button" href="#teach">
           {texts.back}
         </a>
-        <Button variant="primary" disabled={!isReady || chosen.length === 0} onClick={() => window.print()}>
+        <Button variant="primary" disabled={!isReady || isEmpty} onClick={() => window.print()}>
           {texts.print}
         </Button>
       </div>
       <div className="sheets__choice">
         <PageHeading>{texts.title}</PageHeading>
-        <p>{texts.about}</p>
+        <p>{written === null ? texts.about : texts.aboutWritten}</p>
+        {lecture !== undefined && isReady && written === null ? <p role="alert">{texts.noneWritten}</p> : null}
         {lacks ? <p role="alert">{texts.unknown}</p> : null}
-        <Chooser {...{ chosen, shown, onChoose }} />
-        {site === null ? (
+        {written === null ? (
+          chooser
+        ) : (
+          <details>
+            <summary>{texts.addPictures}</summary>
+            {chooser}
+          </details>
+        )}
+        <PrintedSheets {...{ chosen, shown, onChoose }} />
+        {site === null && chosen.length > 0 ? (
           <Suspense fallback={null}>
             <PublicUrlPrompt onKnown={() => setSite(publicPageUrl())} />
           </Suspense>
         ) : null}
-        <p role="status">{failed ? texts.failed : isReady ? '' : texts.preparing}</p>
-        {failed ? <Button onClick={() => retryDownload(retry)}>{texts.again}</Button> : null}
-        {chosen.length === 0 ? <p>{texts.empty}</p> : <a href={worksheetQuizAddress(chosen)}>{texts.online}</a>}
+        <p role="status">{hasFailed ? texts.failed : isReady ? '' : texts.preparing}</p>
+        {hasFailed ? <Button onClick={() => retryDownload(failed ? retry : asked.retry)}>{texts.again}</Button> : null}
+        {isEmpty && <p>{texts.empty}</p>}
+        {chosen.length > 0 && <a href={worksheetQuizAddress(chosen)}>{texts.online}</a>}
         {isReady && questions.length > 0 ? <LmsQuizDownloads texts={texts} questions={questions} /> : null}
       </div>
-      {questions.length === 0 ? null : (
+      {questions.length === 0 && written === null ? null : (
         <Suspense fallback={null}>
-          {(['a', 'b'] as const).map((sheet) =>
-            shown.includes(sheet) ? <QuestionWorksheet key={sheet} {...{ texts, questions, sheet }} /> : null,
+          {versions.map((sheet) =>
+            shown.includes(sheet) ? <QuestionWorksheet key={sheet} {...{ texts, questions, written, sheet }} /> : null,
           )}
           {shown.includes('s')
-            ? (['a', 'b'] as const).map((sheet) =>
+            ? (questions.length === 0 ? [shown.find((part) => part !== 's') ?? 'a'] : versions).map((sheet) =>
                 shown.includes(sheet) || shown.length === 1 ? (
-                  <SolutionWorksheet key={sheet} {...{ texts, questions, sheet, site }} />
+                  <SolutionWorksheet key={sheet} {...{ texts, questions, written, sheet, site }} />
                 ) : null,
               )
             : null}
@@ -135,7 +154,7 @@ const choiceOf = (items: readonly WorksheetItem[], shown: readonly SheetPart[]):
 
 const VARIANTS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
 
-/** All challenges, each with its variant, and what to print. */
+/** All challenges, each with its variant. */
 function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
   const texts = useTexts(WORKSHEET_TEXTS);
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
@@ -147,57 +166,61 @@ function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
     onChoose(choiceOf(variant === null ? others : order([...others, { id, variant }]), shown));
   };
   return (
-    <>
-      <div className="sheets__topics">
-        {CHALLENGE_TOPICS.map((topic) => (
-          <fieldset key={topic}>
-            <legend>{contents.topics[topic]}</legend>
-            {CHALLENGES.filter((entry) => entry.topic === topic).map(({ id }) => {
-              const item = chosen.find((one) => one.id === id);
-              return (
-                <div key={id} className="sheets__item">
-                  <Checkbox
-                    label={titles[id]}
-                    checked={item !== undefined}
-                    onChange={(checked) => pick(id, checked ? 1 : null)}
-                  />
-                  {item === undefined ? null : (
-                    <select
-                      className="input"
-                      aria-label={texts.variant(titles[id])}
-                      value={item.variant}
-                      onChange={({ target }) => pick(id, Number(target.value))}
-                    >
-                      {VARIANTS.map((variant) => (
-                        <option key={variant}>{variant}</option>
-                      ))}
-                    </select>
-                  )}
-                </div>
-              );
-            })}
-          </fieldset>
-        ))}
-      </div>
-      <fieldset className="sheets__parts flow">
-        <legend>{texts.include}</legend>
-        {SHEETS.map((part) => (
-          <Checkbox
-            key={part}
-            label={texts.sheets[part]}
-            checked={shown.includes(part)}
-            disabled={shown.length === 1 && shown[0] === part}
-            onChange={(checked) =>
-              onChoose(
-                choiceOf(
-                  chosen,
-                  SHEETS.filter((one) => (one === part ? checked : shown.includes(one))),
-                ),
-              )
-            }
-          />
-        ))}
-      </fieldset>
-    </>
+    <div className="sheets__topics">
+      {CHALLENGE_TOPICS.map((topic) => (
+        <fieldset key={topic}>
+          <legend>{contents.topics[topic]}</legend>
+          {CHALLENGES.filter((entry) => entry.topic === topic).map(({ id }) => {
+            const item = chosen.find((one) => one.id === id);
+            return (
+              <div key={id} className="sheets__item">
+                <Checkbox
+                  label={titles[id]}
+                  checked={item !== undefined}
+                  onChange={(checked) => pick(id, checked ? 1 : null)}
+                />
+                {item === undefined ? null : (
+                  <select
+                    className="input"
+                    aria-label={texts.variant(titles[id])}
+                    value={item.variant}
+                    onChange={({ target }) => pick(id, Number(target.value))}
+                  >
+                    {VARIANTS.map((variant) => (
+                      <option key={variant}>{variant}</option>
+                    ))}
+                  </select>
+                )}
+              </div>
+            );
+          })}
+        </fieldset>
+      ))}
+    </div>
+  );
+}
+
+function PrintedSheets({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
+  const texts = useTexts(WORKSHEET_TEXTS);
+  return (
+    <fieldset className="sheets__parts flow">
+      <legend>{texts.include}</legend>
+      {SHEETS.map((part) => (
+        <Checkbox
+          key={part}
+          label={texts.sheets[part]}
+          checked={shown.includes(part)}
+          disabled={shown.length === 1 && shown[0] === part}
+          onChange={(checked) =>
+            onChoose(
+              choiceOf(
+                chosen,
+                SHEETS.filter((one) => (one === part ? checked : shown.includes(one))),
+              ),
+            )
+          }
+        />
+      ))}
+    </fieldset>
   );
 }

@@ -11,31 +11,51 @@ import { QrCode } from '../../lecture/qr/QrCode';
 import type { ChallengeQuestionPart } from '../../lessons/challenges';
 import { challengeAddress, withSandboxOrigin } from '../../store/route';
 import { WorksheetPictures } from './WorksheetPictures';
-import type { WorksheetQuestion, WorksheetQuestionVariant, WorksheetVersion } from './worksheet-questions';
+import type {
+  WorksheetQuestion,
+  WorksheetQuestionVariant,
+  WorksheetVersion,
+  WrittenQuestions,
+} from './worksheet-questions';
 
 interface SheetProps {
   readonly texts: WorksheetTexts;
   readonly questions: readonly WorksheetQuestion[];
+  /** They follow the others. */
+  readonly written: WrittenQuestions | null;
   readonly sheet: WorksheetVersion;
 }
 
 /** What students get: no solutions, and no address that leads to them. */
-export function QuestionWorksheet({ texts, questions, sheet }: SheetProps) {
+export function QuestionWorksheet({ texts, questions, written, sheet }: SheetProps) {
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const [first, ...others] = new Set(questions.map(({ protocol }) => names[protocol]));
   return (
     <article className="paper">
       <header className="paper__head">
-        <h2>{others.length === 0 ? texts.headingOf(first) : texts.heading}</h2>
+        <h2>{written?.title ?? (others.length === 0 ? texts.headingOf(first) : texts.heading)}</h2>
         <strong>{texts.sheets[sheet]}</strong>
         <span className="paper__name">{texts.name}</span>
       </header>
       <p>
-        {texts.how} <small>{texts.source}</small>
+        {questions.length > 0 ? texts.how : texts.howWritten} <small>{texts.source}</small>
       </p>
       <ol>
         {questions.map((question, i) => (
           <Exercise key={question.challenge.id} {...{ texts, question, sheet }} number={i + 1} />
+        ))}
+        {written?.questions.map(({ id, exercise }, i) => (
+          <li key={id} className="exercise" lang={written.language}>
+            <h3>
+              <b>{questions.length + i + 1}</b> {exercise}
+            </h3>
+            <div className="exercise__lines">
+              <span />
+              <span />
+              <span />
+              <span />
+            </div>
+          </li>
         ))}
       </ol>
     </article>
@@ -133,16 +153,30 @@ interface SolutionSheetProps extends SheetProps {
   readonly site: string | null;
 }
 
-export function SolutionWorksheet({ texts, questions, sheet, site }: SolutionSheetProps) {
+export function SolutionWorksheet({ texts, questions, written, sheet, site }: SolutionSheetProps) {
   return (
     <article className="paper solutions">
       <header className="paper__head">
         <h2>{texts.solutions(texts.sheets[sheet])}</h2>
         <small>{texts.source}</small>
       </header>
+      {written !== null && <p>{texts.marking}</p>}
       <ol>
         {questions.map((question, i) => (
           <Solution key={question.challenge.id} {...{ texts, question, sheet, site }} number={i + 1} />
+        ))}
+        {written?.questions.map(({ id, exercise, marking = [], part, section }, i) => (
+          <li key={id} className="solution solution--written" lang={written.language}>
+            <h3>
+              <b>{questions.length + i + 1}</b> {exercise}
+            </h3>
+            {marking.map((point) => (
+              <p key={point}>
+                <span className="tick" /> {point}
+              </p>
+            ))}
+            <p className="solution__rule">{[part, section].filter(Boolean).join(' · ')}</p>
+          </li>
         ))}
       </ol>
     </article>

@@ -1,11 +1,14 @@
 /** The questions of a sheet, with all that their pages need. */
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
-import type { ChallengeTexts, Language } from '../../i18n';
+import type { PartTeaching } from '../../engine/scenario-text';
+import { type ChallengeTexts, type Language, loadTexts } from '../../i18n';
 import { loadChallenge } from '../../learn/challenge/load-challenge';
 import { runAddress } from '../../learn/challenge/run-address';
+import { parseLectureAddress } from '../../lecture/lecture-address';
 import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../lessons/challenges';
 import { variantForNeighbouringStudent, type WorksheetItem } from '../../lessons/challenges/worksheet-items';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
+import { importLinkCodec } from '../../store';
 
 /** Neighbouring students get different versions. */
 export type WorksheetVersion = 'a' | 'b';
@@ -52,4 +55,28 @@ function pose(challenge: Challenge, variant: number): WorksheetQuestionVariant {
   const situation = challengeInstanceOf(challenge, variant);
   const { run, from } = situation.play;
   return { variant, situation, address: runAddress({ run, time: from }) };
+}
+
+/** The questions of a lecture's parts that are answered in words. */
+export interface WrittenQuestions {
+  readonly title: string;
+  readonly language?: string;
+  readonly questions: readonly (PartTeaching & { readonly id: string; readonly part?: string })[];
+}
+
+/** Null if the address names no lecture. Rejects if something cannot be loaded. */
+export async function loadWrittenQuestions(language: Language, address: string): Promise<WrittenQuestions | null> {
+  const place = parseLectureAddress(address);
+  if (place === null) return null;
+  const [{ loadLecturePlan }, texts, links] = await Promise.all([
+    import('../../lecture/plan/load-plan'),
+    loadTexts(language),
+    importLinkCodec(),
+  ]);
+  const plan = (await loadLecturePlan(place, texts, links))?.plan;
+  if (plan === undefined) return null;
+  const questions = plan.cues.flatMap(({ id, part, teaching, continues }) =>
+    teaching?.exercise === undefined || continues ? [] : { ...teaching, id, part },
+  );
+  return { title: plan.title, language: plan.cues[0]?.voice?.language, questions };
 }

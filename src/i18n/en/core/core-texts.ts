@@ -42,7 +42,6 @@ export const pageTexts = {
   openings: {
     lab: 'A tie. How often does that happen?',
     questions: 'Two leaders at once: is that allowed?',
-    teach: 'One step of a lecture: is this entry safe?',
     levels: 'One more vote, and it leads. Does it get yours?',
   },
 

@@ -5,15 +5,14 @@ const minutes = (count: number) => `${count} min`;
 const steps = (count: number) => `${count} ${count === 1 ? 'step' : 'steps'}`;
 
 export const lectureEditorTexts = {
-  title: 'Your lectures',
-  about: 'Put together steps from chapters, challenges and your own runs. They are kept on this device.',
+  title: 'Your lessons',
+  about: 'What you edit or put together is kept on this device.',
   notKept: 'This browser keeps nothing: save your lectures as files before you close the page.',
   new: 'New lecture',
   open: 'Open a file',
   own: 'Type your own example',
-  example: 'Copy the example',
-  exampleAbout: '“Raft in 45 minutes” is ready to present. Copy it, then leave out what you don’t need.',
-  exampleName: 'Raft in 45 minutes',
+  part: 'Part of a tour',
+  split: 'Split it into its steps',
   /** A new lecture, until it gets a name. */
   unnamed: (number: number) => `Lecture ${number}`,
   copyOf: (name: string) => `${name} (copy)`,
@@ -34,7 +33,6 @@ export const lectureEditorTexts = {
   copiedWithNotes: 'The link is copied, with your notes.',
   notCopied: 'The browser did not let the page copy the link.',
   tooLong: 'This lecture is too long for a link. Save it as a file.',
-  slidesTitle: 'Slides to take away',
   slides: 'Download slides',
   pictures: 'Download pictures',
   pdf: 'Slides as PDF',

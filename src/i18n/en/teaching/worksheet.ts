@@ -4,6 +4,9 @@ export const worksheetTexts = {
   title: 'Exercise sheet',
   about:
     'Tick the questions. Sheets A and B ask the same about different runs, so give them to neighbours. The address keeps your choice.',
+  aboutWritten: 'One question to answer in writing for each part of your lecture. The solutions have a marking guide.',
+  noneWritten: 'This lecture has no written questions. The line “exercise” gives a part one.',
+  addPictures: 'Add questions with pictures',
   variant: (title: string) => `Variant of “${title}”`,
   include: 'Print',
   sheets: { a: 'Sheet A', b: 'Sheet B', s: 'Solutions' },
@@ -31,6 +34,8 @@ export const worksheetTexts = {
   headingOf: (protocol: string) => `${protocol}: what happens next?`,
   name: 'Name',
   how: 'Each picture shows a cluster at one instant. Mark what happens next, and say why.',
+  howWritten: 'Answer each question in a few sentences.',
+  marking: 'A written answer gets one point for each box.',
   clients: 'Clients',
   several: 'any number of them',
   because: 'Because',

@@ -44,7 +44,6 @@ const pages: typeof enPages = {
   openings: {
     lab: '平票了。这种事有多常见？',
     questions: '同时有两个领导者，这允许吗？',
-    teach: '课上的一步：这个条目安全吗？',
     levels: '再有一票它就当选了。你投不投？',
   },
 

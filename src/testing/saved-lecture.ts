@@ -1,5 +1,5 @@
-/** A lecture to copy, from the first two tours: an election, a write, and why nothing committed is lost, in 45 minutes. */
-import type { LectureStep } from '../../engine/share/lecture-file';
+/** A lecture of single steps, which earlier versions offered to copy. Lecturers have it on their devices. */
+import type { LectureStep } from '../engine/share/lecture-file';
 
 /** Steps that follow each other in a tour. The first has the minutes of all. */
 const scene = (chapter: string, minutes: number, cues: string): readonly LectureStep[] =>

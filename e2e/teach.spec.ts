@@ -1,0 +1,100 @@
+/** From a tour to a lecture, or to a post. */
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Page } from '@playwright/test';
+import { unzipSync } from 'fflate';
+import { chooseFromMenu, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const tick = (page: Page, name: string) => page.getByRole('checkbox', { name, exact: true }).check();
+const chosen = (page: Page, name: string) => page.locator('.parts__chosen').getByRole('button', { name, exact: true });
+
+test('some parts become a lecture with a changed sentence, and a sheet with its solutions', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#teach');
+  await tick(page, 'Who may lead');
+  await tick(page, 'On a majority?');
+  await expect(page.getByText(/^2 parts, \d+ minutes$/)).toBeVisible();
+  await chosen(page, 'Edit').click();
+  await page.getByRole('menuitem', { name: 'Change the sentences' }).click();
+  await button(page, 'On a majority?').click();
+  await button(page, 'Next').click();
+  await expect(page.locator('.cm-activeLine')).toBeInViewport();
+  await expect(page.locator('.cm-activeLine')).toContainText('S1 takes your word');
+  await button(page, 'Skip this step').click();
+  await expect(page.locator('.example__sentence')).toContainText('S3 wins term 2');
+  await page.locator('.cm-content').focus();
+  await page.keyboard.type(' Watch!');
+  await expect(page.locator('.example__sentence')).toContainText('Watch!');
+
+  await chooseFromMenu(page, 'More', 'Print an exercise sheet');
+  await expect(page.locator('.exercise')).toHaveCount(2);
+  await expect(page.locator('.solution--written .tick').first()).toBeVisible();
+
+  await page.goto('./#teach');
+  await page.getByRole('button', { name: /^Present “My lecture of/ }).click();
+  await page.keyboard.press('End');
+  await expect(page.locator('.slide__caption')).toContainText('Entry 3 is of your own term');
+});
+
+test('no text replaces another, and the last letters survive a reload', async ({ page }) => {
+  await page.goto('./#home');
+  await page.evaluate(() => localStorage.setItem('raftarium.example', '# Erster\nservers 3'));
+  await openPage(page, '#story=tour-2&cue=index');
+  await chooseFromMenu(page, 'More', 'Make it yours');
+  await expect(page.locator('.cm-activeLine')).toContainText('Your word becomes entry 1');
+  await page.locator('.cm-content').focus();
+  await page.keyboard.type('XY');
+  await page.reload();
+  await expect(page.locator('.cm-content')).toContainText('XY');
+  await button(page, 'Examples').click();
+  await page.getByRole('menuitem').first().click();
+  await page.locator('.cm-content').fill('# Third\nservers 5');
+  await chooseFromMenu(page, 'My texts', 'All of them, under Teach');
+  const texts = page.locator('.lectures__row > a');
+  await expect(texts).toHaveText(['Erster', 'Why nothing is lost', 'Third']);
+  await chooseFromMenu(page, 'More for “Erster”', 'Delete');
+  await expect(texts).toHaveCount(2);
+  await button(page, 'Undo').click();
+  await expect(texts).toHaveCount(3);
+});
+
+test('one part is embedded in a post that has only the files of the embed', async ({ page, browser }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#teach');
+  await tick(page, 'On a majority?');
+  await chosen(page, 'Embed').click();
+  const builder = page.locator('.builder__code');
+  await builder.getByLabel('Address of the files on your site').fill('/raftarium');
+  const download = page.waitForEvent('download');
+  await builder.getByRole('button', { name: 'Download the files' }).click();
+  const files = unzipSync(readFileSync(await (await download).path()));
+  expect(Object.keys(files)).toContain('raftarium/licences.txt');
+  const post = await page.locator('.builder__text').innerText();
+  const blog = createServer(({ url = '' }, response) => {
+    const name = url.slice(1).replace(/\/$/, '/index.html');
+    const type = { js: 'javascript', css: 'css' }[name.replace(/.*\./, '')] ?? 'html';
+    response.writeHead(200, { 'Content-Type': `text/${type}; charset=utf-8`, Connection: 'close' });
+    response.end(name === '' ? post : files[name]);
+  }).unref();
+  await once(blog.listen(0, '127.0.0.1'), 'listening');
+
+  const reader = await browser.newPage({ reducedMotion: 'reduce' });
+  await reader.goto(`http://127.0.0.1:${(blog.address() as AddressInfo).port}/`);
+  await expect(reader.locator('iframe')).toHaveAttribute('title', 'Why nothing is lost: On a majority?');
+  const embed = reader.frameLocator('iframe');
+  const sentence = embed.locator('.tour__sentence');
+  await embed.locator('.controls__next').focus();
+  await reader.keyboard.press('ArrowRight');
+  await expect(sentence).toContainText('S1 takes your word');
+  await expect(embed.locator('.embed__open')).toHaveAttribute('href', /#story=tour-2&cue=uncopied$/);
+  await reader.keyboard.press('End');
+  await expect(sentence).toContainText('Entry 3 is of your own term');
+
+  await reader.locator('figcaption a').click();
+  await expect(reader.locator('.tour__sentence')).toContainText('Try another obvious rule');
+  await reader.close();
+  blog.close();
+});

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { encodeAnyRun } from '../protocols/run-link';
+import { compileScenario, parseScenario } from '../scenario-text';
+import { forAudience, hasSpeakerNotes } from './for-audience';
+import { withoutSpeakerNotes } from './lecture-file';
+
+test.each([
+  '> One\nnote secret',
+  '》一\n备注：secret',
+  '＞ One\r\n\u3000NOTE: secret',
+  '> One\nmarking secret',
+  'a) » One\n\u200bnote secret',
+])('whatever the parser takes for the lecturer’s in %j is removed', (step) => {
+  const text = `servers 3\n${step}`;
+  expect(JSON.stringify(parseScenario(text)).split('secret').length).toBeGreaterThan(1);
+  expect([hasSpeakerNotes({ text }), forAudience({ text }).text.includes('secret')]).toEqual([true, false]);
+});
+
+test('a server may be called note', () => {
+  expect(hasSpeakerNotes({ text: 'note: 1\nB: 1\nC: 1' })).toBe(false);
+});
+
+test('a lecture loses the notes in the text of a run, too', () => {
+  const [noted, bare] = ['note secret', ''].map((note) => {
+    const scene = compileScenario(`servers 3\n> One\n${note}`);
+    return { name: '', steps: [{ type: 'run', at: 0, run: scene.ok ? encodeAnyRun(scene.value.run) : note } as const] };
+  });
+  expect(withoutSpeakerNotes(noted)).toEqual(bare);
+});

@@ -1,0 +1,9 @@
+/** The smallest change that makes one text of another. */
+export function changedRange(before: string, after: string): { from: number; to: number; insert: string } {
+  const shorter = Math.min(before.length, after.length);
+  let from = 0;
+  while (from < shorter && before[from] === after[from]) from++;
+  let rest = 0;
+  while (from + rest < shorter && before.at(-1 - rest) === after.at(-1 - rest)) rest++;
+  return { from, to: before.length - rest, insert: after.slice(from, after.length - rest) };
+}

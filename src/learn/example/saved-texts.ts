@@ -1,0 +1,72 @@
+/** The lessons and examples that were typed on this device. Each has a key of its own, so that tabs do not overwrite each other's. */
+import { browserStorage, saveToStorage } from '../../store/browser-storage';
+
+/** The key of the first text, which was the only one in earlier versions. The others add a dot and an id. */
+const FIRST_KEY = 'raftarium.example';
+const LATEST_KEY = 'raftarium.latest-example';
+
+export interface SavedText {
+  readonly key: string;
+  readonly text: string;
+}
+
+const read = (key: string) => browserStorage('localStorage')?.getItem(key) ?? null;
+
+/** The oldest first. */
+export function savedTexts(): readonly SavedText[] {
+  const storage = browserStorage('localStorage');
+  return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '')
+    .filter((key) => key === FIRST_KEY || key.startsWith(`${FIRST_KEY}.`))
+    .sort()
+    .map((key) => ({ key, text: read(key) ?? '' }))
+    .filter(({ text }) => text.trim() !== '');
+}
+
+/** The one that was edited last. */
+export function latestText(): SavedText | null {
+  const all = savedTexts();
+  return all.find(({ key }) => key === read(LATEST_KEY)) ?? all.at(-1) ?? null;
+}
+
+/**
+ * Saves a text in place of its earlier version. If there is none, or another tab has changed it, the text becomes a new
+ * one. Null if the storage is full or blocked.
+ */
+export function saveText(text: string, before: SavedText | null): SavedText | null {
+  const isUnchanged = before !== null && read(before.key) === before.text;
+  const key = isUnchanged ? before.key : (savedTexts().find((one) => one.text === text)?.key ?? freeKey());
+  if (!saveToStorage('localStorage', key, text)) return null;
+  saveToStorage('localStorage', LATEST_KEY, key);
+  return { key, text };
+}
+
+function freeKey(): string {
+  let id = Date.now();
+  while (read(`${FIRST_KEY}.${id}`) !== null) id++;
+  return `${FIRST_KEY}.${id}`;
+}
+
+export const removeText = ({ key }: SavedText): void => void saveToStorage('localStorage', key, null);
+
+export const restoreText = ({ key, text }: SavedText): void => void saveToStorage('localStorage', key, text);
+
+/** Its heading, or else how it begins. */
+const titleOf = (text: string): string =>
+  (
+    /^\s*[#＃]+(.*\S)/m.exec(text)?.[1] ??
+    text
+      .trim()
+      .split(/\s*\n\s*/, 3)
+      .join(' / ')
+  )
+    .trim()
+    .slice(0, 60);
+
+/** Texts with the same title are numbered. */
+export function withTitles(texts: readonly SavedText[]): readonly (SavedText & { readonly title: string })[] {
+  const titles = texts.map(({ text }) => titleOf(text));
+  return texts.map((saved, i) => {
+    const count = titles.slice(0, i + 1).filter((title) => title === titles[i]).length;
+    return { ...saved, title: count === 1 ? titles[i] : `${titles[i]} (${count})` };
+  });
+}

@@ -1,0 +1,55 @@
+import { TEACH_PAGE_TEXTS, useTexts } from '../i18n';
+import { Button, Dialog, Icon, PanelBody } from '../ui';
+import { downloadBlob } from '../ui/download';
+import { useLecturerState } from './sync/lecturer-client';
+
+interface ClassDialogProps {
+  readonly title: string;
+  /** What `raftarium class` presents. */
+  readonly file: { readonly text: string; readonly ending: 'raft' | 'lecture.json' };
+  /** Of the same as a lecture. */
+  readonly address: string;
+  readonly onClose: () => void;
+}
+
+/** How phones come to answer a lecture. */
+export function ClassDialog({ title, file, address, onClose }: ClassDialogProps) {
+  const { hall, present } = useTexts(TEACH_PAGE_TEXTS);
+  const isRunning = useLecturerState()?.outage === null;
+  const name = `${
+    title
+      .match(/[\p{L}\p{N}]+/gu)
+      ?.join('-')
+      .slice(0, 40) ?? 'my'
+  }.${file.ending}`;
+  return (
+    <Dialog title={hall.title} closeLabel={useTexts().app.close} onClose={onClose}>
+      <PanelBody label={hall.title}>
+        <div className="sections">
+          <p>{isRunning ? hall.running : hall.about}</p>
+          {!isRunning && (
+            <>
+              <div>
+                <Button
+                  variant="primary"
+                  icon={<Icon name="save" />}
+                  onClick={() => downloadBlob(new Blob([file.text]), name)}
+                >
+                  {hall.save}
+                </Button>
+              </div>
+              <p>{hall.run}</p>
+              <pre translate="no" style={{ whiteSpace: 'pre-wrap' }}>{`npm install\nnpx raftarium class ${name}`}</pre>
+              <p className="quiet">{hall.hands}</p>
+            </>
+          )}
+          <div>
+            <a className={isRunning ? 'button button--primary' : 'button'} href={address}>
+              {present}
+            </a>
+          </div>
+        </div>
+      </PanelBody>
+    </Dialog>
+  );
+}

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { decodeAnyRun } from '../../engine/protocols/run-link';
+import { compileLesson } from '../../engine/scenario-text';
+import { loadTour, storyOfRun } from '../../learn/chapter/load-lesson';
+import { storyOfLesson } from '../../steps/lesson-story';
+import { planOfStory } from '../plan/story-plan';
+import { readerAddressOf } from './step-address';
+
+async function cuesOf(text: string) {
+  const lesson = compileLesson(text);
+  if (!lesson.ok) throw new Error(JSON.stringify(lesson.error));
+  return (await planOfStory(storyOfLesson(lesson.value), 'en', '')).cues;
+}
+
+function opened(address: string | null) {
+  const fields = new URLSearchParams(address?.slice(1));
+  const run = decodeAnyRun(fields.get('run') ?? '');
+  const story = run.ok ? storyOfRun(run.value) : null;
+  return { text: story?.lesson?.text, step: story?.steps.find(({ id }) => id === fields.get('cue')) };
+}
+
+test('a step of a tour is named by its tour', async () => {
+  const { cues } = await planOfStory(await loadTour('en', 'tour-2'), 'en', '');
+  expect(readerAddressOf(cues[1], 100)).toBe('#story=tour-2&cue=index');
+});
+
+test('a short lesson is whole, without its notes', async () => {
+  const cues = await cuesOf('servers 3\n> One\nnote secret\nscene\nservers 5\n> Two');
+  const { text, step } = opened(readerAddressOf(cues[1], 1400));
+  expect([step?.sentence.text, text?.includes('One'), text?.includes('secret')]).toEqual(['Two', true, false]);
+});
+
+test('of an edited tour, the scene of the step is enough', async () => {
+  const cues = await cuesOf((await loadTour('en', 'tour-2')).lesson?.text ?? '');
+  for (const cue of cues.filter((_, i) => i % 25 === 3)) {
+    const { step } = opened(readerAddressOf(cue, 1440));
+    expect([step?.sentence, step?.time]).toEqual([cue.sentence, cue.time]);
+  }
+});

@@ -1,0 +1,38 @@
+/** The address of a step of a lecture, for the audience. */
+import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { compileLesson } from '../../engine/scenario-text';
+import { joinExcerpts } from '../../engine/scenario-text/excerpt';
+import { forAudience } from '../../engine/share/for-audience';
+import { stepsOfLesson } from '../../steps/scenario-steps';
+import { chapterAddress } from '../../store/route';
+import type { LectureCue } from '../plan/lecture-plan';
+
+/**
+ * Opens the step in the reader. Of a lesson that is too long, it has only the step's scene. Null if no story has the
+ * step, or if even that is too long.
+ *
+ * @param most its length
+ */
+export function readerAddressOf({ origin, run }: Pick<LectureCue, 'origin' | 'run'>, most: number): string | null {
+  if (origin === undefined) return null;
+  if (origin.story !== null) return chapterAddress({ chapter: origin.story, cue: origin.cue });
+  const whole = compileLesson(forAudience(run).text ?? '');
+  if (!whole.ok) return null;
+  const { text, title, scenes } = whole.value;
+  const address = (first: (typeof scenes)[0], cue: string) => {
+    const written = chapterAddress({ chapter: 'own', run: encodeAnyRun(first.run), cue: encodeURIComponent(cue) });
+    return written.length <= most ? written : null;
+  };
+  const steps = stepsOfLesson(whole.value);
+  const step = steps.find(({ id }) => id === origin.cue);
+  const direct = address(scenes[0], origin.cue);
+  if (direct !== null || step === undefined) return direct;
+  const ofScene = steps.filter(({ scene }) => scene === step.scene);
+  // A long scene may still fit up to this step and its answer.
+  for (const kept of [ofScene, ofScene.slice(0, ofScene.indexOf(step) + 2)]) {
+    const alone = compileLesson(joinExcerpts(title ?? '', [{ text, steps: kept.flatMap(({ line }) => line ?? []) }]));
+    const found = alone.ok && address(alone.value.scenes[0], stepsOfLesson(alone.value)[ofScene.indexOf(step)].id);
+    if (found) return found;
+  }
+  return null;
+}

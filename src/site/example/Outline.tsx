@@ -1,0 +1,33 @@
+import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import type { PreviewStep } from '../../learn/example/preview';
+import { partsOf } from '../../steps/parts';
+import { Button } from '../../ui';
+
+interface OutlineProps {
+  readonly steps: readonly PreviewStep[];
+  /** The index of the step that is shown. */
+  readonly index: number;
+  readonly onStep: (step: PreviewStep) => void;
+}
+
+/** The parts of a long text. */
+export function Outline({ steps, index, onStep }: OutlineProps) {
+  const label = useTexts(EXAMPLE_TEXTS).outline;
+  const parts = partsOf(steps.filter(({ isTable }) => !isTable));
+  const shown = steps[steps[index].isTable ? index + 1 : index];
+  if (parts.length < 2) return null;
+  return (
+    <nav className="example__outline" aria-label={label}>
+      {parts.map(({ id, title, steps: ofPart }) => (
+        <Button
+          key={id}
+          variant="plain"
+          aria-current={ofPart.includes(shown) || undefined}
+          onClick={() => onStep(ofPart[0])}
+        >
+          {title}
+        </Button>
+      ))}
+    </nav>
+  );
+}

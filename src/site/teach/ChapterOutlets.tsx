@@ -1,0 +1,42 @@
+import { useState } from 'react';
+import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { DownloadsDialog } from '../../lecture/DownloadsDialog';
+import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
+import { Icon, IconButton } from '../../ui';
+
+/** Each chapter as a lecture, a handout and slides. */
+export function ChapterOutlets() {
+  const texts = useTexts(TEACH_PAGE_TEXTS);
+  const chapters = useTexts(CHAPTER_LIST_TEXTS);
+  const [downloaded, setDownloaded] = useState<string | null>(null);
+  return (
+    <>
+      <ol className="teach__chapters ruled">
+        {CHAPTER_SYLLABUS.map(({ id }) => (
+          <li key={id}>
+            <a href={`#story=${id}`}>{chapters[id].title}</a>
+            <a href={`#lecture=${id}`} aria-label={texts.presentOf(chapters[id].title)}>
+              {texts.present}
+            </a>
+            <a href={`#handout=${id}`} aria-label={texts.handoutOf(chapters[id].title)}>
+              {texts.handout}
+            </a>
+            <IconButton
+              label={texts.downloadOf(chapters[id].title)}
+              icon={<Icon name="save" />}
+              tip="end"
+              onClick={() => setDownloaded(id)}
+            />
+          </li>
+        ))}
+      </ol>
+      {downloaded !== null && (
+        <DownloadsDialog
+          title={chapters[downloaded].title}
+          address={`#lecture=${downloaded}`}
+          onClose={() => setDownloaded(null)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { compileLesson } from '../../engine/scenario-text';
+import { forAudience } from '../../engine/share/for-audience';
+import { loadTexts } from '../../i18n';
+import { TOUR_PARTS } from '../../learn/chapter/tour-parts';
+import { loadCustomLecturePlan } from '../../lecture/plan/custom-lecture-plan';
+import { plannedMinutesUntil } from '../../lecture/plan/lecture-plan';
+import { stepsOfLesson } from '../../steps/scenario-steps';
+import type { Step } from '../../steps/step';
+import { importLinkCodec } from '../../store';
+import { embedAddressOfParts, lectureOfParts, textOfParts } from './chosen-parts';
+
+function stepsOf(text: string) {
+  const lesson = compileLesson(text);
+  if (!lesson.ok) throw new Error(JSON.stringify(lesson.error));
+  return stepsOfLesson(lesson.value);
+}
+
+const seenIn = (steps: readonly Step[]) =>
+  steps.map(({ sentence, time, about, part, teaching, notes, question }) => ({
+    sentence,
+    time,
+    about,
+    part,
+    teaching,
+    notes,
+    hasSecondCase: question?.turn?.secondCase !== undefined,
+  }));
+
+test.each(['en', 'zh-CN'])('in %s, the text of any parts has their steps and no others', async (language) => {
+  const all = await TOUR_PARTS.load(language);
+  for (const rest of [0, 1]) {
+    const parts = all.filter((_, i) => i % 2 === rest);
+    const text = textOfParts('Mine', parts);
+    expect(seenIn(stepsOf(text))).toEqual(seenIn(parts.flatMap(({ steps }) => steps)));
+    const given = stepsOf(forAudience({ text }).text);
+    expect(given.filter(({ notes, teaching }) => notes ?? teaching?.marking)).toEqual([]);
+  }
+});
+
+test('a lecture of parts has all their steps, and their minutes', async () => {
+  const parts = (await TOUR_PARTS.load('en')).filter((_, i) => i % 5 === 2);
+  const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
+  const { cues } = await loadCustomLecturePlan(lectureOfParts('Mine', parts), context);
+  expect(cues.map(({ sentence }) => sentence)).toEqual(
+    parts.flatMap(({ steps }) => steps.map(({ sentence }) => sentence)),
+  );
+  expect(new Set(cues.map(({ id }) => id)).size).toBe(cues.length);
+  expect(plannedMinutesUntil(cues, cues.length)).toBe(parts.reduce((sum, { minutes }) => sum + minutes, 0));
+});
+
+test('neighbours are embedded as a range of their tour, others as a lesson', async () => {
+  const [first, second, third] = await TOUR_PARTS.load('en');
+  expect(embedAddressOfParts('', [first, second])).toBe(`#embed&story=tour&cue=server&to=${second.steps.at(-1)?.id}`);
+  expect(embedAddressOfParts('Mine', [first, third])).toMatch(/^#embed&story=own&run=/);
+});
