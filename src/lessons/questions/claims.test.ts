@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { entriesBetween } from '../../engine/cluster-model';
-import { SECOND } from '../../engine/sim';
-import { type ClusterAtCue, clusterAtCue } from '../chapters';
+import { type Run, SECOND } from '../../engine/sim';
+import { loadAnswerStep } from '../../site/questions/load-answer-step';
+import { runStateAt } from '../challenges/run-queries';
+import { type ClusterAtCue, clusterAtCue, findChapter } from '../chapters';
+import { isTour } from '../tours/catalogue';
 import { ms } from '../vocabulary';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '.';
+import type { FaqIllustration } from './faq-types';
 import { loadFaqIllustration } from './load-faq-illustration';
 
 const termOf = (at: ClusterAtCue, id: number) => at.server(id).currentTerm;
@@ -22,7 +26,7 @@ const open = (at: ClusterAtCue, id: number) => at.server(id).commitIndex + 1;
 /** What the answer to each question says about its run. */
 const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
   // A majority has stored the change, in one order.
-  'what-is-raft': (at) => new Set(at.ids.map((id) => at.log(id).join())).size === 1 && at.value(3, 'x') === '3',
+  'what-is-raft': (at) => at.holders(1, 1).length >= at.majority && at.server(1).commitIndex === 1,
   // One server that votes twice is enough for two leaders in a term.
   malice: (at) => at.leaders.length === 2 && termOf(at, 1) === termOf(at, 2),
 
@@ -148,12 +152,28 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
 /** An answer about a name, which no run can show. */
 const NOT_IN_A_RUN = ['name'];
 
+async function clusterAt(at: FaqIllustration): Promise<ClusterAtCue> {
+  if ('chapter' in at && isTour(at.chapter)) {
+    const { step } = await loadAnswerStep('en', at);
+    return runStateAt(step.run as Run, step.time);
+  }
+  const { chapter, position } = await loadFaqIllustration(at);
+  return clusterAtCue(chapter, position);
+}
+
+test('no answer shows a retired chapter', () => {
+  const retired = FAQ_QUESTIONS.filter(
+    ({ at }) => 'chapter' in at && findChapter(at.chapter, at.cue) !== findChapter(at.chapter),
+  );
+  expect(retired.map(({ id }) => id)).toEqual([]);
+});
+
 describe('the run of a question shows what its answer says', () => {
   test.each(FAQ_QUESTIONS)('$id', async ({ id, at }) => {
-    const { chapter, position } = await loadFaqIllustration(at);
+    const cluster = await clusterAt(at);
     const claim = CLAIMS[id];
     if (NOT_IN_A_RUN.includes(id)) expect(claim).toBeUndefined();
-    else expect(claim(clusterAtCue(chapter, position))).toBe(true);
+    else expect(claim(cluster)).toBe(true);
   });
 
   test('every claim belongs to a question', () => {

@@ -10,7 +10,7 @@ export interface FaqQuestion {
   readonly sources?: readonly Reference[];
 }
 
-/** A cue of a chapter, on Raft or on another protocol. Its caption explains the picture. */
+/** A step of a tour or a chapter. Its sentence explains the picture. */
 export interface ChapterCueRef {
   readonly chapter: string;
   readonly cue: string;

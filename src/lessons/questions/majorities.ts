@@ -25,7 +25,7 @@ export const majorityFaq: FaqTopic = {
     },
     {
       id: 'half-down',
-      at: chapterCueRef('majorities', 'stuck'),
+      at: chapterCueRef('majorities', 'silent'),
       next: ['question=quorum-lost', 'question=majority-of-all', 'story=majorities'],
     },
     {
@@ -40,7 +40,7 @@ export const majorityFaq: FaqTopic = {
     },
     {
       id: 'two-sites',
-      at: chapterCueRef('majorities', 'cut'),
+      at: chapterCueRef('tour', 'apart'),
       next: ['question=witness', 'question=timeouts-across-sites', 'lab=continents', 'question=half-down'],
     },
     {

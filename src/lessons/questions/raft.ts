@@ -7,8 +7,8 @@ export const generalRaftFaq: FaqTopic = {
   questions: [
     {
       id: 'what-is-raft',
-      at: chapterCueRef('replicated-state', 'same'),
-      next: ['story=replicated-state', 'story=leader-election', 'story=log-replication'],
+      at: chapterCueRef('tour', 'committed'),
+      next: ['story=tour', 'story=leader-election', 'story=log-replication'],
       sources: [RAFT_SITE],
     },
     {
@@ -23,7 +23,7 @@ export const generalRaftFaq: FaqTopic = {
     },
     {
       id: 'name',
-      at: chapterCueRef('replicated-state', 'log'),
+      at: chapterCueRef('tour', 'log'),
       next: ['question=paxos', 'story=replicated-state'],
       sources: [{ title: 'Why the “Raft” name?', url: 'https://groups.google.com/g/raft-dev/c/95rZqptGpmU' }],
     },

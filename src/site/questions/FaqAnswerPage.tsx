@@ -1,7 +1,4 @@
 import type { FaqListTexts } from '../../i18n/faq-text-loaders';
-import { stepOfCue } from '../../learn/chapter/chapter-steps';
-import type { LoadedFaqIllustration } from '../../lessons/questions/load-faq-illustration';
-import type { Step } from '../../steps/step';
 import { createStepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppState, useAppStore } from '../../store';
@@ -14,17 +11,18 @@ import { useRaftGroups } from '../../views/raft/useRaftGroups';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 import { FaqAnswer } from './FaqAnswer';
+import type { AnswerStep } from './load-answer-step';
 import type { LoadedFaqAnswer } from './load-faq-content';
 
 interface FaqAnswerPageProps extends LoadedFaqAnswer {
   readonly contents: FaqListTexts;
-  readonly found: LoadedFaqIllustration;
+  readonly found: AnswerStep;
 }
 
 /** A question that a run of Raft answers. It can be played from there. */
-export function FaqAnswerPage({ found: { chapter, position }, ...answered }: FaqAnswerPageProps) {
+export function FaqAnswerPage({ found: { step, release }, ...answered }: FaqAnswerPageProps) {
   const store = useAppStore();
-  const player = usePlayer(() => createStepPlayer(storePlayback(store), [stepOfCue(chapter, position)]));
+  const player = usePlayer(() => createStepPlayer(storePlayback(store), [step]));
   const isPlaying = useAppState((state) => state.playback.playing);
   const states = useRaftGroups();
   usePageShortcuts({ lecture: () => openAsLectureOrHandout('lecture', store) });
@@ -34,9 +32,9 @@ export function FaqAnswerPage({ found: { chapter, position }, ...answered }: Faq
   };
   const onTakeOver = () => {
     store.pause();
-    const { run } = store.getState().session;
     // The task is for the moment of the question, however far it has been played.
-    continueInSandbox({ run, time: position.time }, { question: answered.question.id }).catch(() => undefined);
+    const { run, time } = release();
+    continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
   };
   if (player === null) return null;
   return (
@@ -58,12 +56,8 @@ export function FaqAnswerPage({ found: { chapter, position }, ...answered }: Faq
   );
 }
 
-/** An answer is no step of the chapter that its picture comes from: it may run on, and knows all symbols. */
-const AS_ANSWER = ({ picture }: Step) => ({
-  entries: undefined,
-  words: undefined,
-  without: picture?.without?.includes('logs') ? (['logs', 'values'] as const) : [],
-});
+/** The run may play on, so its logs get the room that they need. */
+const AS_ANSWER = { entries: undefined };
 
 /** The playback speed (virtual per real time): slow enough to follow single messages. */
 const SPEED = 1 / 20;

@@ -19,7 +19,7 @@ export const faqListTexts = {
   takeOver: 'Take over this cluster',
   next: 'Read on',
   sources: 'Sources',
-  chapter: 'Follow this chapter step by step',
+  chapter: 'Follow this step by step',
   play: 'Play from here',
   pause: 'Pause',
   again: 'Back to the moment',

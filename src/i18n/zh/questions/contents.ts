@@ -19,7 +19,7 @@ export const faqListTexts: typeof en = {
   takeOver: '接管集群',
   next: '继续阅读',
   sources: '资料来源',
-  chapter: '在章节中逐步查看',
+  chapter: '一步一步看',
   play: '从这里播放',
   pause: '暂停',
   again: '回到这一刻',

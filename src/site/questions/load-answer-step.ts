@@ -1,0 +1,64 @@
+/** Loads the step that shows an answer: one of a tour or a chapter, or the climax of a scenario. */
+import { assert } from '../../engine/utils';
+import {
+  fillCaptionPlaceholders,
+  type Language,
+  loadChapterCaptions,
+  loadTexts,
+  SCENARIO_CLIMAX_TEXTS,
+} from '../../i18n';
+import { stepOfCue } from '../../learn/chapter/chapter-steps';
+import { captionValuesAt, chapterTextsId, clusterAtCue, findChapter } from '../../lessons/chapters';
+import type { ChapterCueRef, FaqIllustration } from '../../lessons/questions/faq-types';
+import { loadFaqIllustration } from '../../lessons/questions/load-faq-illustration';
+import { isTour } from '../../lessons/tours/catalogue';
+import { plainSentence, type Step } from '../../steps/step';
+
+export interface AnswerStep {
+  readonly step: Step;
+  /** The cluster for a reader who takes it over. */
+  release(): Pick<Step, 'run' | 'time'>;
+}
+
+/** Rejects if anything cannot be fetched. */
+export const loadAnswerStep = (language: Language, at: FaqIllustration): Promise<AnswerStep> =>
+  'chapter' in at && isTour(at.chapter) ? loadStepOfTour(language, at) : loadSingleStep(language, at);
+
+async function loadStepOfTour(language: Language, { chapter, cue }: ChapterCueRef): Promise<AnswerStep> {
+  const { steps, lesson } = await (await import('../../learn/chapter/load-lesson')).loadTour(language, chapter);
+  const step = steps.find(({ id }) => id === cue);
+  assert(step !== undefined && lesson !== undefined, `the tour ${chapter} has the step ${cue}`);
+  return { step: { ...step, question: undefined }, release: () => lesson.release(step.run, step.time) };
+}
+
+/** Simulates a chapter only up to that step, since the page waits for it. */
+async function loadSingleStep(language: Language, at: FaqIllustration): Promise<AnswerStep> {
+  const [{ chapter, position }, template, { common }] = await Promise.all([
+    loadFaqIllustration(at),
+    captionOf(language, at),
+    loadTexts(language),
+  ]);
+  const facts = captionValuesAt(position.cue, clusterAtCue(chapter, position));
+  const { picture, ...rest } = stepOfCue(chapter, position);
+  const step: Step = {
+    ...rest,
+    sentence: plainSentence(fillCaptionPlaceholders(template, facts, common)),
+    // A chapter hides the marks that it has not introduced yet. An answer shows them all.
+    picture: picture && {
+      ...picture,
+      words: undefined,
+      without: picture.without?.includes('logs') ? ['logs', 'values'] : [],
+    },
+  };
+  return { step, release: () => step };
+}
+
+async function captionOf(language: Language, at: FaqIllustration): Promise<string> {
+  if ('scenario' in at) {
+    const moments: Readonly<Record<string, { readonly sees: string }>> = await SCENARIO_CLIMAX_TEXTS.load(language);
+    return moments[at.scenario]?.sees ?? '';
+  }
+  const entry = findChapter(at.chapter, at.cue);
+  const { cues } = await loadChapterCaptions(language, entry === null ? at.chapter : chapterTextsId(entry));
+  return cues[at.cue].say;
+}
