@@ -103,6 +103,73 @@ export const SUMMARY_FIGURES = {
     S1 times out
     >
     write x←3 at S1`,
+  retry: `
+    ${LED}
+    >
+    write x←3 at S1, answer lost
+    >
+    write x←4 at S1, from client 2
+    >
+    retry at S1`,
+  read: `
+    S1: 1:x←3 |, leader
+    S2: 1:x←3 |
+    S3: 1:x←3 |
+    >
+    read x at S1, until S2 answers
+    >
+    go on`,
+  'no-op': `
+    S1: 1:x←3 |, down
+    S2: 1:x←3
+    S3: 1:x←3
+    with no-op
+    figure without client
+    >
+    S2 times out, until S2 leads
+    >
+    go on`,
+  'slow-votes': `
+    servers 3
+    figure ring, without logs values client
+    delay 200 ms
+    timeout 1 s
+    timeout S1 300 ms
+    >
+    wait 650 ms
+    >
+    timeout 2 to 4 s
+    wait until somebody leads`,
+  snapshot: `
+    S1: 1:x←1 1:x←2 1:x←3 |, leader
+    S2: 1:x←1 1:x←2 1:x←3 |
+    S3: 1:x←1 |
+    figure without client
+    >
+    snapshot S1
+    >
+    copy S1 to S3`,
+  'one-more': `
+    ${LED}
+    figure without values client
+    >
+    add S4, until S4 answers
+    >
+    go on`,
+  joint: `
+    ${LED}
+    figure without values client
+    >
+    add S4 S5, until entry 2 commits
+    >
+    go on`,
+  leave: `
+    ${LED}
+    figure without values client
+    >
+    remove S1, until sent
+    >
+    go on`,
 };
 
 export type SummaryFigureId = keyof typeof SUMMARY_FIGURES;

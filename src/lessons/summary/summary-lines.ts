@@ -4,6 +4,8 @@ import type { SummaryFigureId } from './summary-figures';
 
 export interface SummaryLine {
   readonly id: string;
+  /** The step that teaches it, as tour and name. */
+  readonly step: readonly [tour: string, name: string];
   /** The figure that shows it. */
   readonly figure: SummaryFigureId;
   /** The rules of the engine that it states. */
@@ -14,78 +16,188 @@ export interface SummaryLine {
 
 export const SUMMARY_PARTS = {
   state: [
-    { id: 'current-term', figure: 'restart', without: 'noPersistTerm' },
-    { id: 'voted-for', figure: 'restart', without: 'noPersistVote' },
-    { id: 'log', figure: 'write' },
-    { id: 'on-disk', figure: 'restart', rules: ['persistBeforeSend'], without: 'ackBeforeFsync' },
-    { id: 'volatile', figure: 'restart', rules: ['restartFromDisk'] },
-    { id: 'leader-state', figure: 'gap', rules: ['initLeader'] },
+    { id: 'current-term', step: ['tour-2', 'voted-for'], figure: 'restart', without: 'noPersistTerm' },
+    { id: 'voted-for', step: ['tour-2', 'voted-for'], figure: 'restart', without: 'noPersistVote' },
+    { id: 'log', step: ['tour-2', 'index'], figure: 'write' },
+    {
+      id: 'on-disk',
+      step: ['tour-2', 'disk-first'],
+      figure: 'restart',
+      rules: ['persistBeforeSend'],
+      without: 'ackBeforeFsync',
+    },
+    { id: 'volatile', step: ['tour-2', 'volatile'], figure: 'restart', rules: ['restartFromDisk'] },
+    { id: 'leader-state', step: ['tour-2', 'next-index'], figure: 'gap', rules: ['initLeader'] },
   ],
   messages: [
-    { id: 'request-vote', figure: 'election' },
-    { id: 'append-entries', figure: 'write' },
+    { id: 'request-vote', step: ['tour-2', 'request-vote'], figure: 'election' },
+    { id: 'append-entries', step: ['tour-2', 'append-entries'], figure: 'write' },
   ],
   all: [
-    { id: 'newer-term', figure: 'old-leader', rules: ['adoptNewerTerm', 'leaderStepsDown'] },
+    {
+      id: 'newer-term',
+      step: ['tour', 'steps-down'],
+      figure: 'old-leader',
+      rules: ['adoptNewerTerm', 'leaderStepsDown'],
+    },
     {
       id: 'older-term',
+      step: ['tour-2', 'older-term'],
       figure: 'old-leader',
       rules: ['refuseOlderTerm', 'ignoreOlderResponse'],
       without: 'acceptStaleLeader',
     },
-    { id: 'apply', figure: 'write', rules: ['applyCommitted'] },
+    { id: 'apply', step: ['tour-2', 'state-machine'], figure: 'write', rules: ['applyCommitted'] },
   ],
   follower: [
-    { id: 'timer', figure: 'silence', rules: ['resetTimerByLeader', 'resetTimerByVote', 'acceptHeartbeat'] },
+    {
+      id: 'timer',
+      step: ['tour', 'timer'],
+      figure: 'silence',
+      rules: ['resetTimerByLeader', 'resetTimerByVote', 'acceptHeartbeat'],
+    },
     {
       id: 'one-vote',
+      step: ['tour', 'votes'],
       figure: 'one-vote',
       rules: ['grantVote', 'grantVoteAgain', 'refuseSecondVote'],
       without: 'voteTwice',
     },
-    { id: 'up-to-date', figure: 'up-to-date', rules: ['refuseStaleLog'], without: 'noElectionRestriction' },
-    { id: 'check', figure: 'gap', rules: ['failConsistencyCheck'], without: 'noConsistencyCheck' },
-    { id: 'conflict', figure: 'conflict', rules: ['truncateConflict'], without: 'noTruncate' },
-    { id: 'append', figure: 'write', rules: ['appendEntries', 'keepEntries'], without: 'overTruncate' },
-    { id: 'follow-commit', figure: 'write', rules: ['followCommit'], without: 'commitNoMin' },
+    {
+      id: 'up-to-date',
+      step: ['tour-2', 'last-term'],
+      figure: 'up-to-date',
+      rules: ['refuseStaleLog'],
+      without: 'noElectionRestriction',
+    },
+    {
+      id: 'check',
+      step: ['tour-2', 'check'],
+      figure: 'gap',
+      rules: ['failConsistencyCheck'],
+      without: 'noConsistencyCheck',
+    },
+    {
+      id: 'conflict',
+      step: ['tour-2', 'conflict'],
+      figure: 'conflict',
+      rules: ['truncateConflict'],
+      without: 'noTruncate',
+    },
+    {
+      id: 'append',
+      step: ['tour-2', 'only-conflict'],
+      figure: 'write',
+      rules: ['appendEntries', 'keepEntries'],
+      without: 'overTruncate',
+    },
+    {
+      id: 'follow-commit',
+      step: ['tour-2', 'commit-cap'],
+      figure: 'write',
+      rules: ['followCommit'],
+      without: 'commitNoMin',
+    },
   ],
   candidate: [
-    { id: 'begin', figure: 'election', rules: ['beginElection'] },
+    { id: 'begin', step: ['tour', 'candidate'], figure: 'election', rules: ['beginElection'] },
     {
       id: 'win',
+      step: ['tour', 'leader'],
       figure: 'election',
       rules: ['winElection', 'countVote', 'countRefusal', 'ignoreLateVote'],
       without: 'quorumHalf',
     },
-    { id: 'yield', figure: 'yield', rules: ['yieldToLeader'] },
-    { id: 'again', figure: 'tie', rules: ['electAgain'] },
+    { id: 'yield', step: ['tour-2', 'gives-way'], figure: 'yield', rules: ['yieldToLeader'] },
+    { id: 'again', step: ['tour', 'split'], figure: 'tie', rules: ['electAgain'] },
   ],
   leader: [
-    { id: 'heartbeat', figure: 'silence', rules: ['heartbeat'] },
-    { id: 'accept', figure: 'write', rules: ['acceptCommand', 'respondAfterApply'] },
+    { id: 'heartbeat', step: ['tour', 'heartbeats'], figure: 'silence', rules: ['heartbeat'] },
+    { id: 'accept', step: ['tour', 'request'], figure: 'write', rules: ['acceptCommand', 'respondAfterApply'] },
     {
       id: 'send',
+      step: ['tour-2', 'steps-back'],
       figure: 'gap',
       rules: ['sendEntries', 'advanceMatch', 'stepBack', 'jumpBack'],
       without: 'countSentAsAcked',
     },
     {
       id: 'commit',
+      step: ['tour-2', 'own-term'],
       figure: 'old-entry',
       rules: ['commitByCounting', 'holdBackOldTerm', 'commitEarlier'],
       without: 'commitOldTerm',
     },
   ],
+  clients: [
+    { id: 'serial', step: ['tour-3', 'serial'], figure: 'retry', without: 'noDedup' },
+    {
+      id: 'read',
+      step: ['tour-3', 'asks-first'],
+      figure: 'read',
+      rules: ['beginRead', 'serveRead'],
+      without: 'readLocal',
+    },
+    { id: 'no-op', step: ['tour-3', 'read-own-term'], figure: 'no-op', rules: ['appendNoop', 'readAwaitsOwnTerm'] },
+    { id: 'timing', step: ['tour-3', 'timing'], figure: 'slow-votes' },
+  ],
+  snapshots: [
+    { id: 'snapshot', step: ['tour-3', 'snapshot'], figure: 'snapshot', rules: ['takeSnapshot'] },
+    {
+      id: 'install',
+      step: ['tour-3', 'install'],
+      figure: 'snapshot',
+      rules: ['sendSnapshot', 'installSnapshot', 'keepAfterSnapshot'],
+    },
+  ],
+  members: [
+    { id: 'configuration', step: ['tour-3', 'in-force'], figure: 'one-more', rules: ['adoptConfiguration', 'catchUp'] },
+    {
+      id: 'joint',
+      step: ['tour-3', 'joint'],
+      figure: 'joint',
+      rules: ['beginJoint', 'leaveJoint'],
+      without: 'configJump',
+    },
+    {
+      id: 'one-server',
+      step: ['tour-3', 'one-server'],
+      figure: 'one-more',
+      rules: ['changeMember', 'refuseSecondChange', 'refuseEarlyChange'],
+      without: 'configOverlap',
+    },
+    { id: 'leave', step: ['tour-3', 'leads-on'], figure: 'leave', rules: ['leaveCluster'] },
+  ],
   properties: [
-    { id: 'election-safety', figure: 'one-vote', without: 'voteTwice' },
-    { id: 'append-only', figure: 'conflict' },
-    { id: 'log-matching', figure: 'conflict', without: 'noTruncate' },
-    { id: 'leader-completeness', figure: 'up-to-date', without: 'noElectionRestriction' },
-    { id: 'state-machine-safety', figure: 'write', without: 'commitNoMin' },
+    { id: 'election-safety', step: ['tour', 'only-one'], figure: 'one-vote', without: 'voteTwice' },
+    { id: 'append-only', step: ['tour-2', 'append-only'], figure: 'conflict' },
+    { id: 'log-matching', step: ['tour-2', 'log-matching'], figure: 'conflict', without: 'noTruncate' },
+    {
+      id: 'leader-completeness',
+      step: ['tour-2', 'leader-completeness'],
+      figure: 'up-to-date',
+      without: 'noElectionRestriction',
+    },
+    { id: 'state-machine-safety', step: ['tour-2', 'state-machine-safety'], figure: 'write', without: 'commitNoMin' },
   ],
 } as const satisfies Record<string, readonly SummaryLine[]>;
 
 export type SummaryPartId = keyof typeof SUMMARY_PARTS;
+
+/** Where the paper tells each part. */
+export const SUMMARY_SECTIONS: Readonly<Record<SummaryPartId, string>> = {
+  state: '§5.1, §5.3',
+  messages: '§5.2, §5.3',
+  all: '§5.1',
+  follower: '§5.2–§5.4',
+  candidate: '§5.2',
+  leader: '§5.3, §5.4.2',
+  clients: '§5.6, §8',
+  snapshots: '§7',
+  members: '§6',
+  properties: '§5.2–§5.4',
+};
+
 type ListedLine = (typeof SUMMARY_PARTS)[SummaryPartId][number];
 export type SummaryLineId = ListedLine['id'];
 export type SummarySwitch = Extract<ListedLine, { without: string }>['without'];

@@ -6,7 +6,7 @@ import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { summaryFigureText } from '../../lessons/summary/summary-figures';
 import type { KnownLine, SummarySwitch } from '../../lessons/summary/summary-lines';
-import { scenarioAddress } from '../../store/route';
+import { chapterAddress, scenarioAddress } from '../../store/route';
 import { useSize } from '../../ui';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 
@@ -17,7 +17,7 @@ interface SummaryFigureProps {
 }
 
 /** Plays a line, or what breaks without it. */
-export function SummaryFigure({ line: { id, figure, without }, isStill = false }: SummaryFigureProps) {
+export function SummaryFigure({ line: { id, step, figure, without }, isStill = false }: SummaryFigureProps) {
   const words = useTexts(SUMMARY_TEXTS);
   const texts = figureTextsIn(useTexts().language);
   const [isOff, setOff] = useState(false);
@@ -48,6 +48,7 @@ export function SummaryFigure({ line: { id, figure, without }, isStill = false }
           <FigureView text={text} texts={texts} base="" />
         </ShadowHost>
       )}
+      <a href={chapterAddress({ chapter: step[0], cue: step[1] })}>{words.inTour}</a>
     </aside>
   );
 }

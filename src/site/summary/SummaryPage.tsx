@@ -5,6 +5,7 @@ import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import { GLOSSARY_TERMS } from '../../lessons/questions/glossary';
 import { findSummaryLine, type KnownLine, SUMMARY_PARTS } from '../../lessons/summary/summary-lines';
+import { TERMS_IN_TOURS } from '../../lessons/summary/terms-in-tours';
 import { chapterAddress, replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
 import { SummaryLines } from '../../tools/summary/SummaryLines';
 import { Button } from '../../ui';
@@ -101,7 +102,7 @@ function Glossary() {
           .sort(([, one], [, other]) => one.name.localeCompare(other.name, language))
           .map(([id, { name, says }]) => (
             <li key={id} className="summary-line">
-              <a href={chapterAddress(GLOSSARY_TERMS[id])}>
+              <a href={chapterAddress(TERMS_IN_TOURS[id] ?? GLOSSARY_TERMS[id])}>
                 <strong>{name}</strong>
               </a>{' '}
               {says}

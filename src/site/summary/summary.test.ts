@@ -4,8 +4,11 @@ import { compileScenario } from '../../engine/scenario-text';
 import type { Run } from '../../engine/sim';
 import { createTrace, extendTrace, simulateRun } from '../../engine/trace/trace-operations';
 import { LANGUAGES, SUMMARY_TEXTS } from '../../i18n';
+import { loadStory } from '../../learn/chapter/load-story';
+import { GLOSSARY_TERMS } from '../../lessons/questions/glossary';
 import { SUMMARY_FIGURES, type SummaryFigureId, summaryFigureText } from '../../lessons/summary/summary-figures';
 import { findSummaryLine, SUMMARY_LINES } from '../../lessons/summary/summary-lines';
+import { TERMS_IN_TOURS } from '../../lessons/summary/terms-in-tours';
 import { violationAt } from '../../steps/violation-at';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 
@@ -34,13 +37,24 @@ test('every rule of Figure 2 has its line', () => {
   expect(ofFigure.filter((id) => findSummaryLine(id) === undefined)).toEqual([]);
 });
 
+test('the glossary leads to the tours, but for the words that they do not use', async () => {
+  for (const { chapter, cue } of Object.values(TERMS_IN_TOURS))
+    expect((await loadStory('en', chapter))?.steps.map(({ id }) => id)).toContain(cue);
+  const others = Object.keys(GLOSSARY_TERMS).filter((id) => !(id in TERMS_IN_TOURS));
+  expect(others).toEqual(['pre-vote', 'check-quorum', 'multi-raft', 'lease']);
+});
+
 test('a citation finds its line', () => {
   expect(findSummaryLine('State')?.id).toBe('on-disk');
   expect(findSummaryLine('AppendEntries 3')?.id).toBe('conflict');
   expect(findSummaryLine('constructor')).toBeUndefined();
 });
 
-describe.each(SUMMARY_LINES)('$id', ({ figure, rules, without }) => {
+describe.each(SUMMARY_LINES)('$id', ({ step: [tour, name], figure, rules, without }) => {
+  test('it leads to a step of a tour', async () => {
+    expect((await loadStory('en', tour))?.steps.map(({ id }) => id)).toContain(name);
+  });
+
   test('its figure shows it, and breaks nothing', () => {
     const { run, start, end } = compiled(figure);
     const fired = new Set<string>();

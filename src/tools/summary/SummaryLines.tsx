@@ -1,7 +1,12 @@
 import './summary.css';
 import type { ReactNode } from 'react';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
-import { type KnownLine, SUMMARY_PARTS, type SummaryPartId } from '../../lessons/summary/summary-lines';
+import {
+  type KnownLine,
+  SUMMARY_PARTS,
+  SUMMARY_SECTIONS,
+  type SummaryPartId,
+} from '../../lessons/summary/summary-lines';
 
 interface SummaryLinesProps {
   readonly lit: KnownLine | undefined;
@@ -16,7 +21,9 @@ export function SummaryLines({ lit, onChoose, children }: SummaryLinesProps) {
   const words = useTexts(SUMMARY_TEXTS);
   return (Object.keys(SUMMARY_PARTS) as SummaryPartId[]).map((part) => (
     <section key={part} className={`summary-part summary-part--${part}`}>
-      <h2>{words.parts[part]}</h2>
+      <h2>
+        {words.parts[part]} <small>{SUMMARY_SECTIONS[part]}</small>
+      </h2>
       <ul>
         {SUMMARY_PARTS[part].map((line) => (
           <li key={line.id} id={`line-${line.id}`} aria-current={line === lit || undefined}>

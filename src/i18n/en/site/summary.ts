@@ -9,17 +9,21 @@ export const summaryTexts = {
   whatIfNot: 'What if not?',
   withRule: 'With the rule',
   inSandbox: 'Open this run in the sandbox',
+  inTour: 'See it in the tour',
   figure: 'Figure',
   glossary: 'Glossary',
-  source: 'After Figures 2 and 3 of Ongaro and Ousterhout’s Raft paper, in the words of Raftarium.',
+  source: 'After Figures 2 and 3 and sections 5 to 8 of Ongaro and Ousterhout’s Raft paper, in the words of Raftarium.',
   onlyRaft: 'These are the rules of Raft. This cluster follows another protocol.',
   parts: {
     state: 'What a server keeps',
-    messages: 'The two messages',
+    messages: 'The two main messages',
     all: 'Every server',
     follower: 'A follower',
     candidate: 'A candidate',
     leader: 'A leader',
+    clients: 'Clients and time',
+    snapshots: 'Snapshots',
+    members: 'Changing the members',
     properties: 'What always holds',
   },
   lines: {
@@ -106,6 +110,46 @@ export const summaryTexts = {
       name: 'Commit by counting',
       says: 'An entry of its own term that a majority stores is committed, and all before it too. Copies of older entries never count.',
     },
+    serial: {
+      name: 'Number each write',
+      says: 'A client repeats an unanswered write under the same serial number. The state machine skips a number that it has applied.',
+    },
+    read: {
+      name: 'Ask before a read',
+      says: 'A leader notes its commitIndex, has a majority confirm that it leads, applies that far, and only then answers.',
+    },
+    'no-op': {
+      name: 'Begin with a no-op',
+      says: 'A new leader appends an empty entry. It answers no read until an entry of its own term is committed.',
+    },
+    timing: {
+      name: 'Choose the timeout',
+      says: 'Far above the broadcast time, and far below the time between crashes. A wrong one costs progress, never safety.',
+    },
+    snapshot: {
+      name: 'Take a snapshot',
+      says: 'Each server may replace applied entries by its state machine, the last index and term, and the configuration.',
+    },
+    install: {
+      name: 'InstallSnapshot',
+      says: 'A follower whose next entry is gone gets the snapshot. It keeps later entries only if it has the snapshot’s last one.',
+    },
+    configuration: {
+      name: 'The latest list counts',
+      says: 'A server uses the last configuration in its log, committed or not. A new server first catches up without a vote.',
+    },
+    joint: {
+      name: 'Joint consensus',
+      says: 'First an entry with both lists, under which all needs a majority of each. Once that is committed, the new list alone.',
+    },
+    'one-server': {
+      name: 'One server at a time',
+      says: 'That needs no joint entry, once the previous change and an entry of the leader’s term are committed.',
+    },
+    leave: {
+      name: 'Leave last',
+      says: 'A leader that is not on the new list leads on without counting itself in it, until that list is committed.',
+    },
     'election-safety': { name: 'Election Safety', says: 'No term has two leaders.' },
     'append-only': { name: 'Leader Append-Only', says: 'While a server leads, its log only grows.' },
     'log-matching': { name: 'Log Matching', says: 'Two logs with the same term at some index are equal up to there.' },
@@ -159,6 +203,36 @@ export const summaryTexts = {
       'S1 wins term 3, and copies entry 2 to all. It is of term 2, so it is not committed.',
       'Entry 3 is of term 3. It commits, and entry 2 with it.',
     ],
+    retry: [
+      'x←3 is committed, but the answer is lost.',
+      'Another client writes x←4.',
+      'The first client asks again. Its number is known, so x stays 4.',
+    ],
+    read: ['S1 is asked for x. First it sends heartbeats.', 'A majority has confirmed that S1 leads, so it answers 3.'],
+    'no-op': [
+      'S2 wins, and does not know that entry 1 is committed. It appends a no-op.',
+      'The no-op commits, and entry 1 with it.',
+    ],
+    'slow-votes': [
+      'Votes take 400 ms, but S1 times out again after 300.',
+      'With timeouts of seconds, the votes arrive in time.',
+    ],
+    snapshot: [
+      'S1 replaces its three applied entries by a snapshot.',
+      'S3 needs entry 2, which is gone. It gets the snapshot.',
+    ],
+    'one-more': [
+      'S4 copies the log, but does not count yet.',
+      'One entry makes S4 a member. Each server follows it once it has stored it.',
+    ],
+    joint: [
+      'Entry 2 holds both lists. It needs a majority of each.',
+      'Only then does entry 3 bring the new list alone.',
+    ],
+    leave: [
+      'S1 removes itself, and still copies that entry.',
+      'S2 and S3 have it, so it is committed. Now S1 steps down.',
+    ],
   },
   /** What happens in the shortest run without a rule. */
   without: {
@@ -175,6 +249,10 @@ export const summaryTexts = {
     commitNoMin: 'S1 hears that entry 2 is committed before its own has been checked, and applies the wrong command.',
     quorumHalf: 'Half is enough here. Each half of four servers elects a leader for term 1.',
     countSentAsAcked: 'S1 counts what it has sent, though nothing arrives, and commits. S2 wins without the entry.',
+    noDedup: 'S1 crashes before it answers. The client asks again, and one is added twice.',
+    readLocal: 'S1 does not know that S2 has replaced it. It answers 1, although x is 2.',
+    configJump: 'S1 and S4 go by the new list, S2 and S3 by the old one. Each pair elects a leader.',
+    configOverlap: 'S1 makes two changes at once, and commits with S4 alone. S2 wins without those entries.',
     commitOldTerm: 'S1 commits an old entry by counting copies. S2, whose last term is later, wins without it.',
   },
 };
