@@ -14,14 +14,13 @@ async function haveRead(page: Page, count: number): Promise<void> {
   );
 }
 
-/** Takes the first choice of every part, and goes on. */
-async function guess(page: Page): Promise<void> {
+/** Takes the first choice of every part. */
+async function lockGuess(page: Page): Promise<void> {
   await expect(page.locator('form .part').first()).toBeVisible();
   for (const group of await page.locator('form :is(.part .choices, .judged__row, .commit__sure)').all())
     await group.locator('label').first().click();
   for (const slider of await page.locator('form').getByRole('slider').all()) await slider.press('ArrowRight');
   await page.getByRole('button', { name: 'Lock it in' }).click();
-  await page.getByRole('button', { name: /Next question|See the result/ }).click();
 }
 
 test('the first page goes on, and the tours lead to a test and its mistakes', async ({ page }) => {
@@ -41,12 +40,13 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(page.getByText('You have finished 3 of the 3 tours.')).toBeVisible();
   await page.getByRole('link', { name: /Test yourself.*Begin$/ }).click();
   const heading = page.getByRole('heading', { level: 1 });
-  for (let question = 1; question <= 10; question++) {
-    await expect(heading).toHaveText(`Question ${question} of 10`);
+  for (let question = 1; question <= 14; question++) {
+    await expect(heading).toHaveText(`Question ${question} of 14`);
     await expect(heading).toBeFocused();
-    await guess(page);
+    await lockGuess(page);
+    await page.getByRole('button', { name: /Next question|See the result/ }).click();
   }
-  await expect(heading).toHaveText(/^\d of 10 right$/);
+  await expect(heading).toHaveText(/^\d+ of 14 right$/);
   await expect(page.getByRole('heading', { level: 2 })).toHaveCount(5);
   const mistakes = await page.locator('.quiz__lesson').count();
 
@@ -57,11 +57,48 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(page).toHaveURL(/four-or-five\.1,/);
 });
 
-test('on a phone, the button that locks an answer is in sight, and the logs are there in words', async ({ page }) => {
+test('on a phone, the lock comes into sight with the last answer, and the logs are there in words', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 700 });
   await page.goto('./#quiz=short-log.99');
+  await expect(page.locator('form .part')).toHaveCount(2);
+  // Without the scrolling that Playwright adds to a click.
+  for (const part of await page.locator('form .part').all())
+    await part.getByRole('radio').first().dispatchEvent('click');
   await expect(page.getByRole('button', { name: 'Lock it in' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByText(/^Log of S2: .*Entry 3, term 1: y←2\. S2: \d+ ms left$/)).toBeAttached();
+});
+
+test('on a small phone, an exercise opens with its answers in sight, and nothing covers them', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const address of ['figure-8&v=1', 'twice&v=2', 'stale-read&v=1', 'snapshot-gap&v=1', 'joint-majority&v=1']) {
+    await page.goto(`./#challenge=${address}`);
+    await expect(page).toHaveURL(new RegExp(address));
+    const answers = page.locator('form .part').first().locator('input');
+    const isOnTop = (input: Element) => {
+      const { x, y, width, height } = input.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2) === input;
+    };
+    await expect.poll(() => answers.last().evaluate(isOnTop), address).toBe(true);
+    await page.goto('about:blank');
+  }
+});
+
+test('the exercises of a tour lead to one another and back, and a rule that is off has its sign', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#learn');
+  await page.getByRole('link', { name: 'Done twice?' }).click();
+  await expect(page.getByText('“Retried commands run only once”')).toBeVisible();
+  await lockGuess(page);
+  await page.getByRole('link', { name: 'Next exercise' }).click();
+  await expect(page).toHaveURL(/#challenge=stale-read&v=1&tour=tour-3$/);
+  await expect(page.getByText('“Leaders check before they answer”')).toBeVisible();
+  await page.goto('./#challenge=joint-majority&v=1&tour=tour-3');
+  await expect(page.getByText('by joint consensus')).toBeVisible();
+  await lockGuess(page);
+  await page.locator('.verdict').getByRole('link', { name: 'Back to the tours' }).click();
+  await expect(page).toHaveURL(/#learn$/);
 });
 
 test('at 200 % zoom, a prediction leaves the servers in sight', async ({ page }) => {
@@ -79,7 +116,7 @@ test('on a phone, a question stands above Next, which skips it', async ({ page }
   await expect(page.locator('.step-question')).toHaveCount(0);
 });
 
-test('a citation leads to its line, which plays with and without its rule; all prints on one sheet', async ({
+test('a citation leads to its line, which plays with and without its rule; rules and glossary print on the two sides of a sheet', async ({
   page,
 }) => {
   await page.goto('./#story=leader-election&cue=disk');
@@ -90,8 +127,9 @@ test('a citation leads to its line, which plays with and without its rule; all p
   await expect(said).toHaveText('S2 votes for S1 in term 1.');
   await page.getByRole('button', { name: 'What if not?' }).click();
   await expect(said).toContainText('Term 1 has two leaders.');
+  await expect(page.getByRole('link', { name: 'See it in the tour' })).toHaveAttribute('href', '#story=tour&cue=votes');
   for (const format of ['A4', 'Letter'])
-    expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+    expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 });
 
 test('beside the cluster, the rule that has just fired is lit', async ({ page }) => {

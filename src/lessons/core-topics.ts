@@ -17,6 +17,7 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
       'short-log': step('tour', 'refused'),
       'long-log': step('tour-2', 'last-term'),
       'forgotten-vote': step('tour-2', 'two-leaders'),
+      'slow-votes': step('tour-3', 'too-short'),
     },
   },
   {
@@ -40,7 +41,15 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
       'lost-tail': step('tour-2', 'log-lost'),
     },
   },
-  { id: 'clients', challenges: { twice: step('tour-3', 'answer-lost'), 'stale-read': step('tour-3', 'stale') } },
+  {
+    id: 'clients',
+    challenges: {
+      twice: step('tour-3', 'answer-lost'),
+      'same-number': step('tour-3', 'once'),
+      'stale-read': step('tour-3', 'stale'),
+      'safe-read': step('tour-3', 'read-own-term'),
+    },
+  },
   { id: 'growth', challenges: { 'snapshot-gap': step('tour-3', 'install'), 'joint-majority': step('tour-3', 'both') } },
 ];
 
@@ -60,5 +69,8 @@ export const TOUR_EXERCISES: Readonly<Record<string, Exercises>> = {
     challenges: ['wrong-next-index', 'long-log', 'figure-8'],
     levels: ['conflicting-entries', 'stale-log'],
   },
-  'tour-3': { challenges: ['twice', 'stale-read', 'snapshot-gap', 'joint-majority'], levels: [] },
+  'tour-3': {
+    challenges: ['twice', 'stale-read', 'safe-read', 'slow-votes', 'snapshot-gap', 'joint-majority'],
+    levels: [],
+  },
 };

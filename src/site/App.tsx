@@ -238,7 +238,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'levels':
       return <PAGES.levels />;
     case 'server':
-      return <PAGES.server id={route.level} />;
+      return <PAGES.server id={route.level} tour={route.tour} />;
     case 'lecture':
       return <PAGES.lecture address={route.address} />;
     case 'teach':

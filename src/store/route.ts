@@ -17,6 +17,8 @@ export interface ChallengeLink {
   readonly challenge: string;
   /** From 1; NaN if the link has something else. */
   readonly variant: number;
+  /** The tour among whose exercises it is opened. */
+  readonly tour?: string | undefined;
 }
 
 /** Where the sandbox was opened from, for its way back. */
@@ -58,7 +60,7 @@ export type Route =
   /** The list of the levels of "Be a server". */
   | { readonly page: 'levels' }
   /** `level`: null for the first that is not passed. */
-  | { readonly page: 'server'; readonly level: string | null }
+  | { readonly page: 'server'; readonly level: string | null; readonly tour?: string | undefined }
   /** `lecture`: the one to edit, of those on this device; null for all. */
   | { readonly page: 'teach'; readonly lecture: string | null }
   /** A course outline for students: what to read, answer and try. */
@@ -98,8 +100,9 @@ export function parseRoute(hash: string): Route | null {
   const place = fields.get('summary');
   if (place !== null) return { page: 'summary', place };
   const challenge = fields.get('challenge');
-  if (challenge !== null) return { page: 'challenge', challenge, variant: variantOf(fields.get('v') ?? '1') };
-  if (fields.has('server')) return { page: 'server', level: fields.get('server') || null };
+  const tour = /^[\w-]+$/.exec(fields.get('tour') ?? '')?.[0];
+  if (challenge !== null) return { page: 'challenge', challenge, variant: variantOf(fields.get('v') ?? '1'), tour };
+  if (fields.has('server')) return { page: 'server', level: fields.get('server') || null, tour };
   const room = fields.get('class');
   if (room !== null) return { page: 'class', code: room, desk: fields.get('key'), groups: fields.has('groups') };
   const written = fields.get('write');
@@ -160,8 +163,10 @@ export function challengeListAddress(variant: number | null): string {
   return variant === null ? '#challenges' : `#challenges&v=${variant}`;
 }
 
-export function challengeAddress({ challenge, variant }: ChallengeLink): string {
-  return `#challenge=${challenge}&v=${variant}`;
+const tourField = (tour: string | undefined) => (tour === undefined ? '' : `&tour=${tour}`);
+
+export function challengeAddress({ challenge, variant, tour }: ChallengeLink): string {
+  return `#challenge=${challenge}&v=${variant}${tourField(tour)}`;
 }
 
 /** Quizzes whose questions depend on what the reader has answered. */
@@ -175,7 +180,7 @@ export const summaryAddress = (place = ''): string =>
 export const exampleAddress = (text: string, cue: string | null = null): string =>
   `#example&${new URLSearchParams({ text, ...(cue !== null && { cue }) })}`;
 
-export const levelAddress = (level: string): string => `#server=${level}`;
+export const levelAddress = (level: string, tour?: string): string => `#server=${level}${tourField(tour)}`;
 
 /** The address of the place from which the sandbox was opened. */
 export function sandboxOriginAddress(back: SandboxOrigin): string {

@@ -66,7 +66,7 @@ function SubmitAnswer({ situation, words, wording, prediction, onChange, vote }:
     ...(isUnsure ? [contents.confidence] : []),
   ];
   return (
-    <div className="commit">
+    <div className={open.length === 0 ? 'commit commit--due' : 'commit'}>
       {vote !== undefined ? null : (
         <div className="commit__sure">
           <p aria-hidden="true">{contents.confidence}</p>

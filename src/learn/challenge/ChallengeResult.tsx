@@ -36,6 +36,8 @@ export interface ChallengeResultProps {
   readonly onWatch: (stretch: ChallengeInstance['play']) => void;
   /** The links to what comes next; defaults to those of the page. */
   readonly nextSteps?: ReactNode;
+  /** As an exercise of a tour, it leads on to the next of them. */
+  readonly tour?: { readonly id: string; readonly next: ReactNode } | undefined;
   /** An embed links to the full page, and has a button of its own for another variant. */
   readonly embedded?: { readonly urlOf: (address: string) => string; readonly another: ReactNode };
 }
@@ -111,7 +113,7 @@ function headline(prediction: ChallengePrediction, { parts }: ChallengeInstance,
 }
 
 /** Links to the follow-up task, a replay, another variant and the next challenge. */
-function NextSteps({ id, variant, situation, words, wording, onWatch, embedded }: ChallengeResultProps) {
+function NextSteps({ id, variant, situation, words, wording, onWatch, embedded, tour }: ChallengeResultProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { change, play } = situation;
   const isSame = useMemo(() => isFollowUpWithoutEffect(situation), [situation]);
@@ -137,15 +139,17 @@ function NextSteps({ id, variant, situation, words, wording, onWatch, embedded }
         </Button>
         {embedded?.another ?? (
           <>
-            <a className="button" href={challengeAddress({ challenge: id, variant: other })}>
+            <a className="button" href={challengeAddress({ challenge: id, variant: other, tour: tour?.id })}>
               {contents.another}
             </a>
-            <a
-              className="button button--primary"
-              href={following === undefined ? '#challenges' : challengeAddress({ challenge: following, variant })}
-            >
-              {following === undefined ? contents.last : contents.next}
-            </a>
+            {tour?.next ?? (
+              <a
+                className="button button--primary"
+                href={following === undefined ? '#challenges' : challengeAddress({ challenge: following, variant })}
+              >
+                {following === undefined ? contents.last : contents.next}
+              </a>
+            )}
           </>
         )}
       </div>

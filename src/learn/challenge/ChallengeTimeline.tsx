@@ -14,7 +14,7 @@ export interface ChallengeTimelineProps {
   readonly player: Pick<ChallengePlayer, 'stretch' | 'look'>;
   readonly situation: Pick<ChallengeInstance, 'run' | 'instant' | 'play'>;
   readonly phase: ChallengePhase;
-  /** The layout for phones. */
+  /** Only the slider, without the diagram of messages. */
   readonly compact: boolean;
 }
 
@@ -48,6 +48,11 @@ export function ChallengeTimeline({ player, situation, phase, compact }: Challen
             <path className="run-line__moment" d={`M${momentX(axis, situation, stretch)} ${bar - 6}v12`} />
             <PlayheadHandle axis={axis} top={compact ? bar : 0} y={bar} r={7} />
           </svg>
+          {compact ? (
+            <span className="run-line__label" aria-hidden="true">
+              {contents.look}
+            </span>
+          ) : null}
           <RewindSlider player={player} axis={axis} until={until} phase={phase} y={bar} label={contents.look} />
         </>
       )}

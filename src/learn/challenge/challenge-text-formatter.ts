@@ -49,12 +49,11 @@ export function createChallengeTextFormatter(
         return contents.choices.log(one.terms.map((term) => (term === 0 ? contents.choices.hole : term)).join(' '));
     }
   };
-  const { noop, stickyLeader }: Partial<AnyProtocolOptions> = puzzle.run.config.options;
+  const { noop }: Partial<AnyProtocolOptions> = puzzle.run.config.options;
   const { conditions } = contents;
   const asked = [
     fill(words.ask[puzzle.ask ?? 'ask']),
     ...(noop === false ? [conditions.noNoop] : []),
-    ...(stickyLeader ? [conditions.stickyLeader] : []),
     ...(puzzle.needsLuck ? [conditions.luck] : []),
   ].reduce((text, sentence) => (/[。？]$/.test(text) ? text + sentence : `${text} ${sentence}`));
   const protocol = puzzle.run.protocol as keyof ChallengeListTexts['topics'] | undefined;

@@ -66,12 +66,28 @@ test('a test of an earlier version goes on if it was begun, and stays finished',
   }
 });
 
-test('each test has ten new questions on all topics, and three tests meet every challenge', () => {
+test('a test that was finished with ten questions stays finished, and one that was begun gains four', () => {
+  const text =
+    'four-or-five.99,long-log.99,healing.99,twice.98,wrong-next-index.99,figure-8.98,forgotten-vote.99,stale-read.96,silent-leader.99,snapshot-gap.99';
+  const ten = parseWorksheet(text);
+  expect(selfTest(0, answer({}, ten))).toEqual(ten);
+  expect(finishedSelfTests(answer({}, ten))).toBe(1);
+  const begun = currentSelfTest(answer({}, ten.slice(0, 9)));
+  expect(begun.slice(0, 9)).toEqual(ten.slice(0, 9));
+  expect(
+    begun
+      .slice(9)
+      .map(({ id }) => id)
+      .join(),
+  ).toBe('same-number,safe-read,slow-votes,joint-majority,snapshot-gap');
+});
+
+test('each test has fourteen new questions on all topics, and three tests meet every challenge', () => {
   let answers: SavedAnswers = {};
   for (let number = 0; number < SELF_TESTS; number++) {
     const items = currentSelfTest(answers);
     answers = answer(answers, items);
-    expect(Object.keys(answers)).toHaveLength(10 * finishedSelfTests(answers));
+    expect(Object.keys(answers)).toHaveLength(14 * finishedSelfTests(answers));
     expect(new Set(items.map(({ id }) => coreTopicOf(id)))).toEqual(new Set(CORE_TOPICS));
   }
   expect(finishedSelfTests(answers)).toBe(SELF_TESTS);

@@ -40,17 +40,21 @@ const entry = (
   kind: number,
   id: string,
   study: string | null = null,
+  loader = LOADERS[topic],
 ): ChallengeCatalogueEntry => ({
   id,
   topic,
   kind,
   study,
   load: async () => {
-    const found = Object.values(await LOADERS[topic]()).find((challenge) => challenge.id === id);
+    const found = Object.values(await loader()).find((challenge) => challenge.id === id);
     if (found === undefined) throw new Error(`there is no challenge ${id}`);
     return found;
   },
 });
+
+/** These need the compiler of scenarios, which the others of their topics do without. */
+const loadRemedies: Loader = () => import('./kinds/remedies');
 
 /** All challenges, in the recommended order. */
 export const CHALLENGES: readonly ChallengeCatalogueEntry[] = [
@@ -75,7 +79,10 @@ export const CHALLENGES: readonly ChallengeCatalogueEntry[] = [
   entry('partitions', 13, 'minority-leader'),
   entry('partitions', 14, 'healing'),
   entry('partitions', 21, 'stale-read'),
+  entry('partitions', 45, 'safe-read', null, loadRemedies),
   entry('partitions', 22, 'twice'),
+  entry('partitions', 46, 'same-number', null, loadRemedies),
+  entry('timing', 47, 'slow-votes', null, loadRemedies),
   entry('timing', 20, 'slow-heartbeats'),
   entry('timing', 8, 'go-worldwide', '5'),
   entry('timing', 19, 'rocket-term'),

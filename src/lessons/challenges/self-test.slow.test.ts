@@ -50,6 +50,15 @@ const STUDENTS: Readonly<Record<string, Student>> = {
     const { length } = seen.log(told('next'));
     return { quiet: config.options.noop ? length : told('own'), after: length + 1 };
   },
+  'same-number': (seen, told) => {
+    const hasFirstTry = seen.log(told('leader')).length === 4;
+    return { value: `x=${told(hasFirstTry ? 'other' : 'own')}` };
+  },
+  'safe-read': (seen, told) => {
+    const { log, currentTerm } = seen.server(told('leader'));
+    return { read: told('side') < seen.majority ? 'majority' : log.term === currentTerm ? 'answers' : 'ownTerm' };
+  },
+  'slow-votes': (_, told) => ({ wins: yesOrNo(told('broadcast') < told('min')) }),
   'wrong-next-index': (seen, told) => {
     const [own, theirs] = [seen.log(told('leader')), seen.log(told('follower'))];
     const common = theirs.filter((term, i) => own[i] === term).length;

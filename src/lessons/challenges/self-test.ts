@@ -22,6 +22,14 @@ const QUESTIONS: readonly (readonly string[])[] = [
   ['snapshot-gap', 'joint-majority'],
 ];
 
+/** The remedies of the third tour. Tests had ten questions before these, and who has answered the ten has finished. */
+const LATER_QUESTIONS: readonly (readonly string[])[] = [
+  ['same-number'],
+  ['safe-read'],
+  ['slow-votes'],
+  ['joint-majority', 'snapshot-gap'],
+];
+
 /** The variants in which such a belief gives the wrong answer, and which need no more than the tours. */
 const TELLING: Readonly<Record<string, (variant: number) => boolean>> = {
   'figure-8': (variant) => variant % 3 !== 0,
@@ -46,12 +54,16 @@ export const variantToPractise = (id: string, answers: SavedAnswers): number =>
 
 /** The questions of a reader's test, from 0. */
 export function selfTest(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
-  const ids = QUESTIONS.map((row) => row[number % row.length]);
-  const items = ids.map((id) => ({ id, variant: tellingFirst(id, DESCENDING)[number] }));
+  const [items, later] = [QUESTIONS, LATER_QUESTIONS].map((rows) =>
+    rows.map((row) => row[number % row.length]).map((id) => ({ id, variant: tellingFirst(id, DESCENDING)[number] })),
+  );
   const former = formerSelfTest(number, answers);
   const ownAnswers = (one: readonly WorksheetItem[], other: readonly WorksheetItem[]) =>
     one.filter((item) => answerTo(item, answers) && !other.some(({ id }) => id === item.id)).length;
-  return ownAnswers(former, items) > ownAnswers(items, former) ? former : items;
+  if (ownAnswers(former, items) > ownAnswers(items, former)) return former;
+  const isAnswered = (item: WorksheetItem) => answerTo(item, answers) !== undefined;
+  // One of the ten comes last, so that no test ends before the later questions are asked.
+  return items.every(isAnswered) && !later.every(isAnswered) ? items : items.toSpliced(-1, 0, ...later);
 }
 
 const isFinished = (number: number, answers: SavedAnswers): boolean =>

@@ -6,21 +6,23 @@ import {
   type ChallengePlayer,
   createChallengePlayer,
 } from '../../learn/challenge/challenge-player';
-import { PausedAtTimeBadge } from '../../learn/challenge/PausedAtTimeBadge';
 import { choicesMarkedYes, predictionOf } from '../../learn/challenge/prediction';
 import { type ChallengeStageProps, useChallengeStageProps } from '../../learn/challenge/stage-overlay';
 import { useChallengeFrame } from '../../learn/challenge/useChallengeFrame';
 import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
+import { NextExerciseLink } from '../../learn/progress/NextExerciseLink';
 import {
   type Challenge,
   type ChallengeInstance,
   type ChosenAnswerIndexes,
   challengeInstanceOf,
 } from '../../lessons/challenges';
+import { coreTopicOf } from '../../lessons/core-topics';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { hasReadChapters } from '../../store/stored-keys';
 import { RecentOperations } from '../../views/client/RecentOperations';
+import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 import { LiveStage } from '../../views/LiveStage';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -39,6 +41,8 @@ export interface ChallengePageProps {
   readonly variant: number;
   /** The address names an unknown variant. */
   readonly lost: boolean;
+  /** The tour among whose exercises it was opened. */
+  readonly tour?: string | undefined;
 }
 
 /** How long the answer stands on the stage before the explanation, in real milliseconds. */
@@ -64,25 +68,25 @@ export function ChallengePage(props: ChallengePageProps) {
 }
 
 function ChallengeActivity(props: ChallengePageProps & PlayedChallenge) {
-  const { className, challenge, variant, lost } = props;
+  const { className, challenge, variant, lost, tour } = props;
   const texts = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { id } = challenge;
   const title = contents.titles[id as keyof typeof contents.titles];
   usePageTitle(texts.pages.titles.story(title));
-  useSyncChallengeAddress(id, variant);
-  const head = (asked: string, phase: ChallengePhase) => (
+  useSyncChallengeAddress(id, variant, tour);
+  const head = (asked: string) => (
     <>
-      <ChallengeBreadcrumb id={id} variant={variant} lost={lost}>
-        <PausedAtTimeBadge phase={phase} />
-      </ChallengeBreadcrumb>
+      <ChallengeBreadcrumb id={id} variant={variant} lost={lost} tour={tour} />
       <PageHeading className="unseen">{title}</PageHeading>
       <p className="challenge__ask">{asked}</p>
     </>
   );
   const foot = (phase: ChallengePhase) => (
     <>
-      {phase === 'revealed' && hasReadChapters() ? <LazyNextStepLink className="button challenge__go-on" /> : null}
+      {phase === 'revealed' && tour === undefined && hasReadChapters() ? (
+        <LazyNextStepLink className="button challenge__go-on" />
+      ) : null}
       <AddQuestionToLecture challenge={id} variant={variant} />
     </>
   );
@@ -102,6 +106,7 @@ function ChallengeActivity(props: ChallengePageProps & PlayedChallenge) {
 }
 
 export interface InlineChallengeProps extends Pick<ChallengePageProps, 'challenge' | 'words' | 'variant'> {
+  readonly tour?: string | undefined;
   /** After the result; by default the links of the challenge's own page. */
   readonly nextSteps?: ReactNode;
   /** Set in a class poll: the answer is sent, and the run waits for the lecturer. */
@@ -148,7 +153,7 @@ function ChallengeBlock(props: InlineChallengeProps & PlayedChallenge) {
 }
 
 interface ChallengeSurroundings {
-  readonly head: (asked: string, phase: ChallengePhase) => ReactNode;
+  readonly head: (asked: string) => ReactNode;
   readonly foot?: (phase: ChallengePhase) => ReactNode;
 }
 
@@ -159,6 +164,7 @@ function useChallenge(
     words,
     variant,
     nextSteps,
+    tour,
     asked: byLecturer,
     situation,
     player,
@@ -169,8 +175,17 @@ function useChallenge(
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const narrow = usePageLayout().form === 'narrow';
   const { id, logs: hasLogs } = challenge;
+  // Readers of the tours have not met the diagram, the list of operations, or keys.
+  const followsTours = coreTopicOf(id) !== undefined;
   const { phase, prediction, setPrediction, wording, stage, panel } = useChallengeFrame({
-    ...{ id, variant, situation, words, player, hasLogs, nextSteps },
+    id,
+    variant,
+    situation,
+    words,
+    player,
+    hasLogs,
+    nextSteps,
+    tour: tour === undefined ? undefined : { id: tour, next: <NextExerciseLink tour={tour} after={id} /> },
     vote: byLecturer,
     onLock: (made) =>
       byLecturer === undefined
@@ -196,19 +211,22 @@ function useChallenge(
       aria-label={contents.question}
       tabIndex={-1}
     >
-      {head(asked, phase)}
+      {head(asked)}
       {panel}
       {foot?.(phase)}
     </section>
   );
   const pictures = (
     <>
-      <ChallengeStage {...stage} />
+      <DisabledRulesNote className="narration__modified challenge__off" />
+      <ChallengeStage {...stage} isInWords={followsTours && !asksAboutValues(situation)} />
       {narrow ? question : null}
-      {challenge.client ? <Clients /> : null}
+      {challenge.client && !followsTours ? <Clients /> : null}
     </>
   );
-  const line = <ChallengeTimeline player={player} situation={situation} phase={phase} compact={narrow} />;
+  const line = (
+    <ChallengeTimeline player={player} situation={situation} phase={phase} compact={narrow || followsTours} />
+  );
   return { phase, question: narrow ? null : question, pictures, line };
 }
 
@@ -234,6 +252,11 @@ function isBrief(asked: string, { parts }: ChallengeInstance, language: Language
   );
 }
 
+/** Otherwise it does not matter what the entries say. */
+const asksAboutValues = ({ parts, run }: ChallengeInstance): boolean =>
+  parts.some(({ choices }) => choices.some(({ type }) => type === 'text')) ||
+  run.actions.some(({ action }) => action.type === 'clientRequest' && action.operation.type !== 'put');
+
 function Clients() {
   const { app } = useTexts();
   return (
@@ -245,10 +268,12 @@ function Clients() {
 }
 
 /** The frozen cluster, with notes next to the servers and the user's choice marked. */
-function ChallengeStage(props: ChallengeStageProps) {
+function ChallengeStage({ isInWords, ...props }: ChallengeStageProps & { readonly isInWords: boolean }) {
   const texts = useTexts();
+  const { values } = useTexts(CHALLENGE_LIST_TEXTS);
   const states = useRaftGroups();
-  const own = useChallengeStageProps(props, useAppStore().select);
+  const { view, ...own } = useChallengeStageProps(props, useAppStore().select);
+  const words = useMemo(() => Object.fromEntries(values.map((word, i) => [i + 1, word])), [values]);
   const box = useRef<HTMLElement>(null);
   // On phones the button to continue is below.
   useEffect(() => {
@@ -261,7 +286,10 @@ function ChallengeStage(props: ChallengeStageProps) {
       aria-label={texts.app.regions.stage}
     >
       <RaftGroupChooser groups={states} />
-      <LiveStage {...own} />
+      <LiveStage
+        {...own}
+        view={isInWords ? { ...view, words, without: [...(view.without ?? []), 'keys', 'values'] } : view}
+      />
     </section>
   );
 }

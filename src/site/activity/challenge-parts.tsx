@@ -1,7 +1,7 @@
 /** What the pages of all challenges have in common. */
 
-import { type ReactNode, useEffect, useState } from 'react';
-import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { useEffect, useState } from 'react';
+import { CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { CHALLENGE_IDS } from '../../learn/challenge/challenge-ids';
 import type { ChallengePhase } from '../../learn/challenge/challenge-player';
 import { type ChallengePrediction, countCorrectParts } from '../../learn/challenge/prediction';
@@ -15,26 +15,32 @@ interface NumberingProps {
   readonly variant: number;
   /** The address names an unknown variant. */
   readonly lost: boolean;
-  readonly children: ReactNode;
+  readonly tour: string | undefined;
 }
 
 /** The number and variant, with a link to the list. */
-export function ChallengeBreadcrumb({ id, variant, lost, children }: NumberingProps) {
+export function ChallengeBreadcrumb({ id, variant, lost, tour }: NumberingProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   return (
     <>
       <p className="challenge__number">
-        <BackToListLink href="#challenges">
-          <span className="unseen">{contents.all}: </span>
-          {contents.number(CHALLENGE_IDS.indexOf(id) + 1, CHALLENGE_IDS.length)}
-        </BackToListLink>
+        {tour === undefined ? (
+          <BackToListLink href="#challenges">
+            <span className="unseen">{contents.all}: </span>
+            {contents.number(CHALLENGE_IDS.indexOf(id) + 1, CHALLENGE_IDS.length)}
+          </BackToListLink>
+        ) : (
+          <BackToPathLink />
+        )}
         <span>{contents.variant(variant)}</span>
-        {children}
       </p>
       {lost ? <p role="status">{contents.noVariant}</p> : null}
     </>
   );
 }
+
+/** From an exercise of a tour to the list that it is in. */
+export const BackToPathLink = () => <BackToListLink href="#learn">{useTexts(PROGRESS_TEXTS).next.path}</BackToListLink>;
 
 /** Saves the answer once the outcome is known. */
 export function useSaveAnswerWhenRevealed(
@@ -57,6 +63,9 @@ export function useSaveAnswerWhenRevealed(
 }
 
 /** Updates the address to the current variant. */
-export function useSyncChallengeAddress(challenge: string, variant: number): void {
-  useEffect(() => replaceAddressUnlessNavigated(challengeAddress({ challenge, variant })), [challenge, variant]);
+export function useSyncChallengeAddress(challenge: string, variant: number, tour: string | undefined): void {
+  useEffect(
+    () => replaceAddressUnlessNavigated(challengeAddress({ challenge, variant, tour })),
+    [challenge, variant, tour],
+  );
 }

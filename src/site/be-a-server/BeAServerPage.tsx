@@ -26,16 +26,19 @@ import {
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { ActivityLayout } from '../activity/ActivityLayout';
 import { AddQuestionToLecture } from '../activity/AddQuestionToLecture';
+import { BackToPathLink } from '../activity/challenge-parts';
 import { BackToListLink } from '../shell/BackToListLink';
 import { LevelEndActions } from './LevelEndActions';
 
 interface ServerPageProps {
   /** Null: the first one that is not passed. */
   readonly id: string | null;
+  /** The tour among whose exercises it was opened. */
+  readonly tour?: string | undefined;
 }
 
 /** "Be a server": the reader decides for S3, and the simulator plays the others. */
-export function BeAServerPage({ id }: ServerPageProps) {
+export function BeAServerPage({ id, tour }: ServerPageProps) {
   const layout = useMeasuredPageLayout();
   const [open] = useState(() =>
     LEVELS.find((level) => !passedLevels(getChallengeProgressStore().getState()).has(level.id)),
@@ -47,13 +50,14 @@ export function BeAServerPage({ id }: ServerPageProps) {
         key={level.id}
         className={layoutClassNames(layout, 'learn')}
         level={level}
+        tour={tour}
         isLost={id !== null && level.id !== id}
       />
     </PageLayoutProvider>
   );
 }
 
-interface LevelProps {
+interface LevelProps extends Pick<ServerPageProps, 'tour'> {
   readonly className: string;
   readonly level: BeAServerLevel;
   /** The address names no level. */
@@ -80,7 +84,7 @@ function PlayedLevel(props: LevelProps) {
   return player === null ? null : <LevelPage {...props} player={player} />;
 }
 
-function LevelPage({ className, level, isLost, player }: LevelProps & { readonly player: LevelPlayer }) {
+function LevelPage({ className, level, isLost, tour, player }: LevelProps & { readonly player: LevelPlayer }) {
   const words = useTexts(LEVEL_TEXTS);
   const turn = useSyncExternalStore(player.subscribe, player.turn);
   const title = words.titles[level.id];
@@ -96,16 +100,20 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
       head={
         <>
           <p className="challenge__number">
-            <BackToListLink href="#levels">
-              <span className="unseen">{words.all}: </span>
-              {words.title}
-            </BackToListLink>
+            {tour !== undefined ? (
+              <BackToPathLink />
+            ) : (
+              <BackToListLink href="#levels">
+                <span className="unseen">{words.all}: </span>
+                {words.title}
+              </BackToListLink>
+            )}
             <span>{words.place(number + 1, LEVELS.length)}</span>
           </p>
           {isLost ? <p role="status">{words.lost}</p> : null}
         </>
       }
-      after={<LevelEndActions level={level} turn={turn} next={LEVELS[number + 1]?.id ?? null} />}
+      after={<LevelEndActions level={level} turn={turn} tour={tour} next={LEVELS[number + 1]?.id ?? null} />}
       foot={<AddQuestionToLecture challenge={levelChallengeId(level.id)} variant={1} />}
     />
   );
@@ -121,7 +129,7 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
           {narrow ? question : null}
         </>
       }
-      line={<LevelTimeline level={level} turn={turn} player={player} compact={narrow} />}
+      line={<LevelTimeline level={level} turn={turn} player={player} compact={narrow || tour !== undefined} />}
     >
       <ScreenReaderText announces />
     </ActivityLayout>

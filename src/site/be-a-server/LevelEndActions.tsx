@@ -3,6 +3,7 @@ import { LEVEL_TEXTS, useTexts } from '../../i18n';
 import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
 import { runAddress } from '../../learn/challenge/run-address';
 import type { LevelPlayerState } from '../../learn/level/level-player';
+import { NextExerciseLink } from '../../learn/progress/NextExerciseLink';
 import { progressWithCompletedTask } from '../../lessons/challenges';
 import { levelChallengeId } from '../../lessons/levels/catalogue';
 import type { LevelId } from '../../lessons/levels/level-ids';
@@ -14,10 +15,12 @@ export interface LevelEndActionsProps {
   readonly turn: LevelPlayerState;
   /** Null after the last one. */
   readonly next: LevelId | null;
+  /** As an exercise of a tour, it leads on to the next of them. */
+  readonly tour: string | undefined;
 }
 
 /** Links to the run in the sandbox and to the next level. Saves a passed level with the reader's run. */
-export function LevelEndActions({ level, turn, next }: LevelEndActionsProps) {
+export function LevelEndActions({ level, turn, next, tour }: LevelEndActionsProps) {
   const words = useTexts(LEVEL_TEXTS);
   const { consequence, stretch } = turn;
   const link = runAddress({ run: stretch.run, time: level.from });
@@ -33,7 +36,8 @@ export function LevelEndActions({ level, turn, next }: LevelEndActionsProps) {
       <a className="button" href={withSandboxOrigin(link, { level: level.id })}>
         {words.open}
       </a>
-      {isPassed ? (
+      {isPassed && tour !== undefined ? <NextExerciseLink tour={tour} after={level.id} /> : null}
+      {isPassed && tour === undefined ? (
         <a className="button button--primary" href={next === null ? '#levels' : levelAddress(next)}>
           {next === null ? words.all : words.next}
         </a>

@@ -40,7 +40,7 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
   usePageTitle(book !== undefined && 'List' in book ? challenges : null);
   const className = layoutClassNames(layout, 'learn');
   const variant = place === null || Number.isNaN(place.variant) ? 1 : Math.min(place.variant, MAX_CHALLENGE_VARIANTS);
-  const shown = { className, variant, lost: place !== null && Number.isNaN(place.variant) };
+  const shown = { className, variant, tour: place?.tour, lost: place !== null && Number.isNaN(place.variant) };
   if (book !== undefined && 'Page' in book) {
     return (
       <PageLayoutProvider value={layout}>

@@ -5,6 +5,7 @@ import {
   useChallengeStageProps,
 } from '../../../learn/challenge/stage-overlay';
 import { useAppStore } from '../../../store';
+import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
 import { LiveStage } from '../../../views/LiveStage';
 import { RaftGroupChooser } from '../../../views/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../../views/raft/useRaftGroups';
@@ -16,6 +17,7 @@ export function ChallengeStage(props: ChallengeStageProps) {
   return (
     <>
       <RaftGroupChooser groups={useRaftGroups()} />
+      <DisabledRulesNote className="embed__fault" />
       <section className="embed__stage" aria-label={texts.app.regions.stage}>
         <LiveStage {...own} view={{ ...view, notes: shortServerNotes(props.situation) ?? view.notes }} />
       </section>

@@ -14,7 +14,6 @@ import {
 import { ChallengeTimeline } from '../../../learn/challenge/ChallengeTimeline';
 import type { ChallengePhase, ChallengePlayer, ExercisePlayer } from '../../../learn/challenge/challenge-player';
 import type { ChallengeTextFormatter } from '../../../learn/challenge/challenge-text-formatter';
-import { PausedAtTimeBadge } from '../../../learn/challenge/PausedAtTimeBadge';
 import { type ChallengePrediction, choicesMarkedYes, isPredictionCorrect } from '../../../learn/challenge/prediction';
 import { useChallengeFrame } from '../../../learn/challenge/useChallengeFrame';
 import type { LevelPlayer } from '../../../learn/level/level-player';
@@ -143,7 +142,6 @@ function ChallengeLayout({ embed, challenge, exercisePlayer, words }: AskingProp
       </div>
       {controls === 'none' ? null : (
         <div className="embed__controls">
-          <PausedAtTimeBadge phase={phase} />
           <ChallengeTimeline player={exercisePlayer} situation={situation} phase={phase} compact />
           <FullPageLink />
         </div>

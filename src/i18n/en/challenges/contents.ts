@@ -1,5 +1,3 @@
-import { formatInstant } from '../../format-numbers';
-
 /** Titles of challenges and tasks by id, and the other texts of their pages. */
 export const challengeListTexts = {
   title: 'Predict, then watch',
@@ -39,7 +37,10 @@ export const challengeListTexts = {
     'minority-leader': 'Leader of a minority',
     healing: 'After the cut',
     'stale-read': 'Reading from an old leader',
+    'safe-read': 'May the leader answer?',
     twice: 'Done twice?',
+    'same-number': 'The same number again',
+    'slow-votes': 'Slow votes',
     'slow-heartbeats': 'Slow heartbeats',
     'go-worldwide': 'Going worldwide',
     'rocket-term': 'The rocket term',
@@ -76,15 +77,14 @@ export const challengeListTexts = {
   variant: (variant: number) => `variant ${variant}`,
   all: 'All challenges',
   question: 'Question',
-  frozen: (time: number) => `frozen at ${formatInstant(time)}`,
-  running: 'running',
-  look: 'Look back in the run',
+  look: 'Look back',
+  /** The words of the tours, for the values 1, 2, 3 and so on. */
+  values: ['tea', 'milk', 'cake', 'jam', 'bread', 'rice', 'soup', 'egg', 'pie'],
   timeLeft: (ms: number) => `${ms} ms left`,
   roundTrip: (ms: number) => `${ms} ms round trip`,
   /** What a question adds by itself. */
   conditions: {
     noNoop: 'New leaders append no empty entry here.',
-    stickyLeader: 'Whoever hears a leader ignores candidates.',
     luck: 'Chance has a say: pick what is likely.',
   },
   /** A server's log for screen readers. */

@@ -31,7 +31,7 @@ export const challengeTexts = {
       diverged:
         'With each refusal ({refusals} here), {leader} goes back by one. Where the logs meet, {follower} deletes what differs and takes {leader}’s entries.',
     },
-    change: { ask: 'The same with conflict hints' },
+    change: { ask: 'The same, but each refusal skips a whole term' },
   },
   'repeated-network': {
     ask: {

@@ -42,40 +42,69 @@ export const challengeTexts = {
   'stale-read': {
     ask: {
       stale:
-        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, which asks nobody.',
+        'A rule is off, so a leader answers reads without asking anybody. {leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}.',
       staleEarly:
-        '{leader} and {near} have only just been cut off, and nobody else leads yet. A client sends {leader} a stale read of x.',
+        'A rule is off, so a leader answers reads without asking anybody. {leader} and {near} have only just been cut off, and nobody else leads yet. A client reads x from {leader}.',
       readIndex:
-        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, by ReadIndex.',
+        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, which follows Raft’s rules.',
       lease:
-        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, by its lease.',
+        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, by its lease. Whoever hears a leader ignores candidates.',
       leaseEarly:
-        '{leader} and {near} have only just been cut off, and nobody else leads yet. A client reads x from {leader}, by its lease.',
+        '{leader} and {near} have only just been cut off, and nobody else leads yet. A client reads x from {leader}, by its lease. Whoever hears a leader ignores candidates.',
     },
     parts: { answer: 'What the client hears' },
     words: { none: 'nothing, for now' },
     why: {
       stale:
-        'A stale read asks nobody. {leader} answers {old} from what it has applied, although {fresh} is committed on the other side.',
+        '{leader} answers {old}, although {fresh} is committed on the other side: a stale read. By Raft’s rules it would first ask a majority, and give no answer.',
       current:
         '{leader} asked nobody and answered {old} at once. Nobody else can have been elected so soon, so that is still the latest value.',
       silent:
-        'ReadIndex first asks a majority whether {leader} still leads. No majority replies, so the client hears nothing, rather than something old.',
+        '{leader} first asks a majority whether it still leads. No majority replies, so the client hears nothing, rather than something old.',
       expired:
         'A lease runs out before another server can be elected. {leader}’s has run out, so it may no longer answer {old} on its own.',
     },
     change: {
-      stale: 'Read by ReadIndex instead',
-      staleEarly: 'Read by ReadIndex instead',
-      readIndex: 'Send a stale read instead',
-      lease: 'Send a stale read instead',
-      leaseEarly: 'Send a stale read instead',
+      stale: 'The same with the rule on',
+      staleEarly: 'The same with the rule on',
+      readIndex: 'The same, but the leader asks nobody',
+      lease: 'The same, but the leader asks nobody',
+      leaseEarly: 'The same, but the leader asks nobody',
     },
+  },
+  'safe-read': {
+    ask: {
+      ask: '{leader} leads, and its side of the cut has {side} of the {all} servers. A client asks it for x. What does {leader} do, by Raft’s rules?',
+    },
+    parts: { read: 'After a round of heartbeats, {leader}' },
+    words: { answers: 'answers', majority: 'waits for a majority', ownTerm: 'waits for a commit in its own term' },
+    why: {
+      answers:
+        '{leader} has committed an entry of its own term, so it knows all that is committed. And {side} of {all} confirm that it still leads. So it may answer.',
+      majority:
+        'Only {side} of {all} confirm that {leader} leads. The others may have elected somebody else and written a newer value, so it must not answer.',
+      ownTerm:
+        'A majority follows {leader}, but it has committed no entry of its own term. Until then it cannot know which writes are done, so the read waits.',
+    },
+    change: { ask: 'The same, but the leader asks nobody' },
+  },
+  'same-number': {
+    ask: {
+      ask: 'A client sent {own} to {old}, and got no answer. Since then, another has written {other} at the new leader, {leader}. Now the first sends its write again, with the same serial number.',
+    },
+    parts: { value: 'The value in the end' },
+    why: {
+      skipped:
+        'The first try is in the log of {leader}, and was applied. The state machine knows its serial number and skips the retry, so {other} stays.',
+      applied:
+        'The first try never left {old}, so the state machine has not seen its serial number. The retry is applied, after the other write: {own}.',
+    },
+    change: { ask: 'The same without serial numbers' },
   },
   twice: {
     ask: {
-      on: 'x is {before}. {leader} committed “add one to x” as entry {entry}, and crashed before the client heard of it. So the client will ask again.',
-      off: 'A rule is off, so nobody recognises a repeated request. x was {before}. A client sent “add one to x” and got no answer: {leader} has crashed. So the client will ask again.',
+      on: 'x is {before}. {leader} committed “x++”, which adds one to x, as entry {entry}, and crashed before the client heard of it. So the client will ask again.',
+      off: 'A rule is off, so nobody recognises a repeated request. x was {before}. A client sent “x++”, which adds one to x, and got no answer: {leader} has crashed. So it will ask again.',
     },
     parts: { value: 'x, once the client has its answer' },
     why: {

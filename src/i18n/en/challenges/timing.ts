@@ -1,4 +1,15 @@
 export const challengeTexts = {
+  'slow-votes': {
+    ask: {
+      ask: 'A message and its answer take {broadcast}\u00a0ms: the broadcast time. Election timeouts are {min} to {max}\u00a0ms. Now {candidate} times out, and asks for votes.',
+    },
+    parts: { wins: 'It wins this election', timeout: 'Shortest timeouts that let it win, in ms' },
+    why: {
+      wins: 'The votes are back after {broadcast}\u00a0ms, before {candidate} times out again. Timeouts from {enough}\u00a0ms are just enough; in practice, take ten times the broadcast time.',
+      late: '{candidate} times out again while its votes are on their way. Timeouts from {enough}\u00a0ms are just enough; in practice, take ten times the broadcast time.',
+    },
+    change: { wins: 'The same with the shortest timeouts', late: 'The same with the longest timeouts' },
+  },
   'slow-heartbeats': {
     ask: {
       ask: 'Election timeouts are {min} to {max}\u00a0ms. From now on, leaders send a heartbeat every {heartbeat}\u00a0ms. What happens in the next {seconds}\u00a0s?',

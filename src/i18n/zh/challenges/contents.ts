@@ -1,5 +1,4 @@
 import type { challengeListTexts as en } from '../../en/challenges/contents';
-import { formatInstant } from '../core/format-times';
 
 export const challengeListTexts: typeof en = {
   title: '先预测，再观察',
@@ -38,7 +37,10 @@ export const challengeListTexts: typeof en = {
     'minority-leader': '少数一侧的领导者',
     healing: '网络恢复',
     'stale-read': '向旧领导者读',
+    'safe-read': '领导者能回答吗？',
     twice: '执行了两次？',
+    'same-number': '同一个序列号',
+    'slow-votes': '选票来得及吗？',
     'slow-heartbeats': '心跳太慢',
     'go-worldwide': '集群跨越全球',
     'rocket-term': '飞涨的任期',
@@ -74,14 +76,12 @@ export const challengeListTexts: typeof en = {
   variant: (variant) => `变体 ${variant}`,
   all: '全部挑战',
   question: '问题',
-  frozen: (time) => `停在 ${formatInstant(time)}`,
-  running: '运行中',
   look: '回看之前',
+  values: ['茶', '牛奶', '蛋糕', '果酱', '面包', '米饭', '汤', '鸡蛋', '馅饼'],
   timeLeft: (ms) => `剩 ${ms} 毫秒`,
   roundTrip: (ms) => `往返 ${ms} 毫秒`,
   conditions: {
     noNoop: '这里新领导者不追加空条目。',
-    stickyLeader: '能收到领导者消息的节点不理会候选人。',
     luck: '结果有运气成分，选最可能的。',
   },
   logOf: (server, entries) => `${server} 的日志：${entries.join('；') || '空'}。`,

@@ -32,12 +32,12 @@ export const challengeTexts: typeof en = {
       diverged:
         '每被拒绝一次（这里 {refusals} 次），{leader} 后退一步。从对上的地方起，{follower} 删除不同的条目，换成 {leader} 的。',
     },
-    change: { ask: '同样的情形，启用冲突提示' },
+    change: { ask: '同样的情形，但每次拒绝跳过一整个任期' },
   },
   'repeated-network': {
     ask: {
       on: '{follower} 的日志到条目 {last}。这时才收到领导者的一条旧 AppendEntries，里面的条目只到 {upTo}。之后日志到哪里为止？',
-      off: '有一条规则被关闭，所以AppendEntries 会删除其后的所有条目。{follower} 的日志到条目 {last}；一条旧请求迟到，条目只到 {upTo}。',
+      off: '有一条规则被关闭，所以 AppendEntries 会删除其后的所有条目。{follower} 的日志到条目 {last}；一条旧请求迟到，条目只到 {upTo}。',
     },
     parts: { length: '{follower} 日志的最后一个条目' },
     why: {

@@ -40,34 +40,61 @@ export const challengeTexts: typeof en = {
   'stale-read': {
     ask: {
       stale:
-        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端向 {leader} 读 x，它不向别的节点确认。',
-      staleEarly: '{leader} 和 {near} 刚刚一起与其他节点断开，还没有别的领导者。客户端向 {leader} 发出 x 的陈旧读。',
+        '有一条规则被关闭，所以领导者谁也不问就回答读请求。{leader} 和 {near} 被隔在一侧。另一侧由 {next} 领导，已提交 {fresh}。客户端向 {leader} 读 x。',
+      staleEarly:
+        '有一条规则被关闭，所以领导者谁也不问就回答读请求。{leader} 和 {near} 刚被隔在一侧，还没有别的领导者。客户端向 {leader} 读 x。',
       readIndex:
-        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端用 ReadIndex 向 {leader} 读 x。',
+        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端向 {leader} 读 x，它按 Raft 的规则处理。',
       lease:
-        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端用租约读向 {leader} 读 x。',
-      leaseEarly: '{leader} 和 {near} 刚刚一起与其他节点断开，还没有别的领导者。客户端用租约读向 {leader} 读 x。',
+        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端用租约读向 {leader} 读 x。能收到领导者消息的节点不理会候选人。',
+      leaseEarly:
+        '{leader} 和 {near} 刚刚一起与其他节点断开，还没有别的领导者。客户端用租约读向 {leader} 读 x。能收到领导者消息的节点不理会候选人。',
     },
     parts: { answer: '客户端收到的回复' },
     words: { none: '暂时没有回复' },
     why: {
-      stale: '陈旧读谁也不问。{leader} 按自己已应用的内容回复 {old}，尽管另一侧已提交 {fresh}。',
+      stale:
+        '另一侧已提交 {fresh}，{leader} 却回复 {old}：这就是陈旧读。按 Raft 的规则，它得先问多数派，也就不会回复。',
       current: '{leader} 谁也没问，立即回复 {old}。时间这么短，不可能选出别的领导者，所以它仍是最新值。',
-      silent: 'ReadIndex 要先由多数派确认 {leader} 仍是领导者，而它联系不上多数派。宁可不回复，也不能返回旧值。',
+      silent: '{leader} 要先请多数派确认自己仍是领导者，却联系不上多数派。宁可不回复，也不能返回旧值。',
       expired: '在别的节点可能当选之前，租约就会到期。{leader} 的租约已到期，不能再独自回复 {old}。',
     },
     change: {
-      stale: '改用 ReadIndex 读',
-      staleEarly: '改用 ReadIndex 读',
-      readIndex: '改用陈旧读',
-      lease: '改用陈旧读',
-      leaseEarly: '改用陈旧读',
+      stale: '同样的情形，但启用规则',
+      staleEarly: '同样的情形，但启用规则',
+      readIndex: '同样的情形，但领导者谁也不问',
+      lease: '同样的情形，但领导者谁也不问',
+      leaseEarly: '同样的情形，但领导者谁也不问',
     },
+  },
+  'safe-read': {
+    ask: {
+      ask: '{leader} 是领导者，分区后它这一侧有{all}个节点中的{side}个。客户端向它读 x。按 Raft 的规则，它会怎么做？',
+    },
+    parts: { read: '发完一轮心跳后，{leader}' },
+    words: { answers: '回答', majority: '还在等多数派', ownTerm: '还在等当前任期的条目提交' },
+    why: {
+      answers: '{leader} 提交过当前任期的条目，知道哪些已经提交；{all}个节点中又有{side}个确认它仍在任。所以可以回答。',
+      majority: '{all}个节点中只有{side}个确认 {leader} 在任。其余节点可能已经另选领导者、写了新值，所以它不能回答。',
+      ownTerm: '多数派都认 {leader}，但它还没提交过当前任期的条目，不知道哪些写入已经完成。读请求只能等。',
+    },
+    change: { ask: '同样的情形，但领导者谁也不问' },
+  },
+  'same-number': {
+    ask: {
+      ask: '一个客户端向 {old} 写入 {own}，没等到回复。后来，另一个客户端向新领导者 {leader} 写入了 {other}。现在前一个用同一个序列号重试。',
+    },
+    parts: { value: '最后的值' },
+    why: {
+      skipped: '第一次的写入就在 {leader} 的日志里，已经应用过。状态机认得这个序列号，跳过重试，{other} 得以保留。',
+      applied: '第一次的写入没能离开 {old}，状态机没见过这个序列号。重试排在另一次写入之后生效：{own}。',
+    },
+    change: { ask: '同样的情形，但没有序列号' },
   },
   twice: {
     ask: {
-      on: 'x 是 {before}。{leader} 把“x 加一”作为条目 {entry} 提交了，但客户端还没收到回复，它就宕机了。客户端会重试。',
-      off: '有一条规则被关闭，所以不识别重复的请求。x 原来是 {before}。客户端发出“x 加一”，没等到回复，{leader} 就宕机了。客户端会重试。',
+      on: 'x 是 {before}。{leader} 把“x++”（x 加一）作为条目 {entry} 提交了，但客户端还没收到回复，它就宕机了。客户端会重试。',
+      off: '有一条规则被关闭，所以不识别重复的请求。x 原来是 {before}。客户端发出“x++”（x 加一），没等到回复，{leader} 就宕机了。客户端会重试。',
     },
     parts: { value: '客户端收到回复时的 x' },
     why: {

@@ -1,6 +1,17 @@
 import type { challengeTexts as en } from '../../en/challenges/timing';
 
 export const challengeTexts: typeof en = {
+  'slow-votes': {
+    ask: {
+      ask: '消息一来一回要 {broadcast} 毫秒，这就是广播时间。选举超时是 {min} 至 {max} 毫秒。现在 {candidate} 超时，开始拉票。',
+    },
+    parts: { wins: '它赢得这次选举', timeout: '能让它当选的最短超时（毫秒）' },
+    why: {
+      wins: '选票 {broadcast} 毫秒就回来了，{candidate} 还没再次超时。超时从 {enough} 毫秒起刚好够用；实际中要取广播时间的十倍。',
+      late: '选票还在路上，{candidate} 就又超时了。超时从 {enough} 毫秒起刚好够用；实际中要取广播时间的十倍。',
+    },
+    change: { wins: '同样的情形，用最短的超时', late: '同样的情形，用最长的超时' },
+  },
   'slow-heartbeats': {
     ask: {
       ask: '选举超时是 {min} 至 {max} 毫秒。从现在起，领导者每 {heartbeat} 毫秒发一次心跳。接下来的 {seconds} 秒会怎样？',

@@ -252,7 +252,7 @@ export const staleReadChallenge: Challenge = {
     const [next] = others;
     const readAt = isEarly ? random.int(240, 270) : random.int(640, 700);
     const run = {
-      ...createRaftRun(random.runSeed, config({ stickyLeader: true })),
+      ...createRaftRun(random.runSeed, config({ stickyLeader: true, off: mode === 'stale' ? ['readLocal'] : [] })),
       actions: toRecordedActions(
         [20, act.expireTimer(leader)],
         [120, act.put('x', '1', { to: leader })],
@@ -304,7 +304,10 @@ export const staleReadChallenge: Challenge = {
 function readWith(run: Run, mode: 'stale' | 'readIndex', instant: Microseconds, leader: number) {
   const actions = run.actions.filter(({ at: time }) => time < instant);
   return {
-    run: { ...run, actions: [...actions, { at: instant + 1, action: act.read('x', mode, { to: leader }) }] },
+    run: {
+      ...withRaftOptions(run, { off: mode === 'stale' ? ['readLocal'] : [] }),
+      actions: [...actions, { at: instant + 1, action: act.read('x', mode, { to: leader }) }],
+    },
     time: instant + 1,
   };
 }
