@@ -127,3 +127,34 @@ test('a missed turn is played, taken back, asked with another case, and offered 
   await expect(sentence(page)).toContainText('That is why nothing is lost.');
   await expect(offer).toHaveCount(0);
 });
+
+test('a term in bold opens its line, and "More on this" leads to its step and back', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#story=tour-2&cue=log-matching');
+  await page.getByRole('button', { name: 'Log Matching' }).click();
+  await expect(page.getByRole('dialog')).toContainText('they are equal up to there');
+  await page.keyboard.press('Escape');
+  await page.getByRole('link', { name: /^More on this/ }).click();
+  await expect(sentence(page)).toContainText('they agree on all before');
+  await page.keyboard.press('ArrowLeft');
+  await page.reload();
+  await page.getByRole('link', { name: 'Back to “Why nothing is lost”' }).click();
+  await expect(page).toHaveURL(/#story=tour-2&cue=log-matching$/);
+});
+
+test('a lecture plays the choice of the hall, also in its other window', async ({ page, context }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#lecture=tour-2&cue=turn-vote');
+  await page.getByRole('button', { name: 'Count hands' }).click();
+  await page.getByRole('spinbutton').nth(0).fill('11');
+  await page.getByRole('spinbutton').nth(1).fill('30');
+  await page.keyboard.press('Enter');
+  const [presenter] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('s')]);
+  await expect(presenter.locator('.slide__caption').first()).toContainText('You are S3.');
+  for (const told of ['Now nobody leads.', 'You are S3. S1 is down', 'You vote, and follow.', 'S1 has crashed']) {
+    await page.keyboard.press('PageDown');
+    for (const window of [page, presenter]) await expect(window.locator('.slide__caption').first()).toContainText(told);
+  }
+  await page.getByRole('button', { name: 'Play A. Yes' }).click();
+  await expect(page.locator('.slide__caption')).toContainText('and overwrites it.');
+});

@@ -37,8 +37,8 @@ export interface StepPlayer<S extends Step = Step> {
   back(): boolean;
   /** Plays the way to the current step once more. */
   again(): void;
-  /** Cuts to a step. */
-  goTo(index: number): void;
+  /** Cuts to a step, as it is in this state of its turn. */
+  goTo(index: number, turn?: TurnState): void;
   /** Makes the move that another window has made. That window also sends its run and time. */
   follow(position: StepPosition): void;
   /** Takes the position of another player on the same playback, which does the moving. */
@@ -267,7 +267,7 @@ export function createStepPlayer<S extends Step>(
       arrive(Math.max(0, index - 1));
       if (index > 0) go(index, planMove);
     },
-    goTo: (index) => cutTo(index),
+    goTo: cutTo,
     follow: (sent) => {
       const next = limited(sent);
       const { index, goal } = position;

@@ -23,6 +23,24 @@ export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState
   });
 }
 
+/** Every step that the turn at an index can bring on stage, with its place and the state in which it shows. */
+export function stepsBehindTurn(steps: readonly Step[], index: number) {
+  const second = steps[index].question?.turn?.secondCase;
+  const detoursOf = ({ question }: Step, turn: TurnState) =>
+    Object.entries(question?.turn?.detours ?? {}).map(([option, step]) => ({
+      step,
+      index: index + 1,
+      turn: { ...turn, tried: [Number(option)], isMissed: true, detour: Number(option) },
+    }));
+  const first: TurnState = { index, stage: 'first', tried: [], isMissed: false, detour: null };
+  const turn: TurnState = { ...first, stage: 'second' };
+  const ofSecond = second && [
+    ...second.map((step, i) => ({ step, index: index + i, turn })),
+    ...detoursOf(second[0], turn),
+  ];
+  return [...detoursOf(steps[index], first), ...(ofSecond ?? [])];
+}
+
 /** @param steps as they are on stage */
 export function turnAfterChoice(steps: readonly Step[], { index, turn }: StepPosition, option: number): TurnState {
   const before = turn?.index === index ? turn : ({ index, stage: 'first', tried: [], isMissed: false } as const);

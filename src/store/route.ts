@@ -8,6 +8,8 @@ export interface ChapterLink {
   readonly cue: string | null;
   /** A run that holds a typed lesson, as in links. The chapter is then `own`. */
   readonly run?: string;
+  /** The story and the step that the reader came from, as `STORY/STEP`, for the way back. */
+  readonly from?: string;
   /** The Raft group that is shown, if not the first. */
   readonly group?: number;
 }
@@ -128,15 +130,17 @@ export function parseRoute(hash: string): Route | null {
   if (fields.has('lab')) return { page: 'lab', address: `#${text}` };
   if (fields.has('lecture')) return { page: 'lecture', address: `#${text}` };
   if (chapter === 'own') return { page: 'story', chapter, cue: fields.get('cue'), run: fields.get('run') ?? '' };
-  if (chapter !== null) return { page: 'story', chapter, cue: fields.get('cue') };
+  if (chapter !== null)
+    return { page: 'story', chapter, cue: fields.get('cue'), from: fields.get('from') ?? undefined };
   return SANDBOX_PARAMETERS.some((name) => fields.has(name))
     ? { page: 'play', back: backOf(fields.get('back')) }
     : null;
 }
 
 /** The address of a cue, from `#` on. */
-export function chapterAddress({ chapter, run, cue }: ChapterLink): string {
-  return `#story=${chapter}${run === undefined ? '' : `&run=${run}`}${cue === null ? '' : `&cue=${cue}`}`;
+export function chapterAddress({ chapter, run, cue, from }: ChapterLink): string {
+  const fields = Object.entries({ story: chapter, run, cue, from }).filter(([, value]) => value != null);
+  return `#${fields.map((field) => field.join('=')).join('&')}`;
 }
 
 /** The same step in a lecture. */

@@ -8,7 +8,7 @@ import {
   printTable,
 } from '../../engine/scenario-text';
 import { completionsOf } from './completions';
-import { previewOf, stepIndexOfLine, tableAtStep } from './preview';
+import { placeOfLine, previewOf, stepIndexOfLine, tableAtStep } from './preview';
 import { withEntryAdded, withEntryTerm, withLeader, withLogCut, withoutUsualTerms, withRow } from './table-edits';
 
 function tableOf(text: string): LogTable {
@@ -102,4 +102,23 @@ test.each([
   ['Hello there', false],
 ])('%j leads to the editor: %s', (text, leads) => {
   expect(beginsAsScenario(text)).toBe(leads);
+});
+
+test('the cursor finds a wrong option and a second case', () => {
+  const turn = (word: string) =>
+    `servers 3\n> ${word} asks.\nturn S2: Well?\n- [x] Yes\n- [ ] No\nif No: ${word} harms.\ncrash S2\n> ${word} ends.`;
+  const steps =
+    previewOf(`${turn('One')}\nscene after a miss\n${turn('Two')}\nscene\nservers 3\n> Last.`).preview?.steps ?? [];
+  const told = [5, 7, 8, 10, 16, 17, 19]
+    .map((line) => placeOfLine(steps, line))
+    .map(({ index, step }) => `${index} ${step.sentence.text}`);
+  expect(told).toEqual([
+    '0 One asks.',
+    '1 One harms.',
+    '1 One ends.',
+    '0 Two asks.',
+    '1 Two harms.',
+    '1 Two ends.',
+    '2 Last.',
+  ]);
 });

@@ -12,8 +12,9 @@ import { isLinkCut } from '../../engine/sim/cluster-state';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import { stepsOfLesson, type TextStep } from '../../steps/scenario-steps';
-import { plainSentence } from '../../steps/step';
+import { plainSentence, type TurnState } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
+import { stepsBehindTurn } from '../../steps/turns';
 
 export interface PreviewStep extends TextStep {
   /** The cursor belongs to it from this line on, if that is above its sentence. */
@@ -73,6 +74,22 @@ export const stepIndexOfLine = (steps: readonly PreviewStep[], line: number): nu
     0,
     steps.findLastIndex((step) => firstLineOf(step) <= line),
   );
+
+/** The same, where the line may belong to a wrong option or to a second case. */
+export function placeOfLine(
+  steps: readonly PreviewStep[],
+  line: number,
+): { index: number; turn?: TurnState; step: TextStep } {
+  const index = stepIndexOfLine(steps, line);
+  const hidden = steps
+    .flatMap((_, i) => stepsBehindTurn(steps, i))
+    .map((place) => {
+      const step = place.step as TextStep;
+      return { ...place, step, from: step.question ? step.scene.line : firstLineOf(step) };
+    });
+  const passed = hidden.filter(({ from }) => from <= line && from > firstLineOf(steps[index]));
+  return passed.sort((a, b) => b.from - a.from)[0] ?? { index, step: steps[index] };
+}
 
 /** The questions ignore cuts, which must be said where the picture shows one. */
 export const hasCutLink = ({ servers, network }: Frame): boolean =>

@@ -1,7 +1,7 @@
 /** A story as a lecture: its steps are the cues, and each question is a poll. */
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
 import { loadStory } from '../../learn/chapter/load-story';
-import { plainSentence, rightChoicesOf, type Step, type Story, stepsWithWord } from '../../steps/step';
+import { plainSentence, rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
 import { storedWord } from '../../store/stored-keys';
 import { adjacentChapters } from '../../store/texts/syllabus';
 import type { ClassPollQuestion } from '../poll';
@@ -20,7 +20,6 @@ export async function loadStoryPlan(
 /** Rejects when loading the texts fails. */
 export async function planOfStory(story: Story, language: Language, word = storedWord()): Promise<LecturePlan> {
   const words = await STEP_QUESTION_TEXTS.load(language);
-  const steps = stepsWithWord(story, word);
   const cueOf = (step: Step, answer: readonly string[] = []): LectureCue => {
     const isUnsaid = step.sentence.text === '' && !step.voice?.isForeign;
     const sentence = isUnsaid && step.id === '0' ? plainSentence(words.start) : step.sentence;
@@ -45,19 +44,27 @@ export async function planOfStory(story: Story, language: Language, word = store
     const told = step.voice?.isForeign ? `✓ ${right.join('; ')}` : words.answerIs(right);
     return { poll, lines: right.length === 0 ? [] : [told], asks: step.question.sentence };
   };
-  const cues = steps.flatMap((step, i): LectureCue[] => {
-    const answer = answerTo(step);
-    if (answer === null) return [{ ...cueOf(step), ...answerTo(steps[i - 1]) }];
-    const asking: LectureCue = {
-      ...cueOf(step, answer.lines),
-      ...answer,
-      lines: answer.poll.parts[0].choices,
-      isQuestion: true,
-    };
-    const runDecides = answer.asks !== undefined || (i + 1 < steps.length && steps[i + 1].question === undefined);
-    return runDecides ? [asking] : [asking, { ...cueOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
-  });
-  return { title: story.title, cues };
+  /** What a choice brings on stage are cues, too. A second case has a poll of its own. */
+  const turnOf = (asking: Step, { detours, secondCase, goesOn }: StepTurn): StepTurn => {
+    const [again, answer] = secondCase ? cuesOf([{ ...secondCase[0], id: `${asking.id}-again` }, secondCase[1]]) : [];
+    const outcomes = Object.entries(detours).map(([option, step]) => [option, { ...cueOf(step), ...answerTo(asking) }]);
+    return { detours: Object.fromEntries(outcomes), secondCase: again && [again, answer], goesOn };
+  };
+  const cuesOf = (steps: readonly Step[]) =>
+    steps.flatMap((step, i): LectureCue[] => {
+      const answer = answerTo(step);
+      if (answer === null) return [{ ...cueOf(step), ...answerTo(steps[i - 1]) }];
+      const asking: LectureCue = {
+        ...cueOf(step, answer.lines),
+        ...answer,
+        lines: answer.poll.parts[0].choices,
+        isQuestion: true,
+        ...(step.question?.turn && { question: { ...step.question, turn: turnOf(step, step.question.turn) } }),
+      };
+      const runDecides = answer.asks !== undefined || (i + 1 < steps.length && steps[i + 1].question === undefined);
+      return runDecides ? [asking] : [asking, { ...cueOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
+    });
+  return { title: story.title, cues: cuesOf(stepsWithWord(story, word)) };
 }
 
 /** So that a hall can call them out. Options that are letters themselves, such as servers A and B, get no others. */

@@ -10,6 +10,7 @@ export function MissedTurns({ story: { id: tour, steps } }: { readonly story: St
   const texts = useTexts(TOUR_TEXTS);
   if (tour === null) return null;
   const missed = missedTurnsOf(tour);
+  const from = `${tour}/${steps[steps.length - 1].id}`;
   const turns = partsOf(steps).flatMap(({ title, steps: ofPart }) =>
     ofPart.filter(({ id }) => missed.includes(id)).map(({ id }) => ({ id, title })),
   );
@@ -18,7 +19,7 @@ export function MissedTurns({ story: { id: tour, steps } }: { readonly story: St
     <p className="missed-turns wrap">
       {texts.missedTurns(turns.length)}
       {turns.map(({ id, title }) => (
-        <a key={id} href={chapterAddress({ chapter: tour, cue: id })}>
+        <a key={id} href={chapterAddress({ chapter: tour, cue: id, from })}>
           {title}
         </a>
       ))}

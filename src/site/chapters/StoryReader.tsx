@@ -79,7 +79,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   const autoplay = useAutoplay(player);
   const index = toldStepIndex(usePositionInAddress(link, player, wanted));
   const step = player.steps[index];
-  const here = { ...link, cue: step.id };
+  const here = { ...link, cue: step.id, from: undefined };
   const end = useEnd(story, player, contents);
   const takeOver = useTakeOver(story, player);
   const keys = useMemo(
@@ -100,11 +100,13 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   // A wrong answer leads to a step of a finished story, and that leads back.
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
   const isLookedUp = wasFinished && index === wanted && index > 0 && index + 1 < player.steps.length;
-  const [chapter, cue = null] = chapterOfPart(player.steps, index)?.split('/') ?? [];
-  const more =
-    chapter !== undefined && Object.hasOwn(contents, chapter) && !step.voice?.isForeign
-      ? { label: texts.chapter(contents[chapter].title), address: chapterAddress({ chapter, cue }) }
-      : undefined;
+  const linkTo = (place: string | undefined, label: (title: string) => string, from?: string) => {
+    const [chapter, cue = null] = place?.split('/') ?? [];
+    if (!Object.hasOwn(contents, chapter) || step.voice?.isForeign) return undefined;
+    return { label: label(contents[chapter].title), address: chapterAddress({ chapter, cue, from }) };
+  };
+  const more = linkTo(chapterOfPart(player.steps, index), texts.chapter, tour && `${tour.id}/${step.id}`);
+  const wayBack = link.from === `${story.id}/${step.id}` ? undefined : linkTo(link.from, texts.backTo);
   const isLast = index + 1 === player.steps.length;
   const isNarrow = layout.form === 'narrow';
   const source = step.source && <StepSource source={step.source} />;
@@ -133,7 +135,12 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
           {isChapter && isLost && index === 0 && <p role="status">{pages.story.noCue}</p>}
           {isChapter && <ChapterTask id={link.chapter} step={step} isLast={isLast} />}
           {isNarrow && source}
-          {isLookedUp && <LazyNextStepLink className="button" />}
+          {wayBack && (
+            <a className="button" href={wayBack.address}>
+              {wayBack.label}
+            </a>
+          )}
+          {isLookedUp && !wayBack && <LazyNextStepLink className="button" />}
           {tour !== undefined && isLast && (
             <>
               <MissedTurns story={story} />
@@ -171,7 +178,7 @@ function useSavedTurns({ id }: Story, player: StepPlayer): void {
 }
 
 function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: number) {
-  const { chapter, run } = link;
+  const { chapter, run, from } = link;
   const position = useSyncExternalStore(player.subscribe, player.position);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a link may lead to the same step once more.
   useEffect(() => {
@@ -179,9 +186,10 @@ function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: num
   }, [link, wanted, player]);
   useEffect(() => {
     const { id: cue } = player.steps[position.index];
-    if (run === undefined) saveReadingStep(chapter, { cue, step: position.index + 1 });
-    replaceAddressUnlessNavigated(chapterAddress({ chapter, run, cue }));
-  }, [chapter, run, player, position.index]);
+    // A step that is only looked up is no place to go on from.
+    if (run === undefined && from === undefined) saveReadingStep(chapter, { cue, step: position.index + 1 });
+    replaceAddressUnlessNavigated(chapterAddress({ chapter, run, cue, from }));
+  }, [chapter, run, from, player, position.index]);
   return position;
 }
 

@@ -14,9 +14,9 @@ import { LogQuestions } from '../../learn/example/LogQuestions';
 import {
   hasCutLink,
   type PreviewStep,
+  placeOfLine,
   previewOf,
   type ScenarioPreview,
-  stepIndexOfLine,
   tableAtStep,
 } from '../../learn/example/preview';
 import { impossibilityIn, useLogAnswers } from '../../learn/example/useLogAnswers';
@@ -26,6 +26,7 @@ import { StepQuestion } from '../../steps/StepQuestion';
 import { plainSentence, toldStepIndex } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { traceOfStep } from '../../steps/step-stage';
+import { sequelOf } from '../../steps/turns';
 import { useAppStore } from '../../store';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
@@ -68,8 +69,9 @@ export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUnd
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cursor alone needs no new player.
   useLayoutEffect(() => {
     const { steps } = detour ?? preview;
-    const first = detour === null ? stepIndexOfLine(steps, cursor.line) : 0;
+    const { index: first, turn } = placeOfLine(steps, detour === null ? cursor.line : 0);
     const next = createStepPlayer(storePlayback(store), steps, { first });
+    if (turn !== undefined) next.goTo(first, turn);
     played.current = detour ?? preview;
     setPlayer(next);
     if (detour !== null) next.next();
@@ -77,15 +79,14 @@ export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUnd
   }, [store, preview, detour]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a move of the cursor moves the picture.
   useEffect(() => {
-    const index = stepIndexOfLine(preview.steps, cursor.line);
+    const { index, turn } = placeOfLine(preview.steps, cursor.line);
     setDetour(null);
-    if (player !== null && played.current === preview && index !== toldStepIndex(player.position())) player.goTo(index);
+    if (player !== null && played.current === preview && !tellsLine(player, cursor.line)) player.goTo(index, turn);
   }, [cursor]);
   useEffect(() => {
     if (player === null || played.current !== preview) return;
     return player.subscribe(() => {
-      const told = toldStepIndex(player.position());
-      if (told !== stepIndexOfLine(preview.steps, latest.current.line)) onStep(preview.steps[told]);
+      if (!tellsLine(player, latest.current.line)) onStep(player.steps[toldStepIndex(player.position())]);
     });
   }, [player, preview, onStep]);
   if (player === null) return <div className="example__picture" />;
@@ -98,6 +99,11 @@ export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUnd
       onDetour={(next) => setDetour({ ...next, from: preview })}
     />
   );
+}
+
+function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: number): boolean {
+  const { index, step } = placeOfLine(written, line);
+  return index === toldStepIndex(position()) && step.line === steps[index].line;
 }
 
 interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onSkip' | 'fault'> {
@@ -119,8 +125,9 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
   const told = toldStepIndex(position);
   const step = steps[position.index];
   const scenario = step.scene;
-  const isAtTable = step.time === scenario.tableAt && position.goal === null;
-  const isLast = position.index === steps.length - 1 && position.goal === null;
+  const sequel = sequelOf(steps, position);
+  const isAtTable = step.time === scenario.tableAt && position.goal === null && sequel !== 'takeBack';
+  const isLast = position.index === steps.length - 1 && position.goal === null && sequel === null;
 
   const opening = preview.steps.find(({ scene }) => scene === scenario) ?? preview.steps[0];
   const typed = useMemo(() => tableAtStep(opening), [opening]);
@@ -149,7 +156,7 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
   );
   const takeOver = useTakeOver(steps[steps.length - 1]);
   // Only the cursor leads to the table of a later scene, as the reader has no such step.
-  const next = () => (steps[told + 1]?.isTable ? player.goTo(told + 2) : player.next());
+  const next = () => (steps[told + 1]?.isTable && sequel === null ? player.goTo(told + 2) : player.next());
   const back = () => (told > 1 && steps[told - 1].isTable ? player.goTo(told - 2) : player.back() || onLeave?.());
   useStepKeys(next, back);
   const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
@@ -224,7 +231,7 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
             {steps[told].isTable ? words.table.name : story.step(countUpTo(told + 1), countUpTo(steps.length))}
           </span>
         )}
-        {onSkip !== null && line !== null && countUpTo(steps.length) > 1 && (
+        {onSkip !== null && line !== null && line === player.written[told].line && countUpTo(steps.length) > 1 && (
           <Button variant="plain" title={words.skip.hint} onClick={() => onSkip(line)}>
             {words.skip.label}
           </Button>
