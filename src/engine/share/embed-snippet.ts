@@ -111,8 +111,8 @@ function figure({ caption, link }: SnippetParts, frame: string): string {
   return `<figure style="margin:1em 0">\n  ${frame}\n  <figcaption>${escapeHtml(caption)} ${anchor}</figcaption>\n</figure>`;
 }
 
-/** The address without its parameters, for display. */
-const displayUrl = (link: string): string => link.replace(/^https?:\/\//, '').replace(/[?#].*$/, '');
+/** The address without its parameters, for display. A mere path would say nothing. */
+const displayUrl = (link: string): string => /^https?:\/\/([^?#]*)/.exec(link)?.[1] ?? 'Raftarium';
 
 function element(parts: SnippetParts): string {
   const { options, width, height, title, caption, link, picture } = parts;

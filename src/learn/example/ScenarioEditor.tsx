@@ -11,10 +11,14 @@ export interface ScenarioEditorProps extends TextEditorProps {
   readonly names: readonly string[];
 }
 
-/** Colours what the audience reads, and leaves what the cluster does plain. */
+/** Colours what the audience reads, dims what only the lecturer does, and leaves what the cluster does plain. */
 const SCENARIO_LANGUAGE = StreamLanguage.define({
   token(stream) {
-    const type = stream.match(/^\s*#/) ? 'keyword' : stream.match(/^\s*\/\//) ? 'comment' : null;
+    const type = stream.match(/^\s*#/)
+      ? 'keyword'
+      : stream.match(/^\s*(?:\/\/|(?:note|marking) |备注|评分)/)
+        ? 'comment'
+        : null;
     const isSaid = type === null && stream.match(/^\s*(?:[>?＞？]|(?:predict|next|label) |预测|下一步|标签|[-*] ?\[)/);
     stream.skipToEnd();
     return isSaid ? 'quote' : type;

@@ -21,6 +21,7 @@ import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { protocolAddress, scenarioAddress } from '../../store/route';
 import { Checkbox, SegmentedControl, useSize } from '../../ui';
+import { useSettled } from '../../ui/useSettled';
 import { CopyButton } from './CopyButton';
 import { EmbedOptionsForm, SCENARIO_CHOICES } from './EmbedOptionsForm';
 import {
@@ -273,8 +274,8 @@ function Preview({ ref, address: wantedAddress, width, height, ownHeight, onRoom
   const box = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLIFrameElement>(null);
   const room = useSize(box)?.width ?? width;
-  const address = useSettled(wantedAddress);
-  const key = `${address} ${useSettled(ownHeight)}`;
+  const address = useSettled(wantedAddress, DEBOUNCE_MS);
+  const key = `${address} ${useSettled(ownHeight, DEBOUNCE_MS)}`;
   const client = useMemo(() => createFrameClient(frame), []);
   useEffect(
     () =>
@@ -318,16 +319,6 @@ function Preview({ ref, address: wantedAddress, width, height, ownHeight, onRoom
       </div>
     </section>
   );
-}
-
-/** The value once it has not changed for a while. */
-function useSettled(value: string): string {
-  const [settled, setSettled] = useState(value);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), DEBOUNCE_MS);
-    return () => clearTimeout(timer);
-  }, [value]);
-  return settled;
 }
 
 /** Talks to the frame with the public messages for hosts. */

@@ -12,6 +12,7 @@ import { CHAPTERS } from '../../lessons/chapters/catalogue';
 import { TOURS } from '../../lessons/tours/catalogue';
 import type { ExampleLink } from '../../store/route';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
+import { useSettled } from '../../ui/useSettled';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
@@ -22,6 +23,10 @@ import { Outline } from './Outline';
 import { type ExampleText, useExampleAddress, useExampleText } from './useExampleText';
 
 const STORY_IDS = [...TOURS, ...CHAPTERS].map(({ id }) => id);
+
+/** From this many characters on, carrying a text out takes longer than a key may wait. */
+const LONG_TEXT = 4000;
+const TYPING_PAUSE_MS = 300;
 
 export function ExamplePage({ link }: { readonly link: ExampleLink }) {
   const example = useExampleText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
@@ -36,7 +41,10 @@ function Example({ example }: { readonly example: ExampleText }) {
   const words = useTexts(EXAMPLE_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const examples = useTexts(SCENARIO_EXAMPLES);
-  const text = useDeferredValue(example.text);
+  const settled = useSettled(example.text, TYPING_PAUSE_MS);
+  // `undo` is there after a click, whose result is shown at once.
+  const isTyping = example.text.length > LONG_TEXT && example.undo === null;
+  const text = useDeferredValue(isTyping ? settled : example.text);
   const { preview, isCurrent, error, fault } = usePreview(text);
   const { steps } = preview;
   // The picture follows `cursor`, and the editor `goal`.

@@ -87,7 +87,7 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
   const isEmpty = chosen.length === 0 && written === null;
   const hasFailed = failed || asked.failed;
   // Written questions are the same for neighbours.
-  const versions = questions.length === 0 && shown.includes('a') ? (['a'] as const) : (['a', 'b'] as const);
+  const versions = questions.length === 0 ? (['a'] as const) : (['a', 'b'] as const);
   const chooser = <Chooser {...{ chosen, shown, onChoose }} />;
   return (
     <main className="handout sheets">
@@ -130,8 +130,8 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
             shown.includes(sheet) ? <QuestionWorksheet key={sheet} {...{ texts, questions, written, sheet }} /> : null,
           )}
           {shown.includes('s')
-            ? (questions.length === 0 ? [shown.find((part) => part !== 's') ?? 'a'] : versions).map((sheet) =>
-                shown.includes(sheet) || shown.length === 1 ? (
+            ? versions.map((sheet) =>
+                shown.includes(sheet) || shown.length === 1 || versions.length === 1 ? (
                   <SolutionWorksheet key={sheet} {...{ texts, questions, written, sheet, site }} />
                 ) : null,
               )
@@ -205,7 +205,7 @@ function PrintedSheets({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) 
   return (
     <fieldset className="sheets__parts flow">
       <legend>{texts.include}</legend>
-      {SHEETS.map((part) => (
+      {SHEETS.filter((part) => part !== 'b' || chosen.length > 0).map((part) => (
         <Checkbox
           key={part}
           label={texts.sheets[part]}
