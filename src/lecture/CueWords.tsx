@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { SentenceText } from '../steps/SentenceText';
-import { type LectureCue, printedSentenceOf } from './plan/lecture-plan';
+import { answeredQuestionOf, type LectureCue, printedSentenceOf } from './plan/lecture-plan';
 
 export const CueLines = ({ lines = [] }: Pick<LectureCue, 'lines'>) =>
   lines.length > 0 && (
@@ -19,20 +19,27 @@ interface CueWordsProps {
   readonly children?: ReactNode;
 }
 
-/** Sentence, question and choices, on the projector, on a slide and on paper. */
+/** Sentence, question and choices, on the projector, on a slide and on paper. An answer comes after its question. */
 export function CueWords({ cue, number, children = <CueLines lines={cue.lines} /> }: CueWordsProps) {
+  const answered = answeredQuestionOf(cue);
+  const question = answered ?? cue.asks;
+  const sentence = (
+    <p className={answered ? 'cue-outcome' : undefined}>
+      {!answered && number}
+      <SentenceText sentence={printedSentenceOf(cue)} target="_blank" />
+    </p>
+  );
   return (
     <>
-      <p>
-        {number}
-        <SentenceText sentence={printedSentenceOf(cue)} target="_blank" />
-      </p>
-      {cue.asks && (
+      {!answered && sentence}
+      {question && (
         <p className="cue-question">
-          <SentenceText sentence={cue.asks} target="_blank" />
+          {answered && number}
+          <SentenceText sentence={question} target="_blank" />
         </p>
       )}
       {children}
+      {answered && sentence}
     </>
   );
 }

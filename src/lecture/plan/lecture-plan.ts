@@ -43,6 +43,12 @@ type CueAddress = Pick<LectureAddress, 'cue' | 'time'>;
 export const printedSentenceOf = ({ sentence, name }: LectureCue): Sentence =>
   sentence.text === '' ? plainSentence(name) : sentence;
 
+/** The question that a cue answers, unless its own sentence repeats that. It stands above the answer. */
+export function answeredQuestionOf({ isQuestion, poll, asks, sentence }: LectureCue): Sentence | null {
+  if (isQuestion || poll?.text === undefined || poll.text === sentence.text) return null;
+  return asks ?? plainSentence(poll.text);
+}
+
 /** How many steps of a lecture the cues are. An answer counts with its question. */
 export const countLectureSteps = (cues: readonly LectureCue[]): number =>
   cues.filter(({ continues }) => !continues).length;
@@ -52,7 +58,7 @@ export const withoutSolutions = (cues: readonly LectureCue[]): readonly LectureC
   cues.flatMap((cue, i) => {
     if (cue.isQuestion) return { ...cue, notes: '' };
     if (!cues[i - 1]?.isQuestion) return cue;
-    return cue.asks === undefined ? [] : { ...cue, asks: undefined, lines: undefined };
+    return cue.asks === undefined ? [] : { ...cue, asks: undefined, lines: undefined, poll: undefined };
   });
 
 /** Whether its picture is too wide to have words beside it. */

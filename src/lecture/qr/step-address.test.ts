@@ -30,10 +30,14 @@ test('a short lesson is whole, without its notes', async () => {
   expect([step?.sentence.text, text?.includes('One'), text?.includes('secret')]).toEqual(['Two', true, false]);
 });
 
-test('of an edited tour, the scene of the step is enough', async () => {
-  const cues = await cuesOf((await loadTour('en', 'tour-2')).lesson?.text ?? '');
-  for (const cue of cues.filter((_, i) => i % 25 === 3)) {
-    const { step } = opened(readerAddressOf(cue, 1440));
-    expect([step?.sentence, step?.time]).toEqual([cue.sentence, cue.time]);
-  }
+test.each([
+  ['en', 'tour-2', 'index'],
+  ['zh-CN', 'tour-2', 'figure-8'],
+  ['zh-CN', 'tour', 'calm'],
+  ['en', 'tour', 'end'],
+])('of an edited tour, the scene of the step is enough: %s %s %s', async (language, tour, id) => {
+  const cues = await cuesOf((await loadTour(language, tour)).lesson?.text ?? '');
+  const cue = cues[cues.findIndex((one) => one.id === id)];
+  const { step } = opened(readerAddressOf(cue, 1440));
+  expect([step?.sentence, step?.time]).toEqual([cue.sentence, cue.time]);
 });

@@ -28,10 +28,16 @@ export function readerAddressOf({ origin, run }: Pick<LectureCue, 'origin' | 'ru
   const direct = address(scenes[0], origin.cue);
   if (direct !== null || step === undefined) return direct;
   const ofScene = steps.filter(({ scene }) => scene === step.scene);
-  // A long scene may still fit up to this step and its answer.
-  for (const kept of [ofScene, ofScene.slice(0, ofScene.indexOf(step) + 2)]) {
-    const alone = compileLesson(joinExcerpts(title ?? '', [{ text, steps: kept.flatMap(({ line }) => line ?? []) }]));
-    const found = alone.ok && address(alone.value.scenes[0], stepsOfLesson(alone.value)[ofScene.indexOf(step)].id);
+  const at = ofScene.indexOf(step);
+  // Of a long scene, this step and the next may still fit, without the sentences that lead up to them.
+  for (const kept of [ofScene, ofScene.slice(at, at + 2)]) {
+    const excerpt = joinExcerpts(title ?? '', [{ text, steps: kept.flatMap(({ line }) => line ?? []) }]);
+    const alone = compileLesson(excerpt.replace(/^>.*\n(?=(?:skip|跳过)$)/gm, '>\n'));
+    if (!alone.ok) continue;
+    const same = stepsOfLesson(alone.value).find(
+      (one) => one.time === step.time && one.sentence.text === step.sentence.text,
+    );
+    const found = same && address(alone.value.scenes[0], same.id);
     if (found) return found;
   }
   return null;

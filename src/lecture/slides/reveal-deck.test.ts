@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import { compileLesson } from '../../engine/scenario-text';
 import { decodeRun } from '../../engine/share/run-link';
 import { createRaftRun } from '../../engine/sim';
+import { storyOfLesson } from '../../steps/lesson-story';
 import { createLectureCue } from '../plan/lecture-plan';
+import { planOfStory } from '../plan/story-plan';
 import { revealDeckHtml, withoutAnyNotes } from './reveal-deck';
 
 const run = createRaftRun(7);
@@ -46,3 +49,13 @@ test('a question keeps its picture, which has the times that it asks about', () 
 test('no question has a live cluster, which could play the answer', () => {
   expect(revealDeckHtml({ title: '', cues: [{ ...cue, isQuestion: true }] }, 'en', true)).not.toContain('data-live="');
 });
+
+test.each(['? Who wins?', '> Look.\npredict Who wins?'])(
+  'an answer stands below its question: %j',
+  async (question) => {
+    const lesson = compileLesson(`servers 3\n${question}\n- [x] S1\n- [ ] S2\n> It has the votes.\nelect S1`);
+    if (!lesson.ok) throw new Error('faulty');
+    const html = revealDeckHtml(await planOfStory(storyOfLesson(lesson.value), 'en', ''), 'en', false);
+    expect(html.split('<section>').at(-1)).toMatch(/<h3>Who wins\?.*A\. S1.*<h2>It has the votes/s);
+  },
+);

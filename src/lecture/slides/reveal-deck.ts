@@ -7,7 +7,13 @@ import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { runOfRaftGroup, withBookmarks } from '../../engine/sim';
 import type { Language } from '../../i18n';
-import { cueNeedsFullWidth, type LectureCue, type LecturePlan, printedSentenceOf } from '../plan/lecture-plan';
+import {
+  answeredQuestionOf,
+  cueNeedsFullWidth,
+  type LectureCue,
+  type LecturePlan,
+  printedSentenceOf,
+} from '../plan/lecture-plan';
 import template from './deck.html?raw';
 
 /** The picture of a slide, in the folder of the deck. */
@@ -40,19 +46,23 @@ export function revealDeckHtml(
 }
 
 function slideOf(cue: LectureCue, place: number, language: Language, isLive: boolean): string {
-  const { asks, lines = [], notes, source } = cue;
+  const { lines = [], notes, source } = cue;
+  const answered = answeredQuestionOf(cue);
+  const asks = answered ?? cue.asks;
   const said = printedSentenceOf(cue);
   const isWhole = cueNeedsFullWidth(cue);
   // A live cluster would give an answer away.
   const canRun = !isWhole && !cue.isQuestion;
   const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
+  const sentence = `            <h2${isLongCaption(cue) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`;
   return [
     '        <section>',
     `          <div class="picture${isWhole ? ' is-whole' : ''}"${live}><img src="${slideImageName(place)}" alt="${escapeHtml(said.text)}" /></div>`,
     `          <div class="${isWhole ? 'unseen' : 'words'}">`,
-    `            <h2${isLongCaption(cue) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`,
+    answered ? '' : sentence,
     asks === undefined ? '' : `            <h3>${htmlOf(asks)}</h3>`,
     lines.length === 0 ? '' : `            <ul>${lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('')}</ul>`,
+    answered ? sentence : '',
     source === undefined ? '' : `            <small>${escapeHtml(source.text)}</small>`,
     '          </div>',
     notes === '' ? '' : `          <aside class="notes">${escapeHtml(notes).replaceAll('\n', '<br />')}</aside>`,

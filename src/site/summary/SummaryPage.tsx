@@ -16,6 +16,7 @@ import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { PageShell } from '../shell/PageShell';
 import { SummaryFigure } from './SummaryFigure';
+import { SummaryParts } from './SummaryParts';
 
 interface SummaryPageProps {
   /** `place`: a name for `findSummaryLine`, `glossary`, or empty. */
@@ -85,6 +86,7 @@ function Summary({ link }: SummaryPageProps) {
         {isNarrow ? null : figure}
       </div>
       <Glossary />
+      <SummaryParts />
       <p className="quiet">{words.source}</p>
     </main>
   );

@@ -11,6 +11,7 @@ export const summaryTexts = {
   inSandbox: 'Open this run in the sandbox',
   inTour: 'See it in the tour',
   figure: 'Figure',
+  inThePaper: 'The tours and the paper',
   glossary: 'Glossary',
   source: 'After Figures 2 and 3 and sections 5 to 8 of Ongaro and Ousterhout’s Raft paper, in the words of Raftarium.',
   onlyRaft: 'These are the rules of Raft. This cluster follows another protocol.',

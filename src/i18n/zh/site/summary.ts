@@ -12,6 +12,7 @@ export const summaryTexts: typeof en = {
   inSandbox: '在沙盒里打开',
   inTour: '到导览里看这一步',
   figure: '图示',
+  inThePaper: '导览与论文的对应',
   glossary: '术语表',
   source: '依据 Ongaro 和 Ousterhout 的 Raft 论文图 2、图 3 和第 5 至 8 节，由 Raftarium 重新表述。',
   onlyRaft: '这些是 Raft 的规则，而这个集群运行的是别的协议。',
