@@ -164,12 +164,16 @@ function plainByType(servers: number): {
     drop: onMessage('drop'),
     duplicate: onMessage('duplicate'),
     deliver: onMessage('deliver'),
-    clientRequest: fc.record({
-      type: fc.constant('clientRequest'),
-      client: fc.integer({ min: 1, max: 9 }),
-      operation,
-      to: fc.option(server),
-    }),
+    clientRequest: fc.record(
+      {
+        type: fc.constant('clientRequest'),
+        client: fc.integer({ min: 1, max: 9 }),
+        operation,
+        to: fc.option(server),
+        once: fc.constant(true),
+      },
+      { requiredKeys: ['type', 'client', 'operation', 'to'] },
+    ),
     setClients: fc.record({ type: fc.constant('setClients'), interval: fc.oneof(fc.constant(0), timer) }),
     setTiming: fc.record({ type: fc.constant('setTiming'), timing }),
     setOptions: fc.record({ type: fc.constant('setOptions'), options }),

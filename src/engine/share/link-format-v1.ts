@@ -246,12 +246,28 @@ const toServer = recordCodec({ server });
 const toClient = recordCodec({ client: offsetCodec(1, smallNumberCodec(2)) });
 const onLink = recordCodec({ from: server, to: server });
 const onMessage = recordCodec({ message: naturalNumberCodec(9) });
+const request = recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), operation, to: nullableCodec(server) });
+
+type Request = Extract<Action, { type: 'clientRequest' }>;
+type RequestOnce = Omit<Request, 'type'> & { readonly type: 'clientRequestOnce' };
+
+/** A request that is sent once has an entry of its own, since that of a request has no room for another field. */
+function withRequestsOnce<A extends Action>(table: BitCodec<A | RequestOnce>): BitCodec<A> {
+  return {
+    write: (out, action) =>
+      table.write(out, 'once' in action && action.once ? { ...action, type: 'clientRequestOnce' } : action),
+    read(from) {
+      const entry = table.read(from);
+      return (entry.type === 'clientRequestOnce' ? { ...entry, type: 'clientRequest', once: true } : entry) as A;
+    },
+  };
+}
 
 /** Actions on one of several groups. A separate table, so that such an action cannot contain another. */
-const ownAction = unionCodec<SingleGroupAction>(
+const ownActions = unionCodec<SingleGroupAction | RequestOnce>(
   {
     expireTimer: toServer,
-    clientRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), operation, to: nullableCodec(server) }),
+    clientRequest: request,
     drop: onMessage,
     duplicate: onMessage,
     deliver: onMessage,
@@ -264,16 +280,17 @@ const ownAction = unionCodec<SingleGroupAction>(
     alignTimers: recordCodec({}),
     spreadTimers: recordCodec({}),
     decide: recordCodec({ server, decision }),
+    clientRequestOnce: request,
   },
   3,
 );
 
 /** The first seven take the fewest bits. */
-export const actionBitCodec = unionCodec<Action>(
+const actions = unionCodec<Action | RequestOnce>(
   {
     crash: toServer,
     restart: toServer,
-    clientRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), operation, to: nullableCodec(server) }),
+    clientRequest: request,
     expireTimer: toServer,
     pause: toServer,
     resume: toServer,
@@ -301,13 +318,19 @@ export const actionBitCodec = unionCodec<Action>(
     compact: toServer,
     crashClient: toClient,
     restartClient: toClient,
-    inGroup: recordCodec({ group: offsetCodec(2, smallNumberCodec(2)), action: ownAction }),
+    inGroup: recordCodec({
+      group: offsetCodec(2, smallNumberCodec(2)),
+      action: withRequestsOnce<SingleGroupAction>(ownActions),
+    }),
     alignTimers: recordCodec({}),
     spreadTimers: recordCodec({}),
     decide: recordCodec({ server, decision }),
     setElectionTimeout: recordCodec({ server, timeout: span }),
     retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), to: server }),
     setElectionMin: recordCodec({ server, electionMin: durationCodec }),
+    clientRequestOnce: request,
   },
   3,
 );
+
+export const actionBitCodec = withRequestsOnce<Action>(actions);

@@ -244,6 +244,7 @@ function actionFields(servers: number): {
       client: integerValidator(1, RUN_LIMITS.clients),
       operation,
       to: nullableValidator(server(servers)),
+      once: optionalValidator((value, name) => (value === true ? null : `${name} must be true, or left out`)),
     },
     setClients: { interval },
     setTiming: { timing },

@@ -74,7 +74,7 @@ function change<P extends ProtocolTypes>(world: WorldContext<P>, action: WorldAc
       return;
     case 'clientRequest': {
       const client = cluster.clients[action.client - 1];
-      if (client !== undefined) invokeOperation(world, client, action.operation, action.to);
+      if (client !== undefined) invokeOperation(world, client, action.operation, action.to, action.once);
       return;
     }
     case 'setClients':

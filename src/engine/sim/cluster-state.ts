@@ -179,6 +179,8 @@ export interface PendingOperation<P extends ProtocolTypes = RaftTypes> {
   readonly target: ServerId;
   /** The user chose the server: the client keeps to it unless redirected. */
   readonly pinned: boolean;
+  /** The client neither retries it nor follows a redirect. It waits, and then gives up. */
+  readonly once?: true;
   /** When the client retries if it gets no response. */
   readonly retryAt: Microseconds;
   readonly attempts: number;

@@ -201,6 +201,8 @@ export type WorldAction<Requested> =
       readonly client: number;
       readonly operation: Requested;
       readonly to: ServerId | null;
+      /** The client never sends it again by itself. */
+      readonly once?: true;
     }
   | { readonly type: 'setClients'; readonly interval: Microseconds }
   /** The client stops. After a restart it retries its pending operations with the same serials. */

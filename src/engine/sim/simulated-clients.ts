@@ -27,12 +27,14 @@ export function invokeOperation<P extends ProtocolTypes>(
   client: SimulatedClient<P>,
   operation: P['operation'],
   to: ServerId | null,
+  once?: true,
 ): void {
   if (client.crashed) return;
   const pinned = to !== null && world.cluster.hosts[to - 1] !== undefined;
   const target = pinned ? to : (client.leader ?? anyServer(world, client, 0));
   const serial = ++client.serial;
-  const pending = sendRequest(world, client, { serial, operation, target, pinned, attempts: 1, invokedAt: world.now });
+  const request = { serial, operation, target, pinned, once, attempts: 1, invokedAt: world.now };
+  const pending = sendRequest(world, client, request);
   client.pending = [...client.pending, pending];
   world.emit({ type: 'invoke', client: client.id, serial, operation });
   setWakeTime(client);
@@ -65,7 +67,7 @@ export function handleClientResponse<P extends ProtocolTypes>(
     finish(world, client, pending, { status: ok ? 'ok' : 'fail', target: from, index, value });
   } else if (answer.leader !== null && answer.leader !== pending.target) {
     client.leader = answer.leader;
-    resend(world, client, pending, answer.leader);
+    if (!pending.once) resend(world, client, pending, answer.leader);
   } else if (client.leader === from) {
     // The server knows no leader. The client asks another one after its timeout.
     client.leader = null;
@@ -145,12 +147,13 @@ function sendRequest<P extends ProtocolTypes>(
   const oldest = client.pending.length > 0 ? Math.min(serial, client.pending[0].serial) : serial;
   const command: ClientCommandOf<P> = { type: 'client', client: client.id, serial, oldest, operation };
   world.transmit({ type: 'ClientRequest', id: ++cluster.messageCount, from: client.id, to: target, command });
-  const { pinned, attempts, invokedAt } = pending;
+  const { pinned, once, attempts, invokedAt } = pending;
   const { clients, timerStops } = run.config;
   // What was asked while timers stood still is not asked again: the client waits, and then gives up.
-  const wait = areTimersStopped(timerStops, invokedAt) ? clients.patience : clients.timeout;
+  const wait = once || areTimersStopped(timerStops, invokedAt) ? clients.patience : clients.timeout;
   const retryAt = timerExpiry(timerStops, now, wait);
-  return { serial, operation, target, pinned, attempts, invokedAt, retryAt, cause: cluster.transitions };
+  const sent = { serial, operation, target, pinned, attempts, invokedAt, retryAt, cause: cluster.transitions };
+  return once ? { ...sent, once } : sent;
 }
 
 function finish<P extends ProtocolTypes>(
