@@ -1,5 +1,6 @@
 /** The sandbox as somebody sees it who comes for the first time. */
 import {
+  chooseFromMenu,
   expect,
   letSecondsPass,
   linkTo,
@@ -36,8 +37,8 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   expect(second).not.toBe(first);
   await press(/^Pause/);
   await serverLocator(page, second).press('Enter');
-  await press(/^Isolate$/);
-  await expect(page.locator('.why__situation')).toContainText(`S${second} is cut off from a majority`);
+  await chooseFromMenu(page, `More: S${second}`, 'Isolate');
+  await expect(page.locator('.why__sentence')).toContainText(`S${second} is cut off from a majority`);
   // The reader's pause has held.
   await press(/^Play/);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
@@ -57,10 +58,8 @@ test('the leader can be crashed at once, and everybody can go back', async ({ pa
   await openPage(page, '#scenario=first-election');
   const task = page.getByText('Crash S4. Who asks next?');
   await expect(task).toBeVisible();
-  await expect(task).toHaveCSS('font-size', '23px');
   await page.getByRole('button', { name: 'Crash S4' }).click();
-  // What comes of it is more important now.
-  await expect(task).toHaveCSS('font-size', '15px');
+  await expect(page.locator('.why__sentence')).toContainText('S4 is down');
   await expect(task).toBeHidden({ timeout: 30_000 });
 
   // A user who acts before a task appears gets none.
@@ -68,6 +67,18 @@ test('the leader can be crashed at once, and everybody can go back', async ({ pa
   await page.getByRole('button', { name: 'Crash S1' }).click();
   await expect(page.getByRole('button', { name: 'Restart S1' })).toBeVisible();
   await expect(page.getByText('Click S4 and let it say no.')).toBeHidden();
+});
+
+test('choosing a message pauses, so that it can be dropped', async ({ page }) => {
+  await openPage(page, '#seed=3');
+  const drop = page.getByRole('button', { name: 'Drop' });
+  await expect(async () => {
+    await page.keyboard.press('.');
+    await expect(drop).toBeVisible({ timeout: 200 });
+  }).toPass({ intervals: [50] });
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await drop.click();
+  await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
 });
 
 test('after Enter on a server, the next stop crashes it', async ({ page }) => {
@@ -104,9 +115,11 @@ test('tools open beside the stage, and stay as the reader left them', async ({ p
   await toggleTool(page, 'Inspector');
   await expect(page).toHaveURL(/view=diagram/);
   await page.reload();
-  const open = page.getByRole('group', { name: 'Tools' }).getByRole('button', { pressed: true });
+  await page.getByRole('button', { name: 'Views' }).click();
+  const open = page.getByRole('menuitemcheckbox', { checked: true });
   await expect(open).toHaveText(['Timeline', 'Log table', 'Clients', 'Diagram']);
-  await expect(page.locator('.diagram canvas')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.diagram canvas').first()).toBeVisible();
   await toggleTool(page, 'Diagram');
   for (const shown of [regions[0], regions[2], serverLocator(page, 1)]) await expect(shown).toBeInViewport();
   await expect(regions[1]).toHaveCount(0);
@@ -114,34 +127,48 @@ test('tools open beside the stage, and stay as the reader left them', async ({ p
 
 for (const viewport of [
   { width: 1280, height: 720 },
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
 ]) {
   test.describe(`at ${viewport.width} px`, () => {
     test.use({ viewport, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('the page names two leaders, a lost write, a split vote and a sixth member', async ({ page }) => {
+    test('the classic demo fits one screen, and ends on the confirmed value', async ({ page }) => {
       const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
-      const situation = page.locator('.why__situation');
+      const sentence = page.locator('.why__sentence');
+      const write = async (to: number, operation: string) => {
+        await serverLocator(page, to).click();
+        await page.getByRole('textbox', { name: 'Operation' }).fill(operation);
+        await press('Send');
+      };
       await openPage(page, linkTo(quietRun(), 400));
-      await expect(page.locator('.stage-svg')).toHaveClass(/is-ring/);
-      const leader = await serverIdOf(serversInState(page, 'leader'));
-      await serverLocator(page, leader).click();
-      for (const name of ['Pause', 'Time out', 'Make leader', 'Remove', 'Snapshot', 'Clock, disk', 'Isolate'])
-        await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
-      await press(/^Isolate$/);
-      await expect(situation).toHaveText(new RegExp(`^Two leaders: S${leader} of term 1 and S\\d of term \\d`));
+      await expect(sentence).toContainText('heartbeats');
+      const controls = page.locator(':is(a[href], button, input, select, [role=slider]):not(svg *, .skip):visible');
+      expect(await controls.count()).toBeLessThanOrEqual(25);
+      for (const control of await controls.all()) await expect(control).toBeInViewport();
+
+      const old = await serverIdOf(serversInState(page, 'leader'));
+      await serverLocator(page, old).click();
+      await chooseFromMenu(page, `More: S${old}`, 'Isolate');
+      await expect(sentence).toContainText('Two leaders');
+      const leaders = await Promise.all((await serversInState(page, 'leader').all()).map(serverIdOf));
+      await write(old, 'x ← 2');
+      await write(leaders.find((id) => id !== old) ?? 0, 'x ← 7');
+      await expect(sentence).toContainText('A majority has x←7');
+      await press('Heal the network');
+      await page.locator('#stage').focus();
+      await letSecondsPass(page, 4);
+      await expect(sentence).toContainText('Your x←2 is lost');
+      await expect(page.locator('[data-cell]', { hasText: 'x←7' })).toHaveCount(5);
+      await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(0);
+      await press('Send again');
+      await expect(sentence).toContainText('A majority has x←2');
+
       await page.keyboard.press('Escape');
-      await page.locator('.composer select').selectOption(String(leader));
-      await press('Send');
-      await press(/^Heal the network/);
-      await letSecondsPass(page, 1);
-      await expect(situation).toHaveText(/^Your x←8 (is|was) lost: S\d overwrote it/);
-      await press('Time out all at once');
+      await chooseFromMenu(page, 'More', 'Time out all at once');
+      await expect(sentence).toContainText(/split vote|broke the tie/);
+      await chooseFromMenu(page, 'More', 'Add a server');
       await letSecondsPass(page, 2);
-      await expect(situation).toHaveText(/^A split vote: .* won term/);
-      await press('Add a server');
-      await letSecondsPass(page, 1);
-      await expect(situation).toHaveText('S6 has joined. There are six members now, and a majority is four.');
+      await expect(sentence).toContainText('S6 has joined. A majority is now four of six.');
     });
   });
 }

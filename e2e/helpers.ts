@@ -52,18 +52,15 @@ function rememberDrawers(drawers: readonly Drawer[]): void {
 
 /** Opens or closes a tool beside the stage. */
 export async function toggleTool(page: Page, name: string): Promise<void> {
-  await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name, exact: true }).click();
+  const hasViews = await page.getByRole('button', { name: 'Views' }).isVisible();
+  await (hasViews ? chooseFromMenu(page, 'Views', name) : chooseFromMenu(page, 'Menu', 'Views', name));
 }
 
 /** Opens a menu, and chooses an item of it, or of its submenus. */
 export async function chooseFromMenu(page: Page, menu: string | RegExp, ...path: (string | RegExp)[]): Promise<void> {
   await page.getByRole('button', { name: menu, exact: true }).click();
-  for (const name of path) {
-    const [plain, choice] = (['menuitem', 'menuitemradio'] as const).map((role) =>
-      page.getByRole(role, { name, exact: true }),
-    );
-    await plain.or(choice).click();
-  }
+  const items = page.getByRole('menu').locator('[role^="menuitem"]:not(.menu__back)');
+  for (const name of path) await items.filter({ has: page.getByText(name, { exact: true }) }).click();
 }
 
 /** A run with this many servers, whose client does nothing by itself or writes about every `interval` milliseconds. */

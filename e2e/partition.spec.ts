@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import {
+  chooseFromMenu,
   entriesOf,
   expect,
   letSecondsPass,
@@ -31,8 +32,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
   const minority = [old, (old % 5) + 1];
   const majority = [1, 2, 3, 4, 5].filter((id) => !minority.includes(id));
 
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('menuitem', { name: 'Partition…' }).click();
+  await chooseFromMenu(page, 'Menu', 'Clients and network', 'Partition…');
   const dialog = page.getByRole('dialog', { name: 'Partition' });
   for (const id of [1, 2, 3, 4, 5]) {
     const side = minority.includes(id) ? 'A' : 'B';
@@ -77,7 +77,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
 test('a line dragged across the picture cuts the network between the servers on both sides', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await page.getByRole('button', { name: 'Cut the network' }).click();
-  await expect(page.getByText('drag across the servers')).toBeVisible();
+  await expect(page.getByText('Draw a line between the servers')).toBeVisible();
   const middle = async (id: number) => {
     const box = await serverLocator(page, id).boundingBox();
     if (box === null) throw new Error(`S${id} has no place.`);

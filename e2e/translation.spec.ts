@@ -5,18 +5,37 @@ import { expect, linkTo, quietRun, test, waitForPaint } from './helpers.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
+const translatable = (page: Page) =>
+  page.locator('body *:not(font, svg *, script, style, noscript, textarea, option, [translate=no], [translate=no] *)');
+
 /** As Chrome does it: it joins texts, and later puts `<font>` elements in their place. Capitals are the other language. */
 async function translate(page: Page): Promise<void> {
-  const elements = page.locator(
-    'body *:not(font, svg *, script, style, noscript, textarea, option, [translate=no], [translate=no] *)',
-  );
-  await elements.evaluateAll(async (all) => {
+  await translatable(page).evaluateAll(async (all) => {
     const textsOf = (element: Element) => [...element.childNodes].filter((node) => node instanceof Text);
     for (const element of all) if (element.childElementCount === 0) element.normalize();
     await new Promise((done) => setTimeout(done));
     for (const text of all.flatMap(textsOf))
       if (/[a-z]{2}/i.test(text.data))
         text.replaceWith(Object.assign(document.createElement('font'), { textContent: text.data.toUpperCase() }));
+  });
+}
+
+/** As Firefox does it: it empties an element, and refills it with one of its text nodes for each stretch of text. */
+async function translateAsFirefox(page: Page): Promise<void> {
+  await translatable(page).evaluateAll((all) => {
+    for (const element of all) {
+      const children = [...element.childNodes];
+      const texts = children.filter((node) => node instanceof Text);
+      if (!texts.some(({ data }) => /[a-z]{2}/.test(data))) continue;
+      const pieces: (string | Node)[] = [];
+      for (const node of children) {
+        node.remove();
+        if (!(node instanceof Text)) pieces.push(node);
+        else pieces.push(`${typeof pieces.at(-1) === 'string' ? pieces.pop() : ''}${node.data.toUpperCase()}`);
+      }
+      for (const piece of pieces)
+        element.append(typeof piece === 'string' ? Object.assign(texts.shift() as Text, { data: piece }) : piece);
+    }
   });
 }
 
@@ -38,27 +57,32 @@ const JOURNEYS: readonly [name: string, address: string, steps: number, step: (p
   ['a chapter', '#story=log-replication', 12, forward],
   ['a lecture', '#lecture=leader-election', 8, forward],
   ['the sandbox', linkTo(quietRun(3, 5, 200), 100), 8, (page) => page.keyboard.press('Shift+ArrowRight')],
+  ['a scenario', '#scenario=split-vote&t=100', 8, (page) => page.keyboard.press('Shift+ArrowRight')],
   ['an embed', 'embed.html?story=partition', 6, next],
   ['a figure', 'article.html', 4, next],
 ];
 
-for (const [name, address, steps, step] of JOURNEYS) {
-  test(`${name} says the same under translation, step by step`, async ({ page, browser }) => {
-    const plain = await browser.newPage();
-    const both = (act: (one: Page) => Promise<unknown>) => Promise.all([page, plain].map(act));
-    await both((one) => one.goto(`./${address}`, { waitUntil: 'networkidle' }));
-    const first = await wordsOn(plain);
-    for (let i = 0; i < steps; i++) {
-      await translate(page);
-      await both(step);
-      await both(waitForPaint);
-      await expect(async () => expect(await wordsOn(page)).toEqual(await wordsOn(plain))).toPass({ timeout: 20_000 });
-    }
-    expect(await wordsOn(plain)).not.toEqual(first);
-    await expect(page.locator('font')).not.toHaveCount(0);
-    await plain.close();
-  });
-}
+const TRANSLATORS = Object.entries({ Chrome: translate, Firefox: translateAsFirefox });
+
+for (const [name, address, steps, step] of JOURNEYS)
+  for (const [translator, translateNow] of TRANSLATORS) {
+    test(`${name} says the same under the translation of ${translator}, step by step`, async ({ page, browser }) => {
+      const plain = await browser.newPage();
+      const both = (act: (one: Page) => Promise<unknown>) => Promise.all([page, plain].map(act));
+      await both((one) => one.goto(`./${address}`, { waitUntil: 'networkidle' }));
+      const first = await wordsOn(plain);
+      for (let i = 0; i < steps; i++) {
+        await translateNow(page);
+        await both(step);
+        await both(waitForPaint);
+        await expect(async () => expect(await wordsOn(page)).toEqual(await wordsOn(plain))).toPass({ timeout: 20_000 });
+      }
+      expect(await wordsOn(plain)).not.toEqual(first);
+      await translateNow(page);
+      expect(await page.locator('#root, .figure:has(button)').first().textContent()).toMatch(/[A-Z]{3} [A-Z]{2}/);
+      await plain.close();
+    });
+  }
 
 for (const [[address, selector]] of Object.values(PAGES).filter((some) => some.length > 0)) {
   test(`${address} keeps its code untranslated, and its buttons work under translation`, async ({ page }) => {

@@ -135,7 +135,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'TimelinePane',
       'Inspector',
       'ClientPane',
-      'MobileToolbar',
+      'QuickActions',
       'PlayerOverlays',
       'is-modal-panel',
       'panels-mentioned-in-text',
@@ -166,7 +166,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'links', test: modules('link-codec', 'saved-branches', 'run-address') },
   { name: 'background', test: modules('invariants/index', 'NewVersionPrompt') },
   { name: 'log-table', test: modules('LogPane') },
-  { name: 'explain', test: modules('ExplanationPane', 'StepAnnouncer') },
+  { name: 'explain', test: modules('ExplanationPane', 'Headline', 'StepAnnouncer') },
   // Pages that need some of the above at once.
   { name: 'run-files', test: modules('parse-run-text', 'load-detected-protocol') },
   { name: 'challenge', test: modules('ChallengePage') },
@@ -215,5 +215,5 @@ export const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'links', test: modules('link-codec') },
   { name: 'safety', test: modules('invariants/index') },
   { name: 'logs', test: modules('EmbedLogs') },
-  { name: 'explain', test: modules('ExplanationPane') },
+  { name: 'explain', test: modules('ExplanationPane', 'Headline') },
 ];

@@ -1,21 +1,53 @@
 import type { MessageSymbol, ServerId, Term } from '../engine/cluster-model';
+import type { Action } from '../engine/sim';
 
 interface Leader {
   readonly id: ServerId;
   readonly term: Term;
 }
 
-/** What the reader has brought about, by its type. */
+interface OfWrite {
+  readonly write: string;
+  readonly server: ServerId;
+}
+
+/** What is going on in a cluster, by its type. */
 interface SituationFacts {
+  /** `fallen`: the server that led last, if it is down. */
+  leaderless: { readonly fallen: ServerId | null };
+  election: {
+    readonly candidates: readonly ServerId[];
+    readonly term: Term;
+    readonly isPreVote: boolean;
+    readonly isAfterTie: boolean;
+  };
+  elected: { readonly leader: Leader; readonly isAfterTie: boolean };
+  deposed: { readonly server: ServerId; readonly term: Term };
+  heartbeats: { readonly leader: ServerId };
+  /** Clients keep asking by themselves. */
+  stream: { readonly leader: ServerId };
+  /** Followers that the leader can do without. */
+  away: { readonly servers: readonly ServerId[]; readonly areDown: boolean; readonly leader: ServerId };
+  catchingUp: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
+  caughtUp: { readonly servers: readonly ServerId[] };
+  seeksLeader: Pick<OfWrite, 'write'>;
+  copying: OfWrite;
+  stuck: OfWrite;
+  /** `isByRules`: no rule is off, so a majority has it. */
+  committed: OfWrite & { readonly isByRules: boolean };
+  unanswered: OfWrite & { readonly remedy: Action };
+  /** Only with a rule off. */
+  lostCommit: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
+  sharedTerm: { readonly servers: readonly ServerId[]; readonly term: Term };
   /** Oldest first. `able`: the one that can commit. */
   twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | null };
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number };
   noMajority: unknown;
   /** It starts elections, because no leader has told it. */
-  removed: { readonly server: ServerId };
-  /** `disrupts`: no option keeps its elections from the leader. */
-  deaf: { readonly server: ServerId; readonly disrupts: boolean };
+  removed: { readonly server: ServerId; readonly remedy: Action };
+  /** It has a remedy if no option keeps its elections from the leader. */
+  deaf: { readonly server: ServerId; readonly remedy?: Action };
   /** `unled`: the end that the leader cannot reach. */
   brokenLink: {
     readonly from: ServerId;
@@ -25,15 +57,9 @@ interface SituationFacts {
   };
   /** `ahead`: the voters whose logs are more up to date. */
   staleCandidate: { readonly server: ServerId; readonly term: Term; readonly ahead: readonly ServerId[] };
-  /** `isOver`: a later term has begun, and `winner` may have won it. */
-  splitVote: {
-    readonly isOver: boolean;
-    readonly term: Term;
-    readonly candidates: readonly ServerId[];
-    readonly winner: Leader | null;
-  };
+  splitVote: { readonly term: Term; readonly candidates: readonly ServerId[] };
   /** `again`: the index that it got when its client sent it again. */
-  lostWrite: { readonly write: string; readonly by: ServerId; readonly again: number | null };
+  lostWrite: { readonly write: string; readonly by: ServerId; readonly again: number | null; readonly remedy?: Action };
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };
   spare: { readonly server: ServerId };
   joining: { readonly server: ServerId };
@@ -45,8 +71,14 @@ export type Situation = {
   [Type in keyof SituationFacts]: { readonly type: Type } & SituationFacts[Type];
 }[keyof SituationFacts];
 
-/** Its name, which stands out, and what follows from it. */
-export type SituationText = readonly [name: string, rest: string];
+export interface SituationText {
+  /** About 14 words at most. It describes, so it holds with a rule off, too. */
+  readonly says: string;
+  /** What follows from it by Raft's rules. */
+  readonly more?: string;
+  /** The label of the button for its remedy. */
+  readonly button?: string;
+}
 
 /** @param isOwn the reader has acted in this run, and does not only watch a scenario */
 export type SituationTexts = {

@@ -11,7 +11,7 @@ import { Button, Icon, IconButton, useSize } from '../ui';
 import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
-import { LazyExplanationPane } from '../views/why/LazyExplanationPane';
+import { LazyHeadline } from '../views/why/LazyExplanationPane';
 import { AskClassButtons, ClassPoll } from './ClassPoll';
 import { CueLines, CueWords } from './CueWords';
 import {
@@ -157,7 +157,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       {improvised && isAtTable ? (
         <WhatIfAnswers />
       ) : isWhy ? (
-        <LazyExplanationPane brief namesSituation />
+        <LazyHeadline />
       ) : (
         cue && <CueWords cue={cue}>{choices}</CueWords>
       )}

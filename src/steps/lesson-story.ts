@@ -1,22 +1,39 @@
 import type { Lesson } from '../engine/scenario-text';
-import { type ContinuedRun, continueRun } from '../engine/scenario-text/compile-scenario';
-import type { Microseconds, Run } from '../engine/sim';
+import { type Action, defaultRunConfig, type Microseconds, type Run } from '../engine/sim';
 import { stepsOfLesson } from './scenario-steps';
 import type { Story } from './step';
 
-const USUAL_TIMES = ['delay 10-20 ms', 'heartbeat 75 ms', 'timeout 150-300 ms'];
+/** Fixed times only stage a story. A scene that draws its timeouts from a range is about its times, and keeps them. */
+function usualTimes({ servers }: Run['config'], past: readonly Action[]): Action[] {
+  const timeout = past.findLast((action) => action.type === 'setElectionTimeout')?.timeout;
+  if (timeout !== undefined && timeout.min < timeout.max) return [];
+  const { network: quality, timing } = defaultRunConfig(servers);
+  const range = { min: timing.electionMin, max: timing.electionMax };
+  const own = past.flatMap((action): Action | [] => {
+    if (action.type === 'setLink') return { ...action, quality };
+    return action.type === 'setElectionTimeout' ? { ...action, timeout: range } : [];
+  });
+  const distinct = new Map(own.map((action) => [JSON.stringify(action), action]));
+  return [{ type: 'setNetwork', quality }, { type: 'setTiming', timing }, ...distinct.values()];
+}
 
-/** A story has fixed times and no no-op. Without one, a new leader would not apply the last word. */
+/** Lets the timers run. A story has no no-op, but without one a new leader would not apply the last word. */
 function release(story: Run, time: Microseconds) {
-  const action = { type: 'setOptions', options: { ...story.config.options, noop: true } } as const;
-  const now = Math.floor(time) + 1;
-  const actions = [...story.actions.filter(({ at }) => at < now), { at: now, action }];
-  let freed: ContinuedRun = { run: { ...story, actions, text: undefined }, end: now };
-  for (const line of USUAL_TIMES) {
-    const next = continueRun(freed.run, freed.end, line);
-    if (next.ok) freed = next.value;
-  }
-  return { run: freed.run, time: freed.end };
+  const now = Math.floor(time);
+  const past = story.actions.filter(({ at }) => at <= now);
+  const done = past.map(({ action }) => action);
+  const { options } = done.findLast((action) => action.type === 'setOptions') ?? story.config;
+  const changes: Action[] = [
+    { type: 'setOptions', options: { ...options, noop: true } },
+    ...usualTimes(story.config, done),
+  ];
+  const end = now + changes.length;
+  const actions = [...past, ...changes.map((action, i) => ({ at: now + 1 + i, action }))];
+  const stops = story.config.timerStops ?? [];
+  // The end of the last stop tells the story's doing from the reader's.
+  const open = stops.find(({ from, to }) => from <= now && now <= to);
+  const timerStops = [...stops.filter(({ to }) => to < now), { from: open?.from ?? now, to: end }];
+  return { run: { ...story, config: { ...story.config, timerStops }, actions, text: undefined }, time: end };
 }
 
 /** @param id of a tour */

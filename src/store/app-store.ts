@@ -128,6 +128,11 @@ const COMMANDS = {
       : runAddressAt(core, core.playhead.time, core.links),
 
   select: (core: StoreInternals, selection: StageSelection | null) => patchAppState(core, 'view', { selection }),
+  /** The reader's own choice. A message would arrive before she can act on it, so choosing one pauses. */
+  pick: (core: StoreInternals, selection: StageSelection | null) => {
+    if (selection?.type === 'message') playback.pause(core);
+    patchAppState(core, 'view', { selection });
+  },
   showPanel: (core: StoreInternals, panel: PanelId | null) => {
     if (panel !== null && ABOUT_THE_INSTANT.includes(panel)) playback.pause(core);
     patchAppState(core, 'view', { panel });

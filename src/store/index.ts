@@ -5,7 +5,6 @@ export { createAppStore } from './address/create-app-store';
 export * from './app-state';
 export { type AppStore, createAppStoreWithEnvironment } from './app-store';
 export { browserEnvironment, importLinkCodec } from './browser-environment';
-export { defaultRequestReceiver } from './commands/default-request-receiver';
 export {
   LECTURE_COMMANDS,
   type LectureCommandId,
@@ -20,6 +19,7 @@ export {
   uiCommandLabel,
   uiCommandsInGroup,
 } from './commands/registry';
+export { defaultRequestReceiver, requestByHand, unusedNumber, valuesWrittenIn } from './commands/requests-by-hand';
 export { uiCommandForKey } from './commands/shortcuts';
 export {
   type DiagramKeyboardActions,

@@ -17,6 +17,8 @@ export type MenuItem =
       readonly disabled?: boolean;
       /** For items of which one is chosen. */
       readonly checked?: boolean;
+      /** It is checked on its own, not as one of several. */
+      readonly isToggle?: boolean;
       readonly onSelect: () => void;
     }
   /** A submenu. Its items replace the others while it is open. */
@@ -144,7 +146,7 @@ function isGroupKey({ key }: KeyboardEvent, isInside: boolean): boolean {
 }
 
 function Item({ item, onClose }: { readonly item: Extract<MenuItem, { type: 'item' }>; readonly onClose: () => void }) {
-  const { label, icon, keyName, disabled = false, checked, onSelect } = item;
+  const { label, icon, keyName, disabled = false, checked, isToggle, onSelect } = item;
   const choose = () => {
     if (disabled) return;
     onClose();
@@ -153,7 +155,9 @@ function Item({ item, onClose }: { readonly item: Extract<MenuItem, { type: 'ite
   return (
     <button
       type="button"
-      {...(checked === undefined ? { role: 'menuitem' } : { role: 'menuitemradio', 'aria-checked': checked })}
+      {...(checked === undefined
+        ? { role: 'menuitem' }
+        : { role: isToggle ? 'menuitemcheckbox' : 'menuitemradio', 'aria-checked': checked })}
       aria-disabled={disabled}
       className="menu__item"
       tabIndex={-1}
@@ -193,7 +197,8 @@ function onMenuKey(event: KeyboardEvent<HTMLElement>, onClose: () => void): void
 /** The first item; if the menu begins with a choice, the chosen one. */
 function startOf(menu: HTMLElement): HTMLElement | null {
   const [first = null] = itemsOf(menu);
-  const chosen = first?.hasAttribute('aria-checked') ? menu.querySelector<HTMLElement>('[aria-checked="true"]') : null;
+  const chosen =
+    first?.getAttribute('role') === 'menuitemradio' ? menu.querySelector<HTMLElement>('[aria-checked="true"]') : null;
   return chosen ?? first;
 }
 

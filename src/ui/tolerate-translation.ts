@@ -1,6 +1,8 @@
 /**
- * A browser's translator replaces text nodes with `<font>` elements. React still holds the text nodes, so its updates
- * would be lost, or throw. Here an element gets its own children back just before they change, and the browser then
+ * Chrome's translator replaces text nodes with `<font>` elements, and Firefox's drops those that it has no use for. React
+ * still holds the text nodes, so its updates would be lost, or throw.
+ *
+ * Here an element gets its own children back just before they change, and the browser then
  * translates it again. Only translated nodes are patched, since a figure shares the prototypes with its host page.
  */
 
@@ -11,7 +13,8 @@ const isFont = (node: unknown) => (node as Node | null)?.nodeName === 'FONT';
 export function tolerateTranslation(root: Node): void {
   new MutationObserver((records) => {
     // A translator works in tasks of its own, so either all of these changes are its, or none.
-    if (!records.some((record, i) => addsFont(record) || joinsTexts(record, records[i + 1]))) return;
+    const isChrome = records.some((record, i) => addsFont(record) || joinsTexts(record, records[i + 1]));
+    if (!isChrome && !refillsElement(records)) return;
     const { children, texts } = stateBefore(records);
     for (const [parent, own] of children) {
       if (!translated.has(parent) && !isFont(parent)) restoreOnChange(parent, own, texts);
@@ -25,6 +28,19 @@ const addsFont = ({ target, addedNodes }: MutationRecord) =>
 /** What `normalize` does, with which a translator may begin. */
 const joinsTexts = ({ target, oldValue }: MutationRecord, next: MutationRecord | undefined) =>
   next?.previousSibling === target && target.nodeValue?.startsWith(`${oldValue}${next.removedNodes[0]?.nodeValue}`);
+
+/** Firefox empties an element, and then puts text nodes back that it took out. No framework does that. */
+function refillsElement(records: readonly MutationRecord[]): boolean {
+  const emptied = new Set<Node>();
+  const removed = new Set<Node>();
+  return records.some(({ target, addedNodes, removedNodes, previousSibling, nextSibling }) => {
+    const isRefill =
+      emptied.has(target) && [...addedNodes].some((node) => node.nodeName === '#text' && removed.has(node));
+    for (const node of removedNodes) removed.add(node);
+    if (removedNodes.length > 0 && previousSibling === null && nextSibling === null) emptied.add(target);
+    return isRefill && !(target as HTMLElement).isContentEditable;
+  });
+}
 
 function stateBefore(records: readonly MutationRecord[]) {
   const children = new Map<Node, Node[]>();

@@ -70,8 +70,8 @@ function PlayButton() {
   const playing = useAppState((state) => state.playback.playing);
   return (
     <IconButton
-      variant="primary"
-      tip="above"
+      variant={playing ? 'plain' : 'outline'}
+      tip="above-start"
       label={playing ? texts.app.transport.pause : texts.app.transport.play}
       hint={texts.keyName(' ')}
       icon={<Icon name={playing ? 'pause' : 'play'} />}
@@ -120,7 +120,7 @@ function SpeedMenu({ children }: { readonly children?: string }) {
   return (
     <MenuButton
       hideArrow={children === undefined}
-      className={children === undefined ? 'button button--plain button--icon' : 'button button--outline'}
+      className={children === undefined ? 'button button--plain button--icon' : 'button button--plain'}
       label={children === undefined ? texts.moreSpeeds : `${texts.speed} ${children}`}
       items={items}
     >
@@ -140,7 +140,11 @@ export function MobilePlaybackControls({ children }: { readonly children: ReactN
       <Button variant="plain" aria-label={texts.back} onClick={() => store.stepEvent(-1)}>
         <Icon name="back" size={18} />
       </Button>
-      <Button variant="primary" aria-label={playing ? texts.pause : texts.play} onClick={() => store.toggle()}>
+      <Button
+        variant={playing ? 'plain' : 'outline'}
+        aria-label={playing ? texts.pause : texts.play}
+        onClick={() => store.toggle()}
+      >
         <Icon name={playing ? 'pause' : 'play'} size={18} />
       </Button>
       <Button variant="plain" aria-label={texts.forward} onClick={() => store.stepEvent(1)}>

@@ -16,7 +16,7 @@ function ServerStrip({ target }: { readonly target: Extract<StageSelection, { ty
   const texts = useTexts();
   const { buttons } = useTexts(INSPECTOR_TEXTS).app.server;
   return (
-    <fieldset className="strip strip--server" aria-label={texts.common.server(target.id)}>
+    <fieldset className="strip" aria-label={texts.common.server(target.id)}>
       <ClearSelectionButton label={buttons.leave} name={texts.common.server(target.id)} />
       {useServerActionButtons().map(({ id, icon, word }) => (
         <StripButton key={id} id={id} icon={icon} target={target} words={word.map((name) => buttons[name])} />

@@ -1,14 +1,8 @@
 import { useTexts } from '../i18n';
-import {
-  commandSuitsProtocol,
-  type StageSelection,
-  type UiCommandId,
-  uiCommandById,
-  uiCommandLabel,
-  useAppStore,
-} from '../store';
+import { type StageSelection, type UiCommandId, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
-import { Icon, type IconName, Menu, type MenuItem, type Rect } from '../ui';
+import { commandMenuItems } from '../store/commands/command-menu-items';
+import { Icon, type IconName, Menu, type Rect } from '../ui';
 
 export interface StageContextMenuState {
   readonly target: StageSelection;
@@ -26,7 +20,7 @@ const ICONS: Partial<Record<UiCommandId, IconName>> = {
   deliver: 'deliver',
 };
 
-const ENTRIES: Record<StageSelection['type'], readonly UiCommandId[]> = {
+export const COMMANDS_ON: Record<StageSelection['type'], readonly UiCommandId[]> = {
   server: ['crash', 'freeze', 'expireTimer', 'isolate', 'refuse', 'transfer', 'membership', 'compact', 'machine'],
   message: ['drop', 'duplicate', 'deliver'],
 };
@@ -44,20 +38,9 @@ export function StageContextMenu({ state, onClose, allows = () => true }: StageC
   const texts = useTexts();
   const { target, anchor } = state;
   const context = uiCommandContextOf(store, target);
-  const { kit } = store.getState().session.trace;
-  const offered = ENTRIES[target.type].filter((id) => allows(id) && commandSuitsProtocol(uiCommandById(id), kit));
-  const items = offered.map((id): MenuItem => {
-    const { enabled, run, keys } = uiCommandById(id);
-    const icon = ICONS[id];
-    return {
-      type: 'item',
-      id,
-      label: uiCommandLabel(uiCommandById(id), texts.actions, context),
-      icon: icon === undefined ? undefined : <Icon name={icon} />,
-      keyName: keys[0] === undefined ? undefined : texts.keyName(keys[0]),
-      disabled: !enabled(context),
-      onSelect: () => run(context),
-    };
+  const items = commandMenuItems(COMMANDS_ON[target.type].filter(allows), context, texts).map((item) => {
+    const icon = ICONS[item.id];
+    return { ...item, icon: icon && <Icon name={icon} /> };
   });
   const label = target.type === 'server' ? texts.common.server(target.id) : texts.groups.message;
   return <Menu label={label} titled items={items} anchor={anchor} onClose={onClose} />;

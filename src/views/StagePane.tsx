@@ -41,7 +41,7 @@ export function StagePane({ cutting, onCutting, onMenu, view }: StagePaneProps) 
     return () => document.removeEventListener('keydown', onKey, true);
   }, [cutting, onCutting]);
   const openMenu: LiveStageProps['onMenu'] = (target, anchor) => {
-    store.select(target);
+    store.pick(target);
     onMenu({ target, anchor });
   };
   const cut = (groups: number[][]) => {
@@ -53,7 +53,12 @@ export function StagePane({ cutting, onCutting, onMenu, view }: StagePaneProps) 
       <RaftGroupChooser groups={states} />
       <div className="stage-pane__picture">
         <CurrentViolationBadge />
-        <LiveStage view={{ subject: named, ...view }} onMenu={openMenu} onCut={cutting ? cut : undefined} />
+        <LiveStage
+          view={{ subject: named, ...view }}
+          onSelect={store.pick}
+          onMenu={openMenu}
+          onCut={cutting ? cut : undefined}
+        />
         <LoadBoundary>
           <HoverLegend />
         </LoadBoundary>

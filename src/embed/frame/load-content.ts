@@ -138,6 +138,12 @@ export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOpti
   return store;
 }
 
+/** Nothing says what to show, so it is a new cluster in which only the reader writes. */
+export const isUnnamedCluster = (
+  { servers, seed }: Pick<EmbedOptions, 'servers' | 'seed'>,
+  { run, what }: EmbedContent,
+): boolean => (run ?? what.servers ?? servers ?? what.seed ?? seed) === null;
+
 /** Shows the content, paused at its instant. */
 export function showEmbedContent(
   store: AppStore,
@@ -148,7 +154,7 @@ export function showEmbedContent(
     const { what, protocol } = content;
     store.newCluster(what.servers ?? servers ?? SERVER_COUNT_RANGE.usual, what.seed ?? seed, {
       protocol,
-      isQuiet: false,
+      isQuiet: isUnnamedCluster({ servers, seed }, content),
     });
     store.pause();
     store.dismissNotice();

@@ -28,7 +28,9 @@ import { watchVisibility } from './visibility';
 export async function startEmbed(root: HTMLElement): Promise<void> {
   const inbox = openHostMessageQueue();
   const askDeck = listenToSlideVisibility(inbox);
-  const { options, faults } = parseEmbedOptions(fieldsOf(window.location), LANGUAGES);
+  const fields = [...fieldsOf(window.location)];
+  // Without parameters, it is a running cluster.
+  const { options, faults } = parseEmbedOptions(fields.length === 0 ? [['autoplay', '1']] : fields, LANGUAGES);
   warn(faults);
   const language = negotiateLanguage(options.lang, navigator.languages);
   // Its place shows the error if this fails.

@@ -4,13 +4,20 @@
  */
 
 import type { MessageSymbol } from '../cluster-model';
-import { type AnyCluster, type AnyTransition, isServerToServerPacket, MILLISECOND, type Microseconds } from '../sim';
+import {
+  type AnyCluster,
+  type AnyTransition,
+  isLinkCut,
+  isServerToServerPacket,
+  MILLISECOND,
+  type Microseconds,
+} from '../sim';
 import { clamp } from '../utils';
 import { commitIndexAdvance, leaderSteppedDown, truncatedEntriesOf } from './explain/detect-server-changes';
 import { isNarratedInRounds, isSameRound, roundEventIdOf } from './explain/protocol-rounds';
 import type { ProtocolKit } from './protocol-kit';
 import { keyMomentOf, rolePeriodAt } from './record-key-moments';
-import { isImportedRecording, transitionsBetween } from './trace-operations';
+import { clusterAt, isImportedRecording, transitionsBetween } from './trace-operations';
 import type { KeyMomentType, Trace } from './trace-types';
 
 /** A moment worth slowing down for. */
@@ -28,10 +35,14 @@ interface DecisiveMoment {
 interface Gear {
   readonly calm: number;
   readonly decisive: number;
+  /** During an election that nobody wins. By default, that is as slow as any other. */
+  readonly inVain?: number;
 }
 
 const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100 };
 const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50 };
+/** From the end of a split vote until somebody wins. */
+const TIED: Gear = { ...WATCHING, calm: 1 / 9, inVain: 1 / 25 };
 const MIN_SPEED = 1 / 200;
 const MAX_SPEED = 10;
 
@@ -40,7 +51,7 @@ const VOTING = 1 / 75;
 const ELECTION = 3200;
 /** The same for a request that somebody sends, until it is answered. */
 const WRITING = 1 / 50;
-const REQUEST = 2400;
+const REQUEST = 3200;
 /** The longest time from a request to its answer, also if it is redirected first. */
 const MAX_REQUEST: Microseconds = 125 * MILLISECOND;
 /** The longest time from a candidacy to its majority, or to its last vote. */
@@ -110,8 +121,25 @@ function hasSteadyLoad({ run }: Trace, time: Microseconds): boolean {
 }
 
 /** Recordings last for minutes, and rounds have a pace of their own. */
-const gearAt = (trace: Trace, time: Microseconds): Gear =>
-  hasSteadyLoad(trace, time) || isImportedRecording(trace) || isNarratedInRounds(trace.kit) ? HURRYING : WATCHING;
+function gearAt(trace: Trace, time: Microseconds): Gear {
+  if (hasSteadyLoad(trace, time) || isImportedRecording(trace) || isNarratedInRounds(trace.kit)) return HURRYING;
+  return isTiedAt(trace, time) ? TIED : WATCHING;
+}
+
+/** Whether several servers have stood since the last leader was elected, in vain, although they reach a majority. */
+function isTiedAt(trace: Trace, time: Microseconds): boolean {
+  const led = trace.marks.findLast(({ type, at }) => type === 'leader' && at <= time)?.at ?? -1;
+  const over = time - MAX_ELECTION_ROUND * grainOf(trace);
+  const stood = trace.spans.flatMap((spans, i) => {
+    const candidacy = spans.findLast(({ role, from }) => role === 'candidate' && from <= over);
+    return candidacy !== undefined && candidacy.from > led ? i + 1 : [];
+  });
+  if (stood.length < 2) return false;
+  const { hosts, network } = clusterAt(trace, time);
+  const up = hosts.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const reach = (from: number) => up.filter((to) => to === from || !isLinkCut(network, from, to)).length;
+  return stood.filter((id) => up.includes(id) && 2 * reach(id) > hosts.length).length > 1;
+}
 
 /** The run's heartbeat interval relative to the default; without a leader, its election timeout if that is longer. */
 function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
@@ -202,7 +230,10 @@ function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly Decisiv
     const slowest = clamp((won.at - at) / MILLISECOND / ELECTION, leastOf(grain), VOTING * grain);
     return { until: won.at, slowest };
   }
-  return { until: later.findLast((other) => other.mark === 'vote')?.at ?? at, slowest: VOTING * grain };
+  return {
+    until: later.findLast((other) => other.mark === 'vote')?.at ?? at,
+    slowest: (gear.inVain ?? VOTING) * grain,
+  };
 }
 
 /** The lowest speed. On fast networks it is below any that the user can choose. */

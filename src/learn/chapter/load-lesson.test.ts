@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { SECOND } from '../../engine/sim';
+import { decodeRun, encodeRun } from '../../engine/share/run-link';
+import { type AnyRun, type Run, SECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHAPTER_LIST_TEXTS } from '../../i18n';
@@ -53,6 +54,38 @@ test('whoever takes over in the middle of the split vote gets a cluster that ele
       .map(({ role }) => role)
       .sort(),
   ).toEqual(['follower', 'leader']);
+});
+
+test('a take-over keeps the timeouts of a scene that is about them, and the step’s instant', async () => {
+  const third = await loadTour('en', 'tour-3');
+  const [step] = third.steps.filter(({ id }) => id === 'no-leader');
+  const { run, time } = runToTakeOver(third, step, step.time);
+  expect(time - step.time).toBeLessThan(20);
+  const trace = createTrace(run);
+  const { servers } = frameAt(trace, time + 3 * SECOND);
+  expect(servers.filter(({ role }) => role === 'leader')).toEqual([]);
+  expect(servers[0].term).toBeGreaterThan(frameAt(trace, time).servers[0].term + 5);
+});
+
+test('nobody is dared to lose a word that the story has lost already', async () => {
+  const second = await loadTour('en', 'tour-2');
+  const [step] = second.steps.filter(({ id }) => id === 'figure-8');
+  const { run, time } = runToTakeOver(second, step, step.time);
+  const trace = createTrace(run);
+  expect(dareAt(trace, frameAt(trace, time))).toBeNull();
+});
+
+test('whoever takes over at any step gets a valid link to the same picture', async () => {
+  for (const { id } of TOURS) {
+    const story = await loadTour('en', id);
+    for (const step of story.steps.filter((_, i) => i % 4 === 0)) {
+      const { run, time } = runToTakeOver(story, step, step.time);
+      const read = decodeRun(encodeRun(run as Run));
+      const stateOf = (one: AnyRun, at: number) =>
+        frameAt(createTrace(one), at).servers.map(({ role, term, log, status }) => [role, term, log.index, status]);
+      expect(read.ok && stateOf(read.value, time), `${id}/${step.id}`).toEqual(stateOf(step.run, step.time));
+    }
+  }
 });
 
 test('after a take-over, the next leader applies the last word, and the story’s crash is not the reader’s', () => {

@@ -4,7 +4,7 @@ import { type ComponentProps, type ReactNode, useEffect, useState } from 'react'
 import { useAppStore } from '../../store';
 import { TimelinePane } from '../../tools/TimelinePane';
 import { usePageLayout } from '../../views/layout/layout-hooks';
-import { MobileToolbar } from '../../views/MobileToolbar';
+import { QuickActions } from '../../views/QuickActions';
 import type { StageContextMenuState } from '../../views/StageContextMenu';
 import { StagePane } from '../../views/StagePane';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
@@ -50,7 +50,7 @@ export function EditorAndClusterLayout({
         <>
           <StagePane cutting={cutting} onCutting={setCutting} onMenu={setMenu} view={{ isQuestion }} />
           {isAsking ? <div className="why" /> : <LazyExplanationPane brief />}
-          <MobileToolbar cutting={cutting} onCutting={setCutting} />
+          <QuickActions cutting={cutting} onCutting={setCutting} />
         </>
       }
       line={<TimelinePane low={!narrow} />}

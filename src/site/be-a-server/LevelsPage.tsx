@@ -21,7 +21,7 @@ export function LevelsPage() {
   return (
     <PageShell page="levels">
       <SiteSectionLinks page="levels" />
-      <main className="chapters challenges">
+      <main className="page-body challenges">
         <OpeningPicture page="levels">
           <div className="intro">
             <PageHeading>{words.title}</PageHeading>

@@ -37,7 +37,7 @@ export function ChallengeList({ tasks, assignedVariant, fault, first }: Challeng
     </p>
   ) : null;
   return (
-    <main className="chapters challenges">
+    <main className="page-body challenges">
       <div className="intro">
         <PageHeading>{contents.title}</PageHeading>
         <p>{contents.about}</p>

@@ -52,7 +52,7 @@ export function ChapterList({ contents, fault }: ChapterListProps) {
   const words = useTexts(PROGRESS_TEXTS);
   const [reading] = useState(() => loadReadingProgress());
   return (
-    <main className="chapter-list">
+    <main className="page-body chapter-list">
       <PageHeading className="unseen">{list.title}</PageHeading>
       {fault ? (
         <p className="chapters__fault" role="status">

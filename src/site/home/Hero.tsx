@@ -1,18 +1,17 @@
-import { type FormEvent, type RefObject, useCallback, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, type RefObject, useCallback, useRef, useState } from 'react';
 import type { Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
 import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
-import { type AppStore, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { saveToStorage } from '../../store/browser-storage';
 import { TOUR_ADDRESS } from '../../store/route';
 import { hasReadChapters, TOUR_WORD_KEY } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
-import { useReducedMotion } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ClickServerHint } from './ClickServerHint';
 import type { HomeNarrationEvent } from './home-narration';
@@ -29,7 +28,7 @@ const VIEW: StageView = {
   without: ['terms', 'values', 'verdicts', 'indexes', 'keys'],
 };
 
-/** The headline and a field for a word, next to a cluster that stores it. */
+/** The headline, next to a cluster that stores the reader's word. */
 export function Hero({ isLost }: { readonly isLost: boolean }) {
   const store = useAppStore();
   const texts = useTexts().pages.hero;
@@ -44,22 +43,22 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
       <div className="hero__text">
         <PageHeading className="hero__title">{texts.title}</PageHeading>
         <p className="hero__about">{isLost ? texts.noLink : texts.about}</p>
-        <WordField onExplain={(word, key) => act(storeWordAction(word, key))} />
-        <WaysOn />
       </div>
-      <Cluster stays={stays} onAct={act} />
+      <Cluster stays={stays} onAct={act}>
+        <WordField onWord={(word, key) => act(storeWordAction(word, key))} />
+      </Cluster>
+      <WaysOn />
     </section>
   );
 }
 
 /** The field for a word. */
-function WordField({ onExplain }: { readonly onExplain: (word: string, key: number) => void }) {
+function WordField({ onWord }: { readonly onWord: (word: string, key: number) => void }) {
   const store = useAppStore();
   const texts = useTexts().pages.hero;
-  const isStill = useReducedMotion();
-  const [told, setTold] = useState(0);
+  const used = valuesWrittenIn(useAppState(({ session }) => session.run));
   const [word, setWord] = useState<string | null>(null);
-  const suggestion = texts.suggestions[told % texts.suggestions.length];
+  const suggestion = texts.suggestions.find((one) => !used.includes(one)) ?? unusedNumber(used, 1);
   const field = useRef<HTMLInputElement>(null);
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -69,14 +68,11 @@ function WordField({ onExplain }: { readonly onExplain: (word: string, key: numb
       return;
     }
     const keys = store.getState().session.run.actions.filter(({ action }) => action.type === 'clientRequest').length;
-    onExplain(said, keys + 1);
+    onWord(said, keys + 1);
     saveToStorage('sessionStorage', TOUR_WORD_KEY, said);
-    setTold(told + 1);
     setWord(null);
-    if (!matchMedia('(pointer: coarse)').matches) return;
-    // On phones the keyboard covers the cluster, and the next step is below the fold.
-    field.current?.blur();
-    document.getElementById('stage')?.scrollIntoView({ block: 'nearest', behavior: isStill ? 'auto' : 'smooth' });
+    // On phones the keyboard covers the cluster.
+    if (matchMedia('(pointer: coarse)').matches) field.current?.blur();
   };
   return (
     <form className="hero__form" onSubmit={submit}>
@@ -93,7 +89,7 @@ function WordField({ onExplain }: { readonly onExplain: (word: string, key: numb
         }}
         onFocus={({ target }) => target.select()}
       />
-      <Button type="submit" variant="outline">
+      <Button type="submit" variant="plain">
         {texts.tell}
       </Button>
     </form>
@@ -118,12 +114,11 @@ function WaysOn() {
       ) : (
         <a className="button button--primary" href={TOUR_ADDRESS}>
           {list.tour.title}
-          <Icon name="next" />
         </a>
       )}
-      <button type="button" className="hero__sandbox" onClick={openSandbox}>
+      <Button variant="plain" onClick={openSandbox}>
         {texts.sandbox}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -154,9 +149,11 @@ function nextOf(saying: HomeNarrationEvent, { servers }: Frame): SuggestedAction
 interface ClusterProps {
   readonly stays: RefObject<boolean>;
   readonly onAct: (action: Pick<SuggestedAction, 'type' | 'server'>) => void;
+  /** Beside the button that crashes. */
+  readonly children: ReactNode;
 }
 
-function Cluster({ stays, onAct }: ClusterProps) {
+function Cluster({ stays, onAct, children }: ClusterProps) {
   const store = useAppStore();
   const { narration, words } = useHomeNarration(stays);
   const texts = useTexts();
@@ -192,12 +189,10 @@ function Cluster({ stays, onAct }: ClusterProps) {
         {sentence}
       </p>
       <div className="hero__next">
+        {children}
         <div className="hero__go">
           {next === null ? null : (
-            <Button
-              variant={next.isSecond ? 'outline' : 'primary'}
-              onClick={() => onAct({ type: next.type, server: next.server })}
-            >
+            <Button onClick={() => onAct({ type: next.type, server: next.server })}>
               {hero[next.type](next.server)}
             </Button>
           )}
@@ -205,8 +200,8 @@ function Cluster({ stays, onAct }: ClusterProps) {
         <div className="hero__more">
           <ShareButton />
           <IconButton
-            tip="above"
-            variant={playing ? 'plain' : 'primary'}
+            tip="end"
+            variant={playing ? 'plain' : 'outline'}
             label={playing ? hero.pause : hero.play}
             icon={<Icon name={playing ? 'pause' : 'play'} />}
             onClick={() => {
@@ -249,9 +244,13 @@ function ShareButton() {
   const isSent = sent === run;
   return (
     <>
-      <Button icon={<Icon name={isSent ? 'check' : 'share'} />} onClick={send} onBlur={() => setSent(null)}>
-        {isSent ? app.header.copied : pages.hero.send}
-      </Button>
+      <IconButton
+        tip="end"
+        label={isSent ? app.header.copied : pages.hero.send}
+        icon={<Icon name={isSent ? 'check' : 'share'} />}
+        onClick={send}
+        onBlur={() => setSent(null)}
+      />
       <span className="unseen" role="status">
         {isSent ? pages.hero.sent : ''}
       </span>

@@ -33,7 +33,7 @@ export function FaqAnswer({ contents, question, words, ...run }: AnsweredProps) 
     run.onAgain();
   };
   return (
-    <main className="question">
+    <main className="page-body question">
       <div className="question__said">
         <BackToListLink href="#questions">{contents.all}</BackToListLink>
         <PageHeading className="question__ask">{words.ask}</PageHeading>
@@ -61,7 +61,7 @@ export function FaqAnswer({ contents, question, words, ...run }: AnsweredProps) 
           <Button variant="primary" icon={<Icon name={run.isPlaying ? 'pause' : 'play'} />} onClick={play}>
             {run.isPlaying ? contents.pause : contents.play}
           </Button>
-          <Button icon={<Icon name="undo" />} disabled={isAtMoment} onClick={again}>
+          <Button variant="plain" icon={<Icon name="undo" />} disabled={isAtMoment} onClick={again}>
             {contents.again}
           </Button>
           {'chapter' in question.at ? <a href={chapterAddress(question.at)}>{contents.chapter}</a> : null}

@@ -14,7 +14,7 @@ interface FaqListProps {
 export function FaqList({ contents, words, fault }: FaqListProps) {
   const headings: Readonly<Record<string, string>> = contents.topics;
   return (
-    <main className="chapters">
+    <main className="page-body">
       <OpeningPicture page="questions">
         <div className="intro">
           <PageHeading>{contents.title}</PageHeading>

@@ -3,6 +3,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { type ChapterCaptions, fillCaptionPlaceholders, useLocalizedResource, useTexts } from '../../i18n';
 import { CHAPTER_CACHE, type LoadedChapter } from '../../learn/chapter/chapter-cache';
 import { stepOfCue } from '../../learn/chapter/chapter-steps';
+import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
 import {
   type Chapter,
   type CuePosition,
@@ -12,11 +13,14 @@ import {
   findCuePositions,
   tryItValuesAt,
 } from '../../lessons/chapters';
+import { isTour } from '../../lessons/tours/catalogue';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
+import { stepsWithWord } from '../../steps/step';
 import { viewOfStep } from '../../steps/step-stage';
 import { hasRunningLeader, useAppState, useAppStore, useFrameSelector } from '../../store';
 import type { ChapterLink } from '../../store/route';
-import type { ChapterSandboxSettings } from './chapter-sandbox-settings';
+import { storedWord } from '../../store/stored-keys';
+import { type ChapterSandboxSettings, IN_WORDS } from './chapter-sandbox-settings';
 
 export interface ChapterSandboxProps {
   readonly back: ChapterLink;
@@ -24,8 +28,21 @@ export interface ChapterSandboxProps {
   readonly children: (taken: ChapterSandboxSettings | null) => ReactNode;
 }
 
-/** A taken-over chapter: the sandbox with its cluster and its task. */
+/** A taken-over tour or chapter: the sandbox with its cluster, its sentence and its task. */
 export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
+  const key = storyKeyOf(back.chapter, back.cue);
+  const { data: story, failed } = useLocalizedResource(key === '' ? null : STORY_CACHE, key);
+  const steps = useMemo(() => (story ? stepsWithWord(story, storedWord()) : []), [story]);
+  if (key !== '' && story === undefined && !failed) return null;
+  const step = steps.find(({ id }) => id === back.cue);
+  if (!isTour(back.chapter))
+    return <ChapterWithTask back={back}>{(taken) => children(taken && { ...taken, step })}</ChapterWithTask>;
+  // The last step hands over an ordinary cluster.
+  if (step === undefined || step === steps.at(-1)) return children(IN_WORDS);
+  return children({ view: { ...IN_WORDS.view, arrangement: step.picture?.arrangement ?? 'rows' }, step });
+}
+
+function ChapterWithTask({ back, children }: ChapterSandboxProps) {
   const entry = findChapter(back.chapter, back.cue);
   const { data, failed } = useLocalizedResource(
     entry === null ? null : CHAPTER_CACHE,

@@ -1,4 +1,3 @@
-import './dare.css';
 import { useCallback, useEffect } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
@@ -7,21 +6,27 @@ import { shallowEqual } from '../../store/shallow-equal';
 import { Button } from '../../ui';
 import { actionsOfDare, dareAt } from '../../views/raft/dare';
 
-/** Dares the reader to lose a committed word, and says what came of it. */
-export function DareCaption() {
+/**
+ * Dares the reader to lose a committed word, and says what came of it.
+ *
+ * @param waits the cluster stands still until the reader acts
+ */
+export function DareCaption({ waits }: { readonly waits: boolean }) {
   const store = useAppStore();
   const trace = useAppState(({ session }) => session.trace);
   const dare = useFrameSelector(
     useCallback((frame: Frame) => dareAt(trace, frame), [trace]),
-    shallowEqual,
+    (a, b) => (a === null || b === null ? a === b : shallowEqual(a, b)),
   );
-  const [sentence, button] = useTexts(EXPLANATION_TEXTS).dare(dare);
+  const texts = useTexts(EXPLANATION_TEXTS);
   // Links open paused, but this cluster is handed over alive.
   const config = useAppState(({ session }) => session.run.config);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another configuration is another cluster.
   useEffect(() => {
-    if (!store.isMotionReduced() && !store.isHeld()) store.play();
-  }, [store, config]);
+    if (!waits && !store.isMotionReduced() && !store.isHeld()) store.play();
+  }, [store, config, waits]);
+  if (dare === null) return null;
+  const [sentence, button] = texts.dare(dare);
   const move = () => {
     let continued = false;
     // With reduced motion, the first action would jump to its outcome before the second.
@@ -32,9 +37,9 @@ export function DareCaption() {
     if (!isHeld) store.play();
   };
   return (
-    <div className="moment moment--dare" aria-live="polite">
+    <>
       <p className="moment__tries">{sentence}</p>
       {button !== undefined && <Button onClick={move}>{button}</Button>}
-    </div>
+    </>
   );
 }

@@ -5,7 +5,6 @@ import './task-bar.css';
 import '../../views/client/operations.css';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/stage/stage-view';
 import { pictureOfRun } from '../../steps/step-stage';
 import {
@@ -22,7 +21,6 @@ import type { ChapterLink, SandboxOrigin } from '../../store/route';
 import { hasBreakpointsOrLoop } from '../../tools/breakpoints/BreakpointBar';
 import { isModalPanel } from '../../tools/panels/is-modal-panel';
 import { TimelinePane } from '../../tools/TimelinePane';
-import { Button } from '../../ui';
 import {
   layoutClassNames,
   PageLayoutProvider,
@@ -30,19 +28,16 @@ import {
   useMeasuredPageLayout,
   usePageLayout,
 } from '../../views/layout/layout-hooks';
-import { MobileToolbar } from '../../views/MobileToolbar';
 import { SelectionActionBar } from '../../views/SelectionActionBar';
 import type { StageContextMenuState } from '../../views/StageContextMenu';
-import type { StagePaneProps } from '../../views/StagePane';
 import { PlayerOverlays } from '../overlays/PlayerOverlays';
 import { ChapterSandbox } from './ChapterSandbox';
-import type { ChapterSandboxSettings } from './chapter-sandbox-settings';
+import { type ChapterSandboxSettings, IN_WORDS } from './chapter-sandbox-settings';
 import { Drawers, useSideTools } from './Drawers';
 import { isDared } from './dare-origin';
 import { LazySandboxTaskBanner } from './LazySandboxTaskBanner';
 import { SandboxHeader } from './SandboxHeader';
-import { PhoneMain, SandboxMain, TimeBar } from './SandboxMain';
-import { originHasTask } from './ScenarioClimaxCaption';
+import { SandboxMain, TimeBar } from './SandboxMain';
 import { ToolsProvider, useTools } from './tools';
 import { useCommandShortcuts } from './useCommandShortcuts';
 
@@ -56,38 +51,28 @@ export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
     );
     return () => void keeping.then((end) => end?.());
   }, [store]);
+  const layout = useMeasuredPageLayout();
+  useCommandShortcuts();
+  const workbench = (taken: ChapterSandboxSettings | null) => <Workbench back={back} taken={taken} />;
   return (
-    <ToolsProvider startsClosed={isOfChapter(back)}>
-      <Workbench back={back} />
-    </ToolsProvider>
+    <PageLayoutProvider value={layout}>
+      {isOfChapter(back) ? (
+        <ChapterSandbox back={back}>{workbench}</ChapterSandbox>
+      ) : (
+        workbench(isDared(back) ? IN_WORDS : null)
+      )}
+    </PageLayoutProvider>
   );
 }
 
 const isOfChapter = (back: SandboxOrigin | null): back is ChapterLink => back !== null && 'chapter' in back;
 
-const IN_WORDS: ChapterSandboxSettings = { view: { arrangement: 'ring', without: ['keys'], expectsClient: true } };
-
-function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
-  const layout = useMeasuredPageLayout();
-  const store = useAppStore();
-  // Whoever has opened the timeline steps through time by hand, and may want several actions at one instant.
-  const playsOutcomes = !useTools().open.includes('timeline') || layout.form === 'narrow';
-  useEffect(() => {
-    store.showOutcomes(playsOutcomes);
-    return () => store.showOutcomes(false);
-  }, [store, playsOutcomes]);
-  useCommandShortcuts();
-  const panes = (taken: ChapterSandboxSettings | null) => <Panes back={back} taken={taken} />;
+function Workbench({ back, taken }: PanesProps) {
+  const usual = useAppState((state) => taken?.view.arrangement ?? usualArrangement(state, back));
   return (
-    <PageLayoutProvider value={layout}>
-      {isDared(back) ? (
-        panes(IN_WORDS)
-      ) : isOfChapter(back) ? (
-        <ChapterSandbox back={back}>{panes}</ChapterSandbox>
-      ) : (
-        panes(null)
-      )}
-    </PageLayoutProvider>
+    <ToolsProvider startsClosed={isOfChapter(back)} usualArrangement={usual}>
+      <Panes back={back} taken={taken} />
+    </ToolsProvider>
   );
 }
 
@@ -103,11 +88,9 @@ interface PanesProps {
   readonly taken: ChapterSandboxSettings | null;
 }
 
-/** Narrower windows have no room for text, stage and drawers side by side. */
-const THREE_COLUMNS_PX = 1000;
-
 function Panes({ back, taken }: PanesProps) {
-  const { form, width } = usePageLayout();
+  const store = useAppStore();
+  const narrow = usePageLayout().form === 'narrow';
   const [menu, setMenu] = useState<StageContextMenuState | null>(null);
   const [cutting, setCutting] = useState(false);
   const kit = useAppState(({ session }) => session.trace.kit);
@@ -115,78 +98,52 @@ function Panes({ back, taken }: PanesProps) {
   useEffect(() => setCutting(false), [kit]);
   const recorded = useIsViewingRecording();
   const isComparing = useAppState(isComparingBranches);
-  const { open } = useTools();
-  const hasDrawers = useSideTools().length > 0 && !isComparing;
+  const { open, arrangement } = useTools();
+  // Whoever has opened the timeline steps through time by hand, and may want several actions at one instant.
+  const playsOutcomes = !open.includes('timeline') || narrow;
+  useEffect(() => {
+    store.showOutcomes(playsOutcomes);
+    return () => store.showOutcomes(false);
+  }, [store, playsOutcomes]);
   const foot = useFooterHeightCssVariable();
-  const narrow = form === 'narrow';
-  const hasToolbar = narrow && !isComparing && !recorded;
   const hasTimeline = !narrow && (isComparing || open.includes('timeline'));
-  const isDiagram = open.includes('diagram');
   const task = back !== null && 'task' in back ? back.task : null;
-  const [chosen, setArrangement] = useState<Arrangement | null>(null);
-  const usual = useAppState((state) => usualArrangement(state, back));
-  const arrangement = chosen ?? taken?.view.arrangement ?? usual;
-  const isFromChapter = taken !== null && isOfChapter(back);
   const parts = {
-    'page--taken': isFromChapter,
     'page--task': task !== null,
-    'page--drawers': hasDrawers,
+    'page--drawers': useSideTools().length > 0 && !isComparing,
     'page--timeline': hasTimeline,
-    'page--diagram': isDiagram,
-    'page--stacked': !narrow && hasDrawers && (isDiagram || width < THREE_COLUMNS_PX),
+    'page--diagram': open.includes('diagram'),
     'page--beside': isComparing,
-    'page--strip': hasToolbar,
-    'page--asked': originHasTask(back) || isDared(back),
   };
-  const stage: StagePaneProps = {
-    cutting,
-    onCutting: setCutting,
-    onMenu: setMenu,
-    view: { expectsClient: taken === null && !recorded, ...taken?.view, arrangement },
-  };
-  const arrange = <ArrangeButton arrangement={arrangement} onArrange={setArrangement} />;
+  const view = { expectsClient: taken === null && !recorded, ...taken?.view, arrangement };
   return (
     <PageBox parts={parts}>
-      <SandboxHeader back={narrow || isComparing ? back : null} isFromChapter={isFromChapter} />
+      <SandboxHeader back={back} />
       {task === null ? null : <LazySandboxTaskBanner id={task} />}
       {isComparing ? (
         <main className="page__main">
           <ComparePane />
         </main>
-      ) : narrow ? (
-        <PhoneMain {...stage} back={back}>
-          {arrange}
-        </PhoneMain>
       ) : (
-        <SandboxMain {...stage} back={back} />
+        <SandboxMain
+          back={back}
+          step={taken?.step}
+          view={view}
+          cutting={cutting}
+          onCutting={setCutting}
+          onMenu={setMenu}
+        />
       )}
-      {narrow || isComparing ? null : <Drawers />}
+      {isComparing ? null : <Drawers />}
       <footer ref={foot} className="page__foot">
-        {hasToolbar ? (
-          <UnlessSelected>
-            <MobileToolbar cutting={cutting} onCutting={setCutting} />
-          </UnlessSelected>
-        ) : null}
-        {narrow ? <SelectionActionBar /> : null}
-        {narrow || isComparing ? <TimelinePane /> : <TimeBar hasTimeline={hasTimeline}>{arrange}</TimeBar>}
+        {narrow && isComparing ? <SelectionActionBar /> : null}
+        {narrow || isComparing ? <TimelinePane /> : <TimeBar hasTimeline={hasTimeline} />}
       </footer>
       <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
       <LogReport />
     </PageBox>
   );
 }
-
-interface ArrangeButtonProps {
-  readonly arrangement: Arrangement;
-  readonly onArrange: (arrangement: Arrangement) => void;
-}
-
-function ArrangeButton({ arrangement, onArrange }: ArrangeButtonProps) {
-  const other = arrangement === 'ring' ? 'rows' : 'ring';
-  return <Button onClick={() => onArrange(other)}>{useTexts().app.few.arrange[other]}</Button>;
-}
-
-const useIsSelected = () => useAppState((state) => state.view.selection !== null);
 
 interface PageBoxProps {
   /** The page's modifier classes, and whether each applies. */
@@ -197,21 +154,16 @@ interface PageBoxProps {
 /** Subscribes to the state that a tap changes, so that the panes inside need not re-render. */
 function PageBox({ parts, children }: PageBoxProps) {
   const layout = usePageLayout();
-  const isSelected = useIsSelected();
   // Classes instead of `:has`, which the browser would re-evaluate on each change.
   const names = Object.entries({
     ...parts,
     'page--off': useFrameSelector(useCallback((frame: Frame) => frame.options.off.length > 0, [])),
     'page--watch': useAppState(hasBreakpointsOrLoop),
-    'page--strip': isSelected || parts['page--strip'],
+    'page--strip': useAppState(({ view }) => view.selection !== null) && parts['page--beside'],
     'page--panel': useAppState((state) => state.view.panel !== null),
     'page--sheet': useAppState(({ view: { panel } }) => panel !== null && !isModalPanel(panel)),
   }).flatMap(([name, isThere]) => (isThere ? [name] : []));
   return <div className={[layoutClassNames(layout), ...names].join(' ')}>{children}</div>;
-}
-
-function UnlessSelected({ children }: { readonly children: ReactNode }) {
-  return useIsSelected() ? null : children;
 }
 
 /** Two branches side by side. */

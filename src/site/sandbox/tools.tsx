@@ -1,8 +1,9 @@
 /** Which tools are open beside the stage, and the controls that open them. */
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { useTexts } from '../../i18n';
+import type { Arrangement } from '../../picture/stage/stage-view';
 import { DRAWERS, type Drawer, useAppState, useAppStore } from '../../store';
-import { Button, Icon, MenuButton, usePanelMotion } from '../../ui';
+import { type MenuItem, usePanelMotion } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 
 /** The settings remember the drawers, and the address the diagram. */
@@ -13,24 +14,36 @@ interface Tools {
   /** The one that the reader has toggled last. It moves in; those of an earlier visit are simply there. */
   readonly latest: Tool | null;
   readonly toggle: (tool: Tool) => void;
+  readonly arrangement: Arrangement;
+  readonly arrange: (arrangement: Arrangement) => void;
 }
 
-const ToolsContext = createContext<Tools>({ open: [], latest: null, toggle: () => undefined });
+const ToolsContext = createContext<Tools>({
+  open: [],
+  latest: null,
+  toggle: () => undefined,
+  arrangement: 'ring',
+  arrange: () => undefined,
+});
 
 export const useTools = (): Tools => useContext(ToolsContext);
 
 interface ToolsProviderProps {
   /** A cluster that was taken over from a chapter keeps its place until the reader opens a drawer. */
   readonly startsClosed: boolean;
+  /** Until the reader chooses another. */
+  readonly usualArrangement: Arrangement;
   readonly children: ReactNode;
 }
 
-export function ToolsProvider({ startsClosed, children }: ToolsProviderProps) {
+export function ToolsProvider({ startsClosed, usualArrangement, children }: ToolsProviderProps) {
   const store = useAppStore();
   const stored = useAppState(({ settings }) => settings.drawers);
   const diagram = useAppState(({ view }) => view.diagram);
   const [hasOpened, setOpened] = useState(false);
   const [latest, setLatest] = useState<Tool | null>(null);
+  const [chosen, arrange] = useState<Arrangement | null>(null);
+  const arrangement = chosen ?? usualArrangement;
   const value = useMemo((): Tools => {
     const drawers = startsClosed && !hasOpened ? [] : stored;
     const toggle = (tool: Tool) => {
@@ -39,8 +52,8 @@ export function ToolsProvider({ startsClosed, children }: ToolsProviderProps) {
       setOpened(true);
       store.setSettings({ drawers: DRAWERS.filter((one) => drawers.includes(one) !== (one === tool)) });
     };
-    return { open: diagram ? [...drawers, 'diagram'] : drawers, latest, toggle };
-  }, [startsClosed, hasOpened, latest, stored, diagram, store]);
+    return { open: diagram ? [...drawers, 'diagram'] : drawers, latest, toggle, arrangement, arrange };
+  }, [startsClosed, hasOpened, latest, stored, diagram, arrangement, store]);
   return <ToolsContext.Provider value={value}>{children}</ToolsContext.Provider>;
 }
 
@@ -67,36 +80,31 @@ const TOOLS: readonly Tool[] = [...DRAWERS, 'diagram'];
 /** Phones always have the scrubber, and show the inspector as a sheet. */
 const ON_PHONES: readonly Tool[] = ['logs', 'clients', 'diagram'];
 
-export function ToolButtons() {
-  const { open, toggle } = useTools();
-  const { tools } = useTexts().app;
+/** The tools, and how the stage is arranged. */
+export function useViewItems(): () => MenuItem[] {
+  const { open, toggle, arrangement, arrange } = useTools();
+  const { tools, few } = useTexts().app;
   const offered = usePageLayout().form === 'narrow' ? ON_PHONES : TOOLS;
-  return (
-    <fieldset className="tool-buttons" aria-label={tools.label}>
-      {offered.map((tool) => (
-        <Button key={tool} aria-pressed={open.includes(tool)} onClick={() => toggle(tool)}>
-          {tools.names[tool]}
-        </Button>
-      ))}
-    </fieldset>
-  );
-}
-
-/** For headers without room for the buttons. */
-export function ToolMenu() {
-  const { open, toggle } = useTools();
-  const { tools } = useTexts().app;
-  const items = () =>
-    TOOLS.map((tool) => ({
-      type: 'item' as const,
-      id: tool,
-      label: open.includes(tool) ? tools.close(tools.names[tool]) : tools.names[tool],
-      icon: <Icon name={open.includes(tool) ? 'close' : 'open'} />,
-      onSelect: () => toggle(tool),
-    }));
-  return (
-    <MenuButton label={tools.label} items={items}>
-      {tools.label}
-    </MenuButton>
-  );
+  return () => [
+    ...offered.map(
+      (tool): MenuItem => ({
+        type: 'item',
+        id: tool,
+        label: tools.names[tool],
+        isToggle: true,
+        checked: open.includes(tool),
+        onSelect: () => toggle(tool),
+      }),
+    ),
+    { type: 'rule' },
+    ...(['ring', 'rows'] as const).map(
+      (id): MenuItem => ({
+        type: 'item',
+        id,
+        label: few.arrange[id],
+        checked: id === arrangement,
+        onSelect: () => arrange(id),
+      }),
+    ),
+  ];
 }

@@ -16,16 +16,12 @@ interface PageHeaderProps {
   readonly content?: string;
   /** On phones, between name and menu. */
   readonly title?: ReactNode;
-  /** What this page adds, beside language and theme. */
-  readonly tools?: ReactNode;
-  /** On phones, instead of the usual menu. */
-  readonly menu?: ReactNode;
   /** The commands of the sandbox work here. */
   readonly sandbox?: boolean;
 }
 
 /** The header of all pages: name, links to the pages, language and theme; a menu on phones. */
-export function PageHeader({ page, content, title, tools, menu = <PageMenu />, sandbox }: PageHeaderProps) {
+export function PageHeader({ page, content, title, sandbox }: PageHeaderProps) {
   const { form } = usePageLayout();
   return (
     <HeaderFrame page={page} content={content} sandbox={sandbox}>
@@ -33,13 +29,12 @@ export function PageHeader({ page, content, title, tools, menu = <PageMenu />, s
         <>
           <span className="head__title">{title}</span>
           <SearchButton />
-          {menu}
+          <PageMenu />
         </>
       ) : (
         <>
           <PageLinks page={page} />
           <div className="head__space" />
-          {tools}
           <SearchButton />
           <LanguageButton />
           <ThemeButton />
@@ -96,7 +91,7 @@ function Name({ page }: { readonly page: PageId }) {
   );
 }
 
-function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
+export function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
   const texts = useTexts().pages;
   const here = sectionOfPage(page)?.id;
   return (

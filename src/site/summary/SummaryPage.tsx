@@ -63,7 +63,7 @@ function Summary({ link }: SummaryPageProps) {
     <SummaryFigure key={chosen?.id} line={chosen ?? SUMMARY_PARTS.messages[1]} isStill={chosen === undefined} />
   );
   return (
-    <main className="chapters summary" data-paper>
+    <main className="page-body summary" data-paper>
       <div className="summary__head wrap apart">
         <div className="intro">
           <PageHeading>{words.title}</PageHeading>

@@ -32,7 +32,7 @@ export function QuizResult({ questions }: { readonly questions: readonly Workshe
   const mistakes = mistakesToAskAgain(answers, ids);
   const others = questions.map(({ id, variant }) => ({ id, variant: (variant % MAX_CHALLENGE_VARIANTS) + 1 }));
   return (
-    <main className="chapters quiz">
+    <main className="page-body quiz">
       <div className="intro">
         <PageHeading>{texts.result(questions.filter(isRight).length, questions.length)}</PageHeading>
         <p>{questions.every(isRight) ? texts.resultAbout : words.result.about}</p>

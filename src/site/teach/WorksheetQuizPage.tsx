@@ -63,7 +63,7 @@ function OwnQuiz({ items }: { readonly items: readonly WorksheetItem[] }) {
 
 function NoMistakes() {
   return (
-    <main className="chapters quiz">
+    <main className="page-body quiz">
       <div className="intro">
         <PageHeading>{useTexts(PROGRESS_TEXTS).result.noMistakes}</PageHeading>
       </div>
@@ -100,7 +100,7 @@ function Quiz({ questions }: QuizProps) {
   };
   if (count === 0) {
     return (
-      <main className="chapters quiz">
+      <main className="page-body quiz">
         <PageHeading>{texts.none}</PageHeading>
         <a href="#challenges">{contents.all}</a>
       </main>
@@ -111,7 +111,7 @@ function Quiz({ questions }: QuizProps) {
     question === undefined ? (
       <QuizResult questions={questions} />
     ) : (
-      <main className="chapters quiz">
+      <main className="page-body quiz">
         <PageHeading key={place} className="quiz__step">
           {texts.step(place + 1, count)}
         </PageHeading>

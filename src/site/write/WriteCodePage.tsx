@@ -65,7 +65,7 @@ function ExerciseList({ isLost }: { readonly isLost: boolean }) {
   const drafts = loadCodeDrafts();
   usePageTitle(texts.pageTitle);
   return (
-    <main className="chapters challenges">
+    <main className="page-body challenges">
       <div className="intro">
         <PageHeading>{texts.title}</PageHeading>
         <p>{texts.about}</p>

@@ -132,7 +132,7 @@ const selectMessage: UiCommand<'selectMessage'> = {
     const { selection } = store.getState().view;
     const at = messages.findIndex((view) => selection?.type === 'message' && view.key === selection.key);
     const next = key === ',' ? (at <= 0 ? messages.length : at) - 1 : (at + 1) % messages.length;
-    store.select({ type: 'message', key: messages[next].key });
+    store.pick({ type: 'message', key: messages[next].key });
   },
 };
 

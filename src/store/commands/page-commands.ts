@@ -4,7 +4,7 @@ import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
 import { hasRunningLeader } from '../store-internals';
 import { defineActionCommand, definePanelCommand } from './cluster-commands';
-import { defaultRequestReceiver } from './default-request-receiver';
+import { requestByHand, unusedNumber, valuesWrittenIn } from './requests-by-hand';
 import {
   availableEverywhere,
   availableInEmbeds,
@@ -69,13 +69,14 @@ export const playbackUiCommands = [
   ),
 ] as const;
 
-/** The next write of the selected client: x, y and z in turn, values 1 to 9. */
+/** The next write of the selected client: x, y and z in turn, each with a new value. */
 function nextWrite({ store }: UiCommandContext): Action | null {
   const client = store.frame().clients[store.getState().view.client - 1];
   if (client === undefined) return null;
   const n = client.serial;
-  const operation = { type: 'put', key: 'xyz'[n % 3], value: String((n % 9) + 1) } as const;
-  return { type: 'clientRequest', client: client.id, operation, to: defaultRequestReceiver(store.frame(), client.id) };
+  const { trace } = store.getState().session;
+  const operation = { type: 'put', key: 'xyz'[n % 3], value: unusedNumber(valuesWrittenIn(trace.run), n + 1) } as const;
+  return requestByHand(trace, store.frame(), client.id, operation);
 }
 
 const write: UiCommand<'write'> = {

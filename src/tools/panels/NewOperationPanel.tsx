@@ -2,7 +2,7 @@ import { type FormEvent, useCallback, useState } from 'react';
 import type { Operation } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { requestByHand, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import {
@@ -28,7 +28,7 @@ export function NewOperationPanel() {
   const send = (event: FormEvent) => {
     event.preventDefault();
     if (operation === null) return;
-    store.act({ type: 'clientRequest', client, operation, to: requestTargetOf(target, store.frame(), client) });
+    store.act(requestByHand(store.getState().session.trace, store.frame(), client, operation, requestTargetOf(target)));
   };
   return (
     <div className="panel-stack">

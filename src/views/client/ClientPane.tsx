@@ -1,8 +1,7 @@
 import { type FormEvent, useCallback, useId, useState } from 'react';
-import type { Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { requestByHand, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { parseOperation } from '../../store/texts/operation-text';
 import { Button, Icon, IconButton, SelectField } from '../../ui';
 import { RecentOperations } from './RecentOperations';
@@ -63,14 +62,26 @@ const DIGITS = [...'8359271460'];
 function useExample(): string {
   const { suggestions } = useTexts().pages.hero;
   const { placeholder } = useTexts(CLIENT_TEXTS);
-  const { actions, config } = useAppState(({ session }) => session.run as Run);
-  const sent = actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action.operation : []));
-  const said = [...(config.initial?.[0].commands ?? []), ...sent].flatMap((one) =>
-    one?.type === 'put' ? one.value : [],
-  );
+  const said = valuesWrittenIn(useAppState(({ session }) => session.trace.run));
   const isInWords = said.some((value) => /^\p{L}{2,}$/u.test(value));
   const word = isInWords ? suggestions.find((one) => !said.includes(one)) : undefined;
-  return word ?? placeholder.replace(/\d/, (usual) => DIGITS.find((digit) => !said.includes(digit)) ?? usual);
+  return word ?? placeholder.replace(/\d/, DIGITS.find((digit) => !said.includes(digit)) ?? unusedNumber(said, 10));
+}
+
+/** The server to ask. A click on a leader chooses it, too, so that one can write to each of two. */
+function useTarget(choices: number) {
+  const selected = useAppState(({ view: { selection } }) => (selection?.type === 'server' ? selection.id : 0));
+  const leads = useFrameSelector(
+    useCallback(
+      ({ servers }: Frame) => servers[selected - 1]?.role === 'leader' && servers[selected - 1].status !== 'crashed',
+      [selected],
+    ),
+  );
+  const [chosen, setChosen] = useState({ value: AUTOMATIC_REQUEST_TARGET, selected: 0 });
+  const choose = (value: string) => setChosen({ value, selected });
+  if (leads && chosen.selected !== selected) return [String(selected), choose] as const;
+  // The next cluster may have fewer servers.
+  return [Number(chosen.value) < choices ? chosen.value : AUTOMATIC_REQUEST_TARGET, choose] as const;
 }
 
 /** A text field for one operation, to a chosen server or the leader. */
@@ -82,9 +93,7 @@ export function OperationInput() {
   const targets = useRequestTargets();
   const client = useAppState(({ view }) => view.client);
   const example = useExample();
-  const [chosen, setTarget] = useState(AUTOMATIC_REQUEST_TARGET);
-  // The next cluster may have fewer servers.
-  const target = Number(chosen) < targets.length ? chosen : AUTOMATIC_REQUEST_TARGET;
+  const [target, setTarget] = useTarget(targets.length);
   const [text, setText] = useState('');
   const [faulty, setFaulty] = useState(false);
   const send = (event: FormEvent) => {
@@ -92,8 +101,9 @@ export function OperationInput() {
     const operation = parseOperation(text.trim() === '' ? example : text);
     const isKnown = operation !== null && operations.includes(operation.type);
     setFaulty(!isKnown);
-    const to = requestTargetOf(target, store.frame(), client);
-    if (isKnown && store.act({ type: 'clientRequest', client, operation, to }).ok) setText('');
+    if (!isKnown) return;
+    const { trace } = store.getState().session;
+    if (store.act(requestByHand(trace, store.frame(), client, operation, requestTargetOf(target))).ok) setText('');
   };
   return (
     <form className="composer" onSubmit={send} autoComplete="off">

@@ -8,8 +8,8 @@ import { defaultRequestReceiver, useAppState, useFrameSelector } from '../../sto
 /** The automatic target: the client finds a server by itself. */
 export const AUTOMATIC_REQUEST_TARGET = '0';
 
-export const requestTargetOf = (value: string, frame: Frame, client: number): ServerId | null =>
-  value === AUTOMATIC_REQUEST_TARGET ? defaultRequestReceiver(frame, client) : Number(value);
+export const requestTargetOf = (value: string): ServerId | null =>
+  value === AUTOMATIC_REQUEST_TARGET ? null : Number(value);
 
 interface Words {
   readonly toAnybody: string;

@@ -6,8 +6,8 @@ import { MessageInspector } from './MessageInspector';
 import { ServerInspector } from './ServerInspector';
 import './inspector.css';
 
-/** The full state of the selection, or else of the leader or a candidate. With `onDetails`, only a server's actions. */
-export function Inspector({ onDetails }: { readonly onDetails?: () => void }) {
+/** The full state of the selection, or else of the leader or a candidate. */
+export function Inspector() {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const selection = useAppState((state) => state.view.selection);
@@ -17,7 +17,7 @@ export function Inspector({ onDetails }: { readonly onDetails?: () => void }) {
       {selection?.type === 'message' ? (
         <MessageInspector id={selection.key} />
       ) : selection !== null || leader !== 0 ? (
-        <ServerInspector id={selection?.id ?? leader} onDetails={onDetails} />
+        <ServerInspector id={selection?.id ?? leader} />
       ) : (
         <div className="inspector__empty">
           <h2>{words.choose}</h2>

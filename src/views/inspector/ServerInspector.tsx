@@ -16,22 +16,16 @@ import { InspectorField } from './InspectorField';
 import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
 import { type ServerActionButton, useServerActionButtons } from './useServerActionButtons';
 
-interface ServerInspectorProps {
-  readonly id: ServerId;
-  /** With it, a button stands in for the server's state. */
-  readonly onDetails?: () => void;
-}
-
 /** A server: what it does, the actions on it, and all its state. */
-export function ServerInspector({ id, onDetails }: ServerInspectorProps) {
+export function ServerInspector({ id }: { readonly id: ServerId }) {
   const select = useCallback((frame: Frame) => inspectorServerStateOf(frame, id), [id]);
   const state = useFrameSelector(select, isSameInspectorServerState);
   if (state === null) return null;
   return (
     <>
-      <Head state={state} onDetails={onDetails} />
+      <Head state={state} />
       <Buttons id={id} />
-      {onDetails === undefined ? <State state={state} /> : null}
+      <State state={state} />
     </>
   );
 }
@@ -85,10 +79,7 @@ function formatField(
   return parts(pairs) || storeEmpty;
 }
 
-function Head({
-  state,
-  onDetails,
-}: Pick<ServerInspectorProps, 'onDetails'> & { readonly state: InspectorServerState }) {
+function Head({ state }: { readonly state: InspectorServerState }) {
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const { id, role, status, term, isolated } = state;
@@ -107,11 +98,6 @@ function Head({
         <svg className="inspector__chip" width="52" height="22" viewBox="-26 -11 52 22" role="img" aria-label={chip}>
           <TermChip term={term} text={chip} x={0} y={0} />
         </svg>
-      )}
-      {onDetails === undefined ? null : (
-        <Button className="inspector__more" onClick={onDetails}>
-          {words.buttons.details}
-        </Button>
       )}
     </div>
   );

@@ -22,7 +22,11 @@ function takeOver(servers: number) {
   let run = read.value;
   let time = 1000;
   const frame = () => frameAt(createTrace(run), time);
-  const dare = () => dareAt(createTrace(run), frame());
+  const dare = () => {
+    const found = dareAt(createTrace(run), frame());
+    assert(found !== null, 'no word was lost before');
+    return found;
+  };
   const act = (...actions: Action[]) => {
     for (const action of actions) run = withRecordedAction(run, ++time, action);
     time += 2 * SECOND;

@@ -1,13 +1,14 @@
 /** "Can you make it lose a committed word?": how far the reader has come. */
-import { type Entry, type Log, termAt } from '../../engine/cluster-model';
+import type { Entry } from '../../engine/cluster-model';
 import type { RaftOptions, RuleSwitch } from '../../engine/raft';
 import type { Action } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Dare } from '../../i18n/situation-text-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
-import { frameBefore, perAction } from './per-action';
-import { leadersOf, reachesMajority } from './reach';
+import { frameBefore, perAction, readersActions } from './per-action';
+import { ableLeaderOf, reachesMajority } from './reach';
+import { holds, lostCommitAt } from './writes';
 
 /** Without it, a word is lost in three moves. */
 const DARED_RULE: RuleSwitch = 'noElectionRestriction';
@@ -32,15 +33,13 @@ function lastCommittedWord(trace: Trace, frame: Frame): WordEntry | null {
 
 const wordBefore = perAction((trace, action) => lastCommittedWord(trace, frameBefore(trace, action)));
 
-const holds = (log: Log, { index, term }: WordEntry): boolean => index <= log.index && termAt(log, index) === term;
-
-export function dareAt(trace: Trace, frame: Frame): Dare {
+/** Null if there is nothing to dare: the story that was taken over has lost a word already. */
+export function dareAt(trace: Trace, frame: Frame): Dare | null {
   // What a story did, while its timers stood still, is not the reader's doing.
   const since = trace.run.config.timerStops?.at(-1)?.to ?? 0;
-  const actions = trace.run.actions.filter(({ at }) => since <= at && at <= frame.time);
-  const leader = leadersOf(frame).find((one) =>
-    reachesMajority(frame, one, (other) => other.status === 'up' && other.term <= one.term),
-  );
+  const actions = readersActions(trace, frame.time).filter(({ at }) => since <= at);
+  if (lostCommitAt(trace, actions.length === 0 ? frame : frameBefore(trace, actions[0])) !== null) return null;
+  const leader = ableLeaderOf(frame);
   const last = actions.at(-1);
   if (leader === undefined || last === undefined) return { type: 'open' };
   const atStake = wordBefore(trace, last);

@@ -1,19 +1,21 @@
-/** Why elections fail, or come again and again, although a majority can talk. */
+/** Elections, and why they fail or come again and again although a majority can talk. */
 import { isMember } from '../../engine/cluster-model';
+import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
-import { isLinkCut, type Microseconds } from '../../engine/sim';
+import { type Action, isLinkCut, type Microseconds } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
+import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
-/** A lasting cause comes before the single elections that it spoils. */
-export const electionTrouble = (trace: Trace, frame: Frame, since: Microseconds): Situation | null =>
-  removedServer(trace, frame) ??
-  deafServer(frame) ??
-  brokenLink(frame) ??
-  staleCandidate(frame) ??
-  splitVote(trace, frame, since);
+/** A server that keeps deposing leaders, or tries to. */
+export const troublemaker = (trace: Trace, frame: Frame): Situation | null =>
+  removedServer(trace, frame) ?? deafServer(frame);
+
+const turnOn = ({ options }: Frame, option: 'preVote' | 'stickyLeader'): Action => ({
+  type: 'setOptions',
+  options: { ...options, [option]: true } as RaftOptions,
+});
 
 const isBehind = ({ log }: ServerView, other: ServerView): boolean => !isUpToDate(log.term, log.index, other.log);
 
@@ -34,7 +36,7 @@ function removedServer({ spans, run }: Trace, frame: Frame): Situation | null {
       !isMember(newest.configuration, one.id) &&
       spans[one.id - 1].some(({ role, from }) => role === 'candidate' && from > change.at && from <= frame.time),
   );
-  return removed === undefined ? null : { type: 'removed', server: removed.id };
+  return removed === undefined ? null : { type: 'removed', server: removed.id, remedy: turnOn(frame, 'stickyLeader') };
 }
 
 function deafServer(frame: Frame): Situation | null {
@@ -46,11 +48,12 @@ function deafServer(frame: Frame): Situation | null {
       isHeard(frame, one) &&
       up.every((other) => other === one || isLinkCut(frame.network, other.id, one.id)),
   );
-  return deaf === undefined ? null : { type: 'deaf', server: deaf.id, disrupts: !protectsLeader(frame) };
+  if (deaf === undefined) return null;
+  return { type: 'deaf', server: deaf.id, remedy: protectsLeader(frame) ? undefined : turnOn(frame, 'preVote') };
 }
 
 /** The only pair of running servers that cannot talk. */
-function brokenLink(frame: Frame): Situation | null {
+export function brokenLink(frame: Frame): Situation | null {
   const up = frame.servers.filter(isUp).map(({ id }) => id);
   const cuts = up.flatMap((from) =>
     up.filter((to) => to !== from && isLinkCut(frame.network, from, to)).map((to) => ({ from, to })),
@@ -84,24 +87,50 @@ function staleCandidate(frame: Frame): Situation | null {
   return { type: 'staleCandidate', server: stale.id, term: stale.term, ahead: ahead.map(({ id }) => id) };
 }
 
-/** The latest term since an instant in which several servers stood and none can win, unless two leaders came after it. */
-function splitVote(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
-  const spans = trace.spans.flat().filter(({ from, status }) => from <= frame.time && status === 'up');
-  const stood = spans.filter(
-    ({ role, from, server }) =>
-      role === 'candidate' && from >= since && reachesMajority(frame, frame.servers[server - 1]),
-  );
-  for (const term of [...new Set(stood.map((span) => span.term))].sort((a, b) => b - a)) {
-    const candidates = [...new Set(stood.filter((span) => span.term === term).map(({ server }) => server))];
-    const [won, ...others] = spans.filter((span) => span.role === 'leader' && span.term >= term);
-    if (others.some((other) => other.term !== won.term)) return null;
-    if (candidates.length < 2 || won?.term === term) continue;
-    const standing = frame.servers.filter((one) => one.role === 'candidate' && one.term === term);
+/** The election in the highest term, among servers that reach a majority and have no newer leader. */
+export function election(trace: Trace, frame: Frame): Situation | null {
+  const led = ableLeaderOf(frame)?.term ?? -1;
+  const asking = (role: ServerView['role']) =>
+    frame.servers.filter((one) => one.role === role && one.term > led && reachesMajority(frame, one));
+  const isPreVote = asking('candidate').length === 0;
+  const all = asking(isPreVote ? 'precandidate' : 'candidate');
+  if (all.length === 0) return null;
+  const term = Math.max(...all.map((one) => one.term));
+  const standing = all.filter((one) => one.term === term);
+  const candidates = standing.map(({ id }) => id);
+  if (!isPreVote && frame.options.off.length === 0) {
+    const stale = staleCandidate(frame);
+    if (stale !== null && standing.length === 1) return stale;
     const isUndecided = (voter: ServerView) => voter.term < term || (voter.term === term && voter.votedFor === null);
-    if (standing.some((one) => canWinWith(frame, one, isUndecided))) continue;
-    const isOver = won !== undefined || candidates.some((id) => !standing.includes(frame.servers[id - 1]));
-    const winner = won === undefined ? null : { id: won.server, term: won.term };
-    return { type: 'splitVote', isOver, term, candidates, winner };
+    if (standing.length > 1 && !standing.some((one) => canWinWith(frame, one, isUndecided)))
+      return { type: 'splitVote', term, candidates };
+  }
+  return { type: 'election', candidates, term, isPreVote, isAfterTie: wasTied(trace, frame, term - 1) };
+}
+
+/** Whether several servers that reach a majority stood in a term, and none won it. */
+function wasTied({ spans }: Trace, frame: Frame, term: number): boolean {
+  const having = (wanted: ServerView['role']) =>
+    frame.servers.filter(({ id }) =>
+      spans[id - 1].some((span) => span.role === wanted && span.term === term && span.from <= frame.time),
+    );
+  return having('leader').length === 0 && having('candidate').filter((one) => reachesMajority(frame, one)).length > 1;
+}
+
+/** A leader that has won or lost its crown since an instant. */
+export function newCrown(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
+  const leader = ableLeaderOf(frame);
+  for (const server of frame.servers.filter(isUp)) {
+    const spans = trace.spans[server.id - 1];
+    const at = spans.findLastIndex(({ from }) => from <= frame.time);
+    const before = spans[at - 1];
+    if (before === undefined || spans[at].from < since || before.status !== 'up') continue;
+    if (before.role === 'leader' && server.term > before.term)
+      return { type: 'deposed', server: server.id, term: server.term };
+    if (server === leader && before.role !== 'leader') {
+      const { id, term } = leader;
+      return { type: 'elected', leader: { id, term }, isAfterTie: wasTied(trace, frame, term - 1) };
+    }
   }
   return null;
 }

@@ -1,7 +1,10 @@
+import type { Microseconds } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Trace } from '../../engine/trace/trace-types';
 
 export type ActionOfRun = Trace['run']['actions'][number];
+
+const SET_UP: Microseconds = 1000;
 
 /** Computes something about an action once for each trace. */
 export function perAction<Result>(compute: (trace: Trace, action: ActionOfRun) => Result) {
@@ -15,3 +18,9 @@ export function perAction<Result>(compute: (trace: Trace, action: ActionOfRun) =
 }
 
 export const frameBefore = perAction((trace, { at }) => frameAt(trace, Math.max(0, at - 1)));
+
+/** The actions up to an instant, without the settings that set the scene: those made at the start, or while timers stood still. */
+export function readersActions({ run }: Trace, time: Microseconds): ActionOfRun[] {
+  const setUpAt = Math.max(SET_UP, run.config.timerStops?.at(-1)?.to ?? 0);
+  return run.actions.filter(({ at, action }) => at <= time && (at > setUpAt || !action.type.startsWith('set')));
+}

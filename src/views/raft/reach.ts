@@ -22,3 +22,7 @@ export const hasMajority = ({ servers }: Frame, { configuration }: ServerView, c
 /** Whether a server can talk with a majority of those that `counts`. */
 export const reachesMajority = (frame: Frame, from: ServerView, counts = isUp): boolean =>
   isUp(from) && hasMajority(frame, from, (other) => counts(other) && talksTo(frame, from.id, other.id));
+
+/** The leader that reaches a majority of servers which know of no newer term. */
+export const ableLeaderOf = (frame: Frame): ServerView | undefined =>
+  leadersOf(frame).find((one) => reachesMajority(frame, one, (other) => isUp(other) && other.term <= one.term));

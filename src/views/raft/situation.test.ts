@@ -12,6 +12,7 @@ import {
   withRecordedAction,
 } from '../../engine/sim';
 import { becameLeader, commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
+import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, extendTrace, forkTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -32,9 +33,20 @@ function traceOf(...steps: Step[]): Trace {
   return createTrace(all.reduce((run, [at, action]) => withRecordedAction(run, at * MILLISECOND, action), start));
 }
 
-function said(trace: Trace, milliseconds: number, texts = en): string | null {
+function said(trace: Trace, milliseconds: number, texts = en): string {
   const situation = situationAt(trace, frameAt(trace, milliseconds * MILLISECOND));
-  return situation && situationText(texts, situation, true).join(' ');
+  if (situation.type === 'event') return explanationTopicOf(situation.transition);
+  const { says, more } = situationText(texts, situation, true);
+  return more === undefined ? says : `${says} ${more}`;
+}
+
+/** The types of the situations of a period, each once while it lasts. */
+function typesOf(trace: Trace, from: number, to: number): string[] {
+  const all = Array.from(
+    { length: (to - from) / 5 },
+    (_, i) => situationAt(trace, frameAt(trace, (from + 5 * i) * MILLISECOND)).type,
+  );
+  return all.filter((type, i) => type !== all[i - 1]);
 }
 
 const crash = (at: number, server: number): Step => [at, { type: 'crash', server }];
@@ -48,60 +60,108 @@ const CUT: Step[] = [
   [260, { type: 'expireTimer', server: 3 }],
 ];
 
-test('a healthy cluster, a write and a new leader need no name', () => {
-  const trace = traceOf(write(200, 1), crash(400, 1), [420, { type: 'expireTimer', server: 2 }]);
-  for (let at = 0; at < 1500; at += 25) expect(said(trace, at)).toBeNull();
+const once = (at: number, value: string, to: number): Step => [
+  at,
+  { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value }, to, once: true },
+];
+
+test('an election, a write and a crash are told as they go on', () => {
+  const trace = traceOf(write(300, 1), crash(600, 1), [700, { type: 'expireTimer', server: 2 }]);
+  expect(typesOf(trace, 0, 1500).join(' ')).toBe(
+    'leaderless election elected heartbeats copying committed heartbeats leaderless election elected away',
+  );
+  expect(said(trace, 250)).toBe('S1 leads. The dots are its heartbeats, which refill the others’ timers.');
+  expect(said(trace, 650)).toMatch(/^S1 is down\. Without its heartbeats/);
+});
+
+test('a restarted follower catches up', () => {
+  const trace = traceOf(crash(200, 3), write(300, 1), [600, { type: 'restart', server: 3 }]);
+  expect(typesOf(trace, 590, 1200)).toEqual(['away', 'catchingUp', 'caughtUp', 'heartbeats']);
+  expect(said(trace, 601)).toBe('S3 is back, but behind. S1 sends what is missing.');
 });
 
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
   const trace = traceOf(...CUT, [5000, { type: 'heal' }]);
   expect(said(trace, 210)).toMatch(/^S1 is cut off from a majority/);
-  for (const at of [350, 4999])
-    expect(said(trace, at)).toBe('Two leaders: S1 of term 1 and S3 of term 2. Only S3 can commit new writes.');
+  for (const at of [350, 4999]) expect(said(trace, at)).toMatch(/^Two leaders, S1 and S3\..* Only S3 can commit/);
   expect(said(trace, 350, zh)).toContain('只有 S3 能提交');
-  expect(said(trace, 5300)).toBeNull();
+  expect(typesOf(trace, 4990, 5500)).toEqual(expect.arrayContaining(['deposed', 'heartbeats']));
+});
+
+test('a write that was sent once stays lost, until the reader sends it again', () => {
+  const demo: Step[] = [...CUT, once(400, '2', 1), once(600, '7', 3), [800, { type: 'heal' }]];
+  const valuesOf = (trace: Trace) => frameAt(trace, 6 * SECOND).servers.map(({ values }) => values.get('x'));
+  const trace = traceOf(...demo);
+  expect(said(trace, 450)).toMatch(/^x←2 stays dashed: S1 cannot reach a majority/);
+  expect(valuesOf(trace)).toEqual(Array(5).fill('7'));
+  const lost = situationAt(trace, frameAt(trace, 1200 * MILLISECOND));
+  assert(lost.type === 'lostWrite' && lost.remedy !== undefined, 'it offers to send it again');
+  expect(valuesOf(traceOf(...demo, [1200, lost.remedy]))).toEqual(Array(5).fill('2'));
+});
+
+test('a write whose leader has crashed can be sent again, and is executed once', () => {
+  const add: Step = [
+    300,
+    { type: 'clientRequest', client: 1, operation: { type: 'inc', key: 'x' }, to: 1, once: true },
+  ];
+  const steps: Step[] = [add, crash(328, 1), [400, { type: 'expireTimer', server: 2 }]];
+  const open = situationAt(traceOf(...steps), frameAt(traceOf(...steps), SECOND));
+  assert(open.type === 'unanswered', 'it says so');
+  const { servers, clients } = frameAt(traceOf(...steps, [1000, open.remedy]), 2 * SECOND);
+  expect([servers[1].values.get('x'), clients[0].recent[0].status]).toEqual(['1', 'ok']);
+});
+
+test('with a rule off there is a sentence, and it names the harm', () => {
+  const options = { ...defaultRunConfig(5).options, off: ['noElectionRestriction'] } as const;
+  const trace = traceOf(
+    [100, { type: 'setOptions', options }],
+    crash(200, 3),
+    write(300, 1),
+    [600, { type: 'restart', server: 3 }],
+    [601, { type: 'expireTimer', server: 3 }],
+  );
+  expect(said(trace, 400)).toBe('S1 has committed x←8.');
+  expect(said(trace, 700)).toBe('x←8 was committed, yet S3 leads without it.');
 });
 
 test('too few servers are told from too few links', () => {
-  expect(said(traceOf(crash(200, 1), crash(201, 2)), 210)).toBeNull();
-  expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(
-    /^Three of five are down: a write sent now/,
-  );
+  expect(said(traceOf(crash(200, 1), crash(201, 2)), 210)).toMatch(/^S1 is down/);
+  expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five are down/);
   expect(said(traceOf(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(/^Nobody reaches/);
 });
 
-test('a split vote is named until the next action', () => {
-  const trace = traceOf([200, { type: 'alignTimers' }], write(3000, null));
-  expect(said(trace, 260)).toMatch(/^A split vote: S2, S3, S4 and S5 are candidates in term 2, and none can/);
-  expect(said(trace, 2900)).toMatch(/^A split vote: .* S\d won term \d\.$/);
-  expect(said(trace, 3100)).toBeNull();
+test('a split vote is named, also behind a cut, and so is its end', () => {
+  expect(said(traceOf([200, { type: 'alignTimers' }]), 260)).toMatch(/^A split vote: nobody gets a majority in term 2/);
+  const trace = traceOf(CUT[0], [260, { type: 'alignTimers' }]);
+  expect(typesOf(trace, 250, 1500).slice(0, 3)).toEqual(['leaderCutOff', 'splitVote', 'election']);
+  const times = Array.from({ length: 100 }, (_, i) => 300 + 5 * i);
+  expect(times.map((at) => said(trace, at))).toContainEqual(expect.stringMatching(/^After the split vote, S\d/));
 });
 
 test('candidates in a minority are no split vote', () => {
   const trace = traceOf([200, { type: 'partition', groups: [[4, 5]] }]);
-  for (let at = 200; at < 3000; at += 50) expect(said(trace, at)).toBeNull();
+  for (let at = 200; at < 3000; at += 50)
+    expect(said(trace, at)).toBe('S4 and S5 are out of reach, but S1 still has a majority.');
 });
 
 test('a write is lost once it is overwritten, and not before', () => {
   const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatch(/^Two leaders/);
   for (const at of [9300, 11_999])
-    expect(said(trace, at)).toBe('Your x←8 is lost: S3 overwrote it. It had never been committed.');
-  expect(said(trace, 12_100)).toBeNull();
+    expect(said(trace, at)).toBe('Your x←8 is lost: it was never committed, so S3 overwrote it.');
+  expect(said(trace, 12_100)).toMatch(/^S5 is down/);
 });
 
 test('a write that its client has sent again names its new entry', () => {
   const trace = traceOf(...CUT, write(400, 1), [500, { type: 'heal' }]);
-  expect(said(trace, 3000)).toBe(
-    'Your x←8 was lost: S3 overwrote it. The client sent it again, and it became entry 3.',
-  );
+  expect(said(trace, 3000)).toBe('S3 overwrote x←8. Sent again, it became entry 3.');
 });
 
 test('a lost message is named with its sender and its receiver', () => {
   const { key, to } = frameAt(traceOf(), 25 * MILLISECOND).messages[0];
-  expect(said(traceOf([25, { type: 'drop', message: key }]), 900)).toBe(
-    `S1’s vote request to S${to} was lost. S1 needs a majority, not every vote.`,
-  );
+  const trace = traceOf([25, { type: 'drop', message: key }]);
+  expect(said(trace, 100)).toBe(`S1’s vote request to S${to} was lost. S1 needs a majority, not every vote.`);
+  expect(said(trace, 900)).toMatch(/^S1 leads/);
 });
 
 test('a sixth server waits, joins and has joined', () => {
@@ -112,15 +172,14 @@ test('a sixth server waits, joins and has joined', () => {
   );
   expect(said(trace, 250)).toMatch(/^S6 is no member yet/);
   expect(said(trace, 310)).toMatch(/^S6 is joining/);
-  expect(said(trace, 900)).toBe('S6 has joined. There are six members now, and a majority is four.');
+  expect(said(trace, 900)).toBe('S6 has joined. A majority is now four of six.');
 });
 
 test.each([
   ['AQDQUqjHG_qB4H5H', 6000, /^S5 was removed, but does not know.*Sticky leader/],
-  ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, /^S2 is heard, but hears nobody.*PreVote/],
-  ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, /^S1 cannot win term 2: its log is behind, so S2, S4 and S5/],
-  // S4 is about to win term 3.
-  ['AUBWUHSCjFG_FMf8AFBQ', 1771, /^A split vote: .* in term 2\./],
+  ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, /^S2 hears nobody.*PreVote/],
+  ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, /^S1 cannot win term 2: its log is behind. So S2, S4 and S5/],
+  ['AUBWUHSCjFG_FMf8AFBQ', 1771, /^After the split vote, S4 .* in term 3\./],
 ])('the run %s has its cause at %i ms', (link, at, cause) => {
   const run = decodeRun(link);
   assert(run.ok, 'the link can be read');
@@ -131,7 +190,7 @@ test('one broken link is named, with whom it leaves without heartbeats', () => {
   const cut = (at: number, from: number, to: number): Step => [at, { type: 'cut', from, to }];
   const trace = traceOf(cut(200, 3, 1), cut(300, 1, 3));
   expect(said(trace, 250)).toBe('The link from S3 to S1 is broken. A leader needs a majority, not every link.');
-  expect(said(trace, 310)).toBe('The link between S1 and S3 is broken. S3 gets no heartbeats, so it times out.');
+  expect(said(trace, 310)).toBe('The link between S1 and S3 is broken. S3 gets no heartbeats. So S3 times out.');
 });
 
 /** What a leader does: it wins a term or commits. `isNew`: the election or entry began after the sentence. */
@@ -162,23 +221,23 @@ function featsAfter(past: Trace, time: number): Feat[] {
   });
 }
 
-function rulesOut(situation: Situation, { type, server, term, isNew }: Feat): boolean {
+/** What a situation says cannot happen; null if it makes no such claim. */
+function ruledOutBy(situation: Situation): ((feat: Feat) => boolean) | null {
   switch (situation.type) {
     case 'tooFewUp':
     case 'noMajority':
-      return isNew;
+      return ({ isNew }) => isNew;
     case 'leaderCutOff':
-      return type === 'commits' && isNew && server === situation.leader;
+      return ({ type, isNew, server }) => type === 'commits' && isNew && server === situation.leader;
     case 'twoLeaders':
-      return (
-        isNew && server !== situation.able && situation.leaders.some((one) => one.id === server && one.term === term)
-      );
+      return ({ isNew, server, term }) =>
+        isNew && server !== situation.able && situation.leaders.some((one) => one.id === server && one.term === term);
     case 'splitVote':
-      return term === situation.term && situation.candidates.includes(server);
+      return ({ term, server }) => term === situation.term && situation.candidates.includes(server);
     case 'staleCandidate':
-      return term === situation.term && server === situation.server;
+      return ({ term, server }) => term === situation.term && server === situation.server;
     default:
-      return false;
+      return null;
   }
 }
 
@@ -197,13 +256,12 @@ test('what a sentence says cannot happen does not', () => {
     let before = '';
     for (let time = 0; time < 2500 * MILLISECOND; time += 7 * MILLISECOND) {
       const situation = situationAt(trace, frameAt(trace, time));
-      const now = JSON.stringify(situation);
-      if (situation !== null && now !== before) {
+      const now = situation.type === 'event' ? '' : JSON.stringify(situation);
+      if (situation.type !== 'event' && now !== before) {
         seen.add(situation.type);
-        expect(
-          featsAfter(trace, time).filter((feat) => rulesOut(situation, feat)),
-          `${now} at ${time}`,
-        ).toEqual([]);
+        expect(situationText(en, situation, true).says.split(' ').length, now).toBeLessThanOrEqual(16);
+        const isRuledOut = ruledOutBy(situation);
+        if (isRuledOut) expect(featsAfter(trace, time).filter(isRuledOut), `${now} at ${time}`).toEqual([]);
       }
       before = now;
     }

@@ -1,33 +1,105 @@
-/** What the reader has brought about in a run of Raft. Unlike an event, it lasts: as long as it holds, or until the next action. */
-import { type Entry, isQuorum, membersOf } from '../../engine/cluster-model';
-import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
-import { findTransitionAfter } from '../../engine/trace/find-transitions';
+/** What is going on in a run of Raft. It is read from the cluster's state, so it is never about something that is over. */
+import { isMember, isQuorum, membersOf } from '../../engine/cluster-model';
+import { isServerToServerPacket, type Microseconds, type Transition } from '../../engine/sim';
+import { type ExplanationTopic, TOPIC_HOLD_DURATIONS } from '../../engine/trace/explain/topic-priorities';
+import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import type { Frame } from '../../engine/trace/frame-types';
-import { transitionAt } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
+import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { committedEntries } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { formatOperation } from '../../store/texts/operation-text';
-import { electionTrouble } from './election-trouble';
-import { type ActionOfRun, frameBefore, perAction } from './per-action';
-import { isUp, leadersOf, reachesMajority } from './reach';
+import { brokenLink, election, newCrown, troublemaker } from './election-trouble';
+import { type ActionOfRun, frameBefore, readersActions } from './per-action';
+import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from './reach';
+import { holds, lostCommitAt, lostWrite, openWrite, writeUnderWay } from './writes';
 
-/** Null if there is nothing to say but the last event. Its sentences hold only with all of Raft's rules. */
-export function situationAt(trace: Trace, frame: Frame): Situation | null {
-  if (trace.source.origin !== null || frame.options.off.length > 0) return null;
-  const action = trace.run.actions.findLast(({ at }) => at <= frame.time);
+/** An event that no situation tells, such as a snapshot or a changed setting. */
+export interface RecentEvent {
+  readonly type: 'event';
+  readonly transition: Transition;
+}
+
+/** For so many heartbeat intervals, what has happened is news. At automatic speed that is time enough to read it. */
+const NEWS = 1.5;
+
+/** The most telling thing first: harm, what the reader has just done, what moves, and then what lasts. */
+export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent {
+  const since = frame.time - NEWS * frame.timing.heartbeat;
+  const action = readersActions(trace, frame.time).at(-1);
+  const isByRules = frame.options.off.length === 0;
   const state = stateOf(frame);
-  if (action === undefined) return state ?? electionTrouble(trace, frame, 0);
-  const before = frameBefore(trace, action);
-  const hasChanged = state?.type !== stateOf(before)?.type;
+  const isStalled = state?.type === 'tooFewUp' || state?.type === 'noMajority';
+  const isNews = action !== undefined && action.at >= since;
+  const isJustCut = isNews && state?.type === 'leaderCutOff' && stateOf(frameBefore(trace, action)) === null;
   return (
-    lostWrite(trace, frame, before) ??
-    (hasChanged ? null : lostMessage(trace, action.at)) ??
+    (isByRules ? action && lostWrite(trace, frame, frameBefore(trace, action)) : harm(trace, frame)) ??
+    (isNews ? lostMessage(trace, action.at) : null) ??
+    writeUnderWay(trace, frame, since) ??
+    (isStalled || isJustCut ? state : null) ??
+    (isByRules ? troublemaker(trace, frame) : null) ??
+    election(trace, frame) ??
+    (state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))) ??
+    (action && newMembers(frame, frameBefore(trace, action), action.action)) ??
+    recentEvent(trace, frame, Math.max(since, (action?.at ?? 0) - 1), action) ??
     state ??
-    electionTrouble(trace, frame, action.at) ??
-    newMembers(frame, before, action.action)
+    (action && catchUp(trace, frame, action, since)) ??
+    openWrite(trace, frame) ??
+    brokenLink(frame) ??
+    routine(trace, frame)
   );
+}
+
+/** The events of faults, elections and replication, which the situations tell in their own words. */
+const TOLD: readonly ExplanationTopic[] = [
+  'crash',
+  'partition',
+  'isolate',
+  'cut',
+  'drop',
+  'restartFromDisk',
+  'resume',
+  'rejoin',
+  'repair',
+  'heal',
+  'expireTimer',
+  'alignTimers',
+  'spreadTimers',
+  'beginElection',
+  'electAgain',
+  'askPreVote',
+  'grantVote',
+  'grantPreVote',
+  'refusePreVote',
+  'refuseSecondVote',
+  'refuseStaleLog',
+  'refuseOlderTerm',
+  'ignoreWhileLed',
+  'countVote',
+  'countPreVote',
+  'countRefusal',
+  'winElection',
+  'yieldToLeader',
+  'leaderStepsDown',
+  'adoptNewerTerm',
+  'clientRequest',
+  'redirectClient',
+  'acceptCommand',
+  'appendEntries',
+  'keepEntries',
+  'commitByCounting',
+  'failConsistencyCheck',
+  'stepBack',
+  'jumpBack',
+];
+
+function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?: ActionOfRun): RecentEvent | null {
+  const transition = transitionsBetween(trace as RaftTrace, since, time).findLast((one) => {
+    if (one.action !== null && one.at !== action?.at) return false;
+    const topic = explanationTopicOf(one);
+    return TOPIC_HOLD_DURATIONS[topic] !== undefined && !TOLD.includes(topic);
+  });
+  return transition === undefined ? null : { type: 'event', transition };
 }
 
 /** Who is able to commit, if that is not simply the leader. */
@@ -41,68 +113,66 @@ function stateOf(frame: Frame): Situation | null {
     if (isQuorum(configuration, up)) return { type: 'noMajority' };
     return { type: 'tooFewUp', down: members.length - up.length, all: members.length };
   }
-  const able = leaders.filter((one) => reachesMajority(frame, one, (other) => isUp(other) && other.term <= one.term));
   if (leaders.length > 1) {
     const oldestFirst = leaders.map(({ id, term }) => ({ id, term })).reverse();
-    return { type: 'twoLeaders', leaders: oldestFirst, able: able[0]?.id ?? null };
+    return { type: 'twoLeaders', leaders: oldestFirst, able: ableLeaderOf(frame)?.id ?? null };
   }
   const [leader] = leaders;
   return leader && isUp(leader) && !reachesMajority(frame, leader) ? { type: 'leaderCutOff', leader: leader.id } : null;
 }
 
-/** The first entry that a leader made of a request by hand, and that leader. */
-const entryOfRequest = perAction((trace, { at }) => {
-  const asked = transitionAt(trace, at)?.events.find((event) => event.type === 'invoke');
-  if (asked === undefined) return null;
-  const isIt = ({ command }: Entry) =>
-    command.type === 'client' && command.client === asked.client && command.serial === asked.serial;
-  const until = at + trace.run.config.clients.patience;
-  const found = findTransitionAfter(
-    trace,
-    at,
-    (one) => one.at > until || (one.after?.log ? isIt(one.after.log) : false),
-  );
-  const entry = found?.after?.log;
-  return found?.server && entry && isIt(entry) ? { entry, server: found.server, at: found.at } : null;
-});
-
-/** Older requests are no longer on the reader's mind. */
-const REQUESTS = 4;
-
-/** A write by hand whose entry has been overwritten since the frame `before`, so that it can never commit. */
-function lostWrite(trace: Trace, frame: Frame, before: Frame): Situation | null {
-  const requests = trace.run.actions.filter(({ at, action }) => at <= frame.time && action.type === 'clientRequest');
-  for (const request of requests.slice(-REQUESTS).reverse()) {
-    const stored = entryOfRequest(trace, request);
-    if (stored === null || stored.at > frame.time) continue;
-    const { entry, server } = stored;
-    const termIn = (log: Entry) => entryAtIndex(log, entry.index)?.term;
-    const isLostIn = (one: Frame) =>
-      stored.at <= one.time &&
-      termIn(one.servers[server - 1].log) !== entry.term &&
-      committedEntries(trace, one).some((last) => last.index >= entry.index && termIn(last) !== entry.term);
-    if (entry.command.type !== 'client' || !isLostIn(frame) || isLostIn(before)) continue;
-    const { log, leader } = frame.servers[server - 1];
-    const { client, serial, operation } = entry.command;
-    if (operation.type === 'get') continue;
-    const by = trace.spans.flat().find(({ role, term }) => role === 'leader' && term === log.term)?.server ?? leader;
-    const again = frame.servers.map((one) => indexOfRequest(one.log, client, serial, entry)).find((index) => index > 0);
-    return { type: 'lostWrite', write: formatOperation(operation), by: by ?? server, again: again ?? null };
-  }
-  return null;
+/** With a rule off: what Raft promises never to happen. */
+function harm(trace: Trace, frame: Frame): Situation | null {
+  const [newest, ...others] = leadersOf(frame);
+  const rivals = others.filter(({ term }) => term === newest.term).map(({ id }) => id);
+  if (rivals.length > 0) return { type: 'sharedTerm', servers: [newest.id, ...rivals].sort(), term: newest.term };
+  const lost = lostCommitAt(trace, frame);
+  if (lost === null) return null;
+  const { index, command } = lost.entry;
+  const write = command.type === 'client' ? formatOperation(command.operation) : null;
+  return { type: 'lostCommit', write, index, leader: lost.leader };
 }
 
-/** How many entries are searched for a request that its client has sent again. */
-const LOOK_BACK = 200;
+const RETURNS: readonly string[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];
 
-/** Where a log has a request in a later term than `lost`; 0 if it has not. */
-function indexOfRequest(log: Entry, client: number, serial: number, lost: Entry): number {
-  let entry = entryAtIndex(log, Math.min(log.index, lost.index + LOOK_BACK));
-  for (; entry !== null && entry.term > lost.term; entry = entry.previous) {
-    const { command } = entry;
-    if (command.type === 'client' && command.client === client && command.serial === serial) return entry.index;
+/** Followers that have come back without the leader's newest committed entry, until they have had it for a moment. */
+function catchUp(trace: Trace, frame: Frame, action: ActionOfRun, since: Microseconds): Situation | null {
+  const leader = ableLeaderOf(frame);
+  if (leader === undefined || !RETURNS.includes(action.action.type)) return null;
+  const before = frameBefore(trace, action);
+  const goal = entryAtIndex(leader.log, Math.max(...before.servers.map(({ commitIndex }) => commitIndex)));
+  if (goal === null) return null;
+  const back = before.servers
+    .filter(
+      (one) =>
+        one.membership === 'voter' && !(isUp(one) && talksTo(before, one.id, leader.id)) && !holds(one.log, goal),
+    )
+    .map(({ id }) => frame.servers[id - 1])
+    .filter((one) => isUp(one) && talksTo(frame, one.id, leader.id));
+  if (back.length === 0) return null;
+  const behind = back.filter(({ log }) => !holds(log, goal)).map(({ id }) => id);
+  if (behind.length > 0) return { type: 'catchingUp', servers: behind, leader: leader.id };
+  const servers = back.map(({ id }) => id);
+  const isNews = transitionsBetween(trace, since, frame.time).some(
+    ({ server, before: old }) => server !== null && servers.includes(server) && old?.log && !holds(old.log, goal),
+  );
+  return isNews ? { type: 'caughtUp', servers } : null;
+}
+
+/** A cluster in which nothing special goes on. */
+function routine({ spans }: Trace, frame: Frame): Situation {
+  const leader = ableLeaderOf(frame);
+  if (leader === undefined) {
+    const led = spans.flat().filter(({ role, from }) => role === 'leader' && from <= frame.time);
+    const last = led.reduce((a, b) => (b.term > a.term ? b : a), led[0]);
+    return { type: 'leaderless', fallen: last && !isUp(frame.servers[last.server - 1]) ? last.server : null };
   }
-  return 0;
+  const away = frame.servers.filter(
+    (one) => isMember(leader.configuration, one.id) && !(isUp(one) && talksTo(frame, one.id, leader.id)),
+  );
+  if (away.length > 0)
+    return { type: 'away', servers: away.map(({ id }) => id), areDown: !away.some(isUp), leader: leader.id };
+  return { type: frame.clients.some(({ interval }) => interval > 0) ? 'stream' : 'heartbeats', leader: leader.id };
 }
 
 function lostMessage(trace: Trace, at: Microseconds): Situation | null {

@@ -1,29 +1,21 @@
 import './steps.css';
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { EXPLANATION_TEXTS, formatInstant, useTexts } from '../../i18n';
 import { recordingMistakes, useAppState, useAppStore, useThrottledSnapshot, violationsOf } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { withoutWordKey } from '../../store/texts/operation-text';
-import { markOverflowingTextRef } from '../../ui';
 import { useNarrator } from '../explain/load-narrator';
 import type { NarratedEvent } from '../explain/narrator-types';
 import { useExplanation } from '../explain/useExplanation';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { leaderAtStart } from './leader-at-start';
 import { PaperCitation } from './PaperCitation';
-import { SituationCaption } from './SituationCaption';
+import { useSituation } from './useSituation';
 
 export interface ExplanationPaneProps {
   /** Only the sentence and, if there is room, its reference to the paper. */
   readonly brief?: boolean;
-  /** With `brief`: also shows the question, and a link to the steps. */
-  readonly showsQuestion?: boolean;
-  /** With `brief` and no question: the link to the steps follows the sentence while paused. */
-  readonly linksToSteps?: boolean;
-  /** Begins with what the reader has brought about. */
-  readonly namesSituation?: boolean;
-  /** With `brief`: the stage shows words without their key, and so do the sentences. */
-  readonly inWords?: boolean;
+  /** With `brief`: what follows the sentence, in place of that reference. */
+  readonly after?: ReactNode;
 }
 
 /** A recording's finding replaces the explanation at its instant. */
@@ -48,7 +40,7 @@ function useWrongInstant(): number | null {
 }
 
 /** What the selected message says, and why it was sent; null if there is none. */
-function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
+export function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
   const trace = useAppState(({ session }) => session.trace);
   const narrator = useNarrator();
   const sent = useSelectedMessage();
@@ -56,14 +48,7 @@ function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
 }
 
 /** Explains the latest event in one sentence, with the steps that led to it. */
-export function ExplanationPane({
-  brief = false,
-  showsQuestion = false,
-  linksToSteps = false,
-  namesSituation = false,
-  inWords = false,
-}: ExplanationPaneProps) {
-  const store = useAppStore();
+export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) {
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
@@ -71,52 +56,41 @@ export function ExplanationPane({
   const latest = useExplanation(server);
   const message = useMessageTold();
   // A selected message is explained instead of the latest event.
-  const explanation = brief && message !== null ? null : latest;
-  const { question, why: sentence } = (brief ? message : null) ??
+  const explanation = message === null ? latest : null;
+  const { question, why: sentence } = message ??
     explanation ?? { question: words.quietQuestion, why: leader === 0 ? texts.app.quiet : words.led(leader) };
   const section = explanation?.section == null ? null : <Citation {...explanation} />;
-  const trails = useAppState(({ playback }) => linksToSteps && !showsQuestion && !playback.playing);
-  const more =
-    explanation === null ? null : (
-      <button type="button" className="why__more" aria-haspopup="dialog" onClick={() => store.showPanel('why')}>
-        {words.causes}
-      </button>
-    );
   const wrongAt = useWrongInstant();
   if (brief && wrongAt !== null) return <LazyRecordingFinding at={wrongAt} />;
   if (brief) {
     return (
       <section className="why why--brief" aria-label={texts.app.regions.why}>
-        {namesSituation && message === null ? <SituationCaption inWords={inWords} /> : null}
-        {showsQuestion ? (
-          <div className="why__head">
-            <h2>{question}</h2>
-            {more}
-          </div>
-        ) : null}
-        <p ref={markOverflowingTextRef} className="why__sentence">
-          {message === null || showsQuestion ? null : <b>{words.before(question)}</b>}
-          {inWords ? withoutWordKey(sentence) : sentence}
-          {showsQuestion && section !== null ? (
-            <>
-              {/* An en space: at the end of a line it takes no room in the next one. */}
-              {'\u2002'}
-              <small>{section}</small>
-            </>
-          ) : null}
-          {trails && more !== null ? <> {more}</> : null}
+        <p className="why__sentence">
+          {message !== null && <b>{words.before(question)}</b>}
+          <span>{sentence}</span> {after}
         </p>
-        {showsQuestion || section === null ? null : <p className="why__section">{section}</p>}
+        {!after && section !== null && <p className="why__section">{section}</p>}
       </section>
     );
   }
   return (
     <section className="why">
-      {namesSituation ? <SituationCaption /> : null}
+      {message === null && <SituationDetails />}
       <h2>{question}</h2>
       <p className="why__sentence">{sentence}</p>
       {explanation === null ? null : <CauseChain explanation={explanation} />}
     </section>
+  );
+}
+
+/** What follows from the situation. The latest event stands below it. */
+function SituationDetails() {
+  const situation = useSituation();
+  if (situation?.more === undefined) return null;
+  return (
+    <p className="why__situation">
+      <b>{situation.says}</b> {situation.more}
+    </p>
   );
 }
 

@@ -5,21 +5,18 @@ import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
 import { type LazyPlaceholder, lazyComponent } from '../../store/loading/lazy-component';
 import type { ExplanationPaneProps } from './ExplanationPane';
+import type { HeadlineProps } from './Headline';
 import { leaderAtStart } from './leader-at-start';
 
-const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, showsQuestion = false, children }) => {
+const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children }) => {
   const texts = useTexts();
   const trace = useAppState(({ session }) => session.trace);
   // Before the first event, the text is fixed and the explanations need not be loaded.
   const isQuiet = useFrameSelector(
-    useCallback(
-      ({ time }: Frame) => !showsQuestion && leaderAtStart(trace) === 0 && transitionAt(trace, time) === null,
-      [showsQuestion, trace],
-    ),
+    useCallback(({ time }: Frame) => leaderAtStart(trace) === 0 && transitionAt(trace, time) === null, [trace]),
   );
   return (
     <section className={brief ? 'why why--brief' : 'why'} aria-label={brief ? texts.app.regions.why : undefined}>
-      {brief && showsQuestion ? <div className="why__head" /> : null}
       {brief && children === null ? (
         <p className="why__sentence" aria-busy={!isQuiet}>
           {isQuiet ? texts.app.quiet : null}
@@ -36,4 +33,10 @@ export const LazyExplanationPane = lazyComponent<ExplanationPaneProps>(
   async (language) =>
     (await Promise.all([import('./ExplanationPane'), EXPLANATION_TEXTS.load(language)]))[0].ExplanationPane,
   Box,
+);
+
+/** The one sentence about what is on stage. */
+export const LazyHeadline = lazyComponent<HeadlineProps>(
+  async (language) => (await Promise.all([import('./Headline'), EXPLANATION_TEXTS.load(language)]))[0].Headline,
+  ({ children }) => <Box brief>{children}</Box>,
 );

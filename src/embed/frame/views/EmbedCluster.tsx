@@ -1,13 +1,14 @@
 import { useEffect, useState } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import type { StageView } from '../../../picture/stage/stage-view';
-import type { Step } from '../../../steps/step';
+import type { Step, StepPicture } from '../../../steps/step';
 import { pictureOfRun } from '../../../steps/step-stage';
 import { useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
 import type { StageContextMenuState } from '../../../views/StageContextMenu';
 import { useEmbedModel, useEmbedState } from '../embed-context';
+import { isUnnamedCluster } from '../load-content';
 import type { EmbedContextMenuProps } from './EmbedContextMenu';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 
@@ -21,7 +22,10 @@ export function useEmbedView(): LiveStageProps['view'] {
   const run = useAppState(({ session }) => session.run);
   const isUntouched = useEmbedModel().isUntouched();
   const player = useEmbedState((state) => state.player);
-  const viewAt = ({ picture = pictureOfRun(run) }: Partial<Step>): Partial<StageView> => {
+  // A new cluster begins with an election, which a ring shows best.
+  const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
+  const usual: StepPicture = isFreePlay ? { arrangement: 'ring', expectsClient: true } : pictureOfRun(run);
+  const viewAt = ({ picture = usual }: Partial<Step>): Partial<StageView> => {
     const without = (picture.without ?? []).filter(
       // Who takes over a story of words has to see all that happens to them.
       (part) =>
@@ -29,7 +33,9 @@ export function useEmbedView(): LiveStageProps['view'] {
           ? part === 'indexes' || part === 'keys'
           : picture.isChosen || (part !== 'logs' && part !== 'values'),
     );
-    const shown = hasLogs ? { without } : { arrangement: 'ring', without: [...without, 'logs', 'values'] };
+    const shown = hasLogs
+      ? { ...(isFreePlay && usual), without }
+      : { arrangement: 'ring', without: [...without, 'logs', 'values'] };
     return {
       ...(shown as Partial<StageView>),
       ...(!isUntouched && { subject: undefined, focus: null, words: undefined }),
@@ -50,7 +56,7 @@ export function InteractiveEmbedCluster() {
   // Preloads the menu, so that it opens without delay.
   useEffect(() => void EmbedContextMenu.load(texts.language).catch(() => undefined), [texts.language]);
   const onMenu: LiveStageProps['onMenu'] = (target, anchor) => {
-    store.select(target);
+    store.pick(target);
     if (options.allow.length > 0) setMenu({ target, anchor });
   };
   return (
@@ -61,7 +67,7 @@ export function InteractiveEmbedCluster() {
           view={view}
           onSelect={(target) => {
             if (resting || (options.controls === 'none' && target === null)) model.toggle();
-            store.select(target);
+            store.pick(target);
           }}
           onMenu={onMenu}
         />

@@ -3,9 +3,10 @@ import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { IconButton } from '../../../ui';
-import { CrashButton } from '../CrashButton';
+import { CrashButton, WriteButton } from '../ActionButtons';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { fullPageUrl, fullPageUrlForEmbed } from '../full-page-url';
+import { isUnnamedCluster } from '../load-content';
 import { useShortcutNames } from '../useShortcutNames';
 
 const Menus = lazyComponent<object>(
@@ -23,6 +24,7 @@ export function EmbedControlBar() {
   const model = useEmbedModel();
   const texts = useTexts(EMBED_TEXTS);
   const { controls, allow } = useEmbedState((state) => state.options);
+  const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
   const nameOf = useShortcutNames();
   if (controls === 'none') return null;
   const full = controls === 'full';
@@ -50,6 +52,7 @@ export function EmbedControlBar() {
         />
       ) : null}
       <Track />
+      {full && isFreePlay && allow.includes('client') ? <WriteButton /> : null}
       {full && allow.includes('crash') ? <CrashButton /> : null}
       {full ? <Menus /> : null}
       <FullPageLink />

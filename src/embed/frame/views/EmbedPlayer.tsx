@@ -5,7 +5,7 @@ import { lazyComponent } from '../../../store/loading/lazy-component';
 import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
 import { LiveStage } from '../../../views/LiveStage';
 import { useDocumentSettings } from '../../../views/layout/document-hooks';
-import { LazyExplanationPane } from '../../../views/why/LazyExplanationPane';
+import { LazyExplanationPane, LazyHeadline } from '../../../views/why/LazyExplanationPane';
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
 import { useEmbedModel, useEmbedState } from '../embed-context';
@@ -176,7 +176,7 @@ function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: bool
   const broken = useLatestViolation();
   const bookmarks = useEmbedModel().isUntouched() && content.story === null ? player : null;
   const voice = player?.steps[0].voice;
-  const explanation = <LazyExplanationPane brief={brief} namesSituation />;
+  const explanation = brief ? <LazyHeadline /> : <LazyExplanationPane />;
   return (
     // Not a live region: during playback it changes all the time. Important events are announced separately.
     <section className="embed__text" aria-label={texts.narration} aria-live={playing && !words ? 'off' : 'polite'}>

@@ -46,7 +46,7 @@ export const appTexts = {
   },
 
   hints: {
-    cut: 'Drag a line across the servers',
+    cut: 'Draw a line between the servers, or a circle around one.',
   },
 
   transport: {
@@ -63,29 +63,19 @@ export const appTexts = {
     now: 'Current virtual time',
   },
 
-  stage: {
-    write: 'Write',
-    acts: 'Actions',
-  },
-
   /** The few tools that the sandbox begins with. */
   few: {
     label: 'What you can do',
     crash: (id: number) => `Crash ${server(id)}`,
     restart: (id: number) => `Restart ${server(id)}`,
-    chosen: 'the one you chose',
     cut: 'Cut the network',
     cutAgain: 'Cut again',
-    cutAbout: 'draw a line',
-    cutNow: 'drag across the servers',
     heal: 'Heal the network',
-    healAbout: 'let all hear each other',
+    cutShort: 'Cut',
+    healShort: 'Heal',
+    more: 'More',
     lose: 'Lose a message',
-    loseAbout: 'the last one in flight',
-    loseNext: 'the next one will be lost',
     back: 'Go back',
-    backAbout: 'and try something else',
-    starts: 'Or start from',
     arrange: { ring: 'As a ring', rows: 'In rows' },
   },
 
@@ -96,9 +86,8 @@ export const appTexts = {
 
   /** What opens beside the stage. */
   tools: {
-    label: 'Tools',
+    label: 'Views',
     names: { timeline: 'Timeline', inspector: 'Inspector', logs: 'Log table', clients: 'Clients', diagram: 'Diagram' },
-    close: (name: string) => `Close: ${name}`,
   },
 
   groups: {

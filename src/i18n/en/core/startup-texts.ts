@@ -102,7 +102,7 @@ export const startupTexts = {
       describe: 'The cluster in words',
     },
     /** Before anything has happened. */
-    quiet: 'Every server waits for a leader. The first whose timer runs out asks the others for their votes.',
+    quiet: 'Nobody leads. Each rim is a timer, running down to an election.',
     /** For parts of the page that load later. */
     missing: {
       loading: 'Loading…',

@@ -26,6 +26,7 @@ export const embedTexts = {
   act: 'Try',
   crash: (id: number) => `Crash ${commonPhrases.server(id)}`,
   restart: (id: number) => `Restart ${commonPhrases.server(id)}`,
+  write: 'Write',
   crashLeader: 'Crash the leader',
   newCluster: 'Start a new cluster',
   /** @param end in microseconds */

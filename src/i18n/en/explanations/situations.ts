@@ -1,90 +1,166 @@
-/** What the reader has brought about. */
+/** The one sentence about what is on stage. */
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { SituationText, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
+import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../player/option-names';
 
 const { capital, list, number, server, servers, share } = commonPhrases;
 
 const sizeOf = (members: number): string =>
-  members === 1
-    ? 'One member is left.'
-    : `There are ${number(members)} members now, and a majority is ${number(Math.floor(members / 2) + 1)}.`;
+  members === 1 ? 'One member is left.' : `A majority is now ${share(Math.floor(members / 2) + 1, members)}.`;
 
 /** Votes and copies that were given before may still make a majority. */
-const STALLED = 'a write sent now cannot commit, and no new election can be won.';
+const STALLED = 'A write sent now cannot commit, and no new election can be won.';
 
 function lostMessage(symbol: MessageSymbol, from: string, to: string): SituationText {
   switch (symbol) {
     case 'heartbeat':
-      return [`${from}’s heartbeat to ${to} was lost.`, `${to} starts an election only if no other comes in time.`];
+      return {
+        says: `${from}’s heartbeat to ${to} was lost.`,
+        more: `${to} starts an election only if no other comes in time.`,
+      };
     case 'append':
-      return [`${from}’s entries for ${to} were lost.`, `A leader sends them again until ${to} confirms them.`];
+      return {
+        says: `${from}’s entries for ${to} were lost.`,
+        more: `A leader sends them again until ${to} confirms them.`,
+      };
     case 'snapshot':
-      return [`${from}’s snapshot for ${to} was lost.`, `A leader sends it again until ${to} confirms it.`];
+      return {
+        says: `${from}’s snapshot for ${to} was lost.`,
+        more: `A leader sends it again until ${to} confirms it.`,
+      };
     case 'vote':
     case 'prevote':
-      return [`${from}’s vote request to ${to} was lost.`, `${from} needs a majority, not every vote.`];
+      return { says: `${from}’s vote request to ${to} was lost.`, more: `${from} needs a majority, not every vote.` };
     case 'granted':
     case 'pregranted':
-      return [`${from}’s vote for ${to} was lost.`, `${to} counts only the votes that arrive.`];
+      return { says: `${from}’s vote for ${to} was lost.`, more: `${to} counts only the votes that arrive.` };
     case 'denied':
     case 'predenied':
-      return [`${from}’s “no” to ${to} was lost.`, 'No answer is no vote, either.'];
+      return { says: `${from}’s “no” to ${to} was lost.`, more: 'No answer is no vote, either.' };
     case 'success':
     case 'rejected':
     case 'installed':
-      return [`${from}’s answer to ${to} was lost.`, 'A leader asks again, with its next heartbeat at the latest.'];
+      return {
+        says: `${from}’s answer to ${to} was lost.`,
+        more: 'A leader asks again, with its next heartbeat at the latest.',
+      };
     case 'handover':
-      return [`${from}’s TimeoutNow to ${to} was lost.`, `Without it, ${to} does not start its election.`];
+      return {
+        says: `${from}’s TimeoutNow to ${to} was lost.`,
+        more: `Without it, ${to} does not start its election.`,
+      };
     case 'readindex':
     case 'readable':
-      return [`${from}’s message to ${to} about a read was lost.`, 'The client has to ask again.'];
+      return { says: `${from}’s message to ${to} about a read was lost.`, more: 'The client has to ask again.' };
   }
 }
 
+const are = (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'}`;
+
+/** Many names would be most of the sentence. */
+const few = (ids: readonly number[]): string =>
+  ids.length > 3 ? `${capital(number(ids.length))} servers are` : are(ids);
+
 export const situationTexts: SituationTexts = {
-  twoLeaders: ({ leaders, able }) => [
-    `${capital(number(leaders.length))} leaders:`,
-    `${list(leaders.map(({ id, term }) => `${server(id)} of term ${term}`))}. ${able === null ? 'None of them can' : `Only ${server(able)} can`} commit new writes.`,
-  ],
-  leaderCutOff: ({ leader }) => [
-    `${server(leader)} is cut off from a majority.`,
-    'It still believes that it leads, but cannot commit a write sent now.',
-  ],
-  tooFewUp: ({ down, all }) => [`${capital(share(down, all))} ${down === 1 ? 'is' : 'are'} down:`, STALLED],
-  noMajority: () => ['Nobody reaches a majority:', STALLED],
-  removed: ({ server: id }) => [
-    `${server(id)} was removed, but does not know.`,
-    `Its elections depose leader after leader. The cure is the rule “${booleanOptionNames.stickyLeader}”.`,
-  ],
-  deaf: ({ server: id, disrupts }) => [
-    `${server(id)} is heard, but hears nobody.`,
-    disrupts ? 'Its elections depose leader after leader. The cure is PreVote.' : 'It keeps asking for votes, in vain.',
-  ],
-  brokenLink: ({ from, to, isOneWay, unled }) => [
-    `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.`,
-    unled === null
-      ? 'A leader needs a majority, not every link.'
-      : `${server(unled)} gets no heartbeats, so it times out.`,
-  ],
-  staleCandidate: ({ server: id, term, ahead }) => [
-    `${server(id)} cannot win term ${term}:`,
-    `its log is behind, so ${servers(ahead)} ${ahead.length === 1 ? 'refuses' : 'refuse'} to vote for it.`,
-  ],
-  splitVote: ({ term, candidates, isOver, winner }) => [
-    'A split vote:',
-    isOver
-      ? `${servers(candidates)} each fell short of a majority in term ${term}. ${winner === null ? 'Random timeouts break the tie.' : `${server(winner.id)} won term ${winner.term}.`}`
-      : `${servers(candidates)} are candidates in term ${term}, and none can get a majority.`,
-  ],
-  lostWrite: ({ write, by, again }, isOwn) => [
-    `${isOwn ? 'Your ' : ''}${write} ${again === null ? 'is' : 'was'} lost:`,
-    `${server(by)} overwrote it. ${again === null ? 'It had never been committed.' : `The client sent it again, and it became entry ${again}.`}`,
-  ],
+  leaderless: ({ fallen }) => ({
+    says:
+      fallen === null
+        ? startupTexts.app.quiet
+        : `${server(fallen)} is down. Without its heartbeats, the timers on the rims run out.`,
+  }),
+  election: ({ candidates, term, isPreVote, isAfterTie }) => {
+    const isOne = candidates.length === 1;
+    const who = candidates.length > 3 ? `${number(candidates.length)} candidates` : servers(candidates);
+    if (isPreVote)
+      return { says: `${capital(who)} ${isOne ? 'asks whether it' : 'ask whether they'} could win an election.` };
+    const asks = `${who} ${isOne ? 'asks' : 'ask'} for votes in term ${term}.`;
+    return { says: isAfterTie ? `After the split vote, ${asks}` : capital(asks) };
+  },
+  elected: ({ leader: { id, term }, isAfterTie }) => ({
+    says: isAfterTie
+      ? `Random timeouts broke the tie: ${server(id)} wins term ${term}.`
+      : `${server(id)} wins term ${term}, and gets the crown.`,
+  }),
+  deposed: ({ server: id, term }) => ({ says: `${server(id)} hears of term ${term}, and gives up its crown.` }),
+  heartbeats: ({ leader }) => ({
+    says: `${server(leader)} leads. The dots are its heartbeats, which refill the others’ timers.`,
+  }),
+  stream: ({ leader }) => ({ says: `${server(leader)} leads, and copies each request to the others.` }),
+  away: ({ servers: ids, areDown, leader }) => ({
+    says: `${few(ids)} ${areDown ? 'down' : 'out of reach'}, but ${server(leader)} still has a majority.`,
+  }),
+  catchingUp: ({ servers: ids, leader }) => ({
+    says: `${few(ids)} back, but behind. ${server(leader)} sends what is missing.`,
+  }),
+  caughtUp: ({ servers: ids }) => ({
+    says: `${servers(ids)} ${ids.length === 1 ? 'has' : 'have'} caught up with the leader’s log.`,
+  }),
+  seeksLeader: ({ write }) => ({ says: `The client looks for a leader that takes ${write}.` }),
+  copying: ({ write, server: id }) => ({ says: `${server(id)} takes ${write}, and sends out copies.` }),
+  stuck: ({ write, server: id }) => ({
+    says: `${write} stays dashed: ${server(id)} cannot reach a majority.`,
+    more: 'A dashed entry is not committed, and a later leader may overwrite it.',
+  }),
+  committed: ({ write, server: id, isByRules }) => ({
+    says: isByRules ? `A majority has ${write}, so it is committed.` : `${server(id)} has committed ${write}.`,
+  }),
+  unanswered: ({ write, server: id }) => ({
+    says: `${write} got no answer: ${server(id)} no longer leads.`,
+    more: 'The client cannot know what became of it. If it asks again, its serial number keeps the write from being executed twice.',
+    button: 'Send again',
+  }),
+  lostCommit: ({ write, index, leader }) => ({
+    says: `${write ?? `Entry ${index}`} was committed, yet ${server(leader)} leads without it.`,
+  }),
+  sharedTerm: ({ servers: ids, term }) => ({
+    says: `${servers(ids)} lead the same term, ${term}. Raft’s rules would prevent that.`,
+  }),
+  twoLeaders: ({ leaders, able }) => ({
+    says: `${capital(number(leaders.length))} leaders, ${servers(leaders.map(({ id }) => id))}. ${able === null ? 'None' : `Only ${server(able)}`} has a majority behind it.`,
+    more: `${list(leaders.map(({ id, term }) => `${server(id)} leads term ${term}`))}. ${able === null ? 'None of them can' : `Only ${server(able)} can`} commit new writes.`,
+  }),
+  leaderCutOff: ({ leader }) => ({
+    says: `${server(leader)} is cut off from a majority, but still wears its crown.`,
+    more: 'It still believes that it leads, but cannot commit a write sent now.',
+  }),
+  tooFewUp: ({ down, all }) => ({
+    says: `${capital(share(down, all))} ${down === 1 ? 'is' : 'are'} down. The rest are no majority.`,
+    more: STALLED,
+  }),
+  noMajority: () => ({ says: 'Nobody reaches a majority.', more: STALLED }),
+  removed: ({ server: id }) => ({
+    says: `${server(id)} was removed, but does not know. Its elections depose leaders.`,
+    more: `The cure is the rule “${booleanOptionNames.stickyLeader}”.`,
+    button: `Turn on “${booleanOptionNames.stickyLeader}”`,
+  }),
+  deaf: ({ server: id, remedy }) => ({
+    says: `${server(id)} hears nobody${remedy ? ', and its elections depose leaders. The cure is PreVote.' : '. It keeps asking for votes, in vain.'}`,
+    button: 'Turn on PreVote',
+  }),
+  brokenLink: ({ from, to, isOneWay, unled }) => ({
+    says: `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.${unled === null ? '' : ` ${server(unled)} gets no heartbeats.`}`,
+    more: unled === null ? 'A leader needs a majority, not every link.' : `So ${server(unled)} times out.`,
+  }),
+  staleCandidate: ({ server: id, term, ahead }) => ({
+    says: `${server(id)} cannot win term ${term}: its log is behind.`,
+    more: `So ${servers(ahead)} ${ahead.length === 1 ? 'refuses' : 'refuse'} to vote for it.`,
+  }),
+  splitVote: ({ term, candidates }) => ({
+    says: `A split vote: nobody gets a majority in term ${term}.`,
+    more: `${servers(candidates)} are candidates at once. Random timeouts break the tie.`,
+  }),
+  lostWrite: ({ write, by, again }, isOwn) => ({
+    says:
+      again === null
+        ? `${isOwn ? 'Your ' : ''}${write} is lost: it was never committed, so ${server(by)} overwrote it.`
+        : `${server(by)} overwrote ${write}. Sent again, it became entry ${again}.`,
+    button: 'Send again',
+  }),
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
-  spare: ({ server: id }) => [`${server(id)} is no member yet.`, 'Only a leader can let it in.'],
-  joining: ({ server: id }) => [`${server(id)} is joining.`, 'It first catches up with the log, and then gets a vote.'],
-  joined: ({ server: id, members }) => [`${server(id)} has joined.`, sizeOf(members)],
-  left: ({ server: id, members }) => [`${server(id)} has left.`, sizeOf(members)],
+  spare: ({ server: id }) => ({ says: `${server(id)} is no member yet. Only a leader can let it in.` }),
+  joining: ({ server: id }) => ({ says: `${server(id)} is joining. It first catches up, and then gets a vote.` }),
+  joined: ({ server: id, members }) => ({ says: `${server(id)} has joined. ${sizeOf(members)}` }),
+  left: ({ server: id, members }) => ({ says: `${server(id)} has left. ${sizeOf(members)}` }),
 };

@@ -23,8 +23,7 @@ const rest = ({ up, all }: Strength): string =>
 
 export const homePageTexts = {
   title: 'Watch five servers agree.',
-  about:
-    'Raft keeps the same data on several servers, even when some crash. Tell them a word, then crash the one in charge, and see who remembers.',
+  about: 'Raft keeps the same data on several servers, even when some crash.',
   /** What the servers have stored when the reader arrives, and words to add. */
   words: ['tea', 'bread', 'milk'],
   suggestions: ['plums', 'figs', 'salt', 'rice'],

@@ -41,7 +41,7 @@ export const appTexts: typeof en = {
   },
 
   hints: {
-    cut: '在节点之间拖出一条线',
+    cut: '在节点之间划一条线，或者圈住一个节点。',
   },
 
   transport: {
@@ -58,37 +58,26 @@ export const appTexts: typeof en = {
     now: '当前虚拟时间',
   },
 
-  stage: {
-    write: '写入',
-    acts: '操作',
-  },
-
   few: {
     label: '可以做什么',
     crash: (id) => `让 ${server(id)} 宕机`,
     restart: (id) => `重启 ${server(id)}`,
-    chosen: '你选中的节点',
     cut: '切断网络',
     cutAgain: '再切一刀',
-    cutAbout: '画一条线',
-    cutNow: '在节点之间划过去',
     heal: '恢复网络',
-    healAbout: '让所有节点重新连通',
+    cutShort: '切断',
+    healShort: '恢复',
+    more: '更多',
     lose: '丢掉一条消息',
-    loseAbout: '刚发出的那一条',
-    loseNext: '下一条会丢',
     back: '回到之前',
-    backAbout: '换个办法再试',
-    starts: '也可以从这里开始',
     arrange: { ring: '围成一圈', rows: '排成几行' },
   },
 
   taken: { wait: '稍等，先让它们选出领导者。' },
 
   tools: {
-    label: '工具',
+    label: '视图',
     names: { timeline: '时间线', inspector: '节点详情', logs: '日志表', clients: '客户端', diagram: '时空图' },
-    close: (name) => `收起${name}`,
   },
 
   groups: {

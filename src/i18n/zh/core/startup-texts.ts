@@ -73,7 +73,7 @@ export const startupTexts: typeof en = {
       time: '时间',
       describe: '集群的文字说明',
     },
-    quiet: '每个节点都在等待领导者。谁的定时器最先到期，谁就向其他节点请求投票。',
+    quiet: '还没有领导者。外圈是定时器，谁的先走完，谁就参选。',
     missing: {
       loading: '正在加载…',
       text: '这一部分未能加载，请检查网络连接。',

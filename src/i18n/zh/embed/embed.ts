@@ -26,6 +26,7 @@ export const embedTexts: typeof english = {
   act: '试一试',
   crash: (id) => `让 ${commonPhrases.server(id)} 宕机`,
   restart: (id) => `重启 ${commonPhrases.server(id)}`,
+  write: '写入',
   crashLeader: '让领导者宕机',
   newCluster: '换一个新集群',
   narration: '刚刚发生了什么',

@@ -1,6 +1,7 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { SituationText, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
+import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../player/option-names';
 
 const { number, server, servers } = commonPhrases;
@@ -15,72 +16,114 @@ const STALLED = '现在发出的写入提交不了，再发起选举也赢不了
 function lostMessage(symbol: MessageSymbol, from: string, to: string): SituationText {
   switch (symbol) {
     case 'heartbeat':
-      return [`${from} 发给 ${to} 的心跳丢了。`, `只要下一个及时赶到，${to} 就不会发起选举。`];
+      return { says: `${from} 发给 ${to} 的心跳丢了。`, more: `只要下一个及时赶到，${to} 就不会发起选举。` };
     case 'append':
-      return [`${from} 发给 ${to} 的条目丢了。`, `领导者会一直重发，直到 ${to} 确认。`];
+      return { says: `${from} 发给 ${to} 的条目丢了。`, more: `领导者会一直重发，直到 ${to} 确认。` };
     case 'snapshot':
-      return [`${from} 发给 ${to} 的快照丢了。`, `领导者会一直重发，直到 ${to} 确认。`];
+      return { says: `${from} 发给 ${to} 的快照丢了。`, more: `领导者会一直重发，直到 ${to} 确认。` };
     case 'vote':
     case 'prevote':
-      return [`${from} 发给 ${to} 的投票请求丢了。`, `${from} 不必拿到每一票，过半就够。`];
+      return { says: `${from} 发给 ${to} 的投票请求丢了。`, more: `${from} 不必拿到每一票，过半就够。` };
     case 'granted':
     case 'pregranted':
-      return [`${from} 投给 ${to} 的票丢了。`, `没送到的票，${to} 不能算。`];
+      return { says: `${from} 投给 ${to} 的票丢了。`, more: `没送到的票，${to} 不能算。` };
     case 'denied':
     case 'predenied':
-      return [`${from} 给 ${to} 的拒绝丢了。`, '没有回音，同样不算一票。'];
+      return { says: `${from} 给 ${to} 的拒绝丢了。`, more: '没有回音，同样不算一票。' };
     case 'success':
     case 'rejected':
     case 'installed':
-      return [`${from} 给 ${to} 的回复丢了。`, '领导者最迟在下一次心跳时再问。'];
+      return { says: `${from} 给 ${to} 的回复丢了。`, more: '领导者最迟在下一次心跳时再问。' };
     case 'handover':
-      return [`${from} 发给 ${to} 的 TimeoutNow 丢了。`, `收不到它，${to} 就不会马上发起选举。`];
+      return { says: `${from} 发给 ${to} 的 TimeoutNow 丢了。`, more: `收不到它，${to} 就不会马上发起选举。` };
     case 'readindex':
     case 'readable':
-      return [`${from} 发给 ${to} 的读取消息丢了。`, '客户端只好再问一次。'];
+      return { says: `${from} 发给 ${to} 的读取消息丢了。`, more: '客户端只好再问一次。' };
   }
 }
 
+const few = (ids: readonly number[]): string => (ids.length > 3 ? `${number(ids.length)}个节点` : `${servers(ids)} `);
+
 export const situationTexts: SituationTexts = {
-  twoLeaders: ({ leaders, able }) => [
-    `${number(leaders.length)}个领导者：`,
-    `${leaders.map(({ id, term }) => `任期 ${term} 的 ${server(id)}`).join('、')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}新的写入。`,
-  ],
-  leaderCutOff: ({ leader }) => [
-    `${server(leader)} 联系不上多数派。`,
-    '它还以为自己是领导者，可现在发给它的写入提交不了。',
-  ],
-  tooFewUp: ({ down, all }) => [`${number(all)}个节点停了${number(down)}个：`, STALLED],
-  noMajority: () => ['谁都联系不上多数派：', STALLED],
-  removed: ({ server: id }) => [
-    `${server(id)} 已被移除，自己却不知道。`,
-    `它不停发起选举，把领导者一个个拉下台。对策是规则“${booleanOptionNames.stickyLeader}”。`,
-  ],
-  deaf: ({ server: id, disrupts }) => [
-    `${server(id)} 发得出消息，却收不到。`,
-    disrupts ? '它不停发起选举，把领导者一个个拉下台。对策是 PreVote。' : '它一遍遍拉票，都是白费。',
-  ],
-  brokenLink: ({ from, to, isOneWay, unled }) => [
-    `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了。`,
-    unled === null ? '领导者联系得上多数派就够了。' : `${server(unled)} 收不到心跳，所以会超时。`,
-  ],
-  staleCandidate: ({ server: id, term, ahead }) => [
-    `${server(id)} 赢不了任期 ${term}：`,
-    `它的日志落后，${servers(ahead)} 不投给它。`,
-  ],
-  splitVote: ({ term, candidates, isOver, winner }) => [
-    '选票被瓜分了：',
-    isOver
-      ? `${servers(candidates)} 在任期 ${term} 都没过半。${winner === null ? '随机的超时会打破僵局。' : `后来 ${server(winner.id)} 赢得了任期 ${winner.term}。`}`
-      : `${servers(candidates)} 都是任期 ${term} 的候选人，谁也过不了半数。`,
-  ],
-  lostWrite: ({ write, by, again }, isOwn) => [
-    `${isOwn ? '你写的 ' : ''}${write} 丢了：`,
-    `${server(by)} 覆盖了它。${again === null ? '它从来没有提交过。' : `客户端重发之后，它成了条目 ${again}。`}`,
-  ],
+  leaderless: ({ fallen }) => ({
+    says: fallen === null ? startupTexts.app.quiet : `${server(fallen)} 停了。没有心跳，外圈的定时器越走越短。`,
+  }),
+  election: ({ candidates, term, isPreVote, isAfterTie }) => {
+    if (isPreVote) return { says: `${few(candidates)}先打听：参选的话能不能赢？` };
+    return { says: `${isAfterTie ? '上一轮票分散了，' : ''}${few(candidates)}在任期 ${term} 拉票。` };
+  },
+  elected: ({ leader: { id, term }, isAfterTie }) => ({
+    says: isAfterTie
+      ? `随机的超时打破了僵局：${server(id)} 赢得任期 ${term}。`
+      : `${server(id)} 赢得任期 ${term}，戴上了王冠。`,
+  }),
+  deposed: ({ server: id, term }) => ({ says: `${server(id)} 得知已是任期 ${term}，摘下了王冠。` }),
+  heartbeats: ({ leader }) => ({ says: `${server(leader)} 是领导者。小圆点是它的心跳，会把别人的定时器续满。` }),
+  stream: ({ leader }) => ({ says: `${server(leader)} 是领导者，把每个请求复制给其他节点。` }),
+  away: ({ servers: ids, areDown, leader }) => ({
+    says: `${few(ids)}${areDown ? '停了' : '联系不上'}，不过 ${server(leader)} 仍有多数派。`,
+  }),
+  catchingUp: ({ servers: ids, leader }) => ({ says: `${few(ids)}回来了，日志落后，${server(leader)} 给补上。` }),
+  caughtUp: ({ servers: ids }) => ({ says: `${few(ids)}追上了领导者的日志。` }),
+  seeksLeader: ({ write }) => ({ says: `客户端带着 ${write}，在找领导者。` }),
+  copying: ({ write, server: id }) => ({ says: `${server(id)} 收下 ${write}，再抄送给大家。` }),
+  stuck: ({ write, server: id }) => ({
+    says: `${write} 一直是虚线：${server(id)} 凑不齐多数派。`,
+    more: '虚线的条目还没有提交，以后的领导者可以覆盖它。',
+  }),
+  committed: ({ write, server: id, isByRules }) => ({
+    says: isByRules ? `多数节点存下了 ${write}，它提交了。` : `${server(id)} 提交了 ${write}。`,
+  }),
+  unanswered: ({ write, server: id }) => ({
+    says: `${write} 没有回音：${server(id)} 已不是领导者。`,
+    more: '客户端无从知道结果。重发时带着同一个序号，所以不会执行两次。',
+    button: '再发一次',
+  }),
+  lostCommit: ({ write, index, leader }) => ({
+    says: `${write ?? `条目 ${index}`} 提交过，领导者 ${server(leader)} 却没有它。`,
+  }),
+  sharedTerm: ({ servers: ids, term }) => ({ says: `${servers(ids)} 都是任期 ${term} 的领导者。规则齐全就不会这样。` }),
+  twoLeaders: ({ leaders, able }) => ({
+    says: `${number(leaders.length)}个领导者：${servers(leaders.map(({ id }) => id))}。${able === null ? '谁都没有' : `只有 ${server(able)} 有`}多数派支持。`,
+    more: `${leaders.map(({ id, term }) => `${server(id)} 在任期 ${term}`).join('，')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}新的写入。`,
+  }),
+  leaderCutOff: ({ leader }) => ({
+    says: `${server(leader)} 联系不上多数派，却还戴着王冠。`,
+    more: '它还以为自己是领导者，可现在发给它的写入提交不了。',
+  }),
+  tooFewUp: ({ down, all }) => ({ says: `${number(all)}个节点停了${number(down)}个，剩下的不够多数。`, more: STALLED }),
+  noMajority: () => ({ says: '谁都联系不上多数派。', more: STALLED }),
+  removed: ({ server: id }) => ({
+    says: `${server(id)} 不知道自己已被移除，不停把领导者拉下台。`,
+    more: `对策是规则“${booleanOptionNames.stickyLeader}”。`,
+    button: `打开“${booleanOptionNames.stickyLeader}”`,
+  }),
+  deaf: ({ server: id, remedy }) => ({
+    says: `${server(id)} 收不到消息，${remedy ? '不停把领导者拉下台。对策是 PreVote。' : '一遍遍拉票，都是白费。'}`,
+    button: '打开 PreVote',
+  }),
+  brokenLink: ({ from, to, isOneWay, unled }) => ({
+    says: `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
+    more: unled === null ? '领导者联系得上多数派就够了。' : `所以 ${server(unled)} 会超时。`,
+  }),
+  staleCandidate: ({ server: id, term, ahead }) => ({
+    says: `${server(id)} 赢不了任期 ${term}：它的日志落后。`,
+    more: `所以 ${servers(ahead)} 不投给它。`,
+  }),
+  splitVote: ({ term, candidates }) => ({
+    says: `选票被瓜分了：任期 ${term} 谁也过不了半数。`,
+    more: `${servers(candidates)} 同时参选。随机的超时会打破僵局。`,
+  }),
+  lostWrite: ({ write, by, again }, isOwn) => ({
+    says:
+      again === null
+        ? `${isOwn ? '你写的 ' : ''}${write} 丢了：它没提交过，被 ${server(by)} 覆盖了。`
+        : `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。`,
+    button: '再发一次',
+  }),
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
-  spare: ({ server: id }) => [`${server(id)} 还不是成员。`, '只有领导者能接纳它。'],
-  joining: ({ server: id }) => [`${server(id)} 正在加入。`, '它先追上日志，然后才有投票权。'],
-  joined: ({ server: id, members }) => [`${server(id)} 加入了。`, sizeOf(members)],
-  left: ({ server: id, members }) => [`${server(id)} 退出了。`, sizeOf(members)],
+  spare: ({ server: id }) => ({ says: `${server(id)} 还不是成员，只有领导者能接纳它。` }),
+  joining: ({ server: id }) => ({ says: `${server(id)} 正在加入：先追上日志，然后才有投票权。` }),
+  joined: ({ server: id, members }) => ({ says: `${server(id)} 加入了。${sizeOf(members)}` }),
+  left: ({ server: id, members }) => ({ says: `${server(id)} 退出了。${sizeOf(members)}` }),
 };

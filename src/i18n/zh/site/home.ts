@@ -20,7 +20,7 @@ const rest = ({ up, all }: Strength): string =>
 
 export const homePageTexts: typeof en = {
   title: `${whole('看五个节点')}${whole('达成一致')}`,
-  about: 'Raft 让多个节点保存同样的数据，坏掉几个也不丢。告诉它们一个词，再让领头的那个宕机，看看谁还记得。',
+  about: 'Raft 让多个节点保存同样的数据，坏掉几个也不丢。',
   words: ['茶', '面包', '牛奶'],
   suggestions: ['李子', '鸡蛋', '盐', '大米'],
   word: '一个词',

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EMBED_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
 import { Button } from '../../ui';
 import { leaderOrCandidate } from '../../views/inspector/default-inspected-server';
 import { useEmbedModel } from './embed-context';
@@ -27,6 +28,23 @@ export function CrashButton() {
   return (
     <Button className="embed__act" variant="outline" onClick={act}>
       {isCrashed(id) ? texts.restart(id) : texts.crash(id)}
+    </Button>
+  );
+}
+
+/** For a cluster in which only the reader writes. */
+export function WriteButton() {
+  const store = useAppStore();
+  const model = useEmbedModel();
+  const { write } = useTexts(EMBED_TEXTS);
+  const { run } = useUiCommand('write');
+  const act = () => {
+    run();
+    if (!store.isHeld()) model.play();
+  };
+  return (
+    <Button className="embed__act" onClick={act}>
+      {write}
     </Button>
   );
 }

@@ -1,0 +1,44 @@
+import { useState } from 'react';
+import { useTexts } from '../../i18n';
+import { useAppStore } from '../../store';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
+import { Button } from '../../ui';
+
+/** Copies a link to this run and instant. */
+export function CopyLinkButton() {
+  const store = useAppStore();
+  const texts = useTexts().app.header;
+  const recorded = useIsViewingRecording();
+  const [state, setState] = useState<'idle' | 'copied' | 'failed'>('idle');
+  const copy = () => {
+    const write = (link: string) => navigator.clipboard.writeText(`${location.href.split('#')[0]}${link}`);
+    store
+      .link()
+      .then(write)
+      .then(
+        () => setState('copied'),
+        () => {
+          setState('failed');
+          store.showPanel('share');
+        },
+      );
+  };
+  const settle = () => setState('idle');
+  return (
+    <>
+      <Button
+        variant="plain"
+        className="sandbox__copy"
+        disabled={recorded}
+        onClick={copy}
+        onBlur={settle}
+        onPointerLeave={settle}
+      >
+        {state === 'copied' ? texts.copied : texts.copy}
+      </Button>
+      <span className="unseen" role="status">
+        {state === 'copied' ? texts.copied : state === 'failed' ? texts.copyFailed : ''}
+      </span>
+    </>
+  );
+}

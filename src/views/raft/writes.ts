@@ -1,0 +1,151 @@
+/** What becomes of writes: those that the reader sends, and those that were committed. */
+import type { Entry, Log, Operation, ServerId } from '../../engine/cluster-model';
+import type { Action, Microseconds } from '../../engine/sim';
+import { findTransitionAfter } from '../../engine/trace/find-transitions';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { Situation } from '../../i18n/situation-text-params';
+import { committedEntries } from '../../picture/logs/committed-entries';
+import { entryAtIndex } from '../../picture/logs/log-lookup';
+import { requestByHand } from '../../store/commands/requests-by-hand';
+import { formatOperation } from '../../store/texts/operation-text';
+import { logIndexOfOperation } from '../client/latest-operations';
+import { perAction } from './per-action';
+import { ableLeaderOf, isUp, leadersOf, reachesMajority } from './reach';
+
+export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
+  index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;
+
+/** A committed entry that the newest leader lacks, although it was elected later. A write comes before an empty entry. */
+export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entry; readonly leader: ServerId } | null {
+  const [leader] = leadersOf(frame);
+  if (leader === undefined) return null;
+  const lost: Entry[] = [];
+  for (const last of committedEntries(trace, frame).filter(({ term }) => term < leader.term)) {
+    for (let entry: Entry | null = last; entry !== null && !holds(leader.log, entry); entry = entry.previous)
+      lost.push(entry);
+  }
+  const entry = lost.find(({ command }) => command.type === 'client') ?? lost[0];
+  return entry === undefined ? null : { entry, leader: leader.id };
+}
+
+/** The latest request by hand, if it is a write. */
+function latestWrite(trace: Trace, { time, clients }: Frame) {
+  const request = trace.run.actions.findLast(({ at, action }) => at <= time && action.type === 'clientRequest');
+  const asked = request && transitionAt(trace, request.at)?.events.find((event) => event.type === 'invoke');
+  if (request === undefined || asked === undefined) return null;
+  const operation = asked.operation as Operation;
+  if (operation.type === 'get' || operation.type === 'read') return null;
+  const { pending, recent } = clients[asked.client - 1];
+  const isIt = ({ serial }: { readonly serial: number }) => serial === asked.serial;
+  return {
+    request,
+    client: asked.client,
+    write: formatOperation(operation),
+    open: pending.find(isIt),
+    done: recent.find(isIt),
+  };
+}
+
+/** The reader's latest write, while it is on its way or has just come to its end. */
+export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
+  const latest = latestWrite(trace, frame);
+  if (latest === null) return null;
+  const { request, client, write, open, done } = latest;
+  const isByRules = frame.options.off.length === 0;
+  const isLastAction =
+    request === trace.run.actions.findLast(({ at, action }) => at <= frame.time && action.type !== 'retryRequest');
+  if (done?.status === 'ok' && done.finishedAt >= since && isLastAction)
+    return { type: 'committed', write, server: done.target, isByRules };
+  const receiver = open && frame.servers[open.target - 1];
+  if (open === undefined || receiver?.role !== 'leader' || !isUp(receiver)) return null;
+  const server = receiver.id;
+  const index = logIndexOfOperation(receiver.log, client, open.serial);
+  if (index > 0 && index <= receiver.commitIndex) return { type: 'committed', write, server, isByRules };
+  if (receiver === ableLeaderOf(frame)) return { type: 'copying', write, server };
+  if (request.at < since || !isLastAction) return null;
+  return { type: isByRules && !reachesMajority(frame, receiver) ? 'stuck' : 'copying', write, server };
+}
+
+/** The reader's latest write, while its client waits for a server that does not lead. */
+export function openWrite(trace: Trace, frame: Frame): Situation | null {
+  const latest = latestWrite(trace, frame);
+  if (latest?.open === undefined) return null;
+  const { client, write, open } = latest;
+  if (!open.once) return { type: 'seeksLeader', write };
+  const leader = ableLeaderOf(frame);
+  const receiver = frame.servers[open.target - 1];
+  if (leader === undefined || (receiver.role === 'leader' && isUp(receiver))) return null;
+  return { type: 'unanswered', write, server: open.target, remedy: { type: 'retryRequest', client, to: leader.id } };
+}
+
+/** The first entry that a leader made of a request by hand, and that leader. */
+const entryOfRequest = perAction((trace, { at }) => {
+  const asked = transitionAt(trace, at)?.events.find((event) => event.type === 'invoke');
+  if (asked === undefined) return null;
+  const isIt = ({ command }: Entry) =>
+    command.type === 'client' && command.client === asked.client && command.serial === asked.serial;
+  const until = at + trace.run.config.clients.patience;
+  const found = findTransitionAfter(
+    trace,
+    at,
+    (one) => one.at > until || (one.after?.log ? isIt(one.after.log) : false),
+  );
+  const entry = found?.after?.log;
+  return found?.server && entry && isIt(entry) ? { entry, server: found.server, at: found.at } : null;
+});
+
+/** Older requests are no longer on the reader's mind. */
+const REQUESTS = 4;
+
+/** A write by hand whose entry has been overwritten since the frame `before`, so that it can never commit. */
+export function lostWrite(trace: Trace, frame: Frame, before: Frame): Situation | null {
+  const requests = trace.run.actions.filter(({ at, action }) => at <= frame.time && action.type === 'clientRequest');
+  for (const request of requests.slice(-REQUESTS).reverse()) {
+    const stored = entryOfRequest(trace, request);
+    if (stored === null || stored.at > frame.time) continue;
+    const { entry, server } = stored;
+    const termIn = (log: Entry) => entryAtIndex(log, entry.index)?.term;
+    const isLostIn = (one: Frame) =>
+      stored.at <= one.time &&
+      termIn(one.servers[server - 1].log) !== entry.term &&
+      committedEntries(trace, one).some((last) => last.index >= entry.index && termIn(last) !== entry.term);
+    if (entry.command.type !== 'client' || !isLostIn(frame) || isLostIn(before)) continue;
+    const { log, leader } = frame.servers[server - 1];
+    const { client, serial, operation } = entry.command;
+    if (operation.type === 'get') continue;
+    const by = trace.spans.flat().find(({ role, term }) => role === 'leader' && term === log.term)?.server ?? leader;
+    const again = frame.servers.map((one) => indexOfRequest(one.log, client, serial, entry)).find((index) => index > 0);
+    const remedy = again === undefined ? sendAgain(trace, frame, client, serial, operation) : undefined;
+    return { type: 'lostWrite', write: formatOperation(operation), by: by ?? server, again: again ?? null, remedy };
+  }
+  return null;
+}
+
+/** Sends a lost write to the leader. Undefined if there is none, or if its client is going to retry by itself. */
+function sendAgain(
+  trace: Trace,
+  frame: Frame,
+  client: number,
+  serial: number,
+  operation: Operation,
+): Action | undefined {
+  const leader = ableLeaderOf(frame);
+  const open = frame.clients[client - 1].pending.find((one) => one.serial === serial);
+  if (leader === undefined || (open !== undefined && !open.once)) return undefined;
+  return requestByHand(trace, frame, client, operation, leader.id);
+}
+
+/** How many entries are searched for a request that its client has sent again. */
+const LOOK_BACK = 200;
+
+/** Where a log has a request in a later term than `lost`; 0 if it has not. */
+function indexOfRequest(log: Entry, client: number, serial: number, lost: Entry): number {
+  let entry = entryAtIndex(log, Math.min(log.index, lost.index + LOOK_BACK));
+  for (; entry !== null && entry.term > lost.term; entry = entry.previous) {
+    const { command } = entry;
+    if (command.type === 'client' && command.client === client && command.serial === serial) return entry.index;
+  }
+  return 0;
+}

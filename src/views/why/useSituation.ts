@@ -1,0 +1,57 @@
+import { useCallback } from 'react';
+import type { Action } from '../../engine/sim';
+import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt } from '../../engine/trace/trace-operations';
+import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { type Situation, type SituationText, situationText } from '../../i18n/situation-text-params';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { withoutWordKey } from '../../store/texts/operation-text';
+import { useNarrator } from '../explain/load-narrator';
+import { situationAt } from '../raft/situation';
+
+export interface ToldSituation extends SituationText {
+  /** What its button does. */
+  readonly remedy?: Action;
+}
+
+/**
+ * What is going on, in words. Null for recordings and other protocols, which are told event by event.
+ *
+ * @param inWords the stage shows words without their key, and so does the sentence
+ */
+export function useSituation(inWords = false): ToldSituation | null {
+  const store = useAppStore();
+  const { situations, pane } = useTexts(EXPLANATION_TEXTS);
+  const narrator = useNarrator();
+  const trace = useAppState(({ session }) => session.trace);
+  const isOwn = useAppState(({ session }) => session.scenario === null || session.undoable);
+  const select = useCallback(
+    (frame: Frame): ToldSituation | null => {
+      if (isNarratedInRounds(trace.kit) || trace.source.origin !== null) return null;
+      const tell = (one: Frame): ToldSituation => {
+        const situation = situationAt(trace, one);
+        if (situation.type === 'event') return { says: pane.sentence(narrator.step(trace, situation.transition)) };
+        const { says, more, button } = situationText(situations, inWords ? withWord(situation) : situation, isOwn);
+        const remedy = 'remedy' in situation ? situation.remedy : undefined;
+        return { says, more: one.options.off.length === 0 ? more : undefined, button, remedy };
+      };
+      const told = tell(frame);
+      // Whoever steps from event to event reads about each, unless it changes the situation.
+      const event = store.isHeld() ? transitionAt(trace, frame.time) : null;
+      if (event?.at !== frame.time || event.action !== null || tell(frameAt(trace, frame.time - 1)).says !== told.says)
+        return told;
+      return { ...told, says: pane.sentence(narrator.step(trace, event)) };
+    },
+    [store, trace, narrator, situations, pane, isOwn, inWords],
+  );
+  return useFrameSelector(select, isSame);
+}
+
+const withWord = (situation: Situation): Situation =>
+  'write' in situation && situation.write?.startsWith('x←')
+    ? { ...situation, write: `“${withoutWordKey(situation.write)}”` }
+    : situation;
+
+const isSame = (a: ToldSituation | null, b: ToldSituation | null): boolean => JSON.stringify(a) === JSON.stringify(b);
