@@ -1,5 +1,4 @@
 /** The value that every outlet receives: page, embed, lecture, phones, slides, handout, film and figure. */
-import type { ServerId } from '../engine/cluster-model';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
@@ -13,8 +12,6 @@ import type { Course } from './course';
 export interface StepPicture extends Omit<StageView, 'subject' | 'entries'> {
   /** The step itself has chosen its marks, so no embed adds logs to them. */
   readonly isChosen?: boolean;
-  /** The server that the reader is. */
-  readonly you?: ServerId;
 }
 
 export interface StepQuestion {
