@@ -69,9 +69,9 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(phone.getByText(/^no\. \d/).first()).toBeVisible();
   // A prediction of the tour is a poll, below the projector's picture and sentence.
   await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
-  await expect(phone.locator('.class__sentence')).toContainText('S3 asks for a vote');
+  await expect(phone.locator('.class__sentence')).toContainText('S3 asks for your vote');
   await projector.getByRole('button', { name: 'Ask the class' }).click();
-  await expect(phone.getByRole('heading', { name: 'Will S2 vote for it?' })).toBeVisible();
+  await expect(phone.getByRole('heading', { name: 'Do you vote for it?' })).toBeVisible();
   await projector.goto(forYou);
   await projector.getByRole('link', { name: 'Let groups be the servers' }).click();
   await expect(projector.getByRole('button', { name: 'Start', exact: true })).toBeVisible();
