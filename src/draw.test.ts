@@ -28,10 +28,10 @@ test('a small cluster gives a small picture', () => {
 
 test('colours are attributes, and only a picture that adapts has a style sheet and a background', () => {
   const [auto, light, dark] = (['auto', 'light', 'dark'] as const).map((theme) => draw(TEXT, { theme }));
-  expect(light).toMatch(/<circle [^>]*fill="#123eb2"/);
-  expect(dark).toMatch(/<circle [^>]*fill="#5f92f4"/);
+  expect(light).toMatch(/<circle [^>]*fill="#025ec4"/);
+  expect(dark).toMatch(/<circle [^>]*fill="#5a9cfe"/);
   expect(light + dark).not.toMatch(/<style|class=|<\/desc>\s*<rect/);
-  expect(auto).toMatch(/prefers-color-scheme:dark.*:is\(\.fill--role-leader-body\)\{fill:#5f92f4\}.*<\/style><rect/);
+  expect(auto).toMatch(/prefers-color-scheme:dark.*:is\(\.fill--term-1-deep\)\{fill:#5a9cfe\}.*<\/style><rect/);
 });
 
 test('a simple renderer finds no dark rule that it knows, and words keep their width in any font', () => {

@@ -12,12 +12,8 @@ test('the Share panel gives the picture of raftarium draw', () => {
   expect(drawInstant({ trace: createTrace(run), time, broken: null }, options).svg).toBe(draw(text));
 });
 
-test('a file shows what the camera frames', () => {
-  const widthsOf = (view: string) =>
-    [...draw(`servers 3\nas ring\n> Look.\n${view}`).matchAll(/viewBox="\S+ \S+ (\S+)/g)].map(([, width]) =>
-      Number(width),
-    );
-  const [whole, closeUp] = widthsOf('focus S1');
-  expect(closeUp).toBeLessThan(whole * 0.7);
-  expect(widthsOf('focus all')).toHaveLength(1);
+test('a file shows only the servers in focus', () => {
+  const namesIn = (view: string) => draw(`servers 3\nas ring\n> Look.\n${view}`).match(/(?<=>)S\d(?=<\/text>)/g);
+  expect(namesIn('focus S1')).toEqual(['S1']);
+  expect(namesIn('focus all')).toEqual(['S1', 'S2', 'S3']);
 });

@@ -1,13 +1,11 @@
 /** Stills of the stage as a file: cut to what is drawn, without heading or footer. */
 import type { ReactNode } from 'react';
 import type { Violation } from '../engine/invariants/safety-property';
-import { type Box, estimateTextWidth, type Size } from '../picture/primitives/geometry';
-import { boxAround } from '../picture/primitives/label-placer';
-import { viewBoxOf } from '../picture/stage/camera';
-import { logBoxes } from '../picture/stage/free-space';
-import { MarkView } from '../picture/stage/MarkView';
-import type { Mark, TextMark } from '../picture/stage/marks';
-import { isolationWallRadius } from '../picture/stage/partition-walls';
+import { textMark } from '../picture/marks/label';
+import { MarkView } from '../picture/marks/MarkView';
+import { boxOfMark } from '../picture/marks/mark-box';
+import type { Mark, TextMark } from '../picture/marks/mark-types';
+import { type Box, boxAround, estimateTextWidth, type Size } from '../picture/primitives/geometry';
 import { stagePicture } from '../picture/stage/stage-picture';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { StageMoment, StageMove } from '../picture/stage/stage-view';
@@ -49,33 +47,7 @@ const SENTENCE = { font: 15, leading: 21, gap: 26 };
 /** Arial is a little wider than the font that the layout reckons with. */
 const WIDER = 1.08;
 
-function boxesOf(mark: Mark): Box[] {
-  switch (mark.type) {
-    case 'server':
-      return [boxAround(mark, 2.6 * mark.r + 8)];
-    case 'text': {
-      const width = estimateTextWidth(mark.text, mark.font) * WIDER;
-      const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
-      return [{ x, y: mark.y - mark.font * 0.85, width, height: mark.font * 1.1 }];
-    }
-    case 'entry':
-    case 'box':
-      return [boxAround(mark, mark.width + 4, mark.height + 4)];
-    case 'envelope':
-      return [boxAround(mark, mark.width + 18, mark.height + 18)];
-    case 'tally':
-      return [boxAround(mark, mark.shape.width, mark.shape.height + 4)];
-    case 'card':
-      return [mark.card.box];
-    case 'glyph':
-      return [boxAround(mark, 36 * mark.scale)];
-    case 'path':
-    case 'walls':
-      return [];
-    default:
-      return [boxAround(mark, 2 * mark.r)];
-  }
-}
+const boxesOf = (mark: Mark): Box[] => [boxOfMark(mark) ?? []].flat();
 
 function around(boxes: readonly Box[]): Box {
   const x = Math.floor(Math.min(...boxes.map((box) => box.x))) - MARGIN;
@@ -100,8 +72,8 @@ export function linesOf(sentence: string, width: number): string[] {
 
 /** A line of words beside the stage. `y` is its baseline. */
 export function lineAt(x: number, y: number, text: string, style?: Partial<TextMark>): TextMark {
-  const usual = { font: SENTENCE.font, anchor: 'start', look: 'plain', layer: 0, opacity: 1 } as const;
-  return { type: 'text', key: `line ${x} ${y}`, text, x, y, ...usual, ...style };
+  const font = style?.font ?? SENTENCE.font;
+  return { ...textMark({ key: `line ${x} ${y}`, text, look: 'plain' }, x, y - font * 0.34, font, 'start'), ...style };
 }
 
 const warningAt = (x: number, y: number, { warning }: Still) =>
@@ -110,19 +82,14 @@ const warningAt = (x: number, y: number, { warning }: Still) =>
 function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
   const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement);
   const view = still.sentence || still.move !== undefined ? still.view : { ...still.view, subject: undefined };
-  const { marks, layout, camera, walls } = stagePicture({ ...still, view }, still.move ?? null, {
+  const { marks, cuts } = stagePicture({ ...still, view }, still.move ?? null, {
     size: { width, height },
     texts,
     broken: still.broken,
   });
-  // A straight wall ends with the picture; a closed one goes around servers.
-  const enclosed = walls.closed.flat().map((point) => boxAround(point, 2 * isolationWallRadius(layout) + 10));
-  const closeUp = camera.width < layout.size.width - 0.5 ? { camera, size: layout.size } : null;
-  const boxes = closeUp
-    ? [{ x: 0, y: 0, ...layout.size }]
-    : [...marks.flatMap(boxesOf), ...enclosed, ...logBoxes(layout)];
+  const boxes = [...marks.flatMap(boxesOf), ...cuts.flatMap(({ a, b }) => [boxAround(a, 4), boxAround(b, 4)])];
   const { x, y } = around(boxes);
-  return { still, marks, closeUp, box: around([...boxes, ...warningAt(x, y - MARGIN, still).flatMap(boxesOf)]) };
+  return { still, marks, box: around([...boxes, ...warningAt(x, y - MARGIN, still).flatMap(boxesOf)]) };
 }
 
 type Panel = ReturnType<typeof layOut>;
@@ -161,13 +128,12 @@ function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
   return panels.map((panel) => ({ ...panel, box }));
 }
 
-export const viewsOf = (marks: readonly Mark[]) =>
-  marks.map((mark) => <MarkView key={mark.key} mark={mark} isSelected={false} reach="none" />);
+export const viewsOf = (marks: readonly Mark[]) => marks.map((mark) => <MarkView key={mark.key} mark={mark} />);
 
 function drawPanels(panels: readonly Panel[], options: DrawingOptions, leastHeight = 0): Drawing {
   const { width } = panels[0].box;
   let height = -SENTENCE.gap;
-  const drawn = panels.map(({ still, marks, closeUp, box }) => {
+  const drawn = panels.map(({ still, marks, box }) => {
     const top = height + SENTENCE.gap;
     const lines = linesOf(still.sentence ?? '', width - 2 * MARGIN);
     height = top + box.height + heightOfLines(lines.length);
@@ -176,14 +142,7 @@ function drawPanels(panels: readonly Panel[], options: DrawingOptions, leastHeig
     );
     return (
       <g key={top} transform={`translate(${-box.x} ${top - box.y})`}>
-        {closeUp === null ? (
-          viewsOf(marks)
-        ) : (
-          // biome-ignore lint/a11y/noSvgWithoutTitle: the picture around it has the title.
-          <svg {...closeUp.size} viewBox={viewBoxOf(closeUp.camera)}>
-            {viewsOf(marks)}
-          </svg>
-        )}
+        {viewsOf(marks)}
         {viewsOf([...warningAt(box.x, box.y + SENTENCE.leading, still), ...said])}
       </g>
     );

@@ -21,11 +21,14 @@ function palette(): string {
 
 /** A mix with a property that is not set is invalid, so the usual colour stands in. */
 const termColours = (term: string) => `
-  --own-${term}-fill: color-mix(in srgb, var(--raft-term-${term}) 24%, var(--surface));
+  --own-${term}-fill: color-mix(in srgb, var(--raft-term-${term}) 16%, var(--surface));
+  --own-${term}-full: color-mix(in srgb, var(--raft-term-${term}) 45%, var(--surface));
+  --own-${term}-on-full: color-mix(in srgb, var(--raft-term-${term}) 0%, currentColor);
+  --own-${term}-on-deep: color-mix(in srgb, var(--raft-term-${term}) 0%, var(--surface));
   --own-${term}-ink: color-mix(in srgb, var(--raft-term-${term}) 35%, currentColor);
   --term-${term}-line: var(--raft-term-${term}, var(--usual-term-${term}-line));
-  --term-${term}-fill: var(--own-${term}-fill, var(--usual-term-${term}-fill));
-  --term-${term}-ink: var(--own-${term}-ink, var(--usual-term-${term}-ink));`;
+  --term-${term}-deep: var(--raft-term-${term}, var(--usual-term-${term}-deep));
+  ${['fill', 'full', 'ink', 'on-deep'].map((tone) => `--term-${term}-${tone}: var(--own-${term}-${tone}, var(--usual-term-${term}-${tone}));`).join('')}`;
 
 export const figureCss = (): string => `${STAGE_CSS}${palette()}${figure}`;
 

@@ -1,11 +1,11 @@
 /** The style sheets of the stage and the colours of the themes, as text: a figure is outside our page. */
 
+import marks from '../picture/marks/marks.css?inline';
 import symbols from '../picture/primitives/symbols.css?inline';
-import decision from '../picture/stage/decision.css?inline';
 import stage from '../picture/stage/stage.css?inline';
 import tokens from '../ui/tokens.css?inline';
 
-export const STAGE_CSS = [symbols, stage, decision].join('\n');
+export const STAGE_CSS = [symbols, marks, stage].join('\n');
 
 /** `name: value; …` as an object. */
 export const declarationsIn = (block: string): Record<string, string> =>

@@ -18,8 +18,8 @@ test.each(Object.entries(scenarioExamples))('in the example %s, no word is cover
   const low = steps[0].picture?.arrangement === 'ring' ? [{ width: 358, height: 280 }] : [];
   const faults = [LAPTOP_STAGE, PHONE_STAGE, ...low].flatMap((size) =>
     steps.flatMap((step) => {
-      const { marks, layout } = stagePicture(stillOfStep(step, steps), null, { size, texts });
-      return findCoveredMarks(marks, layout.size).map((fault) => `${step.id} at ${size.width}: ${fault}`);
+      const picture = stagePicture(stillOfStep(step, steps), null, { size, texts });
+      return findCoveredMarks(picture).map((fault) => `${step.id} at ${size.width}: ${fault}`);
     }),
   );
   expect(faults).toEqual([]);

@@ -5,10 +5,13 @@
 import type { Microseconds } from '../engine/sim';
 import { clamp } from '../engine/utils';
 import { type PacingSegment, pacingSegmentsOf } from './pacing';
-import type { Step, StepProgress } from './step';
+import { type Step, type StepProgress, showsStage } from './step';
+import { isNewCluster } from './step-stage';
 
 /** In real milliseconds. */
 const FORWARD = { leadMs: 500, settleMs: 400 };
+/** Long enough to read that the cluster is another. */
+const TO_NEW_CLUSTER = { leadMs: 1500, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
 
@@ -37,7 +40,14 @@ function moveOf<S extends Step>(
 }
 
 /** A move that plays nothing: the new step's instant is on stage from the start. */
-export const planCut = <S extends Step>(from: S, to: S): Move<S> => moveOf(from, to, to.time, [], FORWARD);
+export const planCut = <S extends Step>(from: S, to: S): Move<S> =>
+  moveOf(
+    from,
+    to,
+    to.time,
+    [],
+    showsStage(from) && showsStage(to) && isNewCluster(from, to) ? TO_NEW_CLUSTER : FORWARD,
+  );
 
 /** The instant of `to`'s run from which it can be played to; null if there is none. */
 const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : null);

@@ -31,7 +31,7 @@ test('a question keeps the entries and servers of the step before it, but no ver
     marks.flatMap((mark) => (mark.type === 'entry' ? [[mark.key, mark.solid]] : []));
   expect(fates(asking)).toEqual(fates(told));
   expect(told.map(({ key }) => key)).toEqual(expect.arrayContaining(asking.map(({ key }) => key)));
-  expect([told, asking].map((marks) => marks.some(({ type }) => type === 'card'))).toEqual([true, false]);
+  expect([told, asking].map((marks) => marks.some(({ key }) => key.startsWith('verdict')))).toEqual([true, false]);
 });
 
 test('a later scene that begins with a move opens with the title of its part', () => {

@@ -1,12 +1,15 @@
 /** What the stage shows of a step, and of the move to it. */
 
+import type { Entry } from '../engine/cluster-model';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
 import { type AnyRun, type Microseconds, runOfRaftGroup } from '../engine/sim';
+import { frameAt } from '../engine/trace/frame-at';
 import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
+import { logCommandLabel } from '../picture/logs/entry-labels';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { StageMoment, StageMove, StageView } from '../picture/stage/stage-view';
-import type { Step, StepMotion, StepPicture } from './step';
+import { type Step, type StepMotion, type StepPicture, showsStage } from './step';
 
 /** The length of the longest log up to an instant. */
 export function longestLogUntil(run: AnyRun, until: Microseconds): number {
@@ -30,16 +33,66 @@ const groupOf = ({ run, group = 1 }: Step) => runOfRaftGroup(run, group);
 
 const lengths = new WeakMap<Step, number>();
 
-/** In rows, steps of one run have the same columns, so that no entry moves. In a ring, logs grow around their middle. */
+const continuations = new WeakMap<AnyRun, Map<AnyRun, Microseconds>>();
+
+/** Up to when two runs are the same; -1 if they begin otherwise. */
+function sharedUntil(one: AnyRun, other: AnyRun): Microseconds {
+  const known = continuations.get(one) ?? new Map<AnyRun, Microseconds>();
+  const startOf = ({ seed, config }: AnyRun) => JSON.stringify([seed, config]);
+  const compare = () => {
+    if (startOf(one) !== startOf(other)) return -1;
+    const [a, b] = [one, other].map(({ actions }) => actions.map((action) => JSON.stringify(action)));
+    const i = [...a, ''].findIndex((action, k) => action !== b[k]);
+    return Math.min(one.actions[i]?.at ?? Infinity, other.actions[i]?.at ?? Infinity);
+  };
+  const until = known.get(other) ?? compare();
+  continuations.set(one, known.set(other, until));
+  return until;
+}
+
+const likenesses = new WeakMap<Step, string>();
+
+/** The terms and logs of a step's servers. */
+function likenessOf(step: Step): string {
+  const logOf = (entry: Entry | null): unknown[] =>
+    entry?.previous ? [entry.term, logCommandLabel(entry.command, ''), logOf(entry.previous)] : [];
+  const read = () =>
+    frameAt(traceOfStep(step), step.time).servers.map(({ term, log }) => [
+      term,
+      log.index > 40 ? log.index : logOf(log),
+    ]);
+  const likeness = likenesses.get(step) ?? JSON.stringify(read());
+  likenesses.set(step, likeness);
+  return likeness;
+}
+
+/** Whether two steps show different clusters. A run may go on from another, or begin with all that another has come to. */
+export function isNewCluster(from: Step, to: Step): boolean {
+  if (from.run === to.run) return false;
+  const isTurn = from.picture?.you !== undefined && to.picture?.you !== undefined;
+  return sharedUntil(from.run, to.run) < (isTurn ? 0 : from.time) && likenessOf(from) !== likenessOf(to);
+}
+
+const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
+
+function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
+  const before = steps[steps.indexOf(step) - 1];
+  if (before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
+  // A turn has a case of its own, and a new part a new subject.
+  const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
+  return isAgain && protocolKitOf(step.run).hasRoles ? 'byTheRules' : 'newExample';
+}
+
+/** Steps of one run have the same columns, so that no entry moves. */
 export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
   const { picture = pictureOfRun(step.run), about = {} } = step;
-  if (picture.without?.includes('logs')) return { ...picture, subject: about };
-  const isAlike = ({ run, group = 1 }: Step) =>
-    picture.arrangement === 'rows' && run === step.run && group === (step.group ?? 1);
+  const view = { ...picture, subject: about, notice: noticeOf(step, steps) };
+  if (picture.without?.includes('logs')) return view;
+  const isAlike = ({ run, group = 1 }: Step) => run === step.run && group === (step.group ?? 1);
   const last = steps.filter(isAlike).reduce((latest, other) => (other.time > latest.time ? other : latest), step);
   const entries = lengths.get(last) ?? longestLogUntil(groupOf(last), last.time);
   lengths.set(last, entries);
-  return { ...picture, subject: about, entries };
+  return { ...view, entries };
 }
 
 const traces = new WeakMap<AnyRun, Map<number, Trace>>();
@@ -66,7 +119,7 @@ export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => 
 export function stageMoveOf({ from, to, lead, settle }: StepMotion, steps: readonly Step[], trace: Trace): StageMove {
   const isSameRun = from.run === to.run && (from.group ?? 1) === (to.group ?? 1);
   const before = { trace: isSameRun ? trace : traceOfStep(from), time: from.time, view: viewOfStep(from, steps) };
-  return { from: before, until: to.time, lead, settle };
+  return { from: before, until: to.time, lead, settle, isNewCluster: isNewCluster(from, to) };
 }
 
 /** Without it, a scene with a rule off would pass for Raft. Empty if all rules are on. */

@@ -4,19 +4,20 @@ import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { loadStory } from '../learn/chapter/load-story';
 import { CHAPTERS } from '../lessons/chapters';
 import { TOURS } from '../lessons/tours/catalogue';
+import type { Mark } from '../picture/marks/mark-types';
 import type { Size } from '../picture/primitives/geometry';
 import { stagePicture } from '../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
 import { type Move, sampleMove } from '../steps/move';
 import type { Step } from '../steps/step';
-import { stageMoveOf, stillOfStep } from '../steps/step-stage';
+import { isNewCluster, stageMoveOf, stillOfStep } from '../steps/step-stage';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
 /** A chapter that shows several protocols at once has no stage of its own, and a test beside its component. */
 export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
-export const LAPTOP_STAGE: Size = { width: 780, height: 590 };
-export const PHONE_STAGE: Size = { width: 390, height: 460 };
+export const LAPTOP_STAGE: Size = { width: 1200, height: 480 };
+export const PHONE_STAGE: Size = { width: 374, height: 420 };
 
 const english = loadAllTextsSync('en');
 const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load('en');
@@ -41,7 +42,8 @@ export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
 export async function motionFaultsOfChapter(id: string, size: Size, plan: (step: Step, next: Step) => Move) {
   const steps = await stepsOfChapter(id);
   return steps.slice(1).flatMap((step, i) => {
-    if (step.figure || steps[i].figure) return [];
+    // Another cluster fades in after this one has gone.
+    if (step.figure || steps[i].figure || isNewCluster(steps[i], step)) return [];
     const move = plan(steps[i], step);
     return findMotionFaults(filmOf(move, steps, size), move.duration, size).map((fault) => `${step.id}: ${fault}`);
   });
@@ -59,7 +61,20 @@ export async function stillsOfChapter(id: string, language: Language, size = LAP
     .map((step) => {
       const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
       const options = { size, texts: adapt(texts, still.trace.kit.id).stage, selection: step.point?.() };
-      const { marks, layout } = stagePicture(still, null, options);
-      return { id: step.id, marks, size: layout.size };
+      return { id: step.id, ...stagePicture(still, null, options) };
     });
 }
+
+export async function stillOfChapter(chapter: string, step: string, about: Step['about'] = {}, size = LAPTOP_STAGE) {
+  const still = (await stillsOfChapter(chapter, 'en', size, about)).find(({ id }) => id === step);
+  if (still === undefined) throw new Error(`There is no step ${chapter}/${step}.`);
+  return still;
+}
+
+/** All that can be read on some marks, from the back to the front. */
+export const wordsOf = (marks: readonly Mark[]): string[] =>
+  marks
+    .flatMap((mark) =>
+      mark.type === 'pill' ? mark.lines : mark.type === 'entry' ? mark.label : mark.type === 'text' ? mark.text : [],
+    )
+    .flatMap((text) => text.replaceAll('\u00a0', ' ') || []);

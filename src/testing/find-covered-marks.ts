@@ -1,42 +1,83 @@
 /** Finds what cannot be read in a still of the stage. Messages pass over everything, so they do not count. */
-import { type Box, boxesOverlap, estimateTextWidth, type Size } from '../picture/primitives/geometry';
-import { boxAround } from '../picture/primitives/label-placer';
-import type { Mark } from '../picture/stage/marks';
+import { range } from 'd3';
+import { boxOfMark } from '../picture/marks/mark-box';
+import type { Mark } from '../picture/marks/mark-types';
+import { crownHeight } from '../picture/marks/sizes';
+import { type Box, boxAround, boxesOverlap, distance, type Point, pointOnCurve } from '../picture/primitives/geometry';
+import type { StagePicture } from '../picture/stage/stage-scene';
+
+/** A box, or the disc inside it. */
+interface Shape extends Box {
+  readonly key: string;
+  readonly disc?: Point & { readonly r: number };
+}
+
+const shrunk = ({ x, y, width, height }: Box, across: number, down: number): Box => ({
+  x: x + across,
+  y: y + down,
+  width: width - 2 * across,
+  height: height - 2 * down,
+});
 
 /** Without the corners and the leading, which are empty. */
-function boxOf(mark: Mark): Box | null {
+function shapesOf(mark: Mark): Shape[] {
+  const box = boxOfMark(mark);
+  const key = mark.key.replace(/ of \{.*/, '');
+  if (box === null || mark.opacity <= 0.3) return [];
   switch (mark.type) {
-    case 'text': {
-      const width = estimateTextWidth(mark.text, mark.font) * 0.9;
-      const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
-      return { x, y: mark.y - mark.font * 0.68, width, height: mark.font * 0.68 };
+    case 'text':
+      return mark.text === '' ? [] : [{ key, ...shrunk(box, box.width * 0.03, mark.font * 0.14) }];
+    case 'server': {
+      const crown = {
+        ...boxAround(mark, crownHeight(mark.r) * 1.4, 0),
+        y: box.y + 1,
+        height: mark.y - mark.r - box.y - 2,
+      };
+      return [{ key, ...boxAround(mark, 2 * mark.r), disc: mark }, ...(crown.height > 0 ? [{ key, ...crown }] : [])];
     }
-    case 'card':
-      return { x: mark.x + 2, y: mark.y + 2, width: mark.card.box.width - 4, height: mark.card.box.height - 4 };
-    case 'tally':
-      return boxAround(mark, mark.shape.width - 4, mark.shape.height - 6);
     case 'entry':
-      // A struck-out entry leans on the one that took its place.
-      if (mark.look === 'deleted') return boxAround(mark, mark.width - 8, 10);
-      return mark.look === 'stored' ? boxAround(mark, mark.width - 4, mark.height - 6) : null;
-    case 'server':
+      return mark.look === 'travelling' ? [] : [{ key, ...shrunk(box, 0.5, 1) }];
+    case 'pill':
+      return key.startsWith('leading row') ? [{ key, ...box }] : [];
+    case 'strip':
     case 'client':
-      return boxAround(mark, mark.r * 1.45);
+      return [{ key, ...shrunk(box, 1, 1.5) }];
     default:
-      return null;
+      return [];
   }
 }
 
+function touches({ disc, ...box }: Shape, other: Box): boolean {
+  if (disc === undefined) return boxesOverlap(box, other);
+  const x = Math.max(other.x, Math.min(disc.x, other.x + other.width));
+  const y = Math.max(other.y, Math.min(disc.y, other.y + other.height));
+  return distance(disc, { x, y }) < disc.r - 0.5;
+}
+
+const overlap = (one: Shape, other: Shape): boolean =>
+  one.disc && other.disc
+    ? distance(one.disc, other.disc) < one.disc.r + other.disc.r
+    : touches(one, other) && touches(other, one);
+
 /** One sentence for each fault. */
-export function findCoveredMarks(marks: readonly Mark[], { width, height }: Size): string[] {
-  const boxes = marks.flatMap((mark) => {
-    const box = mark.opacity > 0.3 ? boxOf(mark) : null;
-    return box === null ? [] : { key: mark.key.replace(/ of \{.*/, ''), ...box };
+export function findCoveredMarks({
+  marks,
+  layout: { size },
+  cuts,
+}: Pick<StagePicture, 'marks' | 'layout' | 'cuts'>): string[] {
+  const shapes = marks.flatMap(shapesOf);
+  const line = cuts.flatMap((cut) => range(0, 1.001, 0.004).map((t) => boxAround(pointOnCurve(cut, t), 3)));
+  // In rows, a strip counts across a cut.
+  const mayBeCut = ({ key }: Shape) =>
+    marks.some((mark) => mark.type === 'strip' && mark.key.startsWith(key) && mark.height > mark.width);
+  return shapes.flatMap((shape, i) => {
+    const { key, x, y, width, height } = shape;
+    return [
+      ...(x < -1 || y < -1 || x + width > size.width + 1 || y + height > size.height + 1 ? [`${key} is cut off`] : []),
+      ...(line.some((point) => touches(shape, point)) && !mayBeCut(shape) ? [`a cut crosses ${key}`] : []),
+      ...shapes
+        .slice(i + 1)
+        .flatMap((other) => (other.key !== key && overlap(shape, other) ? `${other.key} covers ${key}` : [])),
+    ];
   });
-  return boxes.flatMap((box, i) => [
-    ...(box.x < -1 || box.y < -1 || box.x + box.width > width + 1 || box.y + box.height > height + 1
-      ? [`${box.key} is cut off`]
-      : []),
-    ...boxes.slice(i + 1).flatMap((other) => (boxesOverlap(box, other) ? `${other.key} covers ${box.key}` : [])),
-  ]);
 }

@@ -1,8 +1,7 @@
 /** Plays a move of the stage frame by frame, and finds what a reader could not follow. */
-import { boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/primitives/geometry';
-import { boxAround } from '../picture/primitives/label-placer';
-import { cellTexts } from '../picture/stage/cell-texts';
-import type { EntryMark, EnvelopeMark, Mark } from '../picture/stage/marks';
+import { boxOfMark } from '../picture/marks/mark-box';
+import { type EntryMark, LAYER, type Mark } from '../picture/marks/mark-types';
+import { boxAround, boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/primitives/geometry';
 
 /** The marks at some real milliseconds into a move, from the back to the front. */
 export type Film = (elapsed: number) => readonly Mark[];
@@ -23,11 +22,12 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   let before = visibleByKey(film(0));
   const lasting = [...before.values()].filter((mark) => saysTheSame(mark, last.get(mark.key)));
   const atRest = new Set([...before.values(), ...last.values()].map(standingOf));
+  const seen = new Map(before);
   const [missed, changed] = [new Set<string>(), new Set<string>()];
   for (let elapsed = FRAME_MS; elapsed < duration + FRAME_MS; elapsed += FRAME_MS) {
     const marks = film(elapsed);
     const now = visibleByKey(marks);
-    for (const { key } of lasting) if (!now.has(key)) missed.add(key);
+    for (const mark of lasting) if (!now.has(mark.key) && !isUnderMessage(mark.key, marks, seen)) missed.add(mark.key);
     for (const mark of marks) if (mark.type === 'server' && !atRest.has(standingOf(mark))) changed.add(String(mark.id));
     for (const [key, mark] of now) {
       const earlier = before.get(key);
@@ -36,16 +36,27 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
     }
     for (const label of unreadableCommands(marks, size)) faults.add(`${label} travels, but cannot be read`);
     before = now;
+    for (const [key, mark] of now) seen.set(key, mark);
   }
   // A server that was down in between, or in another role or term, has rightly been without its timer, tally or labels.
   const isOfChanged = (key: string) =>
-    changed.has(/^(?:timer|tally|state|standing|value|commit|committed) (\d+)/.exec(key)?.[1] ?? '');
+    changed.has(
+      /^(?:timer|lease|tally|state|standing|value|waits|commitIndex|leading row|row name) (\d+)/.exec(key)?.[1] ?? '',
+    );
   const vanished = [...missed].filter((key) => !isOfChanged(key));
   return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
 }
 
+/** A word gives way to a message that passes over it. */
+function isUnderMessage(key: string, marks: readonly Mark[], places: ReadonlyMap<string, Mark>): boolean {
+  const word = marks.find((mark) => mark.key === key) ?? places.get(key);
+  const box = word?.type === 'text' ? boxOfMark(word) : null;
+  const covers = marks.flatMap((mark) => (mark.layer === LAYER.messages ? (boxOfMark(mark) ?? []) : []));
+  return box !== null && covers.some((cover) => boxesOverlap(box, cover));
+}
+
 const standingOf = (mark: Mark) =>
-  mark.type === 'server' ? `${mark.id} ${mark.status} ${mark.role} ${mark.term}` : '';
+  mark.type === 'server' ? `${mark.id} ${mark.status} ${mark.look} ${mark.term}` : '';
 
 const saysTheSame = (one: Mark, other: Mark | undefined): boolean =>
   other !== undefined && (one.type !== 'text' || one.text === Reflect.get(other, 'text'));
@@ -64,30 +75,20 @@ function jumps(film: Film, [from, start]: readonly [number, Mark], [to, end]: re
 
 /** Copies of an entry leave on top of each other, so one of them has to be legible. */
 function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
-  const entries = marks
-    .flatMap((mark): readonly (EntryMark | EnvelopeMark)[] => {
-      if (mark.type !== 'envelope') return mark.type === 'entry' ? [mark] : [];
-      const { x, y, opacity } = mark;
-      return [
-        mark,
-        ...mark.entries.map((entry) => ({ ...entry, x: x + entry.x, y, opacity: opacity * entry.opacity })),
-      ];
-    })
-    .filter(({ opacity }) => opacity > 0.5);
+  const entries = marks.filter((mark) => mark.type === 'entry').filter(({ opacity }) => opacity > 0.5);
   const isLegible = (mark: EntryMark, i: number) => {
-    const shown = cellTexts(mark).find(({ text, isTerm }) => !isTerm && text === mark.label);
-    if (shown === undefined || shown.font < 12) return false;
-    const width = estimateTextWidth(shown.text, shown.font) * 0.8;
-    const box = boxAround({ x: mark.x + shown.x, y: mark.y + shown.y - shown.font * 0.35 }, width, shown.font * 0.5);
+    const width = estimateTextWidth(mark.label, mark.font);
+    if (width > mark.width) return false;
+    const box = boxAround(mark, width * 0.8, mark.font * 0.5);
     const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height;
-    return (
-      isInside && !entries.slice(i + 1).some((over) => boxesOverlap(box, boxAround(over, over.width, over.height)))
-    );
+    const covers = (over: EntryMark) =>
+      over.label !== mark.label && boxesOverlap(box, boxAround(over, over.width, over.height));
+    return isInside && !entries.slice(i + 1).some(covers);
   };
   const travelling = entries.flatMap((mark) =>
-    mark.type === 'entry' && mark.look === 'travelling' && mark.label !== '' && mark.opacity > 0.9 ? mark.label : [],
+    mark.look === 'travelling' && mark.label !== '' && mark.opacity > 0.9 ? mark.label : [],
   );
   return [...new Set(travelling)].filter(
-    (label) => !entries.some((mark, i) => mark.type === 'entry' && mark.label === label && isLegible(mark, i)),
+    (label) => !entries.some((mark, i) => mark.label === label && isLegible(mark, i)),
   );
 }

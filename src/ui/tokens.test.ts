@@ -123,7 +123,12 @@ const TEXTS: readonly Pair[] = [
   ['on-follower', 'role-follower-body'],
   ...['vote', 'append', 'snapshot'].map((kind): Pair => [`on-${kind}`, `msg-${kind}`]),
   ['on-fault', 'fault'],
-  ...TERMS.map((term): Pair => [`term-${term}-ink`, `term-${term}-fill`]),
+  ['on-full', 'no-term-full'],
+  ...TERMS.flatMap((term): Pair[] => [
+    ...across([`term-${term}-ink`, 'ink'], [`term-${term}-fill`, 'surface']),
+    [`term-${term}-on-deep`, `term-${term}-deep`],
+    ['on-full', `term-${term}-full`],
+  ]),
 ];
 
 /** Graphics with their backgrounds. */
@@ -133,7 +138,7 @@ const MARKS: readonly Pair[] = [
     ['page', 'surface'],
   ),
   ...across([...ROLES.map((role) => `role-${role}`), ...SERIES], ['page', 'surface']),
-  ...TERMS.flatMap((term) => across([`term-${term}-line`], ['surface', `term-${term}-fill`])),
+  ...TERMS.flatMap((term) => across([`term-${term}-line`], ['surface', 'lane', `term-${term}-fill`])),
 ];
 
 function below(tokens: Tokens, pairs: readonly Pair[], least: number): string[] {
@@ -154,6 +159,11 @@ describe.each(THEMES)('in the %s theme', (theme) => {
   test('text has a contrast of at least 4.5, graphics of at least 3', () => {
     expect(below(tokens, TEXTS, 4.5)).toEqual([]);
     expect(below(tokens, MARKS, 3)).toEqual([]);
+  });
+
+  test.each(Object.keys(VISIONS))('a term differs from the next by ΔE00 of 8 at least (%s vision)', (vision) => {
+    const deep = (term: number) => tokens.get(`term-${term}-deep`) ?? fail(`term ${term}`);
+    expect(TERMS.filter((term) => distance(deep(term), deep((term % TERMS.length) + 1), vision) < 8)).toEqual([]);
   });
 
   test.each(Object.keys(VISIONS))('roles differ by ΔE00 of 11 at least (%s vision)', (vision) => {

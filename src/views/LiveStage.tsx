@@ -1,6 +1,5 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useTexts } from '../i18n';
-import { RaftGroupBadges } from '../picture/stage/RaftGroupBadges';
 import { Stage, type StageProps } from '../picture/stage/Stage';
 import type { Arrangement, StageMove, StageView } from '../picture/stage/stage-view';
 import type { Step } from '../steps/step';
@@ -10,7 +9,6 @@ import { pictureOfRun, stageMoveOf, viewOfStep } from '../steps/step-stage';
 import { useAppState, useAppStore, useLatestViolation } from '../store';
 import { subscribeToNothing } from '../ui/useStoreSelector';
 import { useReducedMotion } from './layout/document-hooks';
-import { useRaftGroups } from './raft/useRaftGroups';
 import { useShareView } from './screen-reader/shown-view';
 import { useStagePlayhead } from './useStagePlayhead';
 
@@ -26,14 +24,13 @@ export interface LiveStageProps<S extends Step = Step>
 const GLIDE_MS = 500;
 
 /** The stage with the run that a page's store plays. */
-export function LiveStage<S extends Step>({ player, view: changes, overlay, ...handlers }: LiveStageProps<S>) {
+export function LiveStage<S extends Step>({ player, view: changes, ...handlers }: LiveStageProps<S>) {
   const store = useAppStore();
   const texts = useTexts().stage;
   const selection = useAppState(({ view }) => view.selection);
   const paused = useAppState(({ playback }) => !playback.playing);
   const reducedMotion = useReducedMotion();
   const broken = useLatestViolation();
-  const groups = { states: useRaftGroups(), shown: useAppState(({ session }) => session.group) };
   const { trace, time, motion, detail } = useStagePlayhead(player);
   const readStep = () => player?.steps[toldStepIndex(player.position())];
   const told = useSyncExternalStore(player?.subscribe ?? subscribeToNothing, readStep, readStep);
@@ -45,7 +42,7 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
   const own: StageView = player && step ? viewOfStep(step, player.steps) : pictureOfRun(trace.run);
   // Once the reader has moved on from a step, its sentence no longer says what to look at.
   const isAway = motion === null && time !== step?.time;
-  const view = { ...own, ...(isAway && { subject: undefined, focus: null }), ...changesAt(step) };
+  const view = { ...own, ...(isAway && { subject: undefined, focus: null, notice: undefined }), ...changesAt(step) };
   useShareView(view);
   const glide = useGlide(view.arrangement, !player && !reducedMotion);
   let move: StageMove | null = null;
@@ -65,18 +62,6 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
       onSelect={store.select}
       groups={store.groupTraces()}
       {...{ trace, time, view, move, detail, texts, selection, reducedMotion, broken, ...handlers }}
-      overlay={(layout, columns) => (
-        <>
-          {groups.states.length > 0 &&
-            layout.arrangement === 'ring' &&
-            layout.seats.map(({ x, y }, i) => (
-              <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
-                <RaftGroupBadges id={i + 1} groups={groups} r={layout.r} />
-              </g>
-            ))}
-          {overlay?.(layout, columns)}
-        </>
-      )}
     />
   );
 }

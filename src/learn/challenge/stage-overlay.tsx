@@ -5,7 +5,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
 import type { ChallengeInstance, ChallengeQuestionPart, ChallengeServerAnnotation } from '../../lessons/challenges';
 import { estimateTextWidth } from '../../picture/primitives/geometry';
-import type { ServerPlaces } from '../../picture/stage/server-places';
+import type { StageLayout } from '../../picture/stage/stage-layout';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { longestLogUntil, pictureOfRun } from '../../steps/step-stage';
@@ -48,7 +48,7 @@ export function useChallengeStageProps(
     const place = part.choices.findIndex((choice) => choice.type === 'server' && choice.id === target.id);
     if (place >= 0) onPick(part, place);
   };
-  const overlay = (layout: ServerPlaces) => (
+  const overlay = (layout: StageLayout) => (
     <>
       {picked === null || picked === right ? null : (
         <ChosenServer layout={layout} id={picked} label={contents.yourPick} />
@@ -67,26 +67,26 @@ export function useChallengeStageProps(
 }
 
 interface ChosenServerProps {
-  readonly layout: ServerPlaces;
+  readonly layout: StageLayout;
   readonly id: number;
   readonly label: string;
   readonly isTrue?: boolean;
 }
 
 /** The radius of a choice ring, in server radii. */
-const CHOICE_RING_RATIO = 1.4;
+const CHOICE_RING_RATIO = 1.2;
 
 /** A ring around a server with what it means: dashed for the user's choice, solid for the correct answer. */
 export function ChosenServer({ layout, id, label, isTrue = false }: ChosenServerProps) {
-  const place = layout.places[id - 1];
+  const place = layout.seats[id - 1];
   if (place === undefined) return null;
   const r = layout.r * CHOICE_RING_RATIO;
   const width = estimateTextWidth(label, 12) + 14;
-  // On the lower left of the ring, which badge, term and tally leave free. In rows the values stand there, so below it.
-  const [right, top] =
-    'arrangement' in layout && layout.arrangement === 'rows' ? [6, r - 7] : [-r * 0.6, Math.min(r * 0.55, r - 18)];
-  const x = Math.max(2, place.x + right - width);
-  const y = Math.min(layout.size.height - 20, place.y + top);
+  // On the side of the disc that its caption leaves free.
+  const { label: caption } = place;
+  const isBelow = caption === null || caption.grows !== 'down' || caption.x !== place.x;
+  const x = Math.max(2, isBelow ? place.x - width / 2 : place.x - r - width + 4);
+  const y = Math.min(layout.size.height - 20, isBelow ? place.y + r - 4 : place.y - 9);
   return (
     <g className={isTrue ? 'pick is-true' : 'pick'}>
       <circle className="pick-ring" cx={place.x} cy={place.y} r={r} strokeDasharray={isTrue ? undefined : '7 5'} />

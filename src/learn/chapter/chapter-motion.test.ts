@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Mark } from '../../picture/stage/marks';
+import type { Mark } from '../../picture/marks/mark-types';
 import { planMove } from '../../steps/move';
 import type { Step } from '../../steps/step';
 import {
@@ -43,13 +43,10 @@ test('heartbeats are slow enough to be followed where a step is about them', asy
   expect(durationOf({ heartbeats: true })).toBeGreaterThan(durationOf({}) + 500);
 });
 
-function squeezed<M extends Mark>(mark: M): M {
-  if (mark.type === 'envelope') return { ...mark, entries: mark.entries.map(squeezed) };
-  return mark.type === 'entry' ? { ...mark, width: 14 } : mark;
-}
+const squeezed = (mark: Mark): Mark => (mark.type === 'entry' ? { ...mark, width: 14 } : mark);
 
 test.each<[string, (mark: Mark) => Mark[]]>([
-  ['tally 1 copies 2 is in both stills, but not between them', (mark) => (mark.type === 'tally' ? [] : [mark])],
+  ['tally 1 copies 2 is in both stills, but not between them', (mark) => (mark.type === 'strip' ? [] : [mark])],
   ['server 2 jumps', (mark) => [mark.key === 'server 2' ? { ...mark, x: mark.x + 40 } : mark]],
   ['x←1 travels, but cannot be read', (mark) => [squeezed(mark)]],
 ])('the check finds that %s', async (fault, spoil) => {

@@ -10,10 +10,12 @@ describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
     async (language) => {
       const [laptop, phone] = [await stillsOfChapter(id, language), await stillsOfChapter(id, language, PHONE_STAGE)];
       const verdictsOf = (stills: typeof laptop) =>
-        stills.filter(({ marks }) => marks.some(({ type }) => type === 'card')).map((still) => still.id);
+        stills
+          .filter(({ marks }) => marks.some(({ key, type }) => type === 'text' && /^(verdict|violation)/.test(key)))
+          .map((still) => still.id);
       const faultsOf = (stills: typeof laptop, size: typeof PHONE_STAGE) =>
         stills.flatMap((still) =>
-          [...findCoveredMarks(still.marks, still.size), ...findFalseCounts(still.marks)].map(
+          [...findCoveredMarks(still), ...findFalseCounts(still.marks)].map(
             (fault) => `${still.id} at ${size.width}: ${fault}`,
           ),
         );

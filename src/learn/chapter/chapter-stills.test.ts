@@ -1,54 +1,48 @@
+import { groups } from 'd3';
 import { expect, test } from 'vitest';
-import { LAPTOP_STAGE, PHONE_STAGE, stillsOfChapter } from '../../testing/chapter-films';
-import { findCoveredMarks } from '../../testing/find-covered-marks';
+import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/chapter-films';
 
-async function wordsAt(chapter: string, cue: string): Promise<string[]> {
-  const still = (await stillsOfChapter(chapter, 'en')).find(({ id }) => id === cue);
-  return (
-    still?.marks.flatMap((mark) => (mark.type === 'text' ? mark.text : mark.type === 'card' ? mark.card.title : [])) ??
-    []
-  );
-}
-
-test('the check finds a word that is covered, and one that is cut off', async () => {
-  const [{ marks }] = await stillsOfChapter('log-replication', 'en');
-  const server = marks.filter(({ key }) => key === 'server 1')[0];
-  const moved = (x: number) => marks.map((mark) => (mark.key === 'state 1' ? { ...mark, x, y: server.y } : mark));
-  expect(findCoveredMarks(moved(server.x), LAPTOP_STAGE)).toEqual(['state 1 covers server 1']);
-  expect(findCoveredMarks(moved(10), LAPTOP_STAGE)).toEqual(['state 1 is cut off']);
-});
+const marksAt = async (...step: Parameters<typeof stillOfChapter>) => (await stillOfChapter(...step)).marks;
+const wordsAt = async (chapter: string, step: string) => wordsOf(await marksAt(chapter, step));
 
 test('a step draws its claim in place of the latest verdict', async () => {
   expect(await wordsAt('election-restriction', 'wins')).toEqual(
-    expect.arrayContaining(['copies of entry 3', 'voted for S3', 'S2, S3: in both']),
+    expect.arrayContaining(['copies of', 'entry 3', 'voted for S3', 'S2, S3: in both']),
   );
-  expect(await wordsAt('earlier-terms', 'd')).toContain('S5 ends in term 3 > 2');
+  expect(await wordsAt('earlier-terms', 'd')).toContain('S5 against S2: last term 3 > 2');
   const few = (await wordsAt('partition', 'few')).join(' | ');
-  expect(few).toMatch(/2 of 5, no majority/);
-  expect(few).toMatch(/Majority side, 3 of 5/);
+  expect(few).toMatch(/2 of 5 \| no majority/);
   expect(few).not.toMatch(/stores/);
 });
 
-test('followers name their leader, and say what they do not know yet', async () => {
-  const words = await wordsAt('log-replication', 'learn');
-  expect(words.filter((text) => text === 'follows S1')).toHaveLength(4);
-  expect(words.filter((text) => text === 'doesn’t know it’s committed')).toHaveLength(3);
-  expect(await wordsAt('log-replication', 'same')).not.toContain('doesn’t know it’s committed');
+test('followers that do not know of a commit have a pale entry, and their commitIndex before it', async () => {
+  const paleAt = async (step: string) =>
+    (await marksAt('log-replication', step)).filter(
+      (mark) => mark.type === 'entry' && mark.solid === 1 && mark.filled === 0,
+    );
+  expect(await paleAt('learn')).toHaveLength(3);
+  expect((await wordsAt('log-replication', 'learn')).filter((text) => text === 'commitIndex 1')).toHaveLength(3);
+  expect(await paleAt('same')).toEqual([]);
 });
 
-async function envelopesAt(chapter: string, cue: string): Promise<string[]> {
-  const still = (await stillsOfChapter(chapter, 'en')).find(({ id }) => id === cue);
-  return (still?.marks ?? []).flatMap((mark) =>
-    mark.type === 'envelope' ? [...mark.lines, ...mark.entries.map(({ label }) => label)].join(', ') : [],
+/** The words of each message between servers, those without any first. */
+async function messagesAt(chapter: string, step: string, about = {}): Promise<string[]> {
+  const parts = (await marksAt(chapter, step, about)).filter(
+    ({ key, type }) => /^(message|carried|check) /.test(key) && type !== 'box',
   );
+  const messages = groups(parts, ({ key }) => key.split(' ')[1]);
+  return messages.map(([, marks]) => wordsOf(marks).join(', ')).sort();
 }
 
-/** Of a broadcast, one envelope has words, and lies on top. */
+/** Of a broadcast in a ring, one has words. */
 const toFour = (words: string) => ['', '', '', words];
 
-test('entries and heartbeats travel in the same envelope', async () => {
-  expect(await envelopesAt('log-replication', 'send')).toEqual(toFour('after entry 1, x←1'));
-  expect(await envelopesAt('log-replication', 'tell')).toEqual(toFour('heartbeat, commit 2'));
+test('in rows, an entry travels to each follower in its column, after the check', async () => {
+  expect(await messagesAt('log-replication', 'send')).toEqual(['term 1?, x←1', 'x←1', 'x←1', 'x←1']);
+  const marks = await marksAt('log-replication', 'send');
+  const columns = marks.flatMap(({ key, x }) => (key === 'index 2' || key.startsWith('carried') ? x : []));
+  expect(new Set(columns).size).toBe(1);
+  expect(await messagesAt('log-replication', 'tell')).toEqual(toFour('heartbeat, commit 2'));
 });
 
 test.each([
@@ -60,7 +54,7 @@ test.each([
   ['staying-calm', 'would', toFour('would you vote for S5?, pre-vote for term 2')],
   ['staying-calm', 'begin', ['TimeoutNow, start an election']],
 ])('the messages of %s/%s say what they ask or carry', async (chapter, cue, said) => {
-  expect(await envelopesAt(chapter, cue)).toEqual(said);
+  expect(await messagesAt(chapter, cue)).toEqual(said);
 });
 
 test.each([
@@ -73,17 +67,16 @@ test.each([
 });
 
 test('a client stands on the side of the server that it asks', async () => {
-  const { marks = [] } = (await stillsOfChapter('reads', 'en')).find(({ id }) => id === 'leased') ?? {};
-  const [wall] = marks.flatMap((mark) => (mark.type === 'walls' ? mark.walls.rails : []));
-  expect(marks.find(({ type }) => type === 'client')?.y).toBeLessThan(wall.from.y);
+  const { layout, cuts } = await stillOfChapter('partition', 'asks-too');
+  expect(layout.clients.map(({ y }) => y < cuts[0].a.y)).toEqual([true, false]);
 });
 
 test.each([
   ['paxos', 'rivals', []],
   ['viewstamped-replication', 'kept', ['tally 2 copies 1']],
 ])('at %s/%s, no tally of an earlier round is left', async (chapter, cue, tallies) => {
-  const { marks = [] } = (await stillsOfChapter(chapter, 'en')).find(({ id }) => id === cue) ?? {};
-  expect(marks.flatMap(({ type, key }) => (type === 'tally' ? key : []))).toEqual(tallies);
+  const marks = await marksAt(chapter, cue);
+  expect(marks.flatMap(({ type, key }) => (type === 'strip' ? key : []))).toEqual(tallies);
 });
 
 test.each([
@@ -94,10 +87,8 @@ test.each([
   ['viewstamped-replication', 'logs', 1],
   ['two-phase-commit', 'crash', 0],
 ])('at %s/%s, every copy of the write has solid %i', async (chapter, cue, solid) => {
-  const { marks = [] } = (await stillsOfChapter(chapter, 'en')).find(({ id }) => id === cue) ?? {};
-  const entries = marks.flatMap((mark) =>
-    mark.type === 'envelope' ? mark.entries : mark.type === 'entry' ? mark : [],
-  );
+  const marks = await marksAt(chapter, cue);
+  const entries = marks.filter((mark) => mark.type === 'entry');
   expect(new Set(entries.filter(({ label }) => label === 'x=5').map((entry) => entry.solid))).toEqual(new Set([solid]));
 });
 
@@ -115,19 +106,12 @@ test.each([
 });
 
 test('entries that depose a leader do not bounce off it', async () => {
-  expect(await envelopesAt('partition', 'refuse')).toContain('no: term 2');
-  expect(await envelopesAt('partition', 'gone')).not.toContain('no-op, x←9');
+  expect(await messagesAt('partition', 'refuse')).toContain('no: term 2');
+  expect(await messagesAt('partition', 'gone')).not.toContain('no-op, x←9');
 });
 
-test('a request that its leader is still working on takes no second slot', async () => {
-  const still = (await stillsOfChapter('partition', 'en', LAPTOP_STAGE, { messages: true })).find(
-    ({ id }) => id === 'many',
-  );
-  const [again, leader] = [/^request on its way/, /^server 1$/].map((key) =>
-    still?.marks.find((mark) => key.test(mark.key)),
-  );
-  expect(again).toMatchObject({ label: 'x←7 again' });
-  expect(again?.x).toBeLessThan(leader?.x ?? 0);
+test('a request that is sent again says so', async () => {
+  expect(await messagesAt('partition', 'many', { messages: true })).toContain('x←7 again');
 });
 
 test('what a crashed leader had committed stays solid', async () => {
@@ -139,36 +123,23 @@ test('what a crashed leader had committed stays solid', async () => {
 });
 
 test('a step rests without the messages that it is not about', async () => {
-  const travelling = async (chapter: string, cue: string, about = {}) =>
-    (await stillsOfChapter(chapter, 'en', LAPTOP_STAGE, about))
-      .find(({ id }) => id === cue)
-      ?.marks.filter(({ type }) => type === 'pip' || type === 'envelope' || type === 'glyph').length;
-  expect(await travelling('log-replication', 'commit')).toBe(0);
-  expect(await travelling('log-replication', 'commit', { messages: true })).toBe(2);
-  expect(await travelling('earlier-terms', 'd-gone')).toBe(0);
+  const isBetweenServers = (words: string) => words !== '✓ done';
+  expect((await messagesAt('log-replication', 'commit')).filter(isBetweenServers)).toHaveLength(0);
+  expect((await messagesAt('log-replication', 'commit', { messages: true })).filter(isBetweenServers)).toHaveLength(2);
+  expect(await messagesAt('earlier-terms', 'd-gone')).toEqual([]);
 });
 
 test('several groups stand side by side, each with its leader and its own keys', async () => {
   const still = (await stillsOfChapter('many-groups', 'en')).find(({ id }) => id === 'spread');
-  const leaders = still?.marks.flatMap((mark) => (mark.type === 'server' && mark.role === 'leader' ? mark.name : []));
+  const leaders = still?.marks.flatMap((mark) => (mark.type === 'server' && mark.look === 'leader' ? mark.name : []));
   expect(leaders).toEqual(['S1', 'S2', 'S4']);
   expect(await wordsAt('many-groups', 'spread')).toEqual(expect.arrayContaining(['a/x = 1', 'b/x = 7']));
 });
 
-test('a wall parts neither servers that hear each other, nor a client from a server', async () => {
-  const { marks = [] } = (await stillsOfChapter('cluster-size', 'en')).find(({ id }) => id === 'forgotten') ?? {};
-  const ends = marks.flatMap((mark) =>
-    mark.type === 'walls' ? mark.walls.rails.flatMap(({ from, to }) => [from, to]) : [],
-  );
-  const [[left, right], [top, bottom]] = [ends.map(({ x }) => x), ends.map(({ y }) => y)].map((all) => [
-    Math.min(...all),
-    Math.max(...all),
-  ]);
-  const walledIn = marks.filter(
-    ({ type, x, y }) => /server|client/.test(type) && left < x && x < right && top < y && y < bottom,
-  );
-  expect(walledIn.map(({ key }) => key)).toEqual(['server 2']);
-  expect(right).toBeLessThan(LAPTOP_STAGE.width);
+test('a side that lies between the servers of another is seated apart, behind one cut', async () => {
+  const { layout, cuts } = await stillOfChapter('cluster-size', 'forgotten');
+  expect(layout.seating).toEqual([1, 3, 2]);
+  expect(cuts).toHaveLength(1);
 });
 
 test('what a leader committed as it removed itself stays solid', async () => {

@@ -34,8 +34,10 @@ test.each(['en', 'zh-CN'])('in %s the first tour plays by itself in less than te
 
 test('the candidate that refuses its vote says so, and why', async () => {
   const still = (await stillsOfChapter('tour', 'en')).find(({ id }) => id === 'refused');
-  const cards = still?.marks.flatMap((mark) => (mark.type === 'card' ? `${mark.card.title}: ${mark.card.reason}` : []));
-  expect(cards).toEqual(['S2 denies S3 its vote: S3’s log ends at entry 1, mine at 2']);
+  const verdict = still?.marks.flatMap((mark) =>
+    mark.type === 'text' && mark.key.startsWith('verdict') ? mark.text : [],
+  );
+  expect(verdict).toEqual(['✕ S2 denies S3 its vote', 'S3’s log ends at entry 1, mine at 2']);
 });
 
 test('the reader’s word takes the place of the tea, and trades places with a word of the story', () => {

@@ -4,8 +4,8 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import { highestTermOf, type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';
 import { clamp } from '../../engine/utils';
 import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
-import type { LogColumns } from '../../picture/stage/log-columns';
 import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { LogColumns } from '../../picture/table/log-columns';
 import { Menu, type MenuItem } from '../../ui';
 import { withEntryAdded, withEntryTerm, withLeader, withLogCut, withRow } from './table-edits';
 
@@ -77,8 +77,8 @@ export function useTableEditor(
     event.preventDefault();
   };
 
-  const overlay = ({ arrangement, seats, r, cell }: StageLayout, columns: LogColumns) => {
-    if (arrangement !== 'rows' || seats.length !== rows.length) return null;
+  const overlay = ({ arrangement, seating, seats, r, logs }: StageLayout, columns: LogColumns) => {
+    if (arrangement !== 'rows' || logs === null || seating.length !== rows.length) return null;
     const shownIn = (row: number) => [
       ...(servers ? [-1] : []),
       ...columns.shown
@@ -94,8 +94,8 @@ export function useTableEditor(
           ? { x: x - r, y: y - r, width: 2 * r, height: 2 * r, rx: r }
           : {
               x: log.x + columns.left(firstIndex + column),
-              y: log.y,
-              ...cell,
+              y: log.y - logs.cellHeight / 2,
+              height: logs.cellHeight,
               width: columns.width(firstIndex + column),
               rx: 5,
             };

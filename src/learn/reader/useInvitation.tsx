@@ -2,8 +2,8 @@ import { useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { frameAt } from '../../engine/trace/frame-at';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import { formatSvgPoint } from '../../picture/primitives/svg-paths';
-import { partitionGroups, partitionWallsOf } from '../../picture/stage/partition-walls';
+import { curvePath } from '../../picture/primitives/svg-paths';
+import { partitionGroups } from '../../picture/stage/sides';
 import type { Step } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { traceOfStep } from '../../steps/step-stage';
@@ -41,9 +41,9 @@ export function useInvitation({ steps, position }: StepPlayer, onDone: () => voi
     hint: miscut === step ? texts.cutAgain(sides.map((side) => common.servers(side))) : texts.drawCut,
     onCut: (groups) => (textOf(groups) === textOf(sides) ? onDone() : setMiscut(step)),
     overlay: (layout) =>
-      partitionWallsOf(network, layout).rails.map(({ from, to }) => {
-        const path = `M${formatSvgPoint(from)}L${formatSvgPoint(to)}`;
-        return <path key={path} className="tour__guide" d={path} />;
-      }),
+      layout
+        .cutsBetween(sides)
+        .map(curvePath)
+        .map((path) => <path key={path} className="tour__guide" d={path} />),
   };
 }

@@ -1,5 +1,5 @@
 /** The evidence for a decision, drawn over the cells of any log view: comparisons, rejections and deletions. */
-import '../stage/decision.css';
+import './log-evidence.css';
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -7,12 +7,13 @@ import { useTexts } from '../../i18n';
 import { TermChip } from '../primitives/badges';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { type Box, estimateTextWidth } from '../primitives/geometry';
-import { centerOf } from '../primitives/label-placer';
 import { crossPath, formatSvgNumber, formatSvgPoint } from '../primitives/svg-paths';
 import { decisionEvidenceCells, rejectedAppendCells, type ViolationLocation } from '../stage/decision-to-show';
 import { logCommandLabel } from './entry-labels';
 import { deletedEntryCells, type LogGrid } from './log-grid';
 import { entryAtIndex, entryStorageStatus } from './log-lookup';
+
+const centerOf = ({ x, y, width, height }: Box) => ({ x: x + width / 2, y: y + height / 2 });
 
 interface DecisionEvidenceOverlayProps {
   readonly frame: Frame;

@@ -29,6 +29,15 @@ export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
+export const mix = (from: number, to: number, t: number): number => from + (to - from) * t;
+
+export const boxAround = ({ x, y }: Point, width: number, height = width): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+});
+
 export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }
@@ -37,6 +46,10 @@ export function distance(a: Point, b: Point): number {
 export function interpolatePoint(a: Point, b: Point, t = 0.5): Point {
   return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
 }
+
+/** The point at a distance from `from`, on the way to `to`. */
+export const towards = (from: Point, to: Point, length: number): Point =>
+  interpolatePoint(from, to, length / Math.max(1e-9, distance(from, to)));
 
 /** The point at a distance and angle from `center`, clockwise from 3 o'clock. */
 export function polarPoint(center: Point, radius: number, angle: number): Point {
@@ -95,6 +108,10 @@ export function boxesOverlap(one: Box, other: Box, gap = 0): boolean {
     other.y < one.y + one.height + gap
   );
 }
+
+/** How far two boxes reach into each other; negative if they are apart. */
+export const overlapDepth = (a: Box, b: Box): number =>
+  Math.min(a.x + a.width - b.x, b.x + b.width - a.x, a.y + a.height - b.y, b.y + b.height - a.y);
 
 export function isBoxInside(box: Box, { width, height }: Size): boolean {
   return box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;

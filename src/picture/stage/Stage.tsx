@@ -1,20 +1,20 @@
 import '../primitives/symbols.css';
+import '../marks/marks.css';
 import './stage.css';
 import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { useSize } from '../../ui/useSize';
 import { preventTouchScroll } from '../gestures/prevent-touch-scroll';
+import { MarkView } from '../marks/MarkView';
+import type { Mark } from '../marks/mark-types';
 import { distance, type Size } from '../primitives/geometry';
+import { polylinePath } from '../primitives/polyline';
 import { useTextScale } from '../primitives/useTextScale';
-import { viewBoxOf } from './camera';
+import type { LogColumns } from '../table/log-columns';
 import type { StageSelectionTarget } from './decision-to-show';
-import type { LogColumns } from './log-columns';
-import { MarkView } from './MarkView';
-import type { Mark, MessageHandle } from './marks';
-import { PartitionDragPreview } from './NetworkWalls';
+import type { StageOptions } from './stage-instant';
 import type { StageLayout } from './stage-layout';
 import { stagePicture } from './stage-picture';
-import type { StageOptions } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
 import { usePartitionGesture } from './usePartitionGesture';
 import { useStageEvents } from './useStageEvents';
@@ -35,7 +35,7 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
 }
 
 /** A stage of this size is drawn as it is; a larger one is magnified. */
-const NATURAL_SIZE: Size = { width: 860, height: 540 };
+const NATURAL_SIZE: Size = { width: 960, height: 560 };
 /** The projector's large texts are not bought with a stage smaller than this. */
 const LEAST_SIZE: Size = { width: 540, height: 340 };
 
@@ -69,16 +69,16 @@ interface StageDrawingProps extends StageProps {
 export function StageDrawing(props: StageDrawingProps) {
   const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onCut } = props;
   const room = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
-  const { marks, layout, camera, columns, sides } = stagePicture(props, move, { ...props, size: room });
+  const { marks, layout, columns, sides } = stagePicture(props, move, { ...props, size: room });
   const svg = useRef<SVGSVGElement>(null);
   const events = useStageEvents({ selection, onSelect, onMenu });
-  const cutting = usePartitionGesture({ svg, layout, sides, camera, active: onCut !== undefined, onCut });
+  const cutting = usePartitionGesture({ svg, layout, sides, active: onCut !== undefined, onCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id
-      : selection !== null && (mark as MessageHandle).message === selection.key;
+      : selection !== null && mark.message?.key === selection.key;
   const isOnServer = (mark: Mark) =>
-    'message' in mark && layout.seats.some((seat) => distance(seat, mark) < Math.max(layout.r, 25));
+    mark.message !== undefined && layout.seats.some((seat) => distance(seat, mark) < Math.max(layout.r, 25));
   const reachOf = ({ type, opacity }: Mark) =>
     onSelect === undefined || opacity === 0 ? 'none' : type === 'server' || move === null ? 'keyboard' : 'pointer';
   return (
@@ -88,7 +88,7 @@ export function StageDrawing(props: StageDrawingProps) {
       className={`stage-svg is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
       {...size}
       {...UNTRANSLATED}
-      viewBox={viewBoxOf(camera)}
+      viewBox={`0 0 ${room.width} ${room.height}`}
       role="group"
       aria-label={texts.name}
       {...events}
@@ -110,7 +110,9 @@ export function StageDrawing(props: StageDrawingProps) {
         />
       ))}
       {props.overlay?.(layout, columns)}
-      {cutting.line !== null && <PartitionDragPreview from={cutting.line.from} to={cutting.line.to} />}
+      {cutting.line !== null && (
+        <path className="cut-preview" d={polylinePath(cutting.line.map(({ x, y }) => [x, y]))} />
+      )}
     </svg>
   );
 }

@@ -1,44 +1,19 @@
-/** Decides, before anything is drawn, what a sentence is about and what recedes or is left out beside it. */
+/** Decides, before anything is drawn, which messages a sentence is about, and which recede or are left out beside it. */
 import { greatest } from 'd3';
-import type { LogIndex, ServerId } from '../../engine/cluster-model';
+import type { ServerId } from '../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame-types';
-import type { ProtocolKit } from '../../engine/trace/protocol-kit';
-import type { StepSubject } from '../../engine/trace/step-subject';
 import { entryAtIndex } from '../logs/log-lookup';
-import type { SceneProgress } from './effects';
-import type { Journey, RecentHistory } from './recent-history';
-import type { StagePart, StageView } from './stage-view';
+import type { Journey } from './recent-history';
+import type { StageInstant } from './stage-instant';
 
-/** The opacity of what the sentence is not about. It can still be read. */
-export const RECEDED = 0.7;
-/** Of messages that change nothing. */
-export const ROUTINE = 0.4;
-/** Paler cells would be taken for those that their server does not know to be committed. */
-const RECEDED_CELL = 0.82;
+/** The opacity of messages that change nothing, or that the sentence is not about. */
+export const ROUTINE = 0.45;
 
-/** One server's requests to eight others. */
-const MAX_WORDED = 8;
-
-/** The cluster and the step, without any layout. */
-interface Situation {
-  readonly kit: ProtocolKit;
-  readonly frame: Frame;
-  readonly history: RecentHistory;
-  readonly view: StageView;
-  readonly subject: StepSubject;
-  readonly progress: SceneProgress;
-  shows(part: StagePart): boolean;
-  selects(message: number): boolean;
-}
+/** Among more messages, words would cover each other. */
+const MAX_WORDED = 6;
 
 /** Each number is an opacity; 0 leaves a mark out. */
 export interface Emphasis {
-  server(id: ServerId): number;
-  cell(id: ServerId, index: LogIndex): number;
-  namesCell(id: ServerId, index: LogIndex): boolean;
-  readonly client: number;
-  readonly timers: number;
   message(journey: Journey): number;
   /** What is left of a message when its step comes to rest. */
   atRest(journey: Journey): number;
@@ -50,18 +25,12 @@ export interface Emphasis {
   readonly counts: number;
 }
 
-export function emphasisOf(scene: Situation): Emphasis {
+export function emphasisOf(scene: StageInstant): Emphasis {
   const { view, subject, frame, progress } = scene;
   const { servers: named = [], cells = [], claim, since } = subject;
   const namesAll = claim !== undefined || named.length + cells.length === 0;
   const hasCells = (id: ServerId) => cells.some(({ servers }) => servers.includes(id));
   const isNamed = (id: ServerId) => namesAll || named.includes(id) || hasCells(id);
-  const namesCell = (id: ServerId, index: LogIndex) =>
-    cells.some(({ servers, from, to }) => servers.includes(id) && from <= index && index <= to);
-  // In a story of one server, and until readers know roles, a server that is no member is not there.
-  const isAlone = view.subject !== undefined && frame.servers[0].configuration.voters.length === 1;
-  const isAbsent = (id: ServerId) => frame.servers[id - 1].membership === 'spare' && (isAlone || !scene.shows('roles'));
-  const isLeaderless = frame.servers.every(({ role, status }) => role !== 'leader' || status === 'crashed');
   const isAboutWrite = cells.length > 0 || subject.client === true || claim !== undefined;
 
   const message = (journey: Journey) => {
@@ -95,10 +64,6 @@ export function emphasisOf(scene: Situation): Emphasis {
     if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
     return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
   };
-  // Raft's answers are pips.
-  const worded = frame.messages.filter(
-    ({ positive, heartbeat }) => !heartbeat && (positive === null || !scene.kit.hasRoles),
-  );
   // Counted when a message left, so that it keeps its look all the way.
   const underWayAt = (at: Microseconds) =>
     scene.history.journeys.filter(
@@ -130,6 +95,7 @@ export function emphasisOf(scene: Situation): Emphasis {
         flight.packet.type === packet.type &&
         entriesOf(scene, flight) === entriesOf(scene, journey.flight),
     );
+    if (follows(scene, journey)) return 0;
     if (alike.length === 1) return Number(!echoes(scene, journey, isTold));
     const ranked = alike.map((one) => ({ one, rank: rankOf(one) }));
     const best = greatest(ranked, (a, b) => a.rank.map((value, i) => value - b.rank[i]).find(Boolean) ?? 0);
@@ -138,27 +104,19 @@ export function emphasisOf(scene: Situation): Emphasis {
   const rest = progress.since === progress.until ? 1 : progress.settle;
 
   return {
-    server: (id) => (isAbsent(id) ? 0 : isNamed(id) && view.focus?.servers.includes(id) !== false ? 1 : RECEDED),
-    cell: (id, index) =>
-      namesCell(id, index) || subject.allLogs || claim !== undefined || (isNamed(id) && !hasCells(id))
-        ? 1
-        : RECEDED_CELL,
-    namesCell,
-    client: subject.client || claim !== undefined || named.length === 0 ? 1 : RECEDED,
-    timers: subject.timers || !scene.shows('logs') || (isLeaderless && view.subject === undefined) ? 1 : 0.45,
     message,
     speaksFor,
     atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
     hasWords: ({ flight }) =>
       view.subject === undefined
-        ? worded.length <= MAX_WORDED
+        ? underWayAt(flight.sentAt) <= MAX_WORDED
         : scene.kit.hasRoles || flight.sentAt >= (since ?? 0) || underWayAt(flight.sentAt) <= MAX_WORDED,
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
 }
 
 /** Whether the same words were on their way to its receiver when it left, and are in sight if it comes to rest. */
-function echoes(scene: Situation, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
+function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
   const wordsOf = ({ packet }: Journey['flight']) =>
     JSON.stringify(
       isServerToServerPacket<AnyProtocolTypes>(packet)
@@ -176,11 +134,21 @@ function echoes(scene: Situation, { flight, origin }: Journey, isTold: (journey:
   });
 }
 
-const isFutile = ({ frame }: Situation, { flight }: Journey): boolean =>
+/** In free play, whether it left right behind a message of the same kind and sender, as quick writes do. */
+function follows({ view, history }: StageInstant, { flight: { packet, sentAt, arrivesAt } }: Journey): boolean {
+  const isAhead = ({ flight: other }: Journey) =>
+    other.packet.from === packet.from &&
+    other.packet.type === packet.type &&
+    other.sentAt < sentAt &&
+    sentAt - other.sentAt < (arrivesAt - sentAt) / 3;
+  return view.subject === undefined && history.journeys.some(isAhead);
+}
+
+export const isFutile = ({ frame }: StageInstant, { flight }: Journey): boolean =>
   flight.dropReason === 'cut' || frame.servers[flight.packet.to - 1]?.status === 'crashed';
 
 /** A heartbeat, a request that is on its way already, or an answer to one of those that says nothing new. */
-export function isRoutine(scene: Situation, journey: Journey): boolean {
+export function isRoutine(scene: StageInstant, journey: Journey): boolean {
   const { kit, frame } = scene;
   const { flight, origin } = journey;
   const { packet } = flight;
@@ -198,25 +166,25 @@ export function isRoutine(scene: Situation, journey: Journey): boolean {
   return request.index <= receiver.base || entryAtIndex(receiver.log, request.index)?.term === request.term;
 }
 
-const requestOf = ({ kit }: Situation, { packet }: Journey['flight']) =>
+const requestOf = ({ kit }: StageInstant, { packet }: Journey['flight']) =>
   isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
 
 /** Which entries a message carries, as a text; null for none. */
-function entriesOf(scene: Situation, flight: Journey['flight']): string | null {
+function entriesOf(scene: StageInstant, flight: Journey['flight']): string | null {
   const request = requestOf(scene, flight);
   const last = request?.type === 'append' ? request.entries.at(-1) : undefined;
   return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
 }
 
 /** What a request asks for, as a text; null for heartbeats and answers. */
-function contentOf(scene: Situation, flight: Journey['flight']): string | null {
+function contentOf(scene: StageInstant, flight: Journey['flight']): string | null {
   const { packet } = flight;
   if (requestOf(scene, flight)?.type !== 'vote') return entriesOf(scene, flight);
   return `vote ${Reflect.get(packet, 'term')} ${packet.type} ${packet.to}`;
 }
 
 /** Whether the same request was sent again, and will arrive first. */
-function isOvertaken(scene: Situation, { flight }: Journey): boolean {
+function isOvertaken(scene: StageInstant, { flight }: Journey): boolean {
   const content = contentOf(scene, flight);
   const overtakes = ({ flight: other }: Journey) =>
     other.key > flight.key &&
@@ -228,7 +196,7 @@ function isOvertaken(scene: Situation, { flight }: Journey): boolean {
 }
 
 /** Whether the same request is on its way already, or was sent in vain just as this one. Those would pile up. */
-export function repeatsEarlier(scene: Situation, journey: Journey): boolean {
+export function repeatsEarlier(scene: StageInstant, journey: Journey): boolean {
   const { flight } = journey;
   const { packet, arrivesAt, dropReason } = flight;
   const content = contentOf(scene, flight);

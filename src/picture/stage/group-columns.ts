@@ -1,9 +1,11 @@
 /** Several Raft groups at once: a column for each group, and in it the same servers in the same rows. */
 import { scaleBand } from 'd3';
-import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
-import { LAYER, type Mark, type StagePicture } from './marks';
-import { raftGroupLetter } from './RaftGroupBadges';
-import type { StageOptions } from './stage-scene';
+import type { ServerId } from '../../engine/cluster-model';
+import { textMark } from '../marks/label';
+import { LAYER, type Mark } from '../marks/mark-types';
+import { recentHistory } from './recent-history';
+import type { StageOptions } from './stage-instant';
+import type { StagePicture, StageScene } from './stage-scene';
 import type { StageMoment, StageMove, StageView } from './stage-view';
 
 type Draw = (moment: StageMoment, move: StageMove | null, options: StageOptions) => StagePicture;
@@ -12,6 +14,18 @@ const HEAD = 42;
 const MIN_WIDTH = 110;
 /** A narrower column has room only for the commands. */
 const MIN_WIDTH_FOR_VALUES = 200;
+
+/** α, β, γ …, because Latin letters may be the names of servers. */
+export const raftGroupLetter = (group: number): string => 'αβγδεζηθι'.charAt(group - 1);
+
+/** Where only one group is drawn, each server says which groups it leads. Empty if it leads none. */
+export function groupsLedBy({ groups, time, texts }: StageScene, id: ServerId): string {
+  const led = (groups.length > 1 ? groups : []).flatMap((trace, i) => {
+    const server = recentHistory(trace, time).frame.servers[id - 1];
+    return server?.role === 'leader' && server.status !== 'crashed' ? raftGroupLetter(i + 1) : [];
+  });
+  return led.length === 0 ? '' : texts.inGroup(led.join(' '), texts.role.leader);
+}
 
 /** Each group has keys of its own, as if they began with its letter. */
 export const keyPrefixOf = (group: number): string => `${'abcdefghi'.charAt(group - 1)}/`;
@@ -36,6 +50,7 @@ export function groupColumns(
       ...view,
       entries: view.entries && Math.max(3, view.entries),
       keyPrefix: keyPrefixOf(i + 1),
+      notice: undefined,
       subject: subject && (isOwn ? { ...subject, servers: [] } : { since: Infinity }),
       without: [
         ...without,
@@ -54,27 +69,15 @@ export function groupColumns(
       size: room,
     });
     const left = band(i) ?? 0;
-    const head = { type: 'text', layer: LAYER.notes, x: left + room.width / 2, anchor: 'middle', opacity: 1 } as const;
+    const x = left + room.width / 2;
     const marks: Mark[] = [
-      {
-        ...head,
-        key: `group ${i}`,
-        y: 17,
-        font: 16,
-        look: isOwn ? 'strong' : 'plain',
-        text: texts.group(raftGroupLetter(i + 1)),
-      },
-      { ...head, key: `keys ${i}`, y: 34, font: 13, look: 'quiet', text: texts.groupKeys(keyPrefixOf(i + 1)) },
-      {
-        type: 'path',
-        key: `edge ${i}`,
-        layer: LAYER.lines,
-        x: left - 4,
-        y: 0,
-        d: `M0 4V${size.height - 4}`,
-        look: 'slots',
-        opacity: i && 1,
-      },
+      textMark(
+        { key: `group ${i}`, text: texts.group(raftGroupLetter(i + 1)), look: isOwn ? 'strong' : 'plain' },
+        x,
+        12,
+        16,
+      ),
+      textMark({ key: `keys ${i}`, text: texts.groupKeys(keyPrefixOf(i + 1)), look: 'quiet' }, x, 30, 13),
       ...picture.marks.map(
         (mark): Mark => ({ ...mark, key: `${i} ${mark.key}`, x: mark.x + left, y: mark.y + HEAD, isAside: !isOwn }),
       ),
@@ -86,15 +89,21 @@ export function groupColumns(
   // A row is one machine, which crashes for all groups.
   const machines = seats.map(
     ({ y }, i): Mark => ({
-      ...{ type: 'box', key: `machine ${i}`, layer: LAYER.bands, look: 'machine', r: 10, opacity: 1 },
-      ...{ x: size.width / 2, y, width: size.width - 2 },
-      height: Math.min(layout.rowPitch - 6, Math.max(2 * layout.r * TIMER_RING_RADIUS_RATIO, layout.cell.height) + 14),
+      type: 'box',
+      key: `machine ${i}`,
+      layer: LAYER.ground,
+      look: 'ground',
+      x: size.width / 2,
+      y,
+      r: 10,
+      width: size.width - 2,
+      height: 2 * layout.r + 8,
+      opacity: 1,
     }),
   );
   return {
     ...picture,
-    marks: [...machines, ...columns.flatMap(({ marks }) => marks)].sort((a, b) => a.layer - b.layer),
-    layout: { ...layout, size, seats, places: seats },
-    camera: { x: 0, y: 0, ...size },
+    marks: [...machines.flat(), ...columns.flatMap(({ marks }) => marks)].sort((a, b) => a.layer - b.layer),
+    layout: { ...layout, size, seats },
   };
 }

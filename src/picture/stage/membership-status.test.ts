@@ -4,8 +4,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { faultFreeProtocolRun } from '../../lab/random-protocol-runs';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
-import { configurationsByPartitionSide, currentLeader, membershipStatusOf, voteTallyRowsOf } from './membership-status';
-import { holdsMajority, partitionGroups } from './partition-walls';
+import { currentLeader, membershipStatusOf, voteTallyRowsOf } from './membership-status';
 
 /** The frame of a scenario at a time in milliseconds. */
 const scene = (id: string, ms: number): Frame => frameAt(createTrace(runOfScenario(id)), ms * 1000);
@@ -42,20 +41,4 @@ test('whom the leader counts is part of the picture, though it has yet to hear o
   });
   expect(standings.flat()).toContain('learner');
   expect(standings.flat()).not.toContain('spare');
-});
-
-test('each side of a partition uses the configuration that it knows', () => {
-  const decide = (frame: Frame) => {
-    const groups = partitionGroups(frame.network);
-    const electorates = configurationsByPartitionSide(frame);
-    return groups.map((group, i) => [electorates[i].voters.length, holdsMajority(electorates[i], group)]);
-  };
-  expect(decide(scene('config-jump', 250))).toEqual([
-    [3, true],
-    [5, true],
-  ]);
-  expect(decide(scene('two-leaders', 700))).toEqual([
-    [5, false],
-    [5, true],
-  ]);
 });

@@ -2,7 +2,6 @@
 import type { ServerId } from '../../engine/cluster-model';
 import { type VoteTallyRow, voteTalliesPerVoterSet } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { partitionGroups } from './partition-walls';
 
 export type ShownConfiguration = ServerView['configuration'];
 
@@ -47,18 +46,6 @@ export function jointConfigurationHalfOf({ voters, next }: ShownConfiguration, i
   const isNew = next.includes(id);
   if (voters.includes(id)) return isNew ? 'both' : 'old';
   return isNew ? 'new' : null;
-}
-
-/** The configuration that each side of a partition uses, in the order of `groupsOf`. */
-export function configurationsByPartitionSide({ servers, network }: Frame): readonly ShownConfiguration[] {
-  return partitionGroups(network).map((group) => electorateOf(group.map((id) => servers[id - 1])));
-}
-
-/** The configuration that a group of servers uses: that of their leader, or else the newest one they know. */
-function electorateOf(servers: readonly ServerView[]): ShownConfiguration {
-  const leader = currentLeader(servers);
-  if (leader !== null) return leader.configuration;
-  return servers.reduce((best, one) => (one.configurationIndex > best.configurationIndex ? one : best)).configuration;
 }
 
 /** How long a new leader still shows the votes that elected it, in virtual time. */

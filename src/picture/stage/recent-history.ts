@@ -22,8 +22,6 @@ export interface Journey {
   readonly origin: DecisionView | null;
   /** It asks whether its sender still leads, for a read, or it answers that. */
   readonly confirmsRead: boolean;
-  /** The network as it was when it left, if it has changed since. */
-  readonly network?: Frame['network'];
   /** It stands at the end of a held link, or at a server that is busy. */
   readonly waits?: 'link' | 'server';
   readonly end?: { readonly at: Microseconds; readonly isLost: boolean; readonly decision: DecisionView | null };
@@ -46,6 +44,8 @@ export interface RecentHistory {
   readonly journeys: readonly Journey[];
   /** What earlier leaders had committed. A crash makes a server forget that, but it stays true. */
   readonly committed: readonly Log[];
+  /** The last cut or repair, if it is recent. */
+  readonly networkChange?: { readonly at: Microseconds; before(): Frame['network'] };
   /** The term of a Raft server at a recent instant. */
   termAt(id: ServerId, at: Microseconds): number;
 }
@@ -61,9 +61,9 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
   const { time, servers, eventHighlights } = frame;
   const committed = committedEntries(trace, { time, servers: [] });
   const recent = transitionsBetween(trace, time - WINDOW, time);
-  const networks = trace.marks
-    .filter(({ type, at }) => (type === 'cut' || type === 'heal') && at <= time && at > Math.max(0, time - WINDOW))
-    .map(({ at }) => ({ until: at, network: stillAt(trace, at - 1).network }));
+  const changed = trace.marks.findLast(
+    ({ type, at }) => (type === 'cut' || type === 'heal') && at <= time && at > Math.max(0, time - WINDOW),
+  );
   const decisions: DecisionView[] = [];
   const last = new Map<number, DecisionView | null>();
   const origins = new Map<number, DecisionView | null>();
@@ -72,7 +72,6 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
     flight,
     origin: origins.get(flight.key) ?? null,
     confirmsRead: confirming.flights.has(flight.key),
-    network: networks.find(({ until }) => flight.sentAt < until)?.network,
   });
   const journeys: Journey[] = [];
   for (const transition of recent) {
@@ -112,6 +111,7 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
     events,
     decisions,
     committed,
+    networkChange: changed && { at: changed.at, before: () => stillAt(trace, changed.at - 1).network },
     termAt: (id, instant) =>
       recent.find(({ server, at }) => server === id && at > instant)?.before?.currentTerm ?? servers[id - 1].term,
     journeys: [...journeys, ...underWay.sort((a, b) => a.flight.key - b.flight.key)],

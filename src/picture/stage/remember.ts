@@ -3,7 +3,7 @@ const LIMIT = 80;
 const memories = new WeakMap<object, Map<string, unknown>>();
 
 /**
- * Computes something once, for what takes longer than a frame: a search for room, or an earlier state of the cluster.
+ * Computes something once, for what takes longer than a frame: a layout, or an earlier state of the cluster.
  *
  * @param key names all that `compute` depends on, besides its owner
  */

@@ -1,184 +1,188 @@
-import { cross, pairs, range, sum } from 'd3';
+import { cross, range, sum } from 'd3';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { boxesOverlap, distance, type Point, pointOnCurve, sideOfLine } from '../primitives/geometry';
-import { boxAround } from '../primitives/label-placer';
-import { cellTexts } from './cell-texts';
-import { foldColumns } from './fold-columns';
-import type { Mark } from './marks';
-import { linkBetween } from './network-marks';
-import { crosses, meetsWall } from './partition-walls';
+import { wordsOf } from '../../testing/chapter-films';
+import type { Mark } from '../marks/mark-types';
+import { distance, pointOnCurve } from '../primitives/geometry';
+import { columnSpans } from '../table/column-spans';
+import { shareAtCut } from './network-marks';
 import { stagePicture } from './stage-picture';
 import type { StageView } from './stage-view';
+import { sideOfDrawnLine } from './usePartitionGesture';
 
 const texts = loadAllTextsSync('en').stage;
-const PHONE = { width: 390, height: 334 };
-const LAPTOP = { width: 780, height: 560 };
-const EVERYWHERE = [PHONE, LAPTOP].flatMap((size) =>
-  (['ring', 'rows'] as const).map((arrangement) => ({ size, arrangement })),
-);
+const PHONE = { width: 374, height: 400 };
+const LAPTOP = { width: 1200, height: 520 };
+const EVERYWHERE = cross([PHONE, LAPTOP], ['ring', 'rows'] as const, (size, arrangement) => ({ size, arrangement }));
 
-/** The picture of a scenario at an instant; by default at its end. */
+/** The picture of a scenario at its end. */
 function stageOf(lines: readonly string[], view: StageView, size = LAPTOP) {
   const compiled = compileScenario(lines.join('\n'));
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   const { run, end } = compiled.value;
-  const trace = createTrace(run);
-  const at = (time: number) => stagePicture({ trace, time, view }, null, { size, texts });
-  return { ...at(end), at, end };
+  const moment = { trace: createTrace(run), time: end, view };
+  return { ...stagePicture(moment, null, { size, texts }), moment };
 }
 
 const cellsOf = (marks: readonly Mark[]) => marks.flatMap((mark) => (mark.type === 'entry' && mark.cell ? mark : []));
 
-test('folded columns cover each index once, fill their room, and show the most important', () => {
-  const columns = fc
-    .integer({ min: 1, max: 40 })
-    .chain((last) => fc.shuffledSubarray(range(1, last + 1), { minLength: last }));
+test('columns cover each index once, stay in their room, and keep the most important wide', () => {
+  const logs = fc
+    .integer({ min: 1, max: 400 })
+    .chain((last) => fc.tuple(fc.constant(last), fc.integer({ min: 1, max: last })));
   fc.assert(
-    fc.property(columns, fc.integer({ min: 2, max: 12 }), fc.integer({ min: 20, max: 70 }), (order, slots, wide) => {
-      const needs = order.map((column, i) => ({ column, wide, narrow: 20, isKept: i < 2 }));
-      const spans = foldColumns(needs, { first: 1, last: order.length, slots, width: slots * 50, spare: 0 });
-      expect(spans.flatMap(({ from, to }) => range(from, to + 1))).toEqual(range(1, Math.max(order.length, slots) + 1));
-      expect(sum(spans, ({ width }) => width)).toBeCloseTo(slots * 50);
-      expect(spans.flatMap(({ from, isFolded }) => (isFolded ? [] : from))).toEqual(
-        expect.arrayContaining(order.slice(0, 2)),
-      );
-    }),
+    fc.property(
+      logs,
+      fc.integer({ min: 20, max: 50 }),
+      fc.integer({ min: 300, max: 900 }),
+      ([last, named], wide, room) => {
+        const spans = columnSpans({
+          first: 1,
+          last,
+          kept: [last, named],
+          widthOf: () => wide,
+          room,
+          spare: 30,
+          usual: 60,
+          narrow: 18,
+        });
+        expect(spans.flatMap(({ from, to }) => range(from, to + 1))).toEqual(range(1, last + 2));
+        expect(sum(spans, ({ width }) => width)).toBeLessThan(room + 0.1);
+        expect(spans.flatMap(({ from, isWide }) => (isWide ? from : []))).toEqual(
+          expect.arrayContaining([last, named]),
+        );
+      },
+    ),
   );
 });
 
 test.each(EVERYWHERE)('long logs keep where they part, their ends and the named entry: %j', ({ size, arrangement }) => {
-  const long = `1 1 ${'2 '.repeat(18)}`;
+  const long = `1 1 ${'2 '.repeat(38)}`;
   const subject = { cells: [{ servers: [2], from: 9, to: 9 }] };
   const { marks } = stageOf(['S1: 1 1 1 1', `S2: ${long}`, `S3: ${long}`], { arrangement, subject }, size);
-  expect(cellsOf(marks).map(({ cell }) => cell)).toEqual(expect.arrayContaining(['1 3', '1 4', '2 3', '2 9', '2 20']));
+  const legible = cellsOf(marks).flatMap(({ cell, label, count }) => (count === 1 && label !== '' ? cell : []));
+  expect(legible).toEqual(expect.arrayContaining(['1 3', '2 3', '2 9', '2 40']));
+  expect(sum(cellsOf(marks), ({ count }) => count)).toBe(84);
   expect(marks).toContainEqual(expect.objectContaining({ type: 'text', text: '9' }));
 });
 
-test.each(['strawberries', '草莓奶油蛋糕'])('on a phone, rows show %s and four more words with their terms', (tea) => {
-  const log = '1:x←tea 1:x←milk 2:x←cake 2:x←jam 3:x←figs';
-  const view: StageView = { arrangement: 'rows', entries: 5, words: { tea }, without: ['keys'] };
-  const { marks } = stageOf(
-    [1, 2, 3].map((id) => `S${id}: ${log}`),
-    view,
-    PHONE,
-  );
-  const said = cellsOf(marks).map((cell) =>
-    cellTexts(cell)
-      .map(({ text }) => text.replace('term ', ''))
-      .join(' '),
-  );
-  expect(said.slice(0, 5)).toEqual([`1 ${tea}`, '1 milk', '2 cake', '2 jam', '3 figs']);
-});
+test.each(['strawberries', '草莓奶油蛋糕'])(
+  'on a phone, rows show %s and four more words, and each term once',
+  (tea) => {
+    const log = '1:x←tea 1:x←milk 2:x←cake 2:x←jam 3:x←figs';
+    const view: StageView = { arrangement: 'rows', entries: 5, words: { tea }, without: ['keys', 'values', 'tallies'] };
+    const { marks } = stageOf(
+      [1, 2, 3].map((id) => `S${id}: ${log}`),
+      view,
+      PHONE,
+    );
+    expect(wordsOf(cellsOf(marks).slice(0, 5))).toEqual([tea, 'milk', 'cake', 'jam', 'figs']);
+    expect(wordsOf(marks.filter(({ key }) => key.startsWith('term cell 1 '))).map((text) => text.at(-1))).toEqual([
+      '1',
+      '2',
+      '3',
+    ]);
+  },
+);
 
-test.each([PHONE, LAPTOP])('a server shows the values that were written last: %j', (size) => {
+test('a server shows the values that were written last', () => {
   const writes = ['x←1', 'y←2', 'z←3', 'w←4', 'x←5'].map((write) => `write ${write} at S1`);
-  const { marks } = stageOf(['servers 5', 'elect S1', ...writes], { arrangement: 'ring' }, size);
-  const values = marks.flatMap((mark) => (mark.type === 'text' && mark.key.startsWith('value 1') ? mark.text : []));
-  expect(values.sort()).toEqual(['w = 4', 'x = 5', 'z = 3']);
-  if (size === LAPTOP) expect(marks).toContainEqual(expect.objectContaining({ key: 'state 1', text: 'Leader' }));
+  const { marks } = stageOf(['servers 5', 'elect S1', ...writes], { arrangement: 'ring' });
+  expect(wordsOf(marks.filter(({ key }) => key.startsWith('value 1'))).sort()).toEqual(['w = 4', 'x = 5', 'z = 3']);
 });
 
-const FULL_LOGS = range(1, 6).map((id) => `S${id}: 1:x←1 1:y←2 1:z←3`);
+test('logs never move a server of a ring', () => {
+  const placesOf = (log: string) =>
+    stageOf(
+      range(1, 6).map((id) => `S${id}: ${log}`),
+      { arrangement: 'ring' },
+    ).layout.seats.map(({ x, y }) => [x, y]);
+  expect(placesOf('1:x←Donaudampfschiff '.repeat(30))).toEqual(placesOf(''));
+});
 
-test.each([PHONE, LAPTOP])('a wall leaves each log with its server, and each side its links: %j', (size) => {
-  for (const side of [[1], [2], [3], [4], [5], [1, 2], [2, 3], [3, 4], [4, 5], [5, 1]]) {
+test('a hue is a term, unless the lesson hides terms', () => {
+  const lines = ['servers 5', 'elect S1', 'cut S1 S2 | S3 S4 S5', 'elect S4'];
+  const huesOf = (view: StageView) =>
+    stageOf(lines, view).marks.flatMap((mark) => (mark.type === 'server' && mark.look === 'leader' ? mark.term : []));
+  expect(huesOf({ arrangement: 'ring' })).toEqual([1, 2]);
+  expect(huesOf({ arrangement: 'ring', without: ['terms'] })).toEqual([1, 1]);
+});
+
+test('all timers have one scale', () => {
+  const { marks } = stageOf(['servers 3', 'timeout S1 150 ms', 'timeout S2 225 ms', 'timeout S3 300 ms', 'wait 1 ms'], {
+    arrangement: 'ring',
+  });
+  const fractions = marks.flatMap((mark) => (mark.type === 'rim' ? mark.fraction : []));
+  for (const [i, expected] of [0.5, 0.75, 1].entries()) expect(fractions[i]).toBeCloseTo(expected, 1);
+});
+
+test.each([PHONE, LAPTOP])('a cut lies between all servers that it parts, and no others: %j', (size) => {
+  for (const side of [[1], [3], [1, 2], [5, 1], [3, 4], [1, 3], [2, 4]]) {
     const others = range(1, 6).filter((id) => !side.includes(id));
     const cut = `cut S${side.join(' S')} | S${others.join(' S')}`;
-    const { layout, walls, marks } = stageOf([...FULL_LOGS, cut], { arrangement: 'ring' }, size);
-    const toCells = cellsOf(marks).map((mark) => [mark, layout.seats[Number(mark.cell?.[0]) - 1]]);
-    const links = cross(others, others).flatMap(([from, to]) =>
-      from === to ? [] : linkBetween(layout, from, to, walls.rails),
-    );
-    const steps = links.flatMap((link) => pairs(range(0, 1, 0.1).map((t) => pointOnCurve(link, t))));
-    expect(
-      [...toCells, ...steps].filter(([a, b]) => meetsWall(layout, walls, a, b)),
-      cut,
-    ).toEqual([]);
+    const { layout, cuts } = stageOf(['servers 5', cut], { arrangement: 'ring' }, size);
+    const meets = ([from, to]: number[]) => from !== to && shareAtCut(layout.wayBetween(from, to), cuts) !== null;
+    expect(cuts, cut).toHaveLength(1);
+    expect(cross(side, others).every(meets), cut).toBe(true);
+    expect([...cross(side, side), ...cross(others, others)].filter(meets), cut).toEqual([]);
   }
-});
-
-test.each([1, 2, 4])('in a ring, the envelopes of S%i hide no entry', (id) => {
-  const { at, end } = stageOf(
-    [...FULL_LOGS, `elect S${id}`, `write x←4 at S${id}, until S${id} hears`],
-    { arrangement: 'ring' },
-    PHONE,
-  );
-  const hidden = range(end + 1000, end + 10_000, 2000).flatMap((time) =>
-    at(time).marks.flatMap((mark, i, marks) =>
-      mark.type === 'envelope'
-        ? cellsOf(marks.slice(0, i)).some((cell) =>
-            boxesOverlap(boxAround(cell, cell.width - 12, 20), boxAround(mark, mark.width, mark.height)),
-          )
-        : [],
-    ),
-  );
-  expect(new Set(hidden)).toEqual(new Set([false]));
-});
-
-test.each(EVERYWHERE)('a closed wall opens for a client: %j', ({ size, arrangement }) => {
-  const lines = ['servers 5', 'elect S4', 'cut S2 S4 | S1 S3 S5', 'write x←1 at S4, until S4 hears'];
-  const { at, end } = stageOf(lines, { arrangement }, size);
-  const isOpen = (time: number) => at(time).marks.some(({ key }) => key.startsWith('door'));
-  expect([end - 3000, end + 10_000].map(isOpen)).toEqual([true, false]);
 });
 
 test.each([5, 7, 9])('in a ring of %i, messages pass between the servers', (servers) => {
   for (const size of [PHONE, LAPTOP]) {
     const { layout } = stageOf([`servers ${servers}`], { arrangement: 'ring' }, size);
-    const ids = range(1, servers + 1);
-    const ways = ids.flatMap((from) => ids.flatMap((to) => (from === to ? [] : linkBetween(layout, from, to))));
+    const ways = cross(layout.seating, layout.seating).flatMap(([from, to]) =>
+      from === to ? [] : layout.wayBetween(from, to),
+    );
     const points = ways.flatMap((way) => range(0, 1, 0.05).map((t) => pointOnCurve(way, t)));
     expect(points.filter((point) => layout.seats.some((seat) => distance(seat, point) < layout.r))).toEqual([]);
   }
 });
 
-test.each(EVERYWHERE)('clients’ messages go around a wall: %j', ({ size, arrangement }) => {
-  for (const [cut, leader] of [
-    ['S1 S2 | S3 S4 S5', 1],
-    ['S1 S2 | S3 S4 S5', 4],
-    ['S1 S5 | S2 S3 S4', 3],
-    ['S1 S2 S5 | S3 S4', 3],
-  ] as const) {
-    // In rows the other cuts close their walls, and leave no way around.
-    if (arrangement === 'rows' && !cut.startsWith('S1 S2 |')) continue;
-    const { at, end, walls } = stageOf(
-      ['servers 5', `elect S${leader}`, `cut ${cut}`, `write x←1 at S${leader}, until S${leader} hears`],
-      { arrangement },
-      size,
-    );
-    const way = range(Math.max(0, end - 20_000), end, 500).flatMap((time) =>
-      at(time).marks.filter(({ key }) => key.startsWith('request on')),
-    );
-    expect(way.length).toBeGreaterThan(5);
-    expect(
-      way.slice(1).filter((point, i) => walls.rails.some(({ from, to }) => crosses(from, to, way[i], point))),
-      `${cut} ${leader}`,
-    ).toEqual([]);
-  }
-});
+test.each([PHONE, LAPTOP, { width: 600, height: 900 }])(
+  'a focus draws only its servers, whatever the room: %j',
+  (size) => {
+    const { marks } = stageOf(['servers 3'], { arrangement: 'rows', subject: {}, focus: { servers: [1, 2] } }, size);
+    expect(marks.flatMap((mark) => (mark.type === 'server' ? mark.id : []))).toEqual([1, 2]);
+  },
+);
 
-test.each(EVERYWHERE)('in a story, each client stands on the side of its server: %j', ({ size, arrangement }) => {
-  const lines = [
-    'servers 5',
-    'elect S1',
-    'cut S1 S2 | S3 S4 S5',
-    'elect S4',
-    'write x←1 at S4',
-    'write x←2 at S1, from client 2',
-  ];
-  const { layout, walls } = stageOf(lines, { arrangement, subject: {} }, size);
-  const sideOf = (point: Point) => Math.sign(sideOfLine(walls.rails[0].from, walls.rails[0].to, point));
-  expect(layout.clients.map(sideOf)).toEqual([layout.seats[3], layout.seats[0]].map(sideOf));
+test('another cluster is never a blend', () => {
+  const from = stageOf(['S1: 1 1', 'S2: 1 1', 'S3: 1'], { arrangement: 'rows' }).moment;
+  const to = stageOf(['S1: 2', 'S2: 2', 'S3: 2'], { arrangement: 'rows', notice: 'newExample' }).moment;
+  const frames = range(0, 1, 0.02).map((lead) => {
+    const { marks } = stagePicture(to, { from, lead, settle: 0, isNewCluster: true }, { size: LAPTOP, texts });
+    return [...new Set(cellsOf(marks).map(({ term }) => term))].join() || wordsOf(marks).join();
+  });
+  expect([...new Set(frames)].filter(Boolean)).toEqual(['1', 'A new example', '2']);
 });
 
 test('a link has one mark, whether it is cut one way or both', () => {
-  const { walls } = stageOf(['servers 3', 'cut S1 to S2', 'cut S2 to S1', 'cut S3 to S1'], { arrangement: 'ring' });
-  expect(walls.cuts).toMatchObject([
-    { from: 1, to: 2, isMutual: true },
-    { from: 3, to: 1, isMutual: false },
+  const { marks } = stageOf(['servers 3', 'cut S1 to S2', 'cut S2 to S1', 'cut S3 to S1'], { arrangement: 'ring' });
+  expect(marks.flatMap((mark) => (mark.type === 'path' && mark.look === 'broken-link' ? mark.key : []))).toEqual([
+    'link 1 2',
+    'link 3 1',
   ]);
+});
+
+test('a loop cuts off what it circles, and a line what lies beyond it', () => {
+  const { seats, r } = stageOf(['servers 5'], { arrangement: 'ring' }).layout;
+  const loop = range(0, 5.6, 0.3).map((angle) => ({
+    x: seats[2].x + 1.5 * r * Math.cos(angle),
+    y: seats[2].y + 1.5 * r * Math.sin(angle),
+  }));
+  const sidesOf = (line: typeof loop) => seats.map((seat) => sideOfDrawnLine(line)?.(seat));
+  expect(sidesOf(loop)).toEqual([false, false, true, false, false]);
+  const x = (seats[0].x + seats[2].x) / 2;
+  expect(
+    sidesOf([
+      { x, y: 400 },
+      { x: x + 9, y: 200 },
+      { x, y: 0 },
+    ]),
+  ).toEqual([false, true, true, false, false]);
+  expect(sideOfDrawnLine([seats[0], seats[0]])).toBeNull();
 });

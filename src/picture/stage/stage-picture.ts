@@ -1,29 +1,30 @@
 /** The stage as marks: a pure function of a trace, a time and the progress of a step. */
-
 import { easeSinInOut } from 'd3';
+import { clamp } from '../../engine/utils';
 import { withServerNames } from '../../i18n/server-display-names';
-import { type Box, boxesOverlap } from '../primitives/geometry';
-import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
-import { claimKey, claimMarks, sideLabels } from './claim-marks';
-import { CHANGE_STAYS } from './effects';
-import { logBoxes, wallBoxes } from './free-space';
-import { gaugeMarks } from './gauge-marks';
+import { blendMarks, faded } from '../marks/blend-marks';
+import { textMark } from '../marks/label';
+import { boxOfMark } from '../marks/mark-box';
+import { LAYER, type Mark } from '../marks/mark-types';
+import { overlapDepth } from '../primitives/geometry';
+import { logMarks } from '../table/log-marks';
+import { captionMarks } from './caption-marks';
+import { claimKey, claimMarks } from './claim-marks';
+import { clientMarks } from './client-marks';
+import { CHANGE_STAYS, type SceneProgress } from './effects';
 import { groupColumns, hasGroupColumns } from './group-columns';
-import { logMarks } from './log-marks';
-import { blendMarks, type Mark, type StagePicture } from './marks';
 import { messageMarks } from './message-marks';
-import { wallMarks, wallsOf } from './network-marks';
-import { partitionGroups } from './partition-walls';
+import { networkMarks } from './network-marks';
 import { remember } from './remember';
-import { boxesOfMark, restOfMessages } from './resting-messages';
-import { clientMarks, serverMarks } from './server-marks';
-import { boxOfText } from './stage-layout';
-import { type StageOptions, StageScene, sceneId } from './stage-scene';
+import { serverMarks } from './server-marks';
+import { partitionGroups } from './sides';
+import { type StageOptions, sceneId } from './stage-instant';
+import { type StagePicture, StageScene } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
-import { talliesOf, tallyBox, tallyMarks } from './tallies';
-import { countsDown, timerMarks } from './timer-marks';
-import type { Rest } from './travel';
-import { verdictMarks } from './verdict-marks';
+import { stripsBesideRows } from './strip-marks';
+import { talliesOf } from './tallies';
+import { timerMarks } from './timer-marks';
+import { noteMarks, verdictMarks } from './verdict-marks';
 
 /** @param move the step that is being played; null for a still */
 export function stagePicture(moment: StageMoment, move: StageMove | null, usual: StageOptions): StagePicture {
@@ -36,10 +37,8 @@ export function stagePicture(moment: StageMoment, move: StageMove | null, usual:
 }
 
 function groupPicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
-  if (move === null) return pictureOf(still(moment, options), [moment]);
-  const goal = { ...moment, time: move.until ?? move.from.time };
-  const draw = () =>
-    pictureOf(moving(moment, move, options), move.from.trace === moment.trace ? [move.from, goal] : [goal]);
+  if (move === null) return pictureOf(moment, atRest(moment), options);
+  const draw = () => pictureOf(moment, progressOf(moment, move), options);
   if (move.lead >= 1) return draw();
   // Time stands still during a lead, so its two pictures do.
   const { selection, broken, detail, reducedMotion } = options;
@@ -54,14 +53,32 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
     reducedMotion,
   ]);
   const picture = remember(moment.trace, `lead to ${move.from.trace === moment.trace} ${id}`, draw);
-  const before = remember(move.from.trace, `lead from ${id}`, () => pictureOf(still(move.from, options), [move.from]));
-  const t = easeSinInOut(move.lead);
-  if (options.reducedMotion && JSON.stringify(before.camera) !== JSON.stringify(picture.camera)) return picture;
-  return {
-    ...picture,
-    marks: stacked(blendMarks(before.marks, picture.marks, t, !options.reducedMotion)),
-    camera: cameraBetween(before.camera, picture.camera, t),
-  };
+  // What has broken by now has not broken in another cluster.
+  const earlier = move.isNewCluster ? { ...options, broken: null } : options;
+  const before = remember(move.from.trace, `lead from ${id}`, () =>
+    withServerNames(move.from.trace.run.config.names, () => pictureOf(move.from, atRest(move.from), earlier)),
+  );
+  const marks = move.isNewCluster
+    ? changeOfCluster(
+        before,
+        picture,
+        move.lead,
+        moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '',
+      )
+    : blendMarks(before.marks, picture.marks, easeSinInOut(move.lead), !reducedMotion);
+  return { ...picture, marks: stacked(marks) };
+}
+
+/** The part of the change from one cluster to another in which each fades. */
+const FADE = 0.22;
+
+/** Another cluster is never a blend: the old one fades out, a few words say so, and the new one fades in. */
+function changeOfCluster(before: StagePicture, after: StagePicture, lead: number, text: string): readonly Mark[] {
+  if (lead < FADE) return faded(before.marks, 1 - lead / FADE);
+  if (lead > 1 - FADE) return faded(after.marks, 1 - (1 - lead) / FADE);
+  const { size, sizes } = after.layout;
+  const words = textMark({ key: 'another cluster', text, look: 'quiet' }, size.width / 2, size.height / 2, sizes.name);
+  return faded([words], clamp((Math.min(lead, 1 - lead) - FADE) * 12));
 }
 
 const idOf = ({ time, view }: StageMoment, options: StageOptions): string => `${time} ${sceneId(view, options)}`;
@@ -69,97 +86,78 @@ const idOf = ({ time, view }: StageMoment, options: StageOptions): string => `${
 const stacked = (marks: readonly Mark[]): Mark[] =>
   marks.filter(({ opacity }) => opacity > 0.004).sort((a, b) => a.layer - b.layer);
 
-const still = (moment: StageMoment, options: StageOptions): StageScene =>
-  new StageScene(moment, { since: moment.time, until: moment.time, settle: 1, claimed: 1 }, options);
+const atRest = ({ time }: StageMoment): SceneProgress => ({ since: time, until: time, settle: 1, claimed: 1 });
 
-function moving(moment: StageMoment, { from, until, settle }: StageMove, options: StageOptions): StageScene {
+function progressOf(moment: StageMoment, { from, until, settle }: StageMove): SceneProgress {
   const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);
   // A claim is the consequence of a step, so it comes last; unless the step before has made it already.
   const claim = moment.view.subject?.claim;
   const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);
-  const claimed = isClaimed ? 1 : easeSinInOut(settle);
-  return new StageScene(moment, { since, until: until ?? null, settle, claimed }, options);
+  return { since, until: until ?? null, settle, claimed: isClaimed ? 1 : easeSinInOut(settle) };
 }
 
-/** What lies about in a still. Verdicts and messages keep clear of that from the start. */
-function restAt(moment: StageMoment, options: StageOptions): Rest & { readonly deleted: readonly Box[] } {
-  const { selection, broken } = options;
-  return remember(
-    moment.trace,
-    `rest ${idOf(moment, options)} ${JSON.stringify([selection, broken?.property])}`,
-    () => {
-      const scene = still(moment, { ...options, detail: 'all' });
-      const deleted = logMarks(scene).flatMap((mark) =>
-        mark.type === 'entry' && mark.look === 'deleted' ? boxesOfMark(mark) : [],
-      );
-      // Without a sentence the reader moves the time, and messages stay true to it.
-      if (moment.view.subject === undefined) return { time: moment.time, shifts: new Map(), deleted };
-      const { marks, barred } = standingMarks(scene, deleted);
-      return { ...restOfMessages(scene, marks, barred), deleted };
-    },
-  );
+function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageOptions): StagePicture {
+  const scene = new StageScene(moment, progress, options);
+  const { layout, columns, cuts, history, frame } = scene;
+  const change = history.networkChange;
+  const changed = change === undefined ? 1 : scene.effect(change.at);
+  // A cut fades in, and the servers that it seats anew glide there.
+  const marks =
+    change === undefined || changed === 1
+      ? marksOf(scene)
+      : blendMarks(marksOf(new StageScene(moment, progress, options, change.before())), marksOf(scene), changed);
+  return { marks: stacked(marks), layout, columns, cuts, sides: partitionGroups(frame.network) };
 }
 
-/** A small stage has no other place for a word that a wall would cross. */
-const isCrossed = (mark: Mark, walls: readonly Box[]): boolean =>
-  mark.type === 'text' && walls.some((wall) => boxesOverlap(wall, boxesOfMark(mark)[0]));
-
-/** @param stills those between which the scene moves; it will rest at the last */
-function pictureOf(scene: StageScene, stills: readonly StageMoment[]): StagePicture {
-  const { layout, frame, columns, view, progress, options } = scene;
-  const rests = view.subject === undefined && progress.until === null ? [] : stills.map((one) => restAt(one, options));
-  const { marks: standing, camera, walls, tallies } = standingMarks(scene, rests.at(-1)?.deleted ?? []);
-  const all = stacked([...standing, ...messageMarks(scene, tallies, rests)]);
-  const marks = view.focus ? inSight(all, layout, camera) : all;
-  return { marks, layout, camera, walls, columns, sides: partitionGroups(frame.network) };
-}
-
-/** Clients, servers and logs. Between transitions, they change only while an effect is under way. */
-function bodyMarks(scene: StageScene, barred: readonly Box[]): readonly Mark[] {
-  const { frame, history, layout, time, progress, detail, id } = scene;
-  const draw = () => [
-    ...clientMarks(scene),
-    ...serverMarks(scene).filter((mark) => !(layout.isSmall && isCrossed(mark, barred))),
-    ...logMarks(scene),
-  ];
-  const effects = [
-    ...history.events.flat().flatMap(({ at }) => [at, at + CHANGE_STAYS]),
-    ...history.decisions.flatMap(({ at, isRoutine }) => (isRoutine ? [] : at)),
-  ].map((at) => scene.effect(at));
-  if (!effects.every(Number.isInteger)) return draw();
-  return remember(frame, `bodies ${effects.join('')} ${time > (progress.until ?? time)} ${detail} ${id}`, draw);
-}
-
-/** All but the messages. */
-function standingMarks(scene: StageScene, deleted: readonly Box[]) {
-  const { layout, frame } = scene;
-  const camera = cameraOf(scene);
-  const walls = wallsOf(scene);
+function marksOf(scene: StageScene): Mark[] {
+  const { view, texts } = scene;
+  const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const tallies = talliesOf(scene);
-  // What labels and verdicts keep clear of.
-  const barred = [...wallBoxes(walls), ...outOfSight(camera, layout.size)];
-  const fixed = [...barred, ...logBoxes(layout)];
-  const counts = scene.shows('tallies') ? frame.servers.map(({ id }) => tallyBox(scene, id)) : [];
-  const shown = counts.filter((_, i) => frame.servers[i].votes !== null || tallies.has(i + 1) || !scene.kit.hasRoles);
-  const sides = sideLabels(scene, [...fixed, ...(layout.tallyWords === 'right' ? shown : counts)]);
-  const gauges = gaugeMarks(scene, tallies);
-  const taken = [
-    ...fixed,
-    ...gauges.boxes,
-    ...sides.boxes,
-    ...shown,
-    ...(countsDown(scene) ? layout.seats.flatMap(({ countdown }) => boxOfText(countdown)) : []),
+  const said = [...claimMarks(scene), ...verdictMarks(scene)];
+  const notice =
+    view.notice && said.length === 0
+      ? noteMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' })
+      : [];
+  const standing = [
+    ...bodyMarks(scene),
+    ...timerMarks(scene, clocks),
+    ...captionMarks(scene, clocks, tallies),
+    ...stripsBesideRows(scene, tallies),
+    ...said,
+    ...notice,
   ];
-  const claim = claimMarks(scene, [...barred, ...sides.boxes]);
-  const marks = [
-    ...wallMarks(scene),
-    ...bodyMarks(scene, barred),
-    ...sides.marks,
-    ...tallyMarks(scene, tallies),
-    ...gauges.marks,
-    ...claim.marks,
-    ...verdictMarks(scene, { taken: [...taken, ...claim.boxes], deleted }),
-    ...timerMarks(scene, camera),
-  ];
-  return { marks, camera, walls, tallies, barred };
+  const messages = messageMarks(scene);
+  return [...givingWay(standing, messages), ...messages];
+}
+
+/** Cuts, clients, servers and logs. Between transitions, they change only while an effect is under way. */
+function bodyMarks(scene: StageScene): readonly Mark[] {
+  const { frame, history, detail, id } = scene;
+  const draw = () => [...networkMarks(scene), ...clientMarks(scene), ...serverMarks(scene), ...logMarks(scene)];
+  const effects = [
+    ...history.events
+      .flat()
+      .flatMap(({ type, at }) =>
+        type === 'truncate' ? [at, at + CHANGE_STAYS] : type === 'append' || type === 'commit' ? at : [],
+      ),
+    ...history.decisions.flatMap(({ at, question, answer }) =>
+      question.type === 'compact' || question.type === 'install' || answer === 'no' ? at : [],
+    ),
+  ].map((at) => scene.effect(at));
+  return effects.every(Number.isInteger) ? remember(frame, `bodies ${effects.join('')} ${detail} ${id}`, draw) : draw();
+}
+
+/** Half a word is a riddle, so words that a message passes over fade until it has gone. */
+function givingWay(standing: readonly Mark[], messages: readonly Mark[]): readonly Mark[] {
+  const covers = messages.flatMap((mark) => {
+    const box = mark.layer === LAYER.messages ? boxOfMark(mark) : null;
+    return box === null ? [] : { box, opacity: Math.min(1, mark.opacity * 3) };
+  });
+  if (covers.length === 0) return standing;
+  return standing.map((mark) => {
+    const own = mark.type === 'text' ? boxOfMark(mark) : null;
+    const covered =
+      own === null ? 0 : Math.max(...covers.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
+    return covered === 0 ? mark : { ...mark, opacity: mark.opacity * (1 - covered) };
+  });
 }

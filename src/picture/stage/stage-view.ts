@@ -21,7 +21,7 @@ export interface StageView {
   readonly entries?: number;
   /** Shows from where the leader sends entries to each follower. */
   readonly showsNext?: boolean;
-  /** What the camera frames; by default all. */
+  /** The only servers that are drawn; by default all. */
   readonly focus?: StepFocus | null;
   /** Shows the time, and the milliseconds of each timer. */
   readonly isTimed?: boolean;
@@ -37,6 +37,8 @@ export interface StageView {
   readonly isQuestion?: boolean;
   /** The server whose decision the reader makes. */
   readonly you?: ServerId;
+  /** Says that the cluster is another than that of the step before. */
+  readonly notice?: 'newExample' | 'byTheRules';
   /** Draws a client although the run has no request yet. */
   readonly expectsClient?: boolean;
 }
@@ -53,6 +55,8 @@ export interface StageMoment {
 /** The way from one still to the next. */
 export interface StageMove {
   readonly from: StageMoment;
+  /** It comes from another cluster, which fades out before this one fades in. */
+  readonly isNewCluster?: boolean;
   /** The instant at which it ends; undefined if it plays on. */
   readonly until?: Microseconds;
   /** 0 to 1, before time moves: the earlier still turns into the first frame of the motion. */

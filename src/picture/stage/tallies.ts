@@ -11,35 +11,17 @@ import {
   voteTalliesPerVoterSet,
 } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
-import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-lookup';
-import { type Box, estimateTextWidth, type Point } from '../primitives/geometry';
 import { LINGER } from './effects';
-import { LAYER, type Mark } from './marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
-import { type VoteTallyShape, voteTallyShape } from './vote-tally-layout';
-
-export interface Tally extends Omit<ProtocolDecision, 'evidence'> {
-  readonly server: ServerId;
-  /** Its voters are in the order in which their answers came. */
-  readonly count: QuorumCount;
-  readonly opacity: number;
-  readonly shape: VoteTallyShape;
-  readonly box: Box;
-  /** The decisions that it has come from. */
-  readonly counts: readonly DecisionView[];
-  /** The pips that are taken from the left and from the right; with a fraction while one fills. */
-  readonly taken: readonly [yes: number, no: number];
-}
-
-export type Tallies = ReadonlyMap<ServerId, Tally>;
+import type { Count } from './strip-marks';
 
 /** How long a count stays after its last news. */
 const COUNT_STAYS = 45 * MILLISECOND;
 
 /** Whether a message is an answer that its receiver counts. */
-export function isCountedReply(scene: StageScene, { flight: { packet }, origin }: Journey): boolean {
+function isCountedReply(scene: StageScene, { flight: { packet }, origin }: Journey): boolean {
   if (origin === null || origin.isRoutine || origin.asker !== packet.to || !isServerToServerPacket(packet))
     return false;
   const { positive } = scene.kit.appearanceOf(packet);
@@ -55,33 +37,59 @@ export function isCountedReply(scene: StageScene, { flight: { packet }, origin }
   );
 }
 
-type Counted = Pick<Tally, 'opacity'> & { readonly decision: ProtocolDecision };
+interface Counted {
+  readonly decision: ProtocolDecision;
+  readonly opacity: number;
+}
 
-export function talliesOf(scene: StageScene): Tallies {
-  const tallies = new Map<ServerId, Tally>();
-  for (const server of scene.shows('tallies') ? scene.frame.servers : []) {
+export function talliesOf(scene: StageScene): Count[] {
+  const tallies = (scene.shows('tallies') ? scene.servers : []).flatMap((server) => {
     const { id } = server;
     const isElecting = server.votes !== null && server.role !== 'leader';
     // Only an election is counted slowly enough to be read at any speed.
-    if (server.status === 'crashed' || (scene.detail === 'states' && !isElecting)) continue;
+    if (server.status === 'crashed' || (scene.detail === 'states' && !isElecting)) return [];
     const counts = scene.history.decisions.filter((one) => one.server === id && one.evidence?.type === 'count');
-    if (server.votes === null && counts.length === 0) continue;
+    if (server.votes === null && counts.length === 0) return [];
     const replies = scene.history.journeys.filter((one) => one.flight.packet.to === id && isCountedReply(scene, one));
     const counted = server.votes === null ? lastCount(scene, counts) : raftCount(scene, server, counts, replies);
-    if (counted !== null && counted.opacity > 0 && counted.decision.evidence?.type === 'count')
-      tallies.set(
-        id,
-        placeTally(
-          scene,
-          id,
-          { ...counted, opacity: counted.opacity * scene.emphasis.counts },
-          counted.decision.evidence,
-          counts,
-          replies,
-        ),
-      );
-  }
-  return tallies;
+    const opacity = (counted?.opacity ?? 0) * scene.emphasis.counts;
+    return counted?.decision.evidence?.type === 'count' && opacity > 0
+      ? { ...counted.decision, count: counted.decision.evidence, server, opacity }
+      : [];
+  });
+  return tallies.map(({ server, question, answer, count, opacity }) => {
+    const rivals = tallies.filter(
+      (other) => other.server !== server && other.server.term === server.term && other.answer === 'yes',
+    );
+    const { terms, rows, of } = count;
+    const { verdicts } = scene.texts;
+    const needs = scene.kit.hasRoles || answer !== 'open' ? undefined : verdicts.needs(rows[0].majority);
+    return {
+      key: `tally ${server.id} ${of}${'index' in question ? ` ${question.index}` : ''}`,
+      owner: server.id,
+      term: scene.hueOf(server.term),
+      title: titleOf(scene, server, question, count),
+      rows,
+      remark: terms === undefined ? needs : verdicts.butTerm(terms.entry, terms.leader),
+      isElection: of === 'votes' || of === 'prevotes',
+      twice: of === 'votes' ? rivals.flatMap((other) => grantedVotersIn(other.count.rows[0])) : [],
+      opacity,
+    };
+  });
+}
+
+/** What a tally counts. An entry goes by its word where there are no indexes. */
+function titleOf(
+  scene: StageScene,
+  { log }: ServerView,
+  question: ProtocolDecision['question'],
+  { of }: QuorumCount,
+): string {
+  const { verdicts } = scene.texts;
+  if (question.type === 'read') return verdicts.stillLeader;
+  if (question.type !== 'commit') return verdicts.counts[of];
+  const entry = scene.shows('indexes') ? null : entryAtIndex(log, question.index);
+  return entry === null ? verdicts.entries(question.index, question.index) : scene.labelOf(entry);
 }
 
 function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted | null {
@@ -185,160 +193,8 @@ function countedIndex(scene: StageScene, { log, commitIndex }: ServerView, acks:
   return answered > commitIndex ? Math.min(answered, log.index) : log.index;
 }
 
-function placeTally(
-  scene: StageScene,
-  server: ServerId,
-  { decision, opacity }: Counted,
-  count: QuorumCount,
-  counts: readonly DecisionView[],
-  replies: readonly Journey[],
-): Tally {
-  const { question } = decision;
-  // The refusal of a leader that steps down is counted, but does not fly as a pip.
-  const votedAt = (voter: ServerId) => counts.findLast((one) => one.asker === voter && one.question.type === 'win')?.at;
-  const arrival = (voter: ServerId) =>
-    (question.type === 'commit'
-      ? confirmedAt(counts, voter, question.index)
-      : Math.max(
-          replies.findLast(({ flight, end }) => flight.packet.from === voter && end?.isLost === false)?.end?.at ?? -1,
-          votedAt(voter) ?? -1,
-        )) ?? -1;
-  const rows = count.rows.map(({ voters, votes, majority }) => {
-    const order = (i: number) => (voters[i] === server ? -2 : arrival(voters[i])) * (votes[i] === 'refused' ? -1 : 1);
-    const sorted = [...voters.keys()].sort((a, b) => order(a) - order(b));
-    return { majority, voters: sorted.map((i) => voters[i]), votes: sorted.map((i) => votes[i]) };
-  });
-  const [{ voters, votes }] = rows;
-  const taken = (vote: string) =>
-    voters.reduce((sum, id, i) => sum + (votes[i] === vote ? scene.effect(arrival(id)) : 0), 0);
-  const { seats, pip, arrangement, size } = scene.layout;
-  // Between two logs there is room for one row, so those of a joint configuration stand side by side.
-  const strips = scene.layout.tallyWords === 'right' ? rows.length : 1;
-  const shape = voteTallyShape(
-    strips > 1 ? [rows.reduce((a, b) => (a.voters.length < b.voters.length ? b : a))] : rows,
-    rows.length > 1 ? Math.min(pip, 7) : pip,
-  );
-  const { x, y } = seats[server - 1].tally;
-  const left = clamp(
-    arrangement === 'ring' ? x - shape.width / 2 : besideLog(scene, server),
-    1,
-    size.width - shape.width - 1,
-  );
-  const box = { x: left, y: y - shape.line / 2, width: shape.width * strips, height: shape.height };
-  return {
-    ...decision,
-    server,
-    opacity,
-    shape,
-    box,
-    counts,
-    count: { ...count, rows },
-    taken: [taken('granted'), taken('refused')],
-  };
-}
-
-/** A follower answers for each entry. The first answer that covers one counts for it. */
-const confirmedAt = (counts: readonly DecisionView[], follower: ServerId, index: LogIndex): Microseconds | undefined =>
-  counts.find(({ asker, question }) => asker === follower && 'index' in question && question.index >= index)?.at;
-
-/** In wide rows a tally stands right after its server's last entry, which is mostly the one that it counts. */
-function besideLog(scene: StageScene, id: ServerId): number {
-  const { seats, tallyWords, cell } = scene.layout;
-  const { tally } = seats[id - 1];
-  if (tallyWords !== 'above') return tally.x;
-  return Math.min(tally.x, scene.endOf(id).x + 6 + cell.height / 3);
-}
-
 /** Up to where a follower's log equalled the leader's after it took entries. */
 function copiedUpTo(scene: StageScene, { question, at }: DecisionView, follower: ServerId): LogIndex {
   const appended = scene.events('append', follower).find((event) => event.at === at);
   return appended?.to ?? ('to' in question ? question.to : 0);
-}
-
-/** How many pips lie before the one that an answer fills, with a fraction while another fills. */
-export function pipsBefore(scene: StageScene, tally: Tally, { origin, flight }: Journey, isYes: boolean): number {
-  const { server, question, taken, counts } = tally;
-  const { voters } = tally.count.rows[0];
-  const { matchIndex } = scene.frame.servers[server - 1];
-  if (!isYes) return voters.length - 1 - taken[1];
-  if (question.type !== 'commit' || origin === null || matchIndex === null) return taken[0];
-  // The tally may still be counting an earlier entry.
-  const index = copiedUpTo(scene, origin, flight.packet.from);
-  const holders = voters.filter((id) => id === server || matchIndex[id] >= index);
-  return holders.reduce((sum, id) => sum + scene.effect(confirmedAt(counts, id, index) ?? -1), 0);
-}
-
-/** The centre of a pip, from 0. */
-export function pipAt({ box, shape, count }: Tally, place: number): Point {
-  const within = clamp(place, 0, count.rows[0].voters.length - 1);
-  return { x: box.x + 2 + shape.step * (within + 0.5), y: box.y + shape.line / 2 };
-}
-
-/** A longer command would push the count out of sight. */
-const MAX_COMMAND_WIDTH = 48;
-
-function tallyText(scene: StageScene, { server, question, answer, count }: Tally): string {
-  const { verdicts } = scene.texts;
-  const share = verdicts.reason(count, null);
-  if (question.type === 'read') return verdicts.stillLeader(count.rows, answer === 'yes');
-  if (question.type !== 'commit') return share;
-  const { log } = scene.frame.servers[server - 1];
-  const entry = entryAtIndex(log, question.index);
-  // It stands beside the last entry, so any other is named by its index.
-  const isBeside = question.index === log.index || !scene.shows('indexes');
-  if (count.rows.length > 1 && isBeside) return share;
-  const command = entry === null || entry.command.type === 'configuration' ? '' : scene.labelOf(entry);
-  const isShort = isBeside && command !== '' && estimateTextWidth(command, 13) <= MAX_COMMAND_WIDTH;
-  return verdicts.withReason(
-    isShort ? command : verdicts.entries(question.index, question.index),
-    answer === 'yes' ? verdicts.committed : share,
-  );
-}
-
-/** The room that a server's tally and its words may take. */
-export function tallyBox({ layout, frame }: StageScene, id: ServerId): Box {
-  const { log, tally } = layout.seats[id - 1];
-  const { x, y } = tally;
-  const [width, height] = [frame.servers.length * (2 * layout.pip + 3) + 4, 2 * layout.pip + 5];
-  const top = y - height / 2;
-  if (layout.tallyWords === 'none') return { x: x - width / 2, y: top, width, height };
-  return layout.tallyWords === 'above'
-    ? { x: log.x, y: top - 18, width: x - log.x + 180, height: height + 18 }
-    : { x, y: top, width: width + 170, height };
-}
-
-export function tallyMarks(scene: StageScene, tallies: Tallies): Mark[] {
-  const { layout, frame } = scene;
-  const names = frame.servers.map(({ id }) => scene.nameOf(id));
-  return [...tallies.values()].flatMap((tally): Mark[] => {
-    const { server, box, shape, count, answer, question } = tally;
-    const key = `tally ${server} ${count.of}${'index' in question ? ` ${question.index}` : ''}`;
-    const rivals = [...tallies.values()].filter((other) => other !== tally && other.answer === 'yes');
-    const isRival = (other: Tally) => frame.servers[other.server - 1].term === frame.servers[server - 1].term;
-    const doubled =
-      count.of === 'votes' ? rivals.filter(isRival).flatMap((other) => grantedVotersIn(other.count.rows[0])) : [];
-    const shared = { layer: LAYER.notes, opacity: tally.opacity * scene.emphasis.server(server) };
-    const middle = box.y + box.height / 2;
-    const parts = box.width > shape.width ? count.rows.map((row) => [row]) : [count.rows];
-    const strips = parts.map(
-      (rows, i): Mark => ({
-        ...{
-          type: 'tally',
-          key: i === 0 ? key : `${key} new`,
-          ...shared,
-          x: box.x + shape.width * (i + 0.5),
-          y: middle,
-        },
-        ...{ rows, of: count.of, shape, names, doubled },
-      }),
-    );
-    if (layout.tallyWords === 'none' || !scene.shows('verdicts')) return strips;
-    const at =
-      layout.tallyWords === 'above' ? { x: box.x + 2, y: box.y - 7 } : { x: box.x + box.width + 7, y: middle + 4.5 };
-    const text = tallyText(scene, tally);
-    // The pips say the same, so words without room are left out.
-    if (estimateTextWidth(text, 13) > layout.size.width - at.x + 8) return strips;
-    const look = answer === 'open' ? 'plain' : 'strong';
-    return [...strips, { type: 'text', key: `${key} words`, ...shared, ...at, text, font: 13, anchor: 'start', look }];
-  });
 }

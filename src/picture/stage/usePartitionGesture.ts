@@ -1,22 +1,15 @@
-/** Handles drawing a line across the stage. */
+/** Handles drawing on the stage: a line between servers, or a loop around some. */
+import { max, polygonContains } from 'd3';
 import { type PointerEvent, type RefObject, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import { type Box, distance, type Point } from '../primitives/geometry';
-import { splitServersByLine } from './partition-walls';
-import type { ServerPlaces } from './server-places';
-
-interface CutLine {
-  readonly from: Point;
-  readonly to: Point;
-}
+import { distance, type Point, sideOfLine } from '../primitives/geometry';
+import type { StageLayout } from './stage-layout';
 
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
-  layout: ServerPlaces;
-  /** Those of the walls that stand. A line cuts them further. */
+  layout: StageLayout;
+  /** Those of the cut that stands. A line cuts them further. */
   sides: readonly (readonly ServerId[])[];
-  /** The part of the layout that the SVG shows. */
-  camera: Box;
   active: boolean;
   onCut?: (groups: ServerId[][]) => void;
 }
@@ -24,34 +17,51 @@ interface CuttingOptions {
 /** Shorter lines are accidental. */
 const MIN_LENGTH_PX = 24;
 
-export function usePartitionGesture({ svg, layout, sides, camera, active, onCut }: CuttingOptions) {
-  const [line, setLine] = useState<CutLine | null>(null);
+/**
+ * Tells the two sides of a drawn line apart. A line that comes back towards its start is a loop, with an inside and an
+ * outside. Any other counts as straight, and as endless. Null if it is too short.
+ */
+export function sideOfDrawnLine(line: readonly Point[]): ((point: Point) => boolean) | null {
+  const [first, last] = [line[0], line[line.length - 1]];
+  const reach = max(line, (point) => distance(first, point)) ?? 0;
+  if (reach < MIN_LENGTH_PX) return null;
+  const loop = line.map(({ x, y }): [number, number] => [x, y]);
+  return distance(first, last) < reach * 0.75
+    ? ({ x, y }) => polygonContains(loop, [x, y])
+    : (point) => sideOfLine(first, last, point) > 0;
+}
+
+export function usePartitionGesture({ svg, layout, sides, active, onCut }: CuttingOptions) {
+  const [line, setLine] = useState<readonly Point[] | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
     const box = svg.current!.getBoundingClientRect();
-    const scale = camera.width / Math.max(1, box.width);
-    return { x: camera.x + (event.clientX - box.left) * scale, y: camera.y + (event.clientY - box.top) * scale };
+    const scale = layout.size.width / Math.max(1, box.width);
+    return { x: (event.clientX - box.left) * scale, y: (event.clientY - box.top) * scale };
   };
 
   return {
     line,
     onPointerDown: (event: PointerEvent): boolean => {
       if (event.button !== 0 || !active) return false;
-      const point = pointOf(event);
       svg.current?.setPointerCapture(event.pointerId);
-      setLine({ from: point, to: point });
+      setLine([pointOf(event)]);
       return true;
     },
     onPointerMove: (event: PointerEvent): boolean => {
-      if (line !== null) setLine({ from: line.from, to: pointOf(event) });
-      return line !== null;
+      if (line === null) return false;
+      const point = pointOf(event);
+      setLine((drawn) => drawn && [...drawn, point]);
+      return true;
     },
     onPointerUp: (): boolean => {
       if (line === null) return false;
       setLine(null);
-      const halves = splitServersByLine(layout, line.from, line.to);
-      const parts = sides.flatMap((side) => halves.map((half) => half.filter((id) => side.includes(id))));
-      if (distance(line.from, line.to) >= MIN_LENGTH_PX) onCut?.(parts.filter(({ length }) => length > 0));
+      const isBeyond = sideOfDrawnLine(line);
+      if (isBeyond === null) return true;
+      const half = (side: readonly ServerId[], beyond: boolean) =>
+        side.filter((id) => (id - 1 in layout.seats && isBeyond(layout.seats[id - 1])) === beyond);
+      onCut?.(sides.flatMap((side) => [half(side, false), half(side, true)]).filter(({ length }) => length > 0));
       return true;
     },
     onPointerCancel: () => setLine(null),

@@ -2,7 +2,7 @@ import '../../views/layout/panels.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { LazyAddRunToLecture } from '../../lecture/lazy-lecture-components';
-import { StageLegend } from '../../picture/stage/StageLegend';
+import { StageLegend } from '../../picture/legend/StageLegend';
 import { TimelineLegend } from '../../picture/timeline/TimelineParts';
 import { commandSuitsProtocol, type PanelId, UI_COMMAND_REGISTRY, useAppState, useAppStore } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';

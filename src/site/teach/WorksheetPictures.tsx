@@ -8,7 +8,6 @@ import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../learn/challenge/stage-overlay';
 import type { ChallengeInstance } from '../../lessons/challenges';
 import { LogTable } from '../../picture/logs/LogTable';
-import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
 import { Stage } from '../../picture/stage/Stage';
 import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
 import { latestOperations } from '../../views/client/latest-operations';
@@ -74,14 +73,7 @@ function SituationPictures({ situation, logs, clients, name, children }: Picture
       texts={stage}
       size={STAGE}
       reducedMotion
-      overlay={(layout) =>
-        groups.states.length > 0 &&
-        layout.seats.map(({ x, y }, i) => (
-          <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
-            <RaftGroupBadges id={i + 1} groups={groups} r={layout.r} />
-          </g>
-        ))
-      }
+      groups={groups}
     />
   );
   return (
@@ -111,7 +103,5 @@ function SituationPictures({ situation, logs, clients, name, children }: Picture
 
 function stillOf({ run, instant }: ChallengeInstance) {
   const traces = Array.from({ length: run.config.groups ?? 1 }, (_, i) => createTrace(runOfRaftGroup(run, i + 1)));
-  const frames = traces.map((trace) => frameAt(trace, instant));
-  const states = frames.length === 1 ? [] : frames.map(({ servers }) => ({ members: servers }));
-  return { trace: traces[0], frame: frames[0], groups: { shown: 1, states } };
+  return { trace: traces[0], frame: frameAt(traces[0], instant), groups: traces };
 }

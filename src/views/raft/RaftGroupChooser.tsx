@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n';
-import { raftGroupLetter } from '../../picture/stage/RaftGroupBadges';
+import { raftGroupLetter } from '../../picture/stage/group-columns';
 import { type RaftGroupState, useAppState, useAppStore } from '../../store';
 import { SegmentedControl } from '../../ui';
 

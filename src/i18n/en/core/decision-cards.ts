@@ -106,7 +106,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       if (theirs.index === 0) return 'nothing has to come before';
       if (found === null) return `I have no entry ${theirs.index}`;
       if (found === theirs.term) return `entry ${theirs.index} matches: term ${found}`;
-      return `at ${theirs.index}: my term ${found} ≠ ${other}’s term ${theirs.term}`;
+      return `my entry ${theirs.index} has term ${found}, ${other}’s has term ${theirs.term}`;
     }
     case 'numbers': {
       const { unit, theirs, relation, local, rival } = evidence;
@@ -193,23 +193,37 @@ export const decisionCardTexts = {
   clock: (milliseconds: number): string => `at ${milliseconds} ms`,
   timeLeft: (milliseconds: number): string =>
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
-  /** Beside a message: what it carries, and after which entry. */
-  carries: (commands: string, after: IndexAndTerm): string =>
-    after.index === 0 ? commands : `${commands}, after ${after.index} of term ${after.term}`,
   entries,
-  heartbeat: (commit: number): string => `heartbeat: committed up to ${commit}`,
-  votesFrom: (last: IndexAndTerm): string =>
-    last.index === 0 ? 'vote? my log is empty' : `vote? I end at ${last.index}, in term ${last.term}`,
-  next: (id: number): string => `next for ${server(id)}`,
-  /** The first that has room is used. */
-  unaware: ['doesn’t know it’s committed', 'doesn’t know yet'],
-  onDisk: 'on disk',
-  writing: 'writing to disk',
-  /** On an envelope. */
-  asksVote: (id: number): string => `vote for ${server(id)}?`,
+  you: 'You',
+  /** While one cluster gives way to another. */
+  notices: { newExample: 'A new example', byTheRules: 'Once more, by Raft’s rules' },
+  /** At an entry that was overwritten. */
+  lost: 'committed, yet lost',
+  /** What a leader notes about a follower. */
+  progress: (leader: number, next: number, match: number): string =>
+    `${server(leader)}’s nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
+  /** What a strip counts, how far it has come, and what that means. */
+  counts: {
+    votes: 'votes',
+    prevotes: 'pre-votes',
+    copies: 'copies',
+    promises: 'promises',
+    calls: 'calls',
+    logs: 'logs',
+    answers: 'answers',
+  },
+  stillLeader: 'still leader',
+  ofAll: (count: number, all: number): string => `${count} of ${all}`,
+  majority: (isReached: boolean): string => (isReached ? 'a majority' : 'no majority'),
+  needs: (needed: number, all?: number): string => `needs ${needed}${all === undefined ? '' : ` of ${all}`}`,
+  butTerm: (entry: number, leader: number): string => `but term ${entry} ≠ ${leader}`,
+  /** On a message. */
+  asksVote: 'vote?',
+  answers: { granted: 'yes', denied: 'no' },
+  asks: (what: string): string => `${what}?`,
   endsAt: ({ index, term }: IndexAndTerm): string =>
     index === 0 ? 'its log is empty' : `last: entry ${index}, term ${term}`,
-  /** The lines on an envelope, by what its protocol says of a message. */
+  /** The lines on a message, by what its protocol says of it. */
   envelopes: {
     preVote: ([id, term]) => [`would you vote for ${server(Number(id))}?`, `pre-vote for term ${term}`],
     wouldVote: () => ['I would'],
@@ -224,16 +238,10 @@ export const decisionCardTexts = {
   } as Readonly<Record<string, (numbers: readonly (number | string)[]) => readonly string[]>>,
   isHeartbeat: 'heartbeat',
   newerTerm: (term: number): string => `no: term ${term}`,
-  afterEntry: (index: number): string => `after entry ${index}`,
   again: (request: string): string => `${request} again`,
-  follows: (id: number): string => `follows ${server(id)}`,
-  asksEntry: (index: number): string => `entry ${index}?`,
-  committed: 'committed',
   snapshot: ({ index, term }: IndexAndTerm): string => `snapshot to ${index}, term ${term}`,
   /** At an entry whose command was applied before. */
   skipped: 'skipped',
-  stillLeader: (rows: readonly VoteTallyRow[], isConfirmed: boolean): string =>
-    `still leader? ${isConfirmed ? 'yes, ' : ''}${rows.map((row) => `${granted(row)} of ${row.voters.length}`).join(', ')}`,
   lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left}`),
   loyal: (left: string): string => `no vote for ${left}`,
   slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `disk writes: ${time}` : `slow disk: ${time}`),
@@ -250,8 +258,7 @@ export const decisionCardTexts = {
     joint: (): string => 'old+new',
   },
   halves: ['old members', 'new members'],
-  membersOf: (id: number | null): string => (id === null ? 'members' : `members, says ${server(id)}`),
-  majorityIs: (needed: number, all: number): string => `a majority is ${needed} of ${all}`,
+  membersOf: (id: number | null): string => (id === null ? 'members' : `${server(id)}’s members`),
   /** @param what a number is the index of an entry */
   counted: (what: 'running' | 'votes' | number, ids: readonly number[]): string =>
     `${typeof what === 'number' ? `confirmed entry ${what}` : what}: ${ids.map(server).join(' ') || 'none'}`,
@@ -260,12 +267,10 @@ export const decisionCardTexts = {
     `log: ${entries.join(', ') || 'empty'}${commit === null ? '' : `; commit ${commit}`}`,
   hold: (entry: string): string => `copies of ${entry}`,
   votedFor: (id: number): string => `voted for ${server(id)}`,
-  share: (count: number, all: number, isMajority: boolean): string =>
-    `${count} of ${all}, ${isMajority ? 'a' : 'no'} majority`,
   inBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')}: in both`,
-  /** The end of a server's log against that of another: "S5 ends in term 3 > 2". */
-  comparison: (id: number, unit: 'term' | 'entry', relation: string): string =>
-    `${server(id)} ends ${unit === 'term' ? 'in' : 'at'} ${unit} ${relation}`,
+  /** The end of a server's log against that of another: "S5 against S2: last term 3 > 2". */
+  comparison: (id: number, other: number, unit: 'term' | 'entry', relation: string): string =>
+    `${server(id)} against ${server(other)}: last ${unit} ${relation}`,
   clientReads: 'read',
   clientWaits: 'waits',
   /** @param value what a read returned */
@@ -273,7 +278,6 @@ export const decisionCardTexts = {
     ({ ok: value === null ? '✓ done' : `reads ${value}`, fail: 'failed', unknown: 'no answer' })[status],
   noop: 'no-op',
   client: 'Client',
-  clientDone: 'done',
   clientRedirect: (id: number | null): string => (id === null ? 'no leader' : `ask ${server(id)}`),
 };
 

@@ -105,7 +105,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       if (theirs.index === 0) return '前面不需要任何条目';
       if (found === null) return `我没有条目 ${theirs.index}`;
       if (found === theirs.term) return `条目 ${theirs.index} 一致：任期 ${found}`;
-      return `条目 ${theirs.index}：我的任期 ${found} ≠ ${other} 的 ${theirs.term}`;
+      return `我的条目 ${theirs.index} 属于任期 ${found}，${other} 的属于任期 ${theirs.term}`;
     }
     case 'numbers': {
       const { unit, theirs, relation, local, rival } = evidence;
@@ -188,16 +188,29 @@ export const decisionCardTexts: DecisionCardTexts = {
   brokenEntry: (ids, index) => `条目 ${index}：见 ${ids.map(server).join(' 和 ')}`,
   clock: (milliseconds) => `第 ${milliseconds} 毫秒`,
   timeLeft: (milliseconds) => (milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`),
-  carries: (commands, after) =>
-    after.index === 0 ? commands : `${commands}，接在任期 ${after.term} 的条目 ${after.index} 后`,
   entries,
-  heartbeat: (commit) => `心跳：已提交至 ${commit}`,
-  votesFrom: (last) => (last.index === 0 ? '求票：我的日志为空' : `求票：我止于条目 ${last.index}，任期 ${last.term}`),
-  next: (id) => `${server(id)} 的下一条`,
-  unaware: ['还不知道它已提交', '还不知道'],
-  onDisk: '已写盘',
-  writing: '正在写盘',
-  asksVote: (id) => `请投 ${server(id)}`,
+  you: '你',
+  notices: { newExample: '换一个例子', byTheRules: '按 Raft 的规则再来一遍' },
+  lost: '已提交，却丢了',
+  progress: (leader, next, match) =>
+    `${server(leader)} 记的 nextIndex ${next}${match > 0 ? `，matchIndex ${match}` : ''}`,
+  counts: {
+    votes: '得票',
+    prevotes: '预投票',
+    copies: '副本',
+    promises: '承诺',
+    calls: '要求更换',
+    logs: '日志',
+    answers: '答复',
+  },
+  stillLeader: '仍是领导者',
+  ofAll: (count, all) => `${count}/${all}`,
+  majority: (isReached) => (isReached ? '已过半' : '不过半'),
+  needs: (needed, all) => (all === undefined ? `需要 ${needed} 个` : `需要 ${needed}/${all}`),
+  butTerm: (entry, leader) => `但任期 ${entry} ≠ ${leader}`,
+  asksVote: '投我？',
+  answers: { granted: '同意', denied: '拒绝' },
+  asks: (what) => `${what}？`,
   endsAt: ({ index, term }) => (index === 0 ? '日志为空' : `止于条目 ${index}，任期 ${term}`),
   envelopes: {
     preVote: ([id, term]) => [`会投 ${server(Number(id))} 吗？`, `任期 ${term} 的预投票`],
@@ -213,15 +226,9 @@ export const decisionCardTexts: DecisionCardTexts = {
   },
   isHeartbeat: '心跳',
   newerTerm: (term) => `拒绝：已是任期 ${term}`,
-  afterEntry: (index) => `接条目 ${index}`,
   again: (request) => `重发 ${request}`,
-  follows: (id) => `跟随 ${server(id)}`,
-  asksEntry: (index) => `条目 ${index}？`,
-  committed: '已提交',
   snapshot: ({ index, term }) => `快照至 ${index}，任期 ${term}`,
   skipped: '跳过',
-  stillLeader: (rows, isConfirmed) =>
-    `仍是领导者？${isConfirmed ? '是，' : ''}${rows.map((row) => `${granted(row)}/${row.voters.length}`).join('、')}`,
   lease: (left) => (left === null ? '没有租约' : `租约剩 ${left}`),
   loyal: (left) => `${left} 内不投票`,
   slowDisk: (time, isWriting) => (isWriting ? `正在写盘：${time}` : `磁盘很慢：${time}`),
@@ -235,22 +242,20 @@ export const decisionCardTexts: DecisionCardTexts = {
     joint: () => '新+旧',
   },
   halves: ['旧成员', '新成员'],
-  membersOf: (id) => (id === null ? '成员' : `${server(id)} 眼中的成员`),
-  majorityIs: (needed, all) => `${all} 个中要 ${needed} 个才过半`,
+  membersOf: (id) => (id === null ? '成员' : `${server(id)} 的名单`),
   counted: (what, ids) =>
     `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,
   log: (entries, commit) => `日志：${entries.join('、') || '空'}${commit === null ? '' : `；已提交至 ${commit}`}`,
   hold: (entry) => `存有${/^\w/.test(entry) ? ' ' : ''}${entry}`,
   votedFor: (id) => `投给了 ${server(id)}`,
-  share: (count, all, isMajority) => `${count}/${all}，${isMajority ? '已过半' : '不过半'}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
-  comparison: (id, unit, relation) => `${server(id)} 止于${unit === 'term' ? '任期' : '条目'} ${relation}`,
+  comparison: (id, other, unit, relation) =>
+    `${server(id)} 比 ${server(other)}：最后的${unit === 'term' ? '任期' : '条目'} ${relation}`,
   clientReads: '读取',
   clientWaits: '等待中',
   clientResult: (status, value) =>
     ({ ok: value === null ? '✓ 完成' : `读到 ${value}`, fail: '失败', unknown: '没有答复' })[status],
   noop: '空',
   client: '客户端',
-  clientDone: '完成',
   clientRedirect: (id) => (id === null ? '没有领导者' : `去找 ${server(id)}`),
 };

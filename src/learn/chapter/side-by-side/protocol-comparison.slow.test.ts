@@ -30,9 +30,8 @@ test.each([
         const now = { ...moment, time: Math.min(moment.time, from.time + Math.round(elapsed * RATE)) };
         return stagePicture(now, { from, lead: 1, settle: 0 }, options).marks;
       };
-      const { marks, layout } = stagePicture(moment, null, options);
       return [
-        ...findCoveredMarks(marks, layout.size),
+        ...findCoveredMarks(stagePicture(moment, null, options)),
         ...findMotionFaults(film, (moment.time - from.time) / RATE, size),
       ].map((fault) => `${cue.id}, ${moment.trace.kit.id}: ${fault}`);
     }),

@@ -1,0 +1,252 @@
+/** How each kind of mark looks, around the origin. Its colours are in `marks.css`. */
+import { arc, range } from 'd3';
+import { clamp } from '../../engine/utils';
+import { estimateTextWidth, type Size, TAU, roundToTenth as tenth } from '../primitives/geometry';
+import {
+  checkPath,
+  circlePath,
+  crossPath,
+  crownPath,
+  diskFillPath,
+  diskPath,
+  diskTopPath,
+} from '../primitives/svg-paths';
+import { firstThatFits, fitText } from './fit-text';
+import type { EntryMark, Mark, PillMark, RimMark, ServerMark, StripMark } from './mark-types';
+import { crownHeight, MIN_FONT } from './sizes';
+
+interface Of<M extends Mark> {
+  readonly mark: M;
+}
+
+export function MarkShape({ mark }: Of<Mark>) {
+  switch (mark.type) {
+    case 'server':
+      return <Server mark={mark} />;
+    case 'rim':
+      return <path className={`rim is-${mark.look}`} d={rimPath(mark) ?? undefined} />;
+    case 'entry':
+      return <Entry mark={mark} />;
+    case 'pill':
+      return <Pill mark={mark} />;
+    case 'strip':
+      return <Strip mark={mark} />;
+    case 'text':
+      return (
+        <text className={`stage-text is-${mark.look}`} {...textAt(0, 0, mark.font)} textAnchor={mark.anchor}>
+          {mark.text}
+        </text>
+      );
+    case 'disk':
+      return (
+        <>
+          <path className="disk" d={diskPath(mark.r)} />
+          <path className="disk__written" d={diskFillPath(mark.r, mark.fraction)} />
+          <path className="disk" d={diskTopPath(mark.r)} />
+        </>
+      );
+    case 'client':
+      return (
+        <path
+          className={`client-body${mark.isDown ? ' is-down' : ''}`}
+          transform={`scale(${tenth(mark.r) / 15})`}
+          d="M-6.5 -8a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0 -13 0ZM-13 14a13 13 0 0 1 26 0Z"
+        />
+      );
+    case 'box':
+      return <rect className={`stage-box is-${mark.look}`} {...rectOf(mark, mark.r)} />;
+    case 'path':
+      return <path className={`stage-line is-${mark.look}`} d={mark.d} />;
+  }
+}
+
+const rectOf = ({ width, height }: Size, rx: number) => ({
+  x: tenth(-width / 2),
+  y: tenth(-height / 2),
+  width: tenth(width),
+  height: tenth(height),
+  rx: tenth(rx),
+});
+
+/** For a text whose middle is at `y`. Not every viewer of an SVG file knows `dominant-baseline`. */
+const textAt = (x: number, y: number, font: number) => ({
+  x: tenth(x) || undefined,
+  y: tenth(y + font * 0.34),
+  fontSize: tenth(font),
+});
+
+/** The time that is left. It shrinks back to 12 o'clock. */
+const rimPath = ({ r, thickness, fraction }: RimMark) =>
+  arc().digits(2)({ innerRadius: r - thickness, outerRadius: r, startAngle: 0, endAngle: fraction * TAU });
+
+/** The largest font, up to `most`, in which a text fits a width. */
+const fontOf = (text: string, most: number, width: number): number =>
+  Math.max(MIN_FONT, Math.min(most, width / estimateTextWidth(text, 1)));
+
+/** A smaller disc holds only a name. */
+const MIN_RADIUS_FOR_TERM = 14.5;
+
+/** The sizes and heights of the lines in a disc: name, value and term. */
+function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
+  const termFont = clamp(r * 0.36, MIN_FONT, 17);
+  const term = r < MIN_RADIUS_FOR_TERM ? '' : firstThatFits([termText, termNumber], r * 1.62, termFont);
+  const nameFont = fontOf(name, value === undefined ? Math.min(25, r * 0.64) : termFont, r * 1.6);
+  const valueFont = value === undefined ? 0 : fontOf(value, Math.min(25, r * 0.5), r * 1.7);
+  const top = -(nameFont + valueFont + (term === '' ? 0 : termFont)) / 2;
+  return {
+    term,
+    termAt: textAt(0, -top - termFont / 2, termFont),
+    nameAt: textAt(0, top + nameFont / 2, nameFont),
+    valueAt: textAt(0, top + nameFont + valueFont / 2, valueFont),
+  };
+}
+
+function Server({ mark }: Of<ServerMark>) {
+  const { name, look, status } = mark;
+  const r = tenth(mark.r);
+  const { term, termAt, nameAt } = linesInDisc(mark);
+  const [crown, corner, sign] = [crownHeight(r), tenth(r * 0.76), tenth(Math.max(3.5, r * 0.17))];
+  return (
+    // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
+    <g aria-hidden="true">
+      <circle className="server__disc" r={r} />
+      <text className="server__name" {...nameAt}>
+        {fitText(name, r * 1.9, nameAt.fontSize)}
+      </text>
+      {term !== '' && (
+        <text className="server__term" {...termAt}>
+          {term}
+        </text>
+      )}
+      {look !== 'follower' && look !== 'outsider' && (
+        <path className="server__crown" transform={`translate(0 ${tenth(-r - 2)})`} d={crownPath(crown - 2.5)} />
+      )}
+      {status !== 'up' && (
+        <path
+          className="server__fault"
+          transform={`translate(${corner} ${-corner})`}
+          strokeWidth={tenth(sign * 0.55)}
+          d={status === 'crashed' ? crossPath(sign) : `M0 ${-sign}V${sign}M${sign * 1.1} ${-sign}V${sign}`}
+        />
+      )}
+    </g>
+  );
+}
+
+/** Seven Chinese characters, or a dozen letters. */
+const LONG_WORD = 90;
+
+/** The one value that a server holds, in its middle. A long one lies across it on a plate. */
+export function ServerValue({ mark }: Of<ServerMark>) {
+  const { valueAt } = linesInDisc(mark);
+  const text = fitText(mark.value ?? '', Math.max(LONG_WORD, mark.r * 1.85), valueAt.fontSize);
+  const width = estimateTextWidth(text, valueAt.fontSize) + 8;
+  return (
+    <>
+      {width > mark.r * 1.85 + 8 && (
+        <rect className="server__disc" {...rectOf({ width, height: 16 }, 6)} y={valueAt.y - 12} />
+      )}
+      <text className="server__name server-value" {...valueAt}>
+        {text}
+      </text>
+    </>
+  );
+}
+
+/** The width of the tab that holds an entry's term. */
+export const tabWidth = (tab: string | undefined): number => (tab ? estimateTextWidth(tab, MIN_FONT) + 7 : 0);
+
+function Entry({ mark }: Of<EntryMark>) {
+  const { look, label, font, tab, solid, filled, count = 1, degrees } = mark;
+  const box = rectOf(mark, Math.min(6, mark.height / 5, mark.width / 3));
+  const step = box.width / count;
+  const isDeleted = look === 'deleted' || look === 'lost';
+  return (
+    <g
+      className={`entry is-${look}${filled > 0.5 ? ' is-known' : ''}`}
+      transform={degrees ? `rotate(${tenth(degrees)})` : undefined}
+    >
+      <rect
+        className={filled === 1 ? 'entry__body is-full' : 'entry__body'}
+        {...box}
+        strokeWidth={tenth(1.6 - 0.8 * solid)}
+        strokeDasharray={solid === 1 ? undefined : `${tenth(4.5 + 3 * solid)} ${tenth(3 - 3 * solid)}`}
+      />
+      {filled > 0 && filled < 1 && <rect className="entry__body is-full" {...box} strokeWidth={0} opacity={filled} />}
+      {count > 1 && step >= 5 && (
+        <path
+          className="entry__dividers"
+          d={range(1, count)
+            .map((i) => `M${tenth(box.x + i * step)} ${box.y + 1}v${box.height - 2}`)
+            .join('')}
+        />
+      )}
+      {tab && <rect className="entry__tab" {...box} width={tenth(tabWidth(tab))} />}
+      {tab && (
+        <text className="entry__term" {...textAt(box.x + tabWidth(tab) / 2, 0, MIN_FONT)}>
+          {tab}
+        </text>
+      )}
+      {label !== '' && (
+        <text className="entry__command" {...textAt(tabWidth(tab) / 2, 0, font)}>
+          {label}
+        </text>
+      )}
+      {isDeleted && <path className="entry__strike" d={`M${box.x + 4} 1.5L${-box.x - 4} -1.5`} />}
+    </g>
+  );
+}
+
+/** A question mark that is no text: many of them may be under way. */
+const questionPath = (r: number) => {
+  const s = tenth(r * 0.3);
+  return `M${-s} ${tenth(-s * 0.8)}a${s} ${s} 0 1 1 ${tenth(s * 1.5)} ${tenth(s * 0.85)}q${tenth(-s * 0.5)} ${tenth(s * 0.3)} ${tenth(-s * 0.5)} ${tenth(s * 0.6)}m0 ${tenth(s * 1.2)}v.1`;
+};
+
+const SIGNS: Partial<Record<PillMark['look'], (r: number) => string>> = {
+  yes: (r) => checkPath(r * 0.48),
+  no: (r) => crossPath(r * 0.36),
+  ask: questionPath,
+};
+
+function Pill({ mark }: Of<PillMark>) {
+  const { look, lines, font, ballot, height } = mark;
+  const isSquare = look === 'plain' || look === 'snapshot';
+  const sign = lines.length === 0 ? SIGNS[look]?.(height / 2) : undefined;
+  return (
+    <g className={`pill is-${look}${ballot ? ` is-${ballot}` : ''}`}>
+      <rect className="pill__body" {...rectOf(mark, isSquare ? 4 : Math.min(height / 2, font))} />
+      {sign && <path className="pill__sign" d={sign} />}
+      {lines.map((line, i) => (
+        <text
+          key={line}
+          className={i === 0 ? 'pill__words' : 'pill__words is-detail'}
+          {...textAt(0, (i - (lines.length - 1) / 2) * font * 1.15, font)}
+        >
+          {line}
+        </text>
+      ))}
+    </g>
+  );
+}
+
+function Strip({ mark }: Of<StripMark>) {
+  const { r, seats, isElection } = mark;
+  return (
+    <g className={isElection ? 'strip is-election' : 'strip'}>
+      <rect className="strip__ground" {...rectOf(mark, Math.min(mark.width, mark.height) / 2)} />
+      {(['open', 'yes', 'twice', 'no'] as const).map((vote) => {
+        const alike = seats.filter((seat) => seat.vote === vote);
+        const d = alike.map((seat) => (vote === 'no' ? crossPath(r * 0.55, seat) : circlePath(r - 0.5, seat))).join('');
+        return d === '' ? null : <path key={vote} className={`strip__seats is-${vote}`} d={d} />;
+      })}
+      {seats.map(({ id, name, vote, x, y }) =>
+        name === '' || vote === 'open' || vote === 'no' ? null : (
+          <text key={id} className={`strip__name is-${vote}`} {...textAt(x, y, MIN_FONT)}>
+            {name}
+          </text>
+        ),
+      )}
+    </g>
+  );
+}

@@ -1,0 +1,110 @@
+/** Puts a mark in its place, and lets the reader choose it. */
+import { memo } from 'react';
+import { termColorClassName } from '../primitives/canvas-styles';
+import { roundToTenth as tenth } from '../primitives/geometry';
+import { MarkShape, ServerValue } from './MarkShape';
+import type { Mark } from './mark-types';
+
+interface MarkViewProps {
+  readonly mark: Mark;
+  readonly isSelected?: boolean;
+  /** A message that lies on a server lets the pointer through. */
+  readonly isOnServer?: boolean;
+  /** Whether the reader can choose it, and whether by keyboard, too. */
+  readonly reach?: 'none' | 'pointer' | 'keyboard';
+}
+
+const PLACEMENT = ['x', 'y', 'opacity'];
+
+function isEqual(a: unknown, b: unknown, ignored: readonly string[] = []): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  for (const field in b)
+    if (!ignored.includes(field) && !isEqual(Reflect.get(a, field), Reflect.get(b, field))) return false;
+  return Object.keys(a).length === Object.keys(b).length;
+}
+
+/** A mark that only moves or fades need not be drawn again. */
+const Shape = memo(MarkShape, (a, b) => isEqual(a.mark, b.mark, PLACEMENT));
+
+export const MarkView = memo(function MarkView({
+  mark,
+  isSelected = false,
+  isOnServer,
+  reach = 'none',
+}: MarkViewProps) {
+  const { x, y, opacity, term, message, isAside } = mark;
+  const placement = {
+    transform: x === 0 && y === 0 ? undefined : `translate(${tenth(x)} ${tenth(y)})`,
+    opacity: opacity < 1 ? Math.round(opacity * 100) / 100 : undefined,
+  };
+  const hue = termColorClassName(term ?? 0);
+  const selected = isSelected ? ' is-selected' : '';
+  if (mark.type === 'server') {
+    const { id, r, look, status, description, hint, value } = mark;
+    const classes = `${hue} is-${look} is-${status}`;
+    // Scripts read a server's name, term, vote and commitIndex from `data-server`, so its value stands beside that.
+    return (
+      <>
+        <g {...placement} data-server={isAside ? undefined : id} className={`server ${classes}${selected}`}>
+          <Shape mark={mark} />
+          {hint ? <title>{hint}</title> : null}
+          {isAside ? null : (
+            <HitArea r={Math.max(18, r + 5)} description={description} reach={reach} isSelected={isSelected} />
+          )}
+        </g>
+        {value === undefined ? null : (
+          // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
+          <g {...placement} className={`held-value ${classes}`} aria-hidden="true">
+            <ServerValue mark={mark} />
+          </g>
+        )}
+      </>
+    );
+  }
+  if (message === undefined || reach === 'none' || isAside) {
+    return (
+      // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
+      <g
+        {...placement}
+        className={hue}
+        data-cell={mark.type === 'entry' && !isAside ? mark.cell : undefined}
+        aria-hidden="true"
+      >
+        <Shape mark={mark} />
+      </g>
+    );
+  }
+  const r = 'width' in mark ? Math.min(26, Math.max(mark.width, mark.height, 26) / 2 + 3) : 15;
+  return (
+    <g {...placement} data-message={message.key} className={hue + (selected || (isOnServer ? ' is-on-server' : ''))}>
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus. */}
+      <g aria-hidden="true">
+        <Shape mark={mark} />
+      </g>
+      <HitArea r={r} description={message.description} reach={reach} isSelected={isSelected} />
+    </g>
+  );
+}, isEqual);
+
+interface HitAreaProps extends Required<Pick<MarkViewProps, 'reach' | 'isSelected'>> {
+  readonly r: number;
+  readonly description: string;
+}
+
+/** What the reader points at. Its outline shows the choice and the focus. */
+const HitArea = memo(function HitArea({ r, description, reach, isSelected }: HitAreaProps) {
+  // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a circle is not interactive.
+  if (reach === 'none') return <circle className="hit" r={tenth(r)} role="img" aria-label={description} />;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
+    <circle
+      className="hit"
+      r={tenth(r)}
+      role="button"
+      tabIndex={reach === 'keyboard' ? 0 : -1}
+      aria-pressed={isSelected}
+      aria-label={description}
+    />
+  );
+});

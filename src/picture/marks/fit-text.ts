@@ -1,0 +1,28 @@
+import { estimateTextWidth } from '../primitives/geometry';
+
+/** A text that is too wide ends in an ellipsis. */
+export function fitText(text: string, width: number, font: number): string {
+  if (estimateTextWidth(text, font) <= width) return text;
+  const chars = [...text];
+  while (chars.length > 1 && estimateTextWidth(`${chars.join('')}…`, font) > width) chars.pop();
+  return `${chars.join('')}…`;
+}
+
+/** The first of some wordings that has room; empty if none has. */
+export const firstThatFits = (texts: readonly string[], width: number, font: number): string =>
+  texts.find((text) => text !== '' && estimateTextWidth(text, font) <= width) ?? '';
+
+/** Breaks after a colon or comma if that is enough, else at spaces and between Chinese characters. A number stays with its word. */
+export function wrapText(text: string, width: number, font: number): string[] {
+  const fits = (line: string) => estimateTextWidth(line.trim(), font) <= width;
+  const clauses = text.split(/(?<=[:,] |[：，])/);
+  const lines = [''];
+  for (const piece of clauses.flatMap((clause) =>
+    fits(clause) ? clause : clause.split(/(?<=[ -])(?!\d|ms\b)|(?=\p{sc=Han})/u),
+  )) {
+    const last = lines.length - 1;
+    if (lines[last] === '' || fits(lines[last] + piece)) lines[last] += piece;
+    else lines.push(piece);
+  }
+  return lines.map((line) => fitText(line.trim(), width, font));
+}

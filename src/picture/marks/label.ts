@@ -1,0 +1,120 @@
+/** Words and strips flow into the place that a layout keeps for them. What has no room there is left out. */
+import { least, sum } from 'd3';
+import { clamp } from '../../engine/utils';
+import { estimateTextWidth } from '../primitives/geometry';
+import { fitText, wrapText } from './fit-text';
+import { LAYER, type Mark, type StripMark, type TextMark } from './mark-types';
+import type { Sizes } from './sizes';
+
+export interface LabelPlace {
+  /** A line stays between these. It is centred on `x` as far as that allows. */
+  readonly left: number;
+  readonly right: number;
+  readonly x: number;
+  /** The middle of the first line or, if the label grows both ways, of all. */
+  readonly y: number;
+  readonly lines: number;
+  readonly grows: 'up' | 'down' | 'both';
+}
+
+export type Words = Pick<TextMark, 'key' | 'text' | 'look' | 'term'>;
+
+/** One thing that a label says. */
+export interface Statement {
+  readonly parts: readonly (Words | StripMark)[];
+  /** Where room is short, the lowest goes first. */
+  readonly rank?: number;
+  readonly opacity?: number;
+}
+
+type Part = (Words | StripMark) & { readonly opacity: number };
+
+/**
+ * Each statement has lines of its own if there are enough, and else they share them.
+ *
+ * @param statements the first stands at `place.y`
+ */
+export function labelMarks(place: LabelPlace | null, statements: readonly Statement[], sizes: Sizes): Mark[] {
+  if (place === null || place.lines === 0 || place.right - place.left < 2 * sizes.note) return [];
+  const { note: font, line } = sizes;
+  const [room, space] = [place.right - place.left, font * 0.5];
+  const widthOf = (part: Part) => ('text' in part ? estimateTextWidth(part.text, font) : part.width);
+  const widthOfLine = (parts: readonly Part[]) => sum(parts, widthOf) + space * (parts.length - 1);
+  const partsOf = ({ parts, opacity = 1 }: Statement) =>
+    parts.flatMap((part): Part[] => {
+      if (!('text' in part)) return part.width <= room ? [{ ...part, opacity }] : [];
+      const texts = part.text === '' ? [] : wrapText(part.text, room, font);
+      return texts.map((text, i) => ({ ...part, text, opacity, key: i === 0 ? part.key : `${part.key} line ${i}` }));
+    });
+  const packed = (parts: readonly Part[]) =>
+    parts.reduce<Part[][]>((lines, part) => {
+      const last = lines.at(-1);
+      if (last !== undefined && widthOfLine([...last, part]) <= room) last.push(part);
+      else lines.push([part]);
+      return lines;
+    }, []);
+  const linesOf = (kept: readonly Statement[]): Part[][] => {
+    const ordered = (place.grows === 'up' ? kept.toReversed() : kept).map(partsOf);
+    const fitting = [ordered.flatMap(packed), packed(ordered.flat())].find(({ length }) => length <= place.lines);
+    if (fitting !== undefined) return fitting;
+    const weakest = least(kept.toReversed(), ({ rank = 0 }) => rank);
+    if (kept.length > 1) return linesOf(kept.filter((statement) => statement !== weakest));
+    // A strip says no more than its words.
+    const words = kept[0].parts.filter((part) => 'text' in part);
+    if (words.length < kept[0].parts.length) return linesOf([{ ...kept[0], parts: words }]);
+    return shortened(packed(ordered[0]), place.lines, (text) => fitText(`${text}…`, room, font));
+  };
+  const lines = linesOf(statements.filter((statement) => partsOf(statement).length > 0));
+  const top = place.y - (lines.length - 1) * line * { up: 1, both: 0.5, down: 0 }[place.grows];
+  return lines.flatMap((parts, row) => {
+    const total = widthOfLine(parts);
+    const start = clamp(place.x - total / 2, place.left, place.right - total);
+    // Widths are estimates, so a text that stands at an edge is anchored there.
+    const anchor =
+      parts.length > 1
+        ? 'middle'
+        : start <= place.left
+          ? 'start'
+          : place.x + total / 2 >= place.right
+            ? 'end'
+            : 'middle';
+    let left = start;
+    return parts.map((part): Mark => {
+      const [width, y] = [widthOf(part), top + row * line];
+      const x = left + width * ('text' in part ? { start: 0, middle: 0.5, end: 1 }[anchor] : 0.5);
+      left += width + space;
+      return 'text' in part ? { ...part, type: 'text', layer: LAYER.notes, x, y, font, anchor } : { ...part, x, y };
+    });
+  });
+}
+
+/** The first lines. The last of them says that more would follow. */
+function shortened(lines: readonly Part[][], count: number, withEllipsis: (text: string) => string): Part[][] {
+  return lines
+    .slice(0, count)
+    .map((parts, i) =>
+      i < count - 1
+        ? parts
+        : parts.map((part, k) =>
+            k === parts.length - 1 && 'text' in part ? { ...part, text: withEllipsis(part.text) } : part,
+          ),
+    );
+}
+
+/** A text at a place of its own. */
+export const textMark = (
+  words: Words,
+  x: number,
+  y: number,
+  font: number,
+  anchor: TextMark['anchor'] = 'middle',
+): TextMark => ({
+  ...words,
+  type: 'text',
+  layer: LAYER.notes,
+  x,
+  y,
+  font,
+  anchor,
+  opacity: 1,
+});

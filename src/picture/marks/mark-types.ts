@@ -1,0 +1,145 @@
+/**
+ * A picture is a list of marks. A mark keeps its key for as long as it means the same thing, so any two pictures can be
+ * blended into each other.
+ */
+import type { ServerId } from '../../engine/cluster-model';
+import type { HostStatus } from '../../engine/sim';
+import type { Point, Size } from '../primitives/geometry';
+
+/** From the back to the front. */
+export const LAYER = { ground: 0, ways: 1, bodies: 2, notes: 3, signs: 4, messages: 5 } as const;
+
+/** `x` and `y` are its centre. A text lies left of, around or right of `x`, as its anchor says. */
+interface MarkBase extends Point {
+  readonly key: string;
+  readonly layer: number;
+  readonly opacity: number;
+  /** Sets its hue. Without a term, or with term 0, it is grey. */
+  readonly term?: number;
+  /** It belongs to another Raft group than the one that the reader acts on. */
+  readonly isAside?: boolean;
+  /** The message that it stands for, so that the reader can choose it. */
+  readonly message?: { readonly key: number; readonly description: string };
+}
+
+export interface ServerMark extends MarkBase {
+  readonly type: 'server';
+  readonly id: ServerId;
+  readonly r: number;
+  readonly name: string;
+  readonly description: string;
+  /** What pointing at it tells: its vote and its commitIndex. */
+  readonly hint?: string;
+  /** `outsider`: it is no voter. */
+  readonly look: 'leader' | 'candidate' | 'precandidate' | 'follower' | 'outsider';
+  readonly status: HostStatus;
+  /** Its term in words and as a number; empty if terms are not shown. */
+  readonly termText: string;
+  readonly termNumber: string;
+  /** The one value that it remembers, if no table has a place for it. */
+  readonly value?: string;
+}
+
+/** An arc along the edge of a disc: a timer, or further inside, a lease. */
+export interface RimMark extends MarkBase {
+  readonly type: 'rim';
+  readonly r: number;
+  readonly thickness: number;
+  readonly fraction: number;
+  readonly look: 'timer' | 'on-leader';
+}
+
+export interface DiskMark extends MarkBase {
+  readonly type: 'disk';
+  readonly r: number;
+  readonly fraction: number;
+}
+
+/** An entry in a log, on its way or pushed out; also a bar of older entries, and a snapshot. */
+export interface EntryMark extends MarkBase, Size {
+  readonly type: 'entry';
+  readonly look: 'stored' | 'travelling' | 'deleted' | 'lost' | 'snapshot';
+  /** It fits. */
+  readonly label: string;
+  readonly font: number;
+  /** Its term, where that has no room above it. */
+  readonly tab?: string;
+  /** 0: dashed, because it is not committed. 1: solid. */
+  readonly solid: number;
+  /** 0: pale. 1: full, because its holder knows that it is committed. */
+  readonly filled: number;
+  /** How many entries a bar stands for. */
+  readonly count?: number;
+  readonly degrees?: number;
+  /** Its server and index. */
+  readonly cell?: string;
+}
+
+/** A message: a few words in a rounded shape or, without words, a small sign. */
+export interface PillMark extends MarkBase, Size {
+  readonly type: 'pill';
+  /** `echo` answers a heartbeat. `plain` passes between a client and a server. */
+  readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain';
+  readonly lines: readonly string[];
+  readonly font: number;
+  /** It is about a vote. A pre-vote binds nobody, and is dashed. */
+  readonly ballot?: 'vote' | 'preVote';
+}
+
+/** A voter's place in a strip, from the centre of the strip. */
+export interface StripSeat extends Point {
+  readonly id: ServerId;
+  /** `twice`: it has voted for another winner, too. */
+  readonly vote: 'open' | 'yes' | 'no' | 'twice';
+  /** Empty where its row tells whose it is. */
+  readonly name: string;
+}
+
+/** Counts a majority. */
+export interface StripMark extends MarkBase, Size {
+  readonly type: 'strip';
+  readonly r: number;
+  readonly seats: readonly StripSeat[];
+  readonly isElection: boolean;
+}
+
+export interface ClientMark extends MarkBase {
+  readonly type: 'client';
+  readonly r: number;
+  readonly isDown: boolean;
+}
+
+export interface TextMark extends MarkBase {
+  readonly type: 'text';
+  readonly text: string;
+  readonly font: number;
+  readonly anchor: 'start' | 'middle' | 'end';
+  /** `term` has the hue of its term. */
+  readonly look: 'quiet' | 'plain' | 'strong' | 'term' | 'fault';
+}
+
+/** `ground` lies behind a row, and `halo` behind a server that the sentence names. The others outline a cell. */
+export interface BoxMark extends MarkBase, Size {
+  readonly type: 'box';
+  readonly r: number;
+  readonly look: 'ground' | 'halo' | 'named' | 'broken';
+}
+
+/** A line or a small sign. `d` is relative to the mark's position. */
+export interface PathMark extends MarkBase {
+  readonly type: 'path';
+  readonly d: string;
+  readonly look: 'way' | 'rule' | 'cut' | 'broken-link' | 'fault' | 'refused' | 'pointer' | 'filled-pointer';
+}
+
+export type Mark =
+  | ServerMark
+  | RimMark
+  | DiskMark
+  | EntryMark
+  | PillMark
+  | StripMark
+  | ClientMark
+  | TextMark
+  | BoxMark
+  | PathMark;

@@ -1,0 +1,68 @@
+/** All sizes of the stage, in pixels. A stage that is larger than it needs to be is magnified as a whole. */
+import type { Size } from '../primitives/geometry';
+
+const LARGE = {
+  /** The three sizes of text: a server's name, an entry's word, and all else. */
+  name: 24,
+  word: 18,
+  note: 15,
+  /** From one line of notes to the next. */
+  line: 20,
+  /** The radius of a message without words, of a seat in a strip, and of a client. */
+  sign: 9.5,
+  seat: 9,
+  client: 13,
+  /** The most for a server's radius in a ring and in rows. */
+  ringRadius: 84,
+  rowRadius: 38,
+  /** The most from row to row: where discs stand in the rows, and in the table of a ring. */
+  rowPitch: 168,
+  tablePitch: 76,
+  /** The height of an entry, the usual width of its column, and that width in a story with few entries. */
+  cell: 52,
+  column: 68,
+  wideColumn: 124,
+  /** The widths of the words beside a server, of a client's words, and of a strip with its words. */
+  label: 104,
+  clientLabel: 92,
+  strip: 108,
+  /** The most for the lane left of rows, in which messages pass between their servers. */
+  lane: 112,
+};
+
+export type Sizes = Readonly<typeof LARGE>;
+
+const SMALL: Sizes = {
+  name: 18,
+  word: 14,
+  note: 12,
+  line: 15,
+  sign: 7.5,
+  seat: 5.5,
+  client: 10,
+  ringRadius: 56,
+  rowRadius: 22,
+  rowPitch: 124,
+  tablePitch: 52,
+  cell: 38,
+  column: 48,
+  wideColumn: 84,
+  label: 66,
+  clientLabel: 96,
+  strip: 64,
+  lane: 72,
+};
+
+export const sizesFor = ({ width, height }: Size): Sizes => (width >= 700 && height >= 380 ? LARGE : SMALL);
+
+/** No text is smaller. */
+export const MIN_FONT = 12;
+
+/** How far a crown stands above its disc. */
+export const crownHeight = (r: number): number => Math.max(7, r * 0.42);
+
+/** The width of a timer, which runs along the inside of a disc's edge. */
+export const rimWidth = (r: number): number => Math.max(2.5, r * 0.11);
+
+/** A smaller disc has no room for the value that its server remembers. */
+export const MIN_RADIUS_FOR_VALUE = 28;

@@ -1,0 +1,151 @@
+/** The words at a server: its caption, in a ring its strip, and its stored values. */
+import { entriesBetween } from '../../engine/cluster-model';
+import { MILLISECOND } from '../../engine/sim';
+import type { ServerClocks } from '../../engine/trace/frame-at';
+import type { ServerView } from '../../engine/trace/frame-types';
+import { type LabelPlace, labelMarks, type Statement, type Words } from '../marks/label';
+import type { Mark } from '../marks/mark-types';
+import { crownHeight } from '../marks/sizes';
+import { MAX_VALUES } from '../table/table-layout';
+import { serverStateText, specialStandingText } from '../texts/server-labels';
+import { CHANGE_STAYS } from './effects';
+import { countsDown, gaugeOf } from './gauges';
+import { groupsLedBy } from './group-columns';
+import { currentLeader } from './membership-status';
+import { remember } from './remember';
+import { stageServerStateOf } from './server-state';
+import type { StageScene } from './stage-scene';
+import { type Count, countStatements } from './strip-marks';
+import { hasElectionTimer } from './timer-marks';
+
+/** Where room is short, the lowest goes first. A role is the least, because the disc shows it. */
+const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4 };
+
+export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
+  const { layout, frame } = scene;
+  const first = Math.min(...clocks.filter(hasElectionTimer).map(({ timer }) => timer?.remaining ?? 0));
+  return clocks.flatMap((clock) => {
+    const { server } = clock;
+    const seat = layout.seats[server.id - 1];
+    const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
+    const moving = [
+      ...waitingStatements(scene, clock, first),
+      ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count)),
+    ];
+    const values = valueStatements(scene, server);
+    const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
+    const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
+    const draw = () => {
+      const statements = [...standingStatements(scene, server), ...moving];
+      const [label, end] = [seat.label, seat.values].map(
+        (place) => place && moved(place, place.grows === 'both' ? -scene.slack : 0, place === seat.label ? drop : 0),
+      );
+      return end === null
+        ? labelMarks(label, [...statements, ...values], layout.sizes)
+        : [...labelMarks(label, statements, layout.sizes), ...labelMarks(end, values, layout.sizes)];
+    };
+    return remember(frame, `caption ${server.id} ${JSON.stringify([moving, values, scene.slack])} ${scene.id}`, draw);
+  });
+}
+
+const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
+  ...place,
+  left: place.left + dx,
+  right: place.right + dx,
+  x: place.x + dx,
+  y: place.y + dy,
+});
+
+/** Its role, or what it does in another protocol; and its vote, or whatever else is special about it. */
+function standingStatements(scene: StageScene, server: ServerView): Statement[] {
+  const { texts, view, kit, frame, layout } = scene;
+  const { id, role, status, votedFor, leader, term } = server;
+  const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
+    parts: [{ key: `${name} ${id}`, text, look }],
+    rank,
+  });
+  const own = [
+    say('you', view.you === id ? texts.verdicts.you : '', 'strong', RANK.own),
+    say('note', view.notes?.[id - 1] ?? '', 'plain', RANK.own),
+  ];
+  if (!scene.shows('roles')) return own;
+  const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
+  // Beside logs, a vote matters until the voter has heard a leader.
+  const isOpen =
+    leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
+  const tellsVote =
+    scene.shows('terms') &&
+    scene.shows('tallies') &&
+    role === 'follower' &&
+    status !== 'crashed' &&
+    (isOpen || !scene.shows('logs'));
+  const vote = tellsVote && votedFor !== null ? texts.voted(votedFor) : '';
+  // Strips with a seat on each row show who belongs to which half.
+  const half = layout.arrangement === 'rows' || scene.subject.claim !== undefined ? null : state.half;
+  const waiting = state.waiting > 0 ? texts.waiting(state.waiting) : null;
+  const special = groupsLedBy(scene, id) || (waiting ?? specialStandingText({ ...state, half }, texts) ?? vote);
+  const isShownByDisc =
+    kit.hasRoles && status !== 'paused' && state.membership !== 'learner' && state.membership !== 'spare';
+  const isPlain = kit.hasRoles && isShownByDisc && role === 'follower' && status === 'up';
+  const text = isPlain && (scene.shows('logs') || special !== '') ? '' : serverStateText(state, texts);
+  const place = layout.seats[id - 1].label;
+  // A role that the disc shows is not repeated at the far end of its row.
+  const isAtDisc = place?.grows !== 'both';
+  const isLit = role !== 'follower' && status === 'up';
+  return [
+    ...own,
+    say(
+      'state',
+      isShownByDisc && !isAtDisc ? '' : text,
+      isLit ? 'plain' : 'quiet',
+      isShownByDisc ? RANK.role : RANK.own,
+    ),
+    say('standing', special, 'quiet', RANK.standing),
+  ];
+}
+
+/** @param first what is left of the timer that will run out first */
+function waitingStatements(scene: StageScene, clock: ServerClocks, first: number): Statement[] {
+  const { server, timer } = clock;
+  const words = [...(gaugeOf(scene, clock)?.words ?? [])];
+  if (countsDown(scene) && hasElectionTimer(clock) && timer !== null) {
+    const text = scene.texts.verdicts.timeLeft(Math.round(timer.remaining / MILLISECOND));
+    words.push({ text, look: timer.remaining === first && !scene.view.isQuestion ? 'strong' : 'quiet' });
+  }
+  return words.map((one, i) => ({ parts: [{ ...one, key: `waits ${server.id} ${i}` }], rank: RANK.count - i / 10 }));
+}
+
+/** Of many values, those that were written last. One that has just changed stands out. */
+function valueStatements(scene: StageScene, server: ServerView): Statement[] {
+  const { id, values, status, log, base, lastApplied } = server;
+  if (!scene.shows('values') || scene.hasOneValue || status === 'crashed' || values.size === 0) return [];
+  const applied = scene.events('commit', id).at(-1);
+  const isNew = applied !== undefined && scene.during(applied.at, applied.at + CHANGE_STAYS) > 0;
+  const entries = isNew ? entriesBetween(log, Math.max(applied.from + 1, applied.to - 8), applied.to) : [];
+  // A snapshot brings all its values.
+  const isRestored = isNew && applied.to === base && applied.to - applied.from > 1;
+  const isStressed = (key: string) =>
+    scene.subject.key !== undefined
+      ? key === scene.subject.key
+      : isRestored || entries.some(({ command }) => command.type === 'client' && command.operation.key === key);
+  const written =
+    values.size > 1 ? entriesBetween(log, Math.max(base + 1, lastApplied - 8), Math.min(lastApplied, log.index)) : [];
+  const recent = [
+    ...written.map(({ command }) => command.type === 'client' && command.operation.key),
+    scene.subject.key,
+  ];
+  const kept = [...values.keys()].sort((a, b) => recent.lastIndexOf(a) - recent.lastIndexOf(b)).slice(-MAX_VALUES);
+  return [...values]
+    .filter(([key]) => kept.includes(key))
+    .map(([key, value]) => ({
+      // It moves when another comes to share its lines. It is one word, so that no line breaks in it.
+      parts: [
+        {
+          key: `value ${id} ${key} among ${[...kept].sort()}`,
+          text: scene.valueLabel(key, value).replace(' = ', '\u00a0=\u00a0'),
+          look: isStressed(key) ? 'strong' : scene.view.subject === undefined ? 'quiet' : 'plain',
+        },
+      ],
+      rank: RANK.value + kept.indexOf(key) / 10,
+    }));
+}

@@ -1,0 +1,152 @@
+/** Who is on stage, and what needs room. It looks at the whole run, so that little moves while it plays. */
+import { max, range } from 'd3';
+import type { Entry, Operation } from '../../engine/cluster-model';
+import type { ServerView } from '../../engine/trace/frame-types';
+import type { Trace } from '../../engine/trace/trace-types';
+import { entryAtIndex } from '../logs/log-lookup';
+import { estimateTextWidth } from '../primitives/geometry';
+import { MAX_VALUES } from '../table/table-layout';
+import { gaugeSamples } from './gauges';
+import { remember } from './remember';
+import { bordersIn, seatingOf, sideOfClient, sidesAmong } from './sides';
+import type { StageInstant } from './stage-instant';
+import type { LayoutNeeds } from './stage-layout';
+
+interface Cast {
+  readonly servers: readonly ServerView[];
+  readonly clients: readonly number[];
+}
+
+/** On a narrower stage, or beside longer logs, the strips of two candidates or leaders share the room of one. */
+const RIVALS = { width: 600, entries: 5 };
+
+const actionsOf = ({ trace }: StageInstant) => trace.run.actions.map(({ action }) => action);
+const requestsOf = (scene: StageInstant) => actionsOf(scene).filter((action) => action.type === 'clientRequest');
+
+export function castOf(scene: StageInstant): Cast {
+  const { view, frame } = scene;
+  // In a story of one server, and until readers know roles, a server that is no member is not there.
+  const isAlone = view.subject !== undefined && frame.servers[0].configuration.voters.length === 1;
+  const present = frame.servers.filter(
+    ({ membership }) => membership !== 'spare' || (!isAlone && scene.shows('roles')),
+  );
+  const inFocus = frame.servers.filter(({ id }) => view.focus?.servers.includes(id));
+  const requests = requestsOf(scene);
+  const hasClients = scene.shows('client') && (inFocus.length === 0 || view.focus?.client === true);
+  const clients = frame.clients.filter(
+    ({ id, interval, serial }) =>
+      interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient),
+  );
+  const servers = [inFocus, present, frame.servers].find(({ length }) => length > 0) ?? [];
+  return { servers, clients: hasClients ? clients.map(({ id }) => id) : [] };
+}
+
+/** In tenths of an em, so that nearly equal needs share a layout. */
+const widest = (texts: readonly string[]) =>
+  Math.ceil(10 * (max(texts, (text) => estimateTextWidth(text, 1)) ?? 0)) / 10;
+
+export function layoutNeedsOf(scene: StageInstant, { servers, clients }: Cast): LayoutNeeds {
+  const { view, frame, trace } = scene;
+  const actions = actionsOf(scene);
+  const given = remember(trace, 'given entries', () => givenEntries(trace));
+  const sent = requestsOf(scene)
+    .slice(-20)
+    .map(({ operation }) => operation as Operation);
+  const operations = [...sent, ...given.flatMap(({ command }) => (command.type === 'client' ? command.operation : []))];
+  const hasLoad = frame.clients.some(({ interval }) => interval > 0);
+  const written = operations.filter(({ type }) => type !== 'text');
+  const keys = new Set([
+    ...written.map(({ key }) => key),
+    ...frame.servers.flatMap(({ values }) => [...values.keys()]),
+  ]);
+  // Groups that stand side by side look alike, whether they are written to or not.
+  const values = !scene.shows('values')
+    ? 0
+    : hasLoad
+      ? MAX_VALUES
+      : Math.max(keys.size, Number(view.keyPrefix !== undefined));
+  const labels = written.flatMap((one) => ('value' in one ? scene.valueLabel(one.key, one.value) : []));
+
+  // In a small ring, the one word that a story is about stands in the discs.
+  const isOneWord = values === 1 && !scene.shows('keys') && view.arrangement === 'ring' && servers.length <= 3;
+
+  // A story keeps the seats of the servers that it will add.
+  const planned = trace.run.config.servers + actions.filter(({ type }) => type === 'addServer').length;
+  const isWhole = servers.length === frame.servers.length && view.entries !== undefined;
+  const ids = [...servers.map(({ id }) => id), ...(isWhole ? range(servers.length + 1, planned + 1) : [])];
+  const sides = sidesAmong(ids, scene.network);
+  const seating = seatingOf(ids, sides, view.arrangement);
+
+  const changesMembers = actions.some(({ type }) => type === 'changeMembers');
+  const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
+  const strips = Math.max(
+    stripsOfClaim(scene),
+    !scene.shows('tallies') ? 0 : changesMembers || hasRoomForRivals ? 2 : 1,
+  );
+  return {
+    ...scene.options.size,
+    arrangement: view.arrangement,
+    seating,
+    borders: view.arrangement === 'rows' ? bordersIn(seating, sides, 'rows') : [],
+    clients: clients.map((id) =>
+      view.subject === undefined ? [] : sideOfClient(trace.run, id).filter((one) => ids.includes(one)),
+    ),
+    entries: !scene.shows('logs')
+      ? 0
+      : view.entries === undefined
+        ? null
+        : Math.max(1, view.entries + 1 - frame.firstIndex),
+    hasIndexes: scene.shows('indexes') && scene.shows('logs'),
+    hasMessages: scene.shows('messages'),
+    hasNote: view.subject !== undefined || (scene.shows('verdicts') && !view.isQuestion),
+    strips,
+    command: widest([
+      ...given.map((one) => scene.labelOf(one)),
+      ...sent.map((one) => scene.requestLabel(one)),
+      hasLoad ? 'x←99' : '',
+    ]),
+    caption: widest(captionsOf(scene, changesMembers)),
+    value:
+      values === 0 || isOneWord
+        ? 0
+        : widest([...labels, hasLoad || !scene.shows('keys') ? 'x = 99' : `${view.keyPrefix ?? ''}x = 9`]),
+    values,
+  };
+}
+
+function stripsOfClaim({ subject: { claim }, frame }: StageInstant): number {
+  if (claim === undefined || claim.type === 'lastEntries') return 0;
+  if (claim.type !== 'members') return claim.type === 'copies' ? 1 : claim.of.length;
+  const { configuration, log } = frame.servers[claim.of[0] - 1];
+  const command = typeof claim.count === 'number' ? entryAtIndex(log, claim.count)?.command : undefined;
+  const { next } = command?.type === 'configuration' ? command.configuration : configuration;
+  return claim.of.length + Number(next !== null);
+}
+
+/** All that a server's caption may say, but for its role, which the disc shows. */
+function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
+  const { texts, view, kit, frame } = scene;
+  const roles = [
+    ...(kit.hasRoles ? [] : texts.usualStates),
+    ...(changesMembers ? [texts.standing.learner, texts.standing.removed] : []),
+    ...(frame.servers.some(({ status }) => status === 'paused') ? [texts.paused] : []),
+  ];
+  return [
+    ...(scene.shows('roles') ? roles : []),
+    // In rows, the strips tell who has voted for whom.
+    ...(view.arrangement === 'ring' && scene.shows('tallies') && scene.shows('terms') ? [texts.voted(9)] : []),
+    ...(view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? []),
+    ...(view.you === undefined ? [] : [texts.verdicts.you]),
+    ...gaugeSamples(scene),
+  ];
+}
+
+/** The last entries of the logs that a run begins with. */
+function givenEntries({ kit, keyframes: [start] }: Trace): Entry[] {
+  return start.hosts.flatMap((host) => {
+    const entries: Entry[] = [];
+    let entry: Entry = kit.viewOf(host, start, 0).log;
+    for (; entry.previous !== null && entries.length < 20; entry = entry.previous) entries.push(entry);
+    return entries;
+  });
+}

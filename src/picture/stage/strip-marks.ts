@@ -1,0 +1,143 @@
+/** The one mark that counts majorities: a strip with a seat for each voter, and words that say what it counts. */
+import { extent, sum } from 'd3';
+import type { ServerId } from '../../engine/cluster-model';
+import { grantedVotersIn, type VoteTallyRow } from '../../engine/trace/decision-evidence';
+import { faded } from '../marks/blend-marks';
+import { labelMarks, type Statement, type Words } from '../marks/label';
+import { LAYER, type Mark, type StripMark, type StripSeat } from '../marks/mark-types';
+import { MIN_FONT } from '../marks/sizes';
+import type { StageScene } from './stage-scene';
+
+export interface Count {
+  readonly key: string;
+  /** The server that counts, if it is a tally and not the claim of a step. */
+  readonly owner?: ServerId;
+  readonly term: number;
+  /** What it counts: "votes", "entry 7". */
+  readonly title: string;
+  /** One for each half of a joint configuration. */
+  readonly rows: readonly VoteTallyRow[];
+  /** In place of how many of how many. */
+  readonly share?: string;
+  /** In place of whether that is a majority. */
+  readonly remark?: string;
+  readonly isElection?: boolean;
+  /** Those that have voted for another winner, too. */
+  readonly twice?: readonly ServerId[];
+  readonly opacity: number;
+}
+
+/** With more voters, a strip in a line of words is the words alone. */
+const MAX_SEATS_IN_LINE = 5;
+
+const isMajority = (row: VoteTallyRow) => grantedVotersIn(row).length >= row.majority;
+
+function voteOf({ twice = [] }: Count, { voters, votes }: VoteTallyRow, id: ServerId): StripSeat['vote'] {
+  const vote = votes[voters.indexOf(id)];
+  return vote === 'granted' ? (twice.includes(id) ? 'twice' : 'yes') : vote === 'refused' ? 'no' : 'open';
+}
+
+const stripOf = ({ key, term, isElection = false }: Count, half: number) =>
+  ({ type: 'strip', key: half === 0 ? key : `${key} new`, layer: LAYER.notes, term, isElection, opacity: 1 }) as const;
+
+const shareOf = ({ texts }: StageScene, { share }: Count, row: VoteTallyRow): string =>
+  share ?? texts.verdicts.ofAll(grantedVotersIn(row).length, row.voters.length);
+
+/** A count for a line of words: at its server in a ring, or below the picture. */
+export function countStatements(scene: StageScene, count: Count, rank = 0): Statement[] {
+  const { verdicts } = scene.texts;
+  const { seat: r } = scene.layout.sizes;
+  const { rows, title, opacity, owner } = count;
+  const step = 2 * r + 1.5;
+  const statements = rows.map((row, half): Statement => {
+    const { voters } = row;
+    const seats = voters.map((id, i): StripSeat => {
+      const name = 2 * r > MIN_FONT + 2 ? ([...scene.nameOf(id)].at(-1) ?? '') : '';
+      return { id, name, x: (i - (voters.length - 1) / 2) * step, y: 0, vote: voteOf(count, row, id) };
+    });
+    const strip: StripMark = {
+      ...stripOf(count, half),
+      x: 0,
+      y: 0,
+      r,
+      seats,
+      width: voters.length * step + 2,
+      height: 2 * r + 1,
+    };
+    const text = verdicts.withReason(rows.length > 1 ? verdicts.halves[half] : title, shareOf(scene, count, row));
+    const words: Words = { key: `${strip.key} words`, text, look: isMajority(row) ? 'strong' : 'plain' };
+    return { parts: voters.length > MAX_SEATS_IN_LINE ? [words] : [strip, words], rank, opacity };
+  });
+  const remark =
+    count.remark ?? (owner === undefined && rows.length === 1 ? verdicts.majority(isMajority(rows[0])) : '');
+  return [
+    ...statements,
+    { parts: [{ key: `${count.key} remark`, text: remark, look: 'quiet' }], rank: rank - 1.5, opacity },
+  ];
+}
+
+/** In rows, each seat is on its server's row. The strips stand side by side, and share their room. */
+export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): Mark[] {
+  const { layout, texts, kit } = scene;
+  const place = layout.logs?.table?.strips;
+  if (!place) return [];
+  const { sizes, seats } = layout;
+  const [top = 0, bottom = 0] = extent(scene.servers, ({ id }) => seats[id - 1].y);
+  // A claim takes the place of the tallies, so each of the two begins at the left.
+  const kin = (count: Count) => counts.filter(({ owner }) => (owner === undefined) === (count.owner === undefined));
+  const presence = ({ opacity, rows }: Count) => Math.min(1, opacity * 3) * rows.length;
+  return counts.flatMap((count) => {
+    const others = kin(count);
+    const width = Math.min(sizes.strip, place.width / Math.max(1, sum(others, presence)));
+    const r = Math.min(sizes.seat + 2, layout.r * 0.5, width * 0.35);
+    const left = place.left - scene.slack + width * sum(others.slice(0, others.indexOf(count)), presence);
+    const marks = count.rows.flatMap((row, half): Mark[] => {
+      const voters = row.voters.filter((id) => scene.isSeated(id));
+      const [x, y] = [left + width * (half + 0.5), (top + bottom) / 2];
+      const strip: StripMark = {
+        ...stripOf(count, half),
+        layer: LAYER.ground,
+        x,
+        y,
+        r,
+        width: Math.min(2 * r + 8, width - 1),
+        height: bottom - top + 2 * r + 8,
+        seats: voters.map((id) => ({ id, name: '', x: 0, y: seats[id - 1].y - y, vote: voteOf(count, row, id) })),
+      };
+      const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
+        parts: [{ key: `${strip.key} ${name}`, text, look }],
+        rank,
+      });
+      const words = (edge: number, grows: 'up' | 'down', statements: readonly Statement[]) => {
+        const at = edge + (grows === 'up' ? -1 : 1) * (r + 5 + sizes.line / 2);
+        return labelMarks(
+          { left: x - width / 2, right: x + width / 2, x, y: at, lines: place.lines, grows },
+          statements,
+          sizes,
+        );
+      };
+      // Among several tallies, each says whose it is.
+      const owner = count.owner !== undefined && others.length > 1 ? scene.nameOf(count.owner) : '';
+      const remark = count.remark ?? (kit.hasRoles ? texts.verdicts.majority(isMajority(row)) : '');
+      const isNarrow = width < sizes.note * 4;
+      return [
+        strip,
+        ...words(top, 'up', [
+          say('half', count.rows.length > 1 ? texts.verdicts.halves[half] : '', 'plain', 2),
+          say('title', isNarrow && owner !== '' ? '' : count.title, 'plain', 1),
+          say('owner', owner, 'strong', isNarrow ? 3 : 0),
+        ]),
+        ...words(bottom, 'down', [
+          say(
+            'words',
+            isNarrow ? `${grantedVotersIn(row).length}/${row.voters.length}` : shareOf(scene, count, row),
+            'strong',
+            1,
+          ),
+          say('remark', isNarrow ? '' : remark, 'quiet', 0),
+        ]),
+      ];
+    });
+    return faded(marks, count.opacity);
+  });
+}

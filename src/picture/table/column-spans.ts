@@ -1,0 +1,67 @@
+/** Shares the width of a table. The newest entries and those that matter get room for their words; the others shrink. */
+import { range, sum } from 'd3';
+
+/** Neighbouring columns of one width. A wide column is a span by itself. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+  readonly x: number;
+  readonly width: number;
+  readonly isWide: boolean;
+}
+
+export interface ColumnNeeds {
+  readonly first: number;
+  readonly last: number;
+  /** The columns that should stay wide, the most important first. */
+  readonly kept: readonly number[];
+  /** The least width in which a column shows its words. */
+  widthOf(column: number): number;
+  readonly room: number;
+  /** What is kept of it for the next entry. */
+  readonly spare: number;
+  /** No column is stretched beyond this. */
+  readonly usual: number;
+  /** A narrow column needs no more: it holds the number of a term. */
+  readonly narrow: number;
+}
+
+/** No stage has room for more. */
+const MAX_WIDE = 32;
+/** The part of the room that narrow columns may claim. */
+const NARROW_SHARE = 0.55;
+
+/** The last span is the empty column after the longest log. */
+export function columnSpans({ first, last, kept, widthOf, room, spare, usual, narrow }: ColumnNeeds): Span[] {
+  const count = last + 1 - first;
+  const shared = room - spare;
+  const least = Math.min(narrow, (shared * NARROW_SHARE) / Math.max(1, count));
+  const wide = new Map<number, number>();
+  let used = count * least;
+  for (const column of new Set([...kept, ...range(last, Math.max(first - 1, last - MAX_WIDE), -1)])) {
+    if (column < first || column > last) continue;
+    const width = Math.min(widthOf(column), shared - (count - 1) * least);
+    if (used + width - least <= shared + 0.01) {
+      wide.set(column, width);
+      used += width - least;
+    } else if (!kept.includes(column)) break;
+  }
+  const left = shared - sum(wide.values());
+  const each = count === wide.size ? 0 : Math.min(usual * 0.6, left / (count - wide.size));
+  const lacking = (width: number) => Math.max(0, usual - width);
+  const stretch = Math.min(1, (left - each * (count - wide.size)) / (sum(wide.values(), lacking) || 1));
+  const spans: Span[] = [];
+  let [from, x] = [first, 0];
+  const add = (to: number, width: number, isWide: boolean) => {
+    if (to < from) return;
+    spans.push({ from, to, x, width, isWide });
+    [from, x] = [to + 1, x + width];
+  };
+  for (const [column, width] of [...wide].sort(([a], [b]) => a - b)) {
+    add(column - 1, each * (column - from), false);
+    add(column, width + lacking(width) * stretch, true);
+  }
+  add(last, each * (last + 1 - from), false);
+  add(last + 1, Math.min(usual, room - x), true);
+  return spans;
+}

@@ -1,0 +1,93 @@
+/** One entry as a mark: its hue, whether it is committed, and what it has room to say. */
+import type { Entry } from '../../engine/cluster-model';
+import type { ServerView } from '../../engine/trace/frame-types';
+import { entryAtIndex, entryStorageStatus } from '../logs/log-lookup';
+import { firstThatFits, fitText } from '../marks/fit-text';
+import { type EntryMark, LAYER } from '../marks/mark-types';
+import { MIN_FONT, type Sizes } from '../marks/sizes';
+import { estimateTextWidth, type Point, type Size } from '../primitives/geometry';
+import type { StageScene } from '../stage/stage-scene';
+
+const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
+
+/** Whether an entry is committed, and whether its holder knows, each from 0 to 1. */
+export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): Pick<EntryMark, 'solid' | 'filled'> {
+  if (!scene.shows('commit')) return { solid: 1, filled: 1 };
+  const knows = (server: ServerView) => {
+    if (server.stored !== null) return entryStorageStatus(server, entry).look === 'open' ? 0 : 1;
+    if (entry.index > server.commitIndex || !has(server.log, entry)) return 0;
+    const event = scene.events('commit', server.id).findLast(({ from, to }) => from < entry.index && entry.index <= to);
+    return event === undefined ? 1 : scene.effect(event.at);
+  };
+  const filled = knows(holder);
+  if (filled === 1) return { solid: 1, filled };
+  if (holder.stored !== null) {
+    // Without terms, only its text tells an entry from another in its place.
+    const isSure = (log: Entry) => {
+      const other = entryAtIndex(log, entry.index);
+      const isSame = other?.term === entry.term && scene.labelOf(other) === scene.labelOf(entry);
+      return isSame && other.index === entry.index && entryStorageStatus(holder, other).look === 'sure';
+    };
+    const logs = [...scene.history.committed, ...scene.frame.servers.map(({ log }) => log)];
+    return { solid: Number(logs.some(isSure)), filled };
+  }
+  const wasCommitted =
+    scene.history.committed.some((log) => has(log, entry)) ||
+    scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
+  const solid = wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
+  // Without indexes there is no commitIndex, and nobody asks who knows.
+  return { solid, filled: scene.shows('indexes') ? filled : solid };
+}
+
+/** An entry of a server's log, without words. */
+export function entryMark(
+  scene: StageScene,
+  holder: ServerView,
+  entry: Entry,
+  key: string,
+  box: Point & Size,
+): EntryMark {
+  const { note, look } = entryStorageStatus(holder, entry);
+  return {
+    ...box,
+    ...commitmentOf(scene, holder, entry),
+    type: 'entry',
+    key,
+    layer: LAYER.bodies,
+    term: scene.hueOf(Number.parseInt(note, 10) || 0),
+    label: '',
+    font: MIN_FONT,
+    look: look === 'void' ? 'deleted' : 'stored',
+    opacity: 1,
+  };
+}
+
+/** The beginning of a command is a riddle in a narrower cell. In ems. */
+const MIN_WIDTH_FOR_ELLIPSIS = 4.5;
+
+/** The first wording of a command that fits a cell, in the largest size; null if the cell is too narrow for any. */
+export function commandIn(wordings: readonly string[], { width, height }: Size, { word, note }: Sizes) {
+  const room = width - 4;
+  const fonts = [word, note, MIN_FONT].filter((font) => font <= Math.max(MIN_FONT, height * 0.62));
+  for (const label of wordings) {
+    const font = fonts.find((one) => estimateTextWidth(label, one) <= room - (one === word ? 6 : 0));
+    if (font !== undefined) return label === '' ? null : { label, font };
+  }
+  return room < MIN_WIDTH_FOR_ELLIPSIS * MIN_FONT
+    ? null
+    : { label: fitText(wordings[0], room, MIN_FONT), font: MIN_FONT };
+}
+
+/** What an entry says where its term stands nowhere else: its command if that fits, or else its term. */
+export function wordsOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
+  const { sizes } = scene.layout;
+  return (
+    commandIn(scene.layout.logs?.hasCommands ? scene.labelsOf(entry) : [''], size, sizes) ??
+    termIn(scene.headOf(holder, entry).termNumber, size, sizes)
+  );
+}
+
+export function termIn(term: string, { width, height }: Size, { word, note }: Sizes) {
+  const font = Math.max(MIN_FONT, Math.min(width >= 1.6 * word ? word : note, height * 0.62));
+  return { label: firstThatFits([term], width - 2, font), font };
+}

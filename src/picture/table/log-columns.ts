@@ -1,0 +1,126 @@
+/** Where the columns of the logs stand. All logs have the same. */
+import { max, range, sum } from 'd3';
+import type { Log } from '../../engine/cluster-model';
+import type { Microseconds } from '../../engine/sim';
+import { clamp } from '../../engine/utils';
+import { entryAtIndex, lastMatchingIndex } from '../logs/log-lookup';
+import { tabWidth } from '../marks/MarkShape';
+import { estimateTextWidth } from '../primitives/geometry';
+import { remember } from '../stage/remember';
+import type { StageInstant } from '../stage/stage-instant';
+import type { StageLayout } from '../stage/stage-layout';
+import { columnSpans, type Span } from './column-spans';
+
+/** A longer command ends in an ellipsis. In ems. */
+const MAX_COMMAND = 11;
+/** Of a longer log, a picture looks only at every few of the older entries. */
+const MAX_SAMPLES = 80;
+
+/** Between two cells. */
+const gapOf = (width: number): number => clamp(width * 0.06, 2, 7);
+
+/** What the sentence names, and where logs part. */
+function keptColumns(scene: StageInstant, logs: readonly Log[]): number[] {
+  const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
+    range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
+  );
+  const partings = logs.flatMap((log, i) =>
+    logs.slice(i + 1).flatMap((other) => {
+      const shared = log === other ? log.index : lastMatchingIndex(log, other);
+      return shared < Math.min(log.index, other.index) ? scene.columnAt(log, shared) + 1 : [];
+    }),
+  );
+  return [...named.slice(0, 1), ...partings, ...named];
+}
+
+function widthOfColumn(scene: StageInstant, layout: StageLayout, logs: readonly Log[], column: number): number {
+  const { frame, texts } = scene;
+  const { note } = layout.sizes;
+  const widths = frame.servers.map((server, i) => {
+    if (column <= server.base)
+      return (estimateTextWidth(texts.labels.snapshot, note) + 8) / (server.base + 1 - frame.firstIndex);
+    const entry = scene.entryIn(logs[i], column);
+    if (entry === null) return 0;
+    const { termNumber } = scene.headOf(server, entry);
+    const [whole, short = whole] = scene.labelsOf(entry);
+    const isTight =
+      entry.command.type === 'configuration' && estimateTextWidth(whole, note) > 1.3 * (layout.logs?.column ?? 0);
+    const label = !layout.logs?.hasCommands ? '' : isTight ? short : whole;
+    if (label === '') return estimateTextWidth(termNumber, note);
+    const begins =
+      entry.previous === null ||
+      entry.previous.index === server.base ||
+      scene.headOf(server, entry.previous).termNumber !== termNumber;
+    const tab = begins && !layout.logs?.table?.hasTermsAbove ? tabWidth(termNumber) : 0;
+    return Math.min(estimateTextWidth(label, note), MAX_COMMAND * note) + tab + 2;
+  });
+  return Math.max(max(widths) ?? 0, estimateTextWidth(String(column), note)) + 9;
+}
+
+/** The columns as they were just before an instant. */
+function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microseconds): readonly Span[] {
+  const { frame, history } = scene;
+  return remember(frame, `columns ${instant} ${scene.id}`, () => {
+    const logs = frame.servers.map(({ id, log, stored }) =>
+      history.events[id - 1].reduceRight((later, event) => {
+        if (event.at < instant) return later;
+        if (event.type === 'append') return entryAtIndex(later, event.from - 1) ?? later;
+        return event.type === 'truncate' && stored === null ? (event.entries.at(-1) ?? later) : later;
+      }, log),
+    );
+    const last = Math.max(frame.firstIndex - 1, ...logs.map((log) => scene.columnAt(log, log.index)));
+    return columnSpans({
+      first: frame.firstIndex,
+      last,
+      kept: [last, ...keptColumns(scene, logs)],
+      widthOf: (column) => widthOfColumn(scene, layout, logs, column),
+      room: layout.logs?.width ?? 0,
+      spare: layout.logs?.spare ?? 0,
+      usual: layout.logs?.column ?? 0,
+      narrow: layout.sizes.note * 1.5,
+    });
+  });
+}
+
+/** While entries land or go, the columns are a blend of those before and after. */
+export class LogColumns {
+  /** The first column of each piece that is drawn, ascending. The last is the empty one after the longest log. */
+  readonly shown: readonly number[];
+  private readonly states: readonly { readonly spans: readonly Span[]; readonly weight: number }[];
+
+  constructor(scene: StageInstant, layout: StageLayout) {
+    const changes = scene.history.events
+      .flat()
+      .filter(({ type, at }) => (type === 'append' || type === 'truncate') && scene.effect(at) < 1)
+      .map(({ at }) => at);
+    const instants = [...new Set(changes), Infinity].sort((a, b) => a - b);
+    this.states = instants.map((at, i) => ({
+      spans: spansBefore(scene, layout, at),
+      weight: (i === 0 ? 1 : scene.effect(instants[i - 1])) - scene.effect(at),
+    }));
+    const spans = this.states.flatMap((state) => state.spans);
+    const step = Math.ceil((max(spans, ({ to }) => to + 1 - scene.frame.firstIndex) ?? 1) / MAX_SAMPLES);
+    this.shown = [...new Set(spans.flatMap(({ from, to }) => range(from, to + 1, step)))].sort((a, b) => a - b);
+  }
+
+  /** Whether it has room for its words, or is getting or losing that room. */
+  isWide(column: number): boolean {
+    return this.states.some(({ spans }) => spans.some(({ from, isWide }) => isWide && from === column));
+  }
+
+  /** The distance of a column from the left edge of its log. The column may have a fraction. */
+  left(column: number): number {
+    const left = sum(this.states, ({ spans, weight }) => {
+      const { from, to, x, width } = spans.find((span) => column < span.to + 1) ?? spans[spans.length - 1];
+      return weight * Math.max(0, x + (width * (column - from)) / (to + 1 - from));
+    });
+    // Rounded, so that what stands still is not drawn again.
+    return Math.round(left * 1000) / 1000;
+  }
+
+  /** The width of a cell that covers these columns. */
+  width(from: number, to = from): number {
+    const width = this.left(to + 1) - this.left(from);
+    return Math.max(width / 2, width - gapOf(this.left(to + 1) - this.left(to)));
+  }
+}

@@ -1,0 +1,372 @@
+/** The logs: entries that land, turn solid or are pushed out, with their terms and indexes. */
+import { easeCubicOut } from 'd3';
+import type { Entry } from '../../engine/cluster-model';
+import type { ServerView } from '../../engine/trace/frame-types';
+import { clamp } from '../../engine/utils';
+import { entryAtIndex } from '../logs/log-lookup';
+import { firstThatFits, fitText } from '../marks/fit-text';
+import { textMark } from '../marks/label';
+import { tabWidth } from '../marks/MarkShape';
+import { type BoxMark, type EntryMark, LAYER, type Mark } from '../marks/mark-types';
+import { MIN_FONT } from '../marks/sizes';
+import { estimateTextWidth, mix } from '../primitives/geometry';
+import type { LogCellPosition } from '../stage/decision-to-show';
+import { CHANGE_STAYS } from '../stage/effects';
+import type { LogsLayout, TableLayout } from '../stage/stage-layout';
+import type { StageScene } from '../stage/stage-scene';
+import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
+import { pointerMarks } from './pointer-marks';
+import { gapBeside, heightInGap } from './table-ways';
+
+/** Narrower cells of the same look are drawn as one bar. */
+const MIN_CELL_WIDTH = 13;
+
+export function logMarks(scene: StageScene): Mark[] {
+  const { logs } = scene.layout;
+  if (logs === null || !scene.shows('logs')) return [];
+  const rows = scene.servers.flatMap((server) => [
+    ...snapshotMarks(scene, server, logs),
+    ...cellMarks(scene, server, logs),
+    ...deletedMarks(scene, server, logs),
+    ...(logs.table === null ? [] : rowMarks(scene, server, logs, logs.table.names)),
+  ]);
+  const named = (scene.subject.cells ?? []).flatMap(({ servers, from, to }) =>
+    servers.flatMap((id) => outlineMarks(scene, 'named', { server: id, index: to }, 'named', from)),
+  );
+  return [
+    ...rows,
+    ...named,
+    ...(logs.table === null ? [] : [...indexMarks(scene, logs.table), ...pointerMarks(scene)]),
+  ];
+}
+
+/** Neighbouring entries of a log that are drawn as one mark. */
+interface Piece {
+  readonly entry: Entry;
+  readonly mark: EntryMark;
+  readonly from: number;
+  to: number;
+}
+
+function piecesOf(scene: StageScene, server: ServerView, height: number): Piece[] {
+  const { id, log, base, commitIndex } = server;
+  const { columns } = scene;
+  const last = scene.columnAt(log, log.index);
+  const starts = [...new Set([...columns.shown, base + 1, scene.columnAt(log, commitIndex) + 1])]
+    .filter((column) => base < column && columns.shown[0] <= column && column <= last)
+    .sort((a, b) => a - b);
+  const isThin = (column: number) => columns.width(column) < MIN_CELL_WIDTH && !columns.isWide(column);
+  const pieces: Piece[] = [];
+  for (const [i, from] of starts.entries()) {
+    const entry = scene.entryIn(log, from);
+    if (entry === null || entry.previous === null) continue;
+    const to = (starts[i + 1] ?? last + 1) - 1;
+    const mark = entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term}`, {
+      x: 0,
+      y: 0,
+      width: 0,
+      height,
+    });
+    const before = pieces.at(-1);
+    const isAlike = (['term', 'look', 'solid', 'filled'] as const).every(
+      (field) => before?.mark[field] === mark[field],
+    );
+    if (before?.to === from - 1 && isAlike && isThin(from) && isThin(before.from)) before.to = to;
+    else pieces.push({ entry, mark, from, to });
+  }
+  return pieces;
+}
+
+function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasCommands, table }: LogsLayout): Mark[] {
+  const { id } = server;
+  const { sizes } = scene.layout;
+  const pieces = piecesOf(scene, server, cellHeight);
+  const heads = pieces.map(({ entry }) => scene.headOf(server, entry));
+  return pieces.flatMap(({ entry, mark, from, to }, i): Mark[] => {
+    const { termText, termNumber } = heads[i];
+    const box = { ...scene.slot(id, from, to), width: scene.columns.width(from, to), height: cellHeight };
+    // A run of entries names its term once: above its first entry, or else on a tab.
+    const begins = termNumber !== '' && termNumber !== heads[i - 1]?.termNumber;
+    const tab = begins && !table?.hasTermsAbove ? termNumber : undefined;
+    const command =
+      to > from || !hasCommands
+        ? null
+        : commandIn(scene.labelsOf(entry), { ...box, width: box.width - tabWidth(tab) }, sizes);
+    const words =
+      command === null ? termIn(to === from || (begins && tab) ? termNumber : '', box, sizes) : { ...command, tab };
+    const cell = landing(scene, id, entry, {
+      ...mark,
+      ...box,
+      ...words,
+      count: to + 1 - from,
+      cell: `${id} ${entry.index}`,
+    });
+    if (!table?.hasTermsAbove || !begins || (command === null && words.label !== '')) return [cell];
+    const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
+    const run = scene.columns.width(from, pieces[(next < 0 ? pieces.length : next) - 1].to);
+    const text = firstThatFits([termText, termNumber], run, sizes.note);
+    const [x, y] = [box.x - box.width / 2 + 1, box.y - cellHeight / 2 - liftOfTerm(scene)];
+    const above = textMark({ key: `term ${mark.key}`, text, look: 'term', term: mark.term }, x, y, sizes.note, 'start');
+    return text === '' ? [cell] : [cell, { ...above, opacity: scene.effect(landedAt(scene, id, entry)) ** 3 }];
+  });
+}
+
+/** From a cell to the middle of the words above it. Where there is room, they keep clear of an outline. */
+const liftOfTerm = ({ layout: { logs, sizes } }: StageScene): number =>
+  clamp((logs?.table?.gap ?? 0) / 2, sizes.note * 0.7, sizes.note * 0.5 + 6);
+
+const landedAt = (scene: StageScene, id: number, { index }: Entry) =>
+  scene.events('append', id).findLast(({ from, to }) => from <= index && index <= to)?.at ?? -1;
+
+/** In rows, an entry comes out of the gap in which it has waited. In a ring it grows as its message enters the disc. */
+function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): EntryMark {
+  const at = landedAt(scene, id, entry);
+  const landed = scene.effect(at);
+  if (landed === 1) return mark;
+  const journey = scene.history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id);
+  const isSent = journey !== undefined && journey.flight.packet.type !== 'ClientRequest' && scene.shows('messages');
+  if (scene.layout.arrangement === 'ring' || !isSent || !scene.isSeated(journey.flight.packet.from))
+    return { ...mark, height: mark.height * mix(0.6, 1, landed), opacity: landed };
+  // What it replaces leaves first.
+  const t = scene.events('truncate', id).some((event) => event.at === at) ? clamp(landed * 1.7 - 0.7) : landed;
+  const y = mix(gapBeside(scene, id, journey.flight.packet.from), mark.y, t);
+  return { ...mark, y, height: mix(heightInGap(scene), mark.height, t), layer: LAYER.signs };
+}
+
+/** One grey block with the values. The entries that it replaces fade into it. */
+function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, table }: LogsLayout): Mark[] {
+  const { id, base, log, snapshotValues = [] } = server;
+  const { layout, texts, history, frame, columns } = scene;
+  const last = base >= frame.firstIndex ? entryAtIndex(log, base) : null;
+  if (last === null) return [];
+  const made = history.decisions.findLast(
+    ({ server, question, answer }) =>
+      server === id && answer === 'yes' && (question.type === 'compact' || question.type === 'install'),
+  );
+  const done = made === undefined ? 1 : scene.effect(made.at);
+  const box = {
+    ...scene.slot(id, frame.firstIndex, base),
+    width: columns.width(frame.firstIndex, base),
+    height: cellHeight,
+  };
+  const { note: font } = layout.sizes;
+  const values = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
+  const titles = [texts.verdicts.snapshot(last), texts.labels.snapshot, `≤ ${base}`];
+  const title = table?.hasTermsAbove ? firstThatFits(titles, box.width, font) : '';
+  const inside =
+    title === '' ? [texts.verdicts.withReason(titles[1], values), ...titles.slice(1)].slice(values ? 0 : 1) : [values];
+  const label =
+    firstThatFits(inside, box.width - 6, font) || (box.width > 4 * font ? fitText(inside[0], box.width - 6, font) : '');
+  const key = `snapshot ${id} ${base}`;
+  const block: Mark = {
+    ...entryMark(scene, server, last, key, box),
+    look: 'snapshot',
+    label,
+    font,
+    solid: 1,
+    filled: 1,
+    opacity: done,
+  };
+  const above = textMark(
+    { key: `${key} title`, text: title, look: 'quiet' },
+    box.x - box.width / 2 + 1,
+    box.y - cellHeight / 2 - liftOfTerm(scene),
+    font,
+    'start',
+  );
+  const first = done < 1 && made?.question.type === 'compact' ? made.question.from : base + 1;
+  const replaced = columns.shown.flatMap((index): Mark | [] => {
+    const entry = first <= index && index <= base ? entryAtIndex(log, index) : null;
+    if (entry === null) return [];
+    const cell = { ...scene.slot(id, index), width: columns.width(index), height: cellHeight };
+    const mark = entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, cell);
+    return { ...mark, ...wordsOfEntry(scene, server, entry, cell), opacity: 1 - done ** 2 };
+  });
+  return [...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
+}
+
+/**
+ * Overwritten entries stay for a while, struck through. They are pushed past the end of their log or, where that has no
+ * room, below their columns. To lose a committed entry is harm.
+ */
+function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width, table }: LogsLayout): Mark[] {
+  const { id, log } = server;
+  const { columns, layout } = scene;
+  const event = scene.events('truncate', id).at(-1);
+  const opacity = event === undefined ? 0 : 1 - scene.effect(event.at + CHANGE_STAYS);
+  const gone = (opacity === 0 ? [] : (event?.entries ?? [])).flatMap((entry) => {
+    const column = scene.columnOf(entry);
+    return column === null ? [] : { entry, column };
+  });
+  if (event === undefined || gone.length === 0) return [];
+  const pushed = easeCubicOut(clamp(scene.effect(event.at) * 1.5));
+  const length = scene.columnAt(log, log.index);
+  const seat = layout.seats[id - 1];
+  // A log that ends at its server pushes them out at its other end.
+  const direction = seat.log.align === 1 ? -1 : 1;
+  const edge = (direction > 0 ? scene.endOf(id, length) : scene.endOf(id, columns.shown[0] - 1)).x + direction * 10;
+  const free =
+    table === null
+      ? columns.width(gone[0].column) + 2
+      : Math.min(table.limit - scene.slack, layout.size.width - 4) - edge - 2;
+  const needed = columns.left(gone[gone.length - 1].column + 1) - columns.left(gone[0].column);
+  const hasColumns = columns.left(gone[gone.length - 1].column + 1) <= width + 1;
+  const isBelow = needed * 0.6 > free && (table?.gap ?? 0) >= MIN_FONT + 4 && hasColumns;
+  const scale = isBelow ? 1 : Math.min(1, free / needed);
+  const marks = gone.map(({ entry, column }): EntryMark => {
+    const from = { ...scene.slot(id, column), width: columns.width(column), height: cellHeight };
+    const along = (columns.left(column + 0.5) - columns.left(gone[0].column)) * scale;
+    const to = isBelow
+      ? { ...from, y: gapBeside(scene, id, null), height: heightInGap(scene) }
+      : { x: edge + direction * along, y: from.y, width: from.width * scale, height: cellHeight * 0.8 };
+    const [x, y, width, height] = (['x', 'y', 'width', 'height'] as const).map((field) =>
+      mix(from[field], to[field], pushed),
+    );
+    const mark = entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, {
+      x,
+      y,
+      width,
+      height,
+    });
+    const isLost =
+      mark.solid === 1 &&
+      scene.shows('commit') &&
+      scene.kit.hasRoles &&
+      entryAtIndex(log, entry.index)?.term !== entry.term;
+    const degrees = gone.length === 1 && !isBelow ? 7 * direction * pushed : 0;
+    return {
+      ...mark,
+      ...wordsOfEntry(scene, server, entry, to),
+      look: isLost ? 'lost' : 'deleted',
+      filled: 0,
+      degrees,
+      opacity,
+    };
+  });
+  const lost = marks.find(({ look }) => look === 'lost');
+  if (lost === undefined || (table !== null && table.gap < layout.sizes.note)) return marks;
+  const { note: font } = layout.sizes;
+  const text = scene.texts.verdicts.lost;
+  const half = estimateTextWidth(text, font) / 2 + 6;
+  const [first, last] = [marks[0], marks[marks.length - 1]];
+  const after = last.x + last.width / 2 + half;
+  const [x, y] = isBelow
+    ? [after + half <= layout.size.width ? after : first.x - first.width / 2 - half, lost.y]
+    : [Math.min(lost.x, layout.size.width - half), lost.y + cellHeight / 2 + font * 0.7];
+  const words = textMark({ key: `lost ${id}`, text, look: 'fault' }, x, y, font);
+  return [...marks, { ...words, opacity: opacity * pushed }];
+}
+
+/** Beside a ring, each row has a ground and the name of its server. Beside its disc, only an empty log has a ground. */
+function rowMarks(
+  scene: StageScene,
+  { id, role, status, term }: ServerView,
+  { width, cellHeight }: LogsLayout,
+  x: number | null,
+): Mark[] {
+  const { sizes, seats } = scene.layout;
+  const { x: left, y } = seats[id - 1].log;
+  const ground: BoxMark = {
+    type: 'box',
+    key: `row ${id}`,
+    layer: LAYER.ground,
+    look: 'ground',
+    x: left + width / 2,
+    y,
+    width,
+    height: cellHeight,
+    r: 6,
+    opacity: 1,
+  };
+  if (x === null) {
+    const { frame, columns } = scene;
+    const opacity = clamp(frame.firstIndex - scene.lengthOf(frame.servers[id - 1]));
+    return [{ ...ground, ...scene.slot(id, frame.firstIndex), width: columns.width(frame.firstIndex), opacity }];
+  }
+  const font = Math.max(MIN_FONT, Math.min(sizes.note + 1, cellHeight - 2));
+  const room = 2 * (left - x) - 8;
+  const text = fitText(scene.nameOf(id), room, font);
+  const name: Mark =
+    role === 'leader' && status !== 'crashed' && scene.shows('roles')
+      ? {
+          type: 'pill',
+          key: `leading row ${id}`,
+          layer: LAYER.bodies,
+          look: 'heartbeat',
+          term: scene.hueOf(term),
+          x,
+          y,
+          width: room,
+          height: Math.min(cellHeight, font * 1.7),
+          lines: [text],
+          font,
+          opacity: 1,
+        }
+      : textMark({ key: `row name ${id}`, text, look: status === 'crashed' ? 'quiet' : 'strong' }, x, y, font);
+  return [ground, name];
+}
+
+/** A column names its index once. Of narrow columns, only those with round numbers do. */
+function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
+  const { columns, layout, texts, subject, view, frame } = scene;
+  if (!scene.shows('indexes') || scene.servers.length === 0) return [];
+  const { note: font } = layout.sizes;
+  const isNamed = (index: number) => subject.cells?.some(({ from, to }) => from <= index && index <= to) === true;
+  const last = columns.shown[columns.shown.length - 1];
+  const every =
+    [1, 2, 5, 10, 20, 50].find((step) => step * (columns.left(last) / (last - frame.firstIndex || 1)) >= font) ?? 100;
+  const candidates = [
+    ...columns.shown.filter(isNamed),
+    ...columns.shown.filter((index) => columns.isWide(index)).reverse(),
+    ...columns.shown.filter((index) => index % (columns.width(index) >= font ? 1 : Math.max(5, every)) === 0).reverse(),
+  ];
+  const placed: { x: number; half: number }[] = [];
+  return [...new Set(candidates)].flatMap((index): Mark | [] => {
+    // What falls into the empty column would seem to have its index.
+    const opacity =
+      isNamed(index) || view.showsNext ? 1 : clamp(Math.max(frame.firstIndex, scene.longestLog) + 1 - index);
+    const word = index === frame.firstIndex ? texts.verdicts.entries(index, index) : '';
+    const text = firstThatFits([word], columns.width(index), font) || String(index);
+    const [{ x }, half] = [scene.slot(scene.servers[0].id, index), estimateTextWidth(text, font) / 2];
+    if (opacity === 0 || placed.some((other) => Math.abs(other.x - x) < other.half + half + 3)) return [];
+    placed.push({ x, half });
+    return {
+      ...textMark({ key: `index ${index}`, text, look: isNamed(index) ? 'strong' : 'quiet' }, x, head, font),
+      opacity,
+    };
+  });
+}
+
+/** An outline around the cells of a log up to `index`, as far as it has them. An empty slot has one, too. */
+export function outlineMarks(
+  scene: StageScene,
+  key: string,
+  { server, index }: LogCellPosition,
+  look: BoxMark['look'],
+  first = index,
+): Mark[] {
+  const { logs } = scene.layout;
+  if (logs === null || !scene.shows('logs') || !scene.isSeated(server)) return [];
+  const { log, base } = scene.frame.servers[server - 1];
+  const isNamed = key === 'named';
+  const last = isNamed ? Math.min(index, log.index) : index;
+  if (last < Math.max(first, scene.frame.firstIndex)) return [];
+  const [from, to] = [first <= base ? scene.frame.firstIndex : first, Math.max(last, base)].map((one) =>
+    scene.columnAt(log, one),
+  );
+  const opacity = isNamed ? clamp(scene.lengthOf(scene.frame.servers[server - 1]) + 1 - to) : 1;
+  // It stands in the gap between the cells, so that their dashes stay in sight.
+  const margin = scene.columns.left(to + 1) - scene.columns.left(to) - scene.columns.width(to) + 1;
+  const size = { width: scene.columns.width(from, to) + margin, height: logs.cellHeight + margin, r: 6 + margin / 2 };
+  return [
+    {
+      ...scene.slot(server, from, to),
+      ...size,
+      type: 'box',
+      key: `${key} ${server} ${first} ${last}`,
+      layer: LAYER.notes,
+      look,
+      opacity,
+    },
+  ];
+}

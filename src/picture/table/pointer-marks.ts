@@ -1,0 +1,159 @@
+/** What points at a cell from below: nextIndex, matchIndex, commitIndex, a refusal, and a command that was skipped. */
+import { entriesBetween, type ServerId } from '../../engine/cluster-model';
+import type { ServerView } from '../../engine/trace/frame-types';
+import { clamp } from '../../engine/utils';
+import { firstThatFits } from '../marks/fit-text';
+import { textMark, type Words } from '../marks/label';
+import { LAYER, type Mark } from '../marks/mark-types';
+import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../primitives/geometry';
+import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
+import { rejectedAppendCells } from '../stage/decision-to-show';
+import type { StageScene } from '../stage/stage-scene';
+
+export function pointerMarks(scene: StageScene): Mark[] {
+  if (!scene.shows('indexes')) return [];
+  return [
+    ...refusalMarks(scene),
+    ...progressMarks(scene),
+    ...scene.servers.flatMap((server) => [...commitMarks(scene, server), ...skippedMarks(scene, server)]),
+  ];
+}
+
+function below(scene: StageScene, id: ServerId, index: number): Point {
+  const { x, y } = scene.slot(id, Math.max(index, scene.frame.firstIndex - 0.5));
+  return {
+    x,
+    y:
+      y +
+      (scene.layout.logs?.cellHeight ?? 0) / 2 +
+      clamp((scene.layout.logs?.table?.gap ?? 0) / 2 - 4, 6, scene.layout.sizes.note * 0.5 + 5),
+  };
+}
+
+const pointer = (key: string, at: Point, look: 'pointer' | 'filled-pointer', term: number): Mark => ({
+  ...at,
+  type: 'path',
+  key,
+  layer: LAYER.notes,
+  d: POINTER_PATH,
+  look,
+  term,
+  opacity: 1,
+});
+
+/**
+ * Right of some pointers or, at the edge of the table, left of them. Low rows have no line for it, and overwritten
+ * entries may need that line.
+ *
+ * @param wordings the longest first
+ */
+function wordsBeside(
+  scene: StageScene,
+  id: ServerId,
+  words: Omit<Words, 'text'>,
+  wordings: readonly string[],
+  points: readonly Point[],
+): Mark[] {
+  const { sizes, logs, seats } = scene.layout;
+  const { gap = 0, hasTermsAbove = false } = logs?.table ?? {};
+  if (gap < (hasTermsAbove ? 2 * sizes.note + 8 : sizes.note + 2)) return [];
+  const xs = points.map(({ x }) => x);
+  const [left, right] = [Math.min(...xs) - 10, Math.max(...xs) + 10];
+  const { x: start } = seats[id - 1].log;
+  const end = Math.min(
+    scene.layout.size.width - 2,
+    logs?.table?.strips?.width ? logs.table.strips.left - scene.slack : Infinity,
+  );
+  const [before, after] = [left - start, end - right];
+  const text = firstThatFits(wordings, Math.max(before, after), sizes.note);
+  const isRight = estimateTextWidth(text, sizes.note) <= after;
+  const mark = textMark({ ...words, text }, isRight ? right : left, points[0].y, sizes.note, isRight ? 'start' : 'end');
+  const opacity = gap < 4 * sizes.line ? 1 - Math.min(1, scene.pushedOut(scene.frame.servers[id - 1])) : 1;
+  return text === '' ? [] : [{ ...mark, opacity }];
+}
+
+/** The leader's walk back: a cross wherever a follower refused. */
+function refusalMarks(scene: StageScene): Mark[] {
+  const { view, layout, frame } = scene;
+  if (view.isQuestion || !(scene.shows('verdicts') || view.showsNext) || scene.detail !== 'all') return [];
+  const height = layout.logs?.cellHeight ?? 0;
+  return rejectedAppendCells({ decisions: scene.toldDecisions() }).flatMap(({ server, index, at }): Mark | [] => {
+    if (!scene.isSeated(server) || index < frame.firstIndex) return [];
+    const { x, y } = scene.slot(server, index);
+    const isEmpty = frame.servers[server - 1].log.index < index;
+    const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - 3, y: y - height / 2 + 3 };
+    const d = crossPath(isEmpty ? Math.min(6, scene.columns.width(index) / 4) : 4);
+    return {
+      ...place,
+      type: 'path',
+      key: `refused ${server} ${index}`,
+      layer: LAYER.notes,
+      d,
+      look: 'refused',
+      opacity: scene.effect(at),
+    };
+  });
+}
+
+/** What the leader notes about each follower. The pointers have its hue and its name, since they are not the follower's. */
+function progressMarks(scene: StageScene): Mark[] {
+  const { view, frame, subject, texts, layout } = scene;
+  const isShown =
+    view.showsNext ||
+    (view.isQuestion && layout.arrangement === 'rows' && scene.shows('tallies') && view.subject === undefined);
+  const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, null) : null;
+  if (leader?.nextIndex == null) return [];
+  const followers = scene.servers.map(({ id }) => id).filter((id) => id !== leader.id);
+  const named = followers.filter((id) => subject.servers?.includes(id));
+  const term = scene.hueOf(leader.term);
+  return followers.flatMap((id) => {
+    const [next, match] = [leader.nextIndex?.[id] ?? 0, leader.matchIndex?.[id] ?? 0];
+    const key = `${id} in ${leader.term}`;
+    const marks = [
+      pointer(`nextIndex ${key}`, below(scene, id, next), 'pointer', term),
+      ...(match > 0 ? [pointer(`matchIndex ${key}`, below(scene, id, match), 'filled-pointer', term)] : []),
+    ];
+    const wordings = [match, 0].map((one) => texts.verdicts.progress(leader.id, next, one));
+    const isWorded = named.length > 0 ? named.includes(id) : id === followers[0];
+    return [
+      ...marks,
+      ...(isWorded
+        ? wordsBeside(
+            scene,
+            id,
+            { key: `progress ${key} ${next}`, look: 'term', term },
+            [...wordings, 'nextIndex'],
+            marks,
+          )
+        : []),
+    ];
+  });
+}
+
+function commitMarks(scene: StageScene, { id, commitIndex, status, stored }: ServerView): Mark[] {
+  if (scene.subject.commitIndex !== true || status === 'crashed' || stored !== null) return [];
+  const column = scene
+    .events('commit', id)
+    .reduce((index, { from, to, at }) => index - (to - from) * (1 - scene.effect(at)), commitIndex);
+  const at = below(scene, id, column);
+  const words = { key: `commitIndex ${id} ${commitIndex} words`, look: 'plain' } as const;
+  return [
+    pointer(`commitIndex ${id}`, at, 'filled-pointer', 0),
+    ...wordsBeside(scene, id, words, [`commitIndex ${commitIndex}`], [at]),
+  ];
+}
+
+/** Says below an applied entry that it was skipped, because its client had sent that command before. */
+function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
+  if (!scene.subject.serials || scene.frame.options.off.includes('noDedup')) return [];
+  const seen = new Set<string>();
+  return entriesBetween(log, scene.columns.shown[0], lastApplied).flatMap(({ command, index }): Mark | [] => {
+    if (command.type !== 'client') return [];
+    const name = `${command.client} ${command.serial}`;
+    const isRepeat = seen.has(name);
+    seen.add(name);
+    const { x, y } = below(scene, id, index);
+    const words = { key: `skipped ${id} ${index}`, text: scene.texts.verdicts.skipped, look: 'strong' } as const;
+    return isRepeat ? textMark(words, x, y, scene.layout.sizes.note) : [];
+  });
+}

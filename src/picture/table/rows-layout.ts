@@ -1,0 +1,191 @@
+/** The table of logs with the discs at its left. Messages pass left of the discs, and strips stand at the right. */
+import { sum } from 'd3';
+import type { ServerId } from '../../engine/cluster-model';
+import { clamp } from '../../engine/utils';
+import type { LabelPlace } from '../marks/label';
+import { crownHeight, type Sizes, sizesFor } from '../marks/sizes';
+import { interpolatePoint, type Point, type QuadraticCurve, towards } from '../primitives/geometry';
+import { bordersIn } from '../stage/sides';
+import { byServer, type ClientPlace, type LayoutNeeds, noteAndHeight, type StageLayout } from '../stage/stage-layout';
+import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout';
+
+/** On a narrower stage, clients stand below the rows. */
+const WIDTH_FOR_CLIENTS = 600;
+/** Between two rows, and what a cut adds to that. */
+const [MARGIN, CUT] = [2, 8];
+/** Longer logs of a story show their commands only if all have room. */
+const MAX_ENTRIES_WITH_WORDS = 8;
+/** A disc is not made smaller than this for the sake of a caption below it. */
+const MIN_RADIUS_WITH_CAPTION = 19;
+/** The most that lane, values and captions take of the width, and the least that the logs get. */
+const SHARE = { lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36 };
+
+/** The parts of a row, and how far they reach above and below its middle. */
+function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
+  // A disc with its crown is about 2.42 radii high.
+  const radiusIn = (height: number) =>
+    Math.min(sizes.rowRadius, (height - MARGIN) / 2.42, (height - MARGIN - crownHeight(0)) / 2);
+  const hasLineBelow = radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION;
+  const r = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
+  const cellHeight = clamp(pitch * 0.44, Math.min(sizes.line * 1.6, pitch - 2 * MARGIN), sizes.cell);
+  const heights = rowHeights(pitch - MARGIN, cellHeight, needs, sizes);
+  const above = Math.max(r + crownHeight(r), cellHeight / 2 + (heights.hasTermsAbove ? sizes.note + 4 : 0));
+  const below = Math.max(r + (hasLineBelow ? sizes.line : 0), cellHeight / 2);
+  return { ...heights, gap: pitch - cellHeight, pitch, r, cellHeight, hasLineBelow, above, below };
+}
+
+/** As high as the room allows, with the indexes above them and the words of strips above and below. */
+function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
+  const count = needs.seating.length;
+  // A story keeps that room all the time, so that no row moves when a strip appears.
+  const lines = room / count < 2.4 * sizes.line ? 1 : 2;
+  const words = needs.strips > 0 || needs.hasNote ? sizes.seat + 7 + lines * sizes.line : 0;
+  const marginsOf = ({ above, below, head }: ReturnType<typeof rowOfHeight>) => [
+    Math.max(above + 1, words, needs.hasIndexes ? head + sizes.line / 2 : 0),
+    Math.max(below + 1, needs.hasNote && needs.strips === 0 ? words - sizes.line : words),
+  ];
+  const most = Math.min(sizes.rowPitch, room / count);
+  const [above, below] = marginsOf(rowOfHeight(most, needs, sizes));
+  const row = rowOfHeight(Math.min(most, (room - above - below) / Math.max(1, count - 1)), needs, sizes);
+  const [top, bottom] = marginsOf(row);
+  return { ...row, lines, first: top + (room - top - bottom - row.pitch * (count - 1)) / 2 };
+}
+
+export function rowsLayout(needs: LayoutNeeds): StageLayout {
+  const { width, seating, borders, entries, clients } = needs;
+  const sizes = sizesFor(needs);
+  const { line, note: font } = sizes;
+  const { note, height } = noteAndHeight(needs, sizes);
+  const hasBand = clients.length > 0 && (width < WIDTH_FOR_CLIENTS || height < clients.length * 3 * line);
+  const room = height - (hasBand ? 2 * line + 4 : 0);
+  const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, above, lines } = rowsIn(
+    room - borders.length * CUT,
+    needs,
+    sizes,
+  );
+  const yOf = (row: number) => first + row * pitch + CUT * borders.filter((border) => border <= row).length;
+
+  const lane = needs.hasMessages || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
+  const before = (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + font;
+  const { width: widthOfValues, lines: linesAtEnd } = valuesBox(needs, sizes, pitch, width * SHARE.values);
+  // A caption stands below its disc. In low rows it ends the row, after the values.
+  const wanted = [
+    widthOfValues,
+    hasLineBelow || needs.caption === 0 ? 0 : Math.min(needs.caption * font + 8, width * SHARE.captions),
+    needs.strips * sizes.strip,
+  ];
+  const after = Math.min(sum(wanted), width * (entries === 0 ? 1 : 1 - SHARE.logs) - before - 2);
+  const [values, captions, strips] = wanted.map((one, i) =>
+    i === 0 || one === 0 ? one : (one * (after - wanted[0])) / (sum(wanted) - wanted[0]),
+  );
+
+  const free = Math.max(0, width - before - after - 2);
+  const column =
+    entries === null ? sizes.column : Math.min(widthOfColumn(needs, sizes, sizes.wideColumn), free / (entries + 0.4));
+  // After the longest log there is room for what is pushed out, and for a pointer.
+  const spare =
+    entries === 0 ? 0 : entries === null ? Math.min(column, free / 7) : Math.min(column, free - entries * column);
+  const columns = entries === null ? free : entries * column + spare;
+  // Discs and entries are centred by themselves, so that they stay where they are when a strip appears.
+  const left = clamp(
+    (width - columns + spare + 2 * r + font) / 2,
+    before,
+    Math.max(before, width - columns - after - 2),
+  );
+  const [x, end] = [left - font - r, left + columns];
+
+  const seats = byServer(seating, (row) => {
+    const y = yOf(row);
+    const below: LabelPlace = {
+      left: Math.max(2, x - r - font),
+      right: end + values,
+      x,
+      y: y + r + font * 0.65,
+      lines: 1,
+      grows: 'down',
+    };
+    return {
+      x,
+      y,
+      log: { x: left, y, align: 0 },
+      values: placeAtEnd(end, values, y, linesAtEnd),
+      label: hasLineBelow ? below : placeAtEnd(end + values, captions, y, linesAtEnd),
+    };
+  });
+  // A table such as Figure 7 is about its terms, and reads best with equal columns.
+  const hasCommands = (entries ?? 0) <= MAX_ENTRIES_WITH_WORDS || column >= needs.command * font + 14;
+  const table = {
+    rows: seating,
+    gap,
+    hasTermsAbove: hasTermsAbove && hasCommands,
+    head: first - head,
+    names: null,
+    strips: { left: end + values + captions, width: strips, lines },
+    limit: after > 0 ? end : Infinity,
+  };
+  const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel);
+  const rowOf = (id: ServerId) => yOf(seating.indexOf(id));
+  return {
+    arrangement: 'rows',
+    size: { width, height: needs.height },
+    sizes,
+    r,
+    lane,
+    seating,
+    seats,
+    note,
+    logs: { width: columns, hasCommands, column, spare, cellHeight, table },
+    clients: hasBand ? clientsBelow(needs, sizes, room) : clientsBeside(needs, sizes, clientX, room, rowOf),
+    wayBetween(from, to) {
+      const [a, b] = [from, to].map((id) => ({ x, y: rowOf(id) }));
+      // A longer way bends further, and a way down further than the way up, so that no two are the same.
+      const rows = Math.abs(a.y - b.y) / pitch;
+      const bend = lane * (0.3 + (0.36 * (rows - 1)) / Math.max(1, seating.length - 2) + (a.y < b.y ? 0.18 : 0));
+      const control = { x: x - 2 * (r * 0.65 + bend), y: (a.y + b.y) / 2 };
+      return { a: towards(a, control, r + 3), control, b: towards(b, control, r + 4) };
+    },
+    wayOfClient(client, server, isRequest) {
+      const seat = { x, y: rowOf(server) };
+      const start = { x: client.x + sizes.client + 8, y: client.y };
+      const control = { x: (start.x + x) / 2, y: (start.y + seat.y) / 2 + (isRequest ? -line : line) * 1.5 };
+      const [a, b] = [start, towards(seat, control, r + 4)];
+      return isRequest ? { a, control, b } : { a: b, control, b: a };
+    },
+    cutsBetween: (sides) =>
+      bordersIn(seating, sides, 'rows').map((row) => {
+        const y = yOf(row) - above - (MARGIN + CUT) / 2;
+        return straight({ x: Math.max(2, x - r - lane), y }, { x: Math.min(width - 2, end + after), y });
+      }),
+  };
+}
+
+const straight = (a: Point, b: Point): QuadraticCurve => ({ a, control: interpolatePoint(a, b), b });
+
+function clientsBelow({ clients, width }: LayoutNeeds, { client, line }: Sizes, top: number): ClientPlace[] {
+  const each = Math.min(width / clients.length, width / 2);
+  return clients.map((_, i) => {
+    const [x, y] = [each * i + client + 6, top + line + 2];
+    const left = x + client + 4;
+    return { x, y, label: { left, right: each * (i + 1) - 2, x: left, y, lines: 2, grows: 'both' } };
+  });
+}
+
+/** Evenly spaced, in the order of the rows that they ask. */
+function clientsBeside(
+  { clients }: LayoutNeeds,
+  sizes: Sizes,
+  x: number,
+  height: number,
+  rowOf: (id: ServerId) => number,
+): ClientPlace[] {
+  const { client, clientLabel, line } = sizes;
+  const hasSides = clients.every(({ length }) => length > 0);
+  const order = [...clients.keys()].sort((a, b) => (hasSides ? rowOf(clients[a][0]) - rowOf(clients[b][0]) : 0));
+  const pitch = height / clients.length;
+  const lines = clamp(Math.floor((pitch - 2 * client - 6) / line), 1, 3);
+  return clients.map((_, i) => {
+    const y = pitch * (order.indexOf(i) + 0.5) - (lines * line) / 2;
+    const [left, right] = [x - clientLabel / 2, x + clientLabel / 2 - 4];
+    return { x, y, label: { left, right, x, y: y + client + line / 2 + 2, lines, grows: 'down' } };
+  });
+}

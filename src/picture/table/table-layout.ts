@@ -1,0 +1,78 @@
+/** The table of logs: a row for each server, with its stored values at the end. Both arrangements use it. */
+import { clamp } from '../../engine/utils';
+import type { LabelPlace } from '../marks/label';
+import type { Sizes } from '../marks/sizes';
+import type { Box } from '../primitives/geometry';
+import { byServer, type LayoutNeeds, type LogsLayout } from '../stage/stage-layout';
+
+/** The most values that a server shows. */
+export const MAX_VALUES = 3;
+
+/** The heights of a row, and where its term and the indexes stand. */
+export function rowHeights(pitch: number, cellHeight: number, { hasIndexes }: LayoutNeeds, { note, line }: Sizes) {
+  const gap = pitch - cellHeight;
+  const hasTermsAbove = hasIndexes && gap >= note + 5;
+  // From the middle of the first row.
+  const head = cellHeight / 2 + (hasTermsAbove ? line : 0) + line * 0.6;
+  return { gap, hasTermsAbove, head, headroom: hasIndexes ? Math.max(0, head + line / 2 - pitch / 2) : 0 };
+}
+
+/** The room for the values at the end of a row. They share lines as the height of the row allows. */
+export function valuesBox({ value, values }: LayoutNeeds, { note, line }: Sizes, pitch: number, most: number) {
+  const lines = clamp(Math.floor((pitch - 3) / line), 1, MAX_VALUES);
+  const each = Math.min(value, 8) * note + note / 2;
+  const across = Math.min(Math.ceil(Math.min(values, MAX_VALUES) / lines), Math.max(1, Math.floor(most / each)));
+  return { lines, width: value === 0 ? 0 : across * each + note / 2 };
+}
+
+export const placeAtEnd = (left: number, width: number, y: number, lines: number): LabelPlace | null =>
+  width === 0 ? null : { left: left + 4, right: left + width, x: left, y, lines, grows: 'both' };
+
+/** A column of a story is wide enough for its longest command. */
+export const widthOfColumn = ({ command }: LayoutNeeds, sizes: Sizes, usual: number): number =>
+  Math.max(usual, Math.min(command, 11) * sizes.note + 18);
+
+const widthOfNames = ({ word }: Sizes) => word * 2.6;
+
+/** The width that the table of a ring can use. */
+export const widthOfTable = (needs: LayoutNeeds, sizes: Sizes): number =>
+  widthOfNames(sizes) +
+  ((needs.entries ?? Infinity) + 1) * widthOfColumn(needs, sizes, sizes.column * 1.25) +
+  valuesBox(needs, sizes, 0, sizes.label).width;
+
+export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
+  // A cut may seat the servers anew, but their rows stay.
+  const order = needs.seating.toSorted((a, b) => a - b);
+  const pitch = Math.min(sizes.tablePitch, (box.height - (needs.hasIndexes ? sizes.line * 1.4 : 0)) / order.length);
+  const isTall = pitch >= sizes.note * 3.5;
+  const cellHeight = Math.min(
+    sizes.cell * 0.85,
+    pitch - (isTall && needs.hasIndexes ? sizes.line + 5 : pitch > 22 ? 5 : 2),
+  );
+  const { gap, hasTermsAbove, head, headroom } = rowHeights(pitch, cellHeight, needs, sizes);
+  const top = box.y + Math.max(headroom, (box.height + headroom - pitch * order.length) / 2);
+  const values = valuesBox(needs, sizes, pitch, box.width / 5);
+  const left = box.x + widthOfNames(sizes);
+  const width = box.x + box.width - values.width - left;
+  const rows = byServer(order, (row) => {
+    const y = top + (row + 0.5) * pitch;
+    return { log: { x: left, y, align: 0 }, values: placeAtEnd(left + width, values.width, y, values.lines) };
+  });
+  const names = (box.x + left - 4) / 2;
+  const table = {
+    rows: order,
+    gap,
+    hasTermsAbove,
+    head: top + pitch / 2 - head,
+    names,
+    strips: null,
+    limit: left + width,
+  };
+  const column =
+    needs.entries === null
+      ? sizes.column
+      : Math.min(widthOfColumn(needs, sizes, sizes.column * 1.25), width / (needs.entries + 0.4));
+  const spare = Math.min(column, needs.entries === null ? width / 8 : width - needs.entries * column);
+  const logs: LogsLayout = { width, column, spare, hasCommands: true, cellHeight, table };
+  return { rows, logs };
+}

@@ -1,0 +1,62 @@
+/** In rows, entries and long messages travel down the table, and wait in the gaps between its rows. */
+import type { ServerId } from '../../engine/cluster-model';
+import { clamp } from '../../engine/utils';
+import { MIN_FONT } from '../marks/sizes';
+import { interpolatePoint } from '../primitives/geometry';
+import type { StageScene } from '../stage/stage-scene';
+import type { Way } from '../stage/travel';
+
+/** The middle of the gap beside a row, on the side of another server; without one, below. */
+export function gapBeside(
+  { layout: { seats, logs, sizes }, view }: StageScene,
+  id: ServerId,
+  other: ServerId | null,
+): number {
+  const { y } = seats[id - 1].log;
+  const { gap = 0, hasTermsAbove = false } = logs?.table ?? {};
+  const side = other !== null && seats[other - 1].log.y < y ? -1 : 1;
+  // The lowest line of a gap belongs to the terms of the next row, and the highest to pointers.
+  const lift = hasTermsAbove && !view.showsNext ? clamp((gap - sizes.line * 1.5) / 2, 0, sizes.line * 0.4) : 0;
+  return y + (side * ((logs?.cellHeight ?? 0) + gap)) / 2 - lift;
+}
+
+/** The height of an entry between two rows. */
+export const heightInGap = ({ layout: { logs, sizes } }: StageScene): number =>
+  clamp((logs?.table?.gap ?? 0) - sizes.line - 8, MIN_FONT + 6, (logs?.cellHeight ?? 0) * 0.7);
+
+/**
+ * Straight up or down. A request goes to the gap before its receiver. An answer begins in the gap beside its sender, so
+ * each follower has its own gap for both.
+ *
+ * @param from null for a client, which stands below the rows
+ */
+export function wayThroughTable(
+  scene: StageScene,
+  from: ServerId | null,
+  to: ServerId | null,
+  x: number,
+  isAnswer: boolean,
+): Way {
+  const { seats, logs, clients, sizes } = scene.layout;
+  const yOf = (id: ServerId | null) => (id === null ? clients[0].y - sizes.client : seats[id - 1].log.y);
+  const direction = Math.sign(yOf(to) - yOf(from));
+  const edge = (id: ServerId | null, side: number) =>
+    yOf(id) + (id === null ? 0 : side * ((logs?.cellHeight ?? 0) / 2 + 2));
+  const [a, b] = [
+    { x, y: edge(from, direction) },
+    { x, y: edge(to, -direction) },
+  ];
+  const shareOf = (y: number) => clamp((y - a.y) / (b.y - a.y || 1));
+  const gaps = (logs?.table?.rows ?? [])
+    .map((id) => (gapBeside(scene, id, null) - a.y) / (b.y - a.y || 1))
+    .filter((share) => share > 0 && share < 1)
+    .sort((one, other) => one - other);
+  const last = gaps.at(-1) ?? shareOf((a.y + b.y) / 2);
+  return {
+    curve: { a, control: interpolatePoint(a, b), b },
+    start: isAnswer ? (gaps[0] ?? 0) : 0,
+    end: last,
+    restAt: (share) => (isAnswer ? (gaps.find((gap) => gap >= share - 1e-6) ?? last) : last),
+    staysOnArrival: true,
+  };
+}
