@@ -89,11 +89,11 @@ test('the exercises of a tour lead to one another and back, and a rule that is o
   await emulateReducedMotion(page);
   await page.goto('./#learn');
   await page.getByRole('link', { name: 'Done twice?' }).click();
-  await expect(page.getByText('“Retried commands run only once”')).toBeVisible();
+  await expect(page.locator('.challenge__off')).toContainText('Retried commands run only once');
   await lockGuess(page);
   await page.getByRole('link', { name: 'Next exercise' }).click();
   await expect(page).toHaveURL(/#challenge=stale-read&v=1&tour=tour-3$/);
-  await expect(page.getByText('“Leaders check before they answer”')).toBeVisible();
+  await expect(page.locator('.challenge__off')).toContainText('Leaders check before they answer');
   await page.goto('./#challenge=joint-majority&v=1&tour=tour-3');
   await expect(page.getByText('by joint consensus')).toBeVisible();
   await lockGuess(page);
@@ -108,11 +108,11 @@ test('at 200 % zoom, a prediction leaves the servers in sight', async ({ page })
   for (const server of await page.locator('[data-server]').all()) await server.click({ trial: true });
 });
 
-test('on a phone, a question stands above Next, which skips it', async ({ page }) => {
+test('on a phone, a question is in sight, and can be skipped', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });
   await page.goto('./#story=earlier-terms&cue=d-crash');
   await expect(page.getByRole('button', { name: 'Yes' })).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: 'Next' }).click();
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
   await expect(page.locator('.step-question')).toHaveCount(0);
 });
 
