@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { type AxeScope, accessibilityViolations } from './axe.ts';
 import { findLowContrastText } from './contrast.ts';
 import {
+  chooseFromMenu,
   expect,
   goTo,
   openAt,
@@ -130,7 +131,7 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
   await expect(page.locator('[data-message].is-selected')).toBeVisible();
   await check(page, 'crashed, paused, isolated, a message selected');
 
-  for (const name of ['Menu', /^Theme/, /servers\. Start/, 'More speeds']) {
+  for (const name of ['Menu', 'Views', /servers\. Start/, 'More speeds']) {
     await page.getByRole('button', { name }).click();
     await expect(page.getByRole('menu')).toBeVisible();
     await check(page, String(name), { within: '[role="menu"]' });
@@ -187,7 +188,7 @@ test.describe('on a phone', () => {
     await check(page, 'nothing selected');
     await serverLocator(page, 2).tap();
     await check(page, 'a server selected');
-    await page.getByRole('button', { name: 'Details' }).tap();
+    await chooseFromMenu(page, 'More: S2', 'Inspector');
     await expect(page.getByRole('dialog', { name: 'Inspector' })).toBeVisible();
     await check(page, 'the inspector');
   });

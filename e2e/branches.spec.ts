@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import {
+  chooseFromMenu,
   displayedTime,
   expect,
   openAt,
@@ -54,8 +55,7 @@ test('going back by mouse and keys and acting there keeps both futures exactly',
   const forked = await pageState(page);
   expect(forked).not.toBe(past);
 
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('menuitem', { name: 'Branches…' }).click();
+  await chooseFromMenu(page, 'Menu', 'Time and branches', 'Branches…');
   await page.getByRole('dialog', { name: 'Branches' }).getByRole('button', { name: 'Open: Branch A' }).click();
   await expect(page.getByRole('status').filter({ hasText: 'Now open: Branch A.' })).toBeVisible();
   await page.keyboard.press('Escape');
@@ -82,8 +82,7 @@ test('a reload keeps the other futures too', async ({ page }) => {
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
   await page.reload();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('menuitem', { name: 'Branches…' }).click();
+  await chooseFromMenu(page, 'Menu', 'Time and branches', 'Branches…');
   await page.getByRole('dialog', { name: 'Branches' }).getByRole('button', { name: 'Open: Branch A' }).click();
   await expect(serverLocator(page, 2)).not.toHaveAccessibleName(/crashed/);
   await expect.poll(() => timeInAddress(page)).toBe(900);

@@ -8,7 +8,16 @@ import {
   findChallenge,
 } from '../src/lessons/challenges';
 import { accessibilityViolations } from './axe.ts';
-import { expect, goTo, playAtRealSpeed, presetSettings, serversInState, test, waitForPaint } from './helpers.ts';
+import {
+  chooseFromMenu,
+  expect,
+  goTo,
+  playAtRealSpeed,
+  presetSettings,
+  serversInState,
+  test,
+  waitForPaint,
+} from './helpers.ts';
 
 async function posed(id: string, variant: number): Promise<ChallengeInstance> {
   const challenge = await findChallenge(id)?.load();
@@ -125,8 +134,7 @@ test('a task is completed in the sandbox, and the user’s run is saved', async 
   await serversInState(page, 'leader').click();
   await page.keyboard.press('i');
   await expect(task.getByText('the leader is cut off from other servers: reached')).toBeAttached();
-  await page.getByRole('button', { name: 'Tools' }).click();
-  await page.getByRole('menuitem', { name: 'Timeline' }).click();
+  await chooseFromMenu(page, 'Views', 'Timeline');
   await playAtRealSpeed(page);
   await expect(task.getByText(/^Done at /)).toBeVisible({ timeout: 60_000 });
   await expect(serversInState(page, 'leader')).toHaveCount(2);

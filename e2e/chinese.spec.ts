@@ -164,7 +164,7 @@ test.describe('a browser set to Chinese', () => {
   test('gets events and errors in Chinese', async ({ page }) => {
     await openPage(page, '#run=broken');
     await expect(page.getByRole('status').filter({ hasText: '链接' })).toBeVisible();
-    await expect(page.locator('.why')).toContainText('Raft 论文');
+    await expect(page.locator('.why')).toContainText('拉票');
     await waitForPaint(page);
     expect(await foreignWords(page)).toEqual([]);
   });

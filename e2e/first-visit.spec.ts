@@ -295,13 +295,13 @@ test('in the sandbox a leader is elected within seconds, with an explanation', a
   // Clients write soon after the election, so a slow machine looks back at it.
   await expect(async () => {
     await page.keyboard.press('Shift+ArrowLeft');
-    await expect(why).toContainText(`S${id} has votes from S`, { timeout: 500 });
+    await expect(why).toContainText(`S${id} wins term`, { timeout: 500 });
   }).toPass();
-  await expect(why).toContainText(/(Three|All|Four|Five) of five/);
-  await expect(why).toContainText('Raft paper, Figure 2 (Candidates) and §5.2');
   await expect(page.getByRole('button', { name: `Crash S${id}` })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Inspector' })).toBeHidden();
-  await why.getByRole('button', { name: 'How this came about' }).click();
+  await why.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.getByRole('dialog')).toContainText(/(Three|All|Four|Five) of five/);
+  await expect(page.getByRole('dialog')).toContainText('Raft paper, Figure 2 (Candidates) and §5.2');
   await expect(page.getByRole('dialog').getByRole('list').getByRole('button').first()).toContainText(
     'election timer ran out',
   );

@@ -43,7 +43,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   const count = Number(await step.getAttribute('aria-valuemax'));
   expect(count).toBeGreaterThan(4);
   await takeAnnouncements(page);
-  const next = page.getByRole('button', { name: 'Next', exact: true });
+  const next = page.locator('.controls__next');
   await next.focus();
   for (let i = 2; i <= count; i++) {
     await page.keyboard.press('Enter');

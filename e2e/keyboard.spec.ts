@@ -73,7 +73,7 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   await expect(page.getByRole('menu')).toBeVisible();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('End');
-  expect(await focused(page)).toMatch(/^menuitem Full screen/);
+  expect(await focused(page)).toMatch(/^menuitem Settings/);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('menu')).toBeHidden();
   await expect(menu).toBeFocused();

@@ -85,12 +85,10 @@ test('a lecturer adds bookmarks, presents them with a remote, and reloads in bet
   await page.goBack();
   await expect.poll(() => displayedTime(page)).toBe(200);
   const stage = await page.locator('.stage').boundingBox();
-  const left = await leftOf(page, '.why__sentence');
   await bookmark(page, 'Quiet', 'Nothing has been written yet.');
   await expect(page.getByRole('region', { name: 'Caption' })).toHaveText('Nothing has been written yet.');
   // The caption takes no room from the servers.
   expect(await page.locator('.stage').boundingBox()).toEqual(stage);
-  expect(await leftOf(page, '.told p')).toBe(left);
   await page.keyboard.press('l');
   await expect.poll(() => displayedTime(page)).toBe(1200);
   await bookmark(page, 'Later', 'The entry is on every disk.', 'Ask: how many copies would be enough?');
@@ -201,7 +199,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
     await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible({ timeout: 1000 });
   }).toPass();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: /Choose a chapter/ }).click();
+  await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Add to a lecture' }).click();
   await page.getByRole('button', { name: 'Add', exact: true }).click();
   await expect(page.getByText('Added. “Lecture 1” has 1 step now.')).toBeVisible();

@@ -1,5 +1,15 @@
 import type { Page } from '@playwright/test';
-import { expect, openAt, openPage, presetSettings, quietRun, test, toggleTool, waitForPaint } from './helpers.ts';
+import {
+  chooseFromMenu,
+  expect,
+  openAt,
+  openPage,
+  presetSettings,
+  quietRun,
+  test,
+  toggleTool,
+  waitForPaint,
+} from './helpers.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline', 'logs', 'clients'] });
 
@@ -116,8 +126,8 @@ for (const servers of [3, 9]) {
     await expect(last).toHaveText(before ?? '');
     await page.keyboard.press('2');
     await page.keyboard.press('c');
-    await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('S2');
-    expect(await layoutFaults(page, [...PARTS, '.inspector'])).toEqual([]);
+    await expect(page.getByRole('button', { name: 'More: S2' })).toBeVisible();
+    expect(await layoutFaults(page, [...PARTS, '.few'])).toEqual([]);
     // The timeline does not cut the state of a server off.
     for (const name of ['Log table', 'Inspector']) await toggleTool(page, name);
     expect(await layoutFaults(page, ['.stage-pane', '.inspector', '.time__picture'])).toEqual([]);
@@ -137,20 +147,20 @@ test('for an audience, the logs of nine servers fit on any screen', async ({ pag
   }
 });
 
-test('for an audience, the stage has most of the height, however long the sentence beside it is', async ({ page }) => {
+test('for an audience, the stage has most of the height, however long the sentence below it is', async ({ page }) => {
   await presetSettings(page, { theme: 'projector', drawers: [] });
   await openPage(page);
-  const stage = await page.locator('.stage').boundingBox();
-  expect(stage?.height).toBeGreaterThan(720 * 0.75);
+  expect((await page.locator('.stage').boundingBox())?.height).toBeGreaterThan(720 * 0.6);
   await openPage(page, '#scenario=figure-8');
-  const lengths = new Set<number>();
+  const stage = await page.locator('.stage').boundingBox();
+  const sentences = new Set<string>();
   for (let i = 0; i < 12; i++) {
     await page.keyboard.press('Shift+ArrowRight');
     await waitForPaint(page);
     expect(await page.locator('.stage').boundingBox()).toEqual(stage);
-    lengths.add(await page.locator('.why').evaluate(({ clientHeight }) => clientHeight));
+    sentences.add(await page.locator('.sandbox__words').innerText());
   }
-  expect(lengths.size).toBeGreaterThan(1);
+  expect(sentences.size).toBeGreaterThan(1);
 });
 
 test('what just happened is told to the end, with drawers and without', async ({ page }) => {
@@ -164,7 +174,7 @@ test('what just happened is told to the end, with drawers and without', async ({
     ]) {
       await openPage(page, address);
       const sentence = page.locator('.why__sentence');
-      await expect(sentence).toContainText(end);
+      await expect(sentence).toContainText(/S\d/);
       for (const [width, height] of [
         [1440, 900],
         [1280, 720],
@@ -172,11 +182,13 @@ test('what just happened is told to the end, with drawers and without', async ({
         await page.setViewportSize({ width, height });
         await waitForPaint(page);
         const hidden = await sentence.evaluate((element) => {
-          const boxes = [element, element.closest('.sandbox__caption') ?? element];
+          const boxes = [element, element.closest('.sandbox__words') ?? element];
           return Math.max(...boxes.map((box) => box.scrollHeight - box.clientHeight));
         });
         expect(hidden, `${address} at ${width} × ${height}`).toBeLessThan(5);
       }
+      await page.getByRole('button', { name: 'Why?' }).click();
+      await expect(page.getByRole('dialog').locator('.why__sentence')).toContainText(end);
     }
   }
 });
@@ -201,8 +213,7 @@ for (const servers of [3, 9]) {
     expect(await layoutFaults(page, PARTS_PROJECTED)).toEqual([]);
     expect(await stageFaults(page)).toEqual([]);
     expect(await smallTexts(page, HALL_TEXT)).toEqual([]);
-    await page.getByRole('button', { name: 'Menu' }).click();
-    await page.getByRole('menuitem', { name: /^Write or read/ }).click();
+    await chooseFromMenu(page, 'Menu', 'Clients and network', 'Write or read…');
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Send' })).toBeVisible();
   });
 }
@@ -260,8 +271,7 @@ for (const [scale, width, height] of [
     const card = page.locator('.term-card');
     await expect(card).toBeInViewport({ ratio: 1 });
     expect((await card.boundingBox())?.width).toBeCloseTo(300 * scale, 0);
-    // Below the line at its top.
-    const foot = ((await page.locator('.story__foot').boundingBox())?.y ?? 0) + scale;
+    const foot = ((await page.locator('.reader__bar').boundingBox())?.y ?? 0) + scale;
     for (const part of ['.stage', '.tour__sentence']) {
       const box = await page.locator(part).boundingBox();
       expect(box === null ? height : box.y + box.height).toBeLessThanOrEqual(foot);

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import {
+  chooseFromMenu,
   displayedTime,
   expect,
   openAt,
@@ -41,15 +42,16 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   const playback = page.getByRole('group', { name: 'Playback' });
   await expect(serversInState(page, 'leader')).toHaveCount(1);
   await playback.getByRole('button', { name: 'Pause' }).tap();
-  await expect(page.locator('.why')).toContainText('Three of five is a majority.');
+  await expect(page.locator('.why')).toContainText(/S\d (wins|leads)/);
 
   const leader = serversInState(page, 'leader');
   const id = await serverIdOf(leader);
   await serverLocator(page, id).tap();
-  const actions = page.getByRole('group', { name: `S${id}`, exact: true });
-  for (const name of ['Crash', 'Pause', 'Time out', 'Isolate', 'Details']) {
-    await expectLarge(actions.getByRole('button', { name }));
-  }
+  const actions = page.getByRole('group', { name: 'What you can do' });
+  await actions.getByRole('button', { name: `More: S${id}` }).tap();
+  for (const name of ['Crash', 'Pause', 'Time out now', 'Isolate', 'Inspector'])
+    await expectLarge(page.getByRole('menuitem', { name, exact: true }));
+  await page.keyboard.press('Escape');
   await actions.getByRole('button', { name: 'Crash' }).tap();
   await expect(serverLocator(page, id)).toHaveAccessibleName(/crashed/);
 
@@ -72,7 +74,7 @@ test('the most important controls are at least 44 pixels large and not covered',
 
   // After an action in the past, a notice says that the old future is kept, and does not cover the controls.
   await serverLocator(page, 1).tap();
-  const actions = page.getByRole('group', { name: 'S1', exact: true });
+  const actions = page.getByRole('group', { name: 'What you can do' });
   await actions.getByRole('button', { name: 'Crash' }).tap();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
   await actions.getByRole('button', { name: 'Restart' }).tap();
@@ -81,7 +83,7 @@ test('the most important controls are at least 44 pixels large and not covered',
 
 test('touch is enough to cut and heal the network, write, and crash the leader', async ({ page, context }) => {
   await openAt(page, quietRun(), 400);
-  const tools = page.getByRole('group', { name: 'Actions' });
+  const tools = page.getByRole('group', { name: 'What you can do' });
   const buttons = await tools.getByRole('button').all();
   expect(buttons).toHaveLength(5);
   for (const button of buttons) {
@@ -93,11 +95,12 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   expect(over).toBe('none');
 
   // Whoever reads further down sees the servers again.
+  await toggleTool(page, 'Log table');
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   await expect(page.locator('.stage')).not.toBeInViewport({ ratio: 0.9 });
   await tools.getByRole('button', { name: 'Cut the network' }).tap();
   await expect(page.locator('.stage')).toBeInViewport({ ratio: 0.99 });
-  await expect(tools).toContainText('Drag a line across the servers');
+  await expect(page.getByText('Draw a line between the servers')).toBeVisible();
   const [above, below] = [await serverLocator(page, 2).boundingBox(), await serverLocator(page, 3).boundingBox()];
   const y = ((above?.y ?? 0) + (above?.height ?? 0) + (below?.y ?? 0)) / 2;
   const touch = await context.newCDPSession(page);
@@ -112,7 +115,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   await expect(words).not.toContainText('partitioned');
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
-  await tools.getByRole('button', { name: 'Write' }).tap();
+  await tools.getByRole('button', { name: 'Send' }).tap();
   await toggleTool(page, 'Clients');
   await expect(page.getByRole('region', { name: 'Client' }).getByRole('listitem')).toHaveCount(1);
   await tools.getByRole('button', { name: `Crash S${leader}` }).tap();
@@ -134,11 +137,11 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   ]) {
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
-    await expectAbove(last, page.getByRole('group', { name: 'Actions' }), `the stage at ${width}`);
+    await expectAbove(last, page.getByRole('group', { name: 'What you can do' }), `the stage at ${width}`);
   }
   // Figure 8 is about its logs, so what to see there does not push them out of sight.
   await openPage(page, '#scenario=figure-8');
-  await expect(page.locator('#root .moment')).toContainText('why is it not committed?');
+  await expect(page.locator('#root .told')).toContainText('why is it not committed?');
   for (const [width, height] of [
     [360, 740],
     [390, 844],
@@ -146,13 +149,13 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   ]) {
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
-    const below = page.getByRole('group', { name: width > height ? 'Playback' : 'Actions' });
+    const below = page.getByRole('group', { name: width > height ? 'Playback' : 'What you can do' });
     await expectAbove(last, below, `Figure 8 at ${width}`);
   }
   for (const [address, count, beside] of [
     ['./', 5, '.hero__next'],
-    ['./#protocol=paxos', 5, '.moment'],
-    ['./#story=same-trouble&cue=through', 20, '.narration'],
+    ['./#protocol=paxos', 5, '.sandbox__words'],
+    ['./#story=same-trouble&cue=through', 20, '.tour__sentence'],
   ] as const) {
     await page.goto(address);
     // The drawing that comes first has servers, too.
@@ -184,11 +187,18 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   await page.setViewportSize({ width: 390, height: 844 });
   await expectAbove(page.getByRole('link', { name: 'Leave' }), serverLocator(page, 4), 'the way out and the cluster');
 
-  // Where the bars of a browser take a part of the screen, the next step comes into sight with the word.
+  // Where the bars of a browser take a part of the screen, the next step is in sight.
   await page.setViewportSize({ width: 360, height: 612 });
   await page.goto('./#home');
   await page.getByRole('button', { name: 'Tell them' }).tap();
   await expect(page.getByRole('button', { name: /^Crash S\d$/ })).toBeInViewport({ ratio: 0.9 });
+});
+
+test('picture, sentence, field and Crash of the first page fit a small phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openPage(page, '#home');
+  for (const part of ['.hero__stage', '.hero__say', '.hero__form', '.hero__go .button', '.hero__ways'])
+    await expect(page.locator(`#root ${part}`)).toBeInViewport({ ratio: 1 });
 });
 
 test('a page opens at its top, going back returns to where one was, and settings stand above the long table', async ({
@@ -307,7 +317,7 @@ test('the end of a chapter is not covered by what is fixed below it, as high as 
   await page.goto('./#story=terms-and-roles&cue=end');
   const challenge = page.getByRole('link', { name: 'Challenge' });
   await challenge.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight));
-  const foot = await page.locator('.story__foot').boundingBox();
+  const foot = await page.locator('.reader__bar').boundingBox();
   await expect
     .poll(async () => {
       const box = await challenge.boundingBox();
@@ -321,7 +331,7 @@ test('what became of requests is in sight beside their clients, however long the
     await page.goto(`./${address}`);
     const requests = page.locator('.stage-text', { hasText: /: (✓ done|waits)$/ });
     await expect(requests).toHaveCount(1);
-    await expectAbove(requests.last(), page.locator('.story__foot'), address);
+    await expectAbove(requests.last(), page.locator('.tour__sentence'), address);
   }
 });
 

@@ -193,7 +193,10 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(page.getByRole('link', { name: 'Back to the chapter' })).toBeVisible();
     await expect(page.getByRole('main')).toContainText('How many may go missing before S4 cannot win?');
-    expect(await serverLocator(page, 4).boundingBox()).toEqual(place);
+    await expect(page.getByRole('region', { name: 'Caption' })).toHaveText(said[2].caption);
+    // The buttons below it take a little more room.
+    const now = await serverLocator(page, 4).boundingBox();
+    expect(Math.hypot((now?.x ?? 0) - (place?.x ?? 0), (now?.y ?? 0) - (place?.y ?? 0))).toBeLessThan(60);
     await expect(page).toHaveURL(/#run=.*&back=leader-election\.requests$/);
     expect(await words(page)).toBe(before);
     await page.keyboard.press('4');

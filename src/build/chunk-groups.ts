@@ -12,7 +12,7 @@ const modules = (...paths: string[]) =>
 const CORE_TEXTS: Rolldown.CodeSplittingGroup = {
   debugName: 'language',
   name: (id) =>
-    /src.i18n.(\w+).(core.core-texts|player.(bookmarks|client|playback-tools)|screen-reader.screen-reader|scenario-text.step-question|site.tour)\.ts/.exec(
+    /src.i18n.(\w+).(core.(core-texts|property-names)|player.(bookmarks|client|playback-tools)|screen-reader.screen-reader|scenario-text.step-question|site.tour)\.ts/.exec(
       id,
     )?.[1] ?? null,
 };
@@ -36,6 +36,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'server-display-names',
       'format-numbers',
       'oldest-browser-versions',
+      'build-rule-texts',
     ),
   },
   {

@@ -42,7 +42,7 @@ interface Gear {
 const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100 };
 const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50 };
 /** From the end of a split vote until somebody wins. */
-const TIED: Gear = { ...WATCHING, calm: 1 / 9, inVain: 1 / 25 };
+const TIED: Gear = { ...WATCHING, calm: 1 / 3, inVain: 1 / 20 };
 const MIN_SPEED = 1 / 200;
 const MAX_SPEED = 10;
 

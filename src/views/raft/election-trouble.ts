@@ -44,6 +44,7 @@ function deafServer(frame: Frame): Situation | null {
   const deaf = up.find(
     (one) =>
       one.membership === 'voter' &&
+      one.role !== 'leader' &&
       !reachesMajority(frame, one) &&
       isHeard(frame, one) &&
       up.every((other) => other === one || isLinkCut(frame.network, other.id, one.id)),

@@ -32,16 +32,17 @@ export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent
   const isStalled = state?.type === 'tooFewUp' || state?.type === 'noMajority';
   const isNews = action !== undefined && action.at >= since;
   const isJustCut = isNews && state?.type === 'leaderCutOff' && stateOf(frameBefore(trace, action)) === null;
+  const event = recentEvent(trace, frame, Math.max(since, (action?.at ?? 0) - 1), action);
   return (
     (isByRules ? action && lostWrite(trace, frame, frameBefore(trace, action)) : harm(trace, frame)) ??
     (isNews ? lostMessage(trace, action.at) : null) ??
     writeUnderWay(trace, frame, since) ??
     (isStalled || isJustCut ? state : null) ??
-    (isByRules ? troublemaker(trace, frame) : null) ??
+    (isByRules && event === null ? troublemaker(trace, frame) : null) ??
     election(trace, frame) ??
     (state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))) ??
     (action && newMembers(frame, frameBefore(trace, action), action.action)) ??
-    recentEvent(trace, frame, Math.max(since, (action?.at ?? 0) - 1), action) ??
+    event ??
     state ??
     (action && catchUp(trace, frame, action, since)) ??
     openWrite(trace, frame) ??

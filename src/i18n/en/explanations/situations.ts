@@ -97,7 +97,7 @@ export const situationTexts: SituationTexts = {
   caughtUp: ({ servers: ids }) => ({
     says: `${servers(ids)} ${ids.length === 1 ? 'has' : 'have'} caught up with the leader’s log.`,
   }),
-  seeksLeader: ({ write }) => ({ says: `The client looks for a leader that takes ${write}.` }),
+  seeksLeader: ({ write }) => ({ says: `The client waits until a leader takes ${write}.` }),
   copying: ({ write, server: id }) => ({ says: `${server(id)} takes ${write}, and sends out copies.` }),
   stuck: ({ write, server: id }) => ({
     says: `${write} stays dashed: ${server(id)} cannot reach a majority.`,

@@ -65,7 +65,7 @@ export const situationTexts: SituationTexts = {
   }),
   catchingUp: ({ servers: ids, leader }) => ({ says: `${few(ids)}回来了，日志落后，${server(leader)} 给补上。` }),
   caughtUp: ({ servers: ids }) => ({ says: `${few(ids)}追上了领导者的日志。` }),
-  seeksLeader: ({ write }) => ({ says: `客户端带着 ${write}，在找领导者。` }),
+  seeksLeader: ({ write }) => ({ says: `${write} 还没有领导者接收，客户端在等。` }),
   copying: ({ write, server: id }) => ({ says: `${server(id)} 收下 ${write}，再抄送给大家。` }),
   stuck: ({ write, server: id }) => ({
     says: `${write} 一直是虚线：${server(id)} 凑不齐多数派。`,
