@@ -24,8 +24,6 @@ async function bookmark(page: Page, name: string, words: string, notes = ''): Pr
   await page.keyboard.press('Escape');
 }
 
-const leftOf = async (page: Page, part: string) => (await page.locator(part).boundingBox())?.x;
-
 const countPages = async (page: Page, format: string) =>
   (await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
 

@@ -1,6 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
 import {
-  chooseFromMenu,
   displayedTime,
   expect,
   openAt,
