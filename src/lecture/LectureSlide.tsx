@@ -178,7 +178,8 @@ function SlideStage() {
   const box = useRef<HTMLDivElement>(null);
   const { show, side, improvised } = useLectureState();
   const { player } = useLectureSession();
-  const { showsFaults, voice } = useToldCue();
+  const step = useToldCue();
+  const { showsFaults, voice } = step;
   const { isPast } = useCueOfShownCaption();
   const isAsking = useIsQuestionOpenOnSlide();
   const transform = useFocusTransform(box, show.focus);
@@ -193,7 +194,7 @@ function SlideStage() {
     <section className="slide__stage" aria-label={texts.app.regions.stage}>
       {showsFaults ? (
         <div className="slide__faults">
-          <DisabledRulesNote className="slide__off" voice={voice} />
+          <DisabledRulesNote className="slide__off" step={step} />
           {voice?.isForeign ? null : <CurrentViolationBadge brief />}
         </div>
       ) : null}

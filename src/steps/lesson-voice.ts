@@ -18,11 +18,10 @@ type Labels = Readonly<Record<LessonLabel, string>>;
 
 const baseOf = (tag: string) => tag.toLowerCase().split('-')[0];
 
-export const voiceOf = ({ language, labels, scenes }: Lesson): Voice => ({
+export const voiceOf = ({ language, labels }: Lesson): Voice => ({
   language: language ?? undefined,
   labels,
   isForeign: language !== null && !LANGUAGES.map(baseOf).includes(baseOf(language)),
-  hidesRules: scenes.some(({ steps }) => steps.some(({ prediction }) => prediction)),
 });
 
 /** Undefined if the picture keeps our words. */
@@ -45,10 +44,9 @@ const tally = (rows: readonly VoteTallyRow[]) =>
   shares(rows.map((row) => ({ granted: grantedVotersIn(row).length, all: row.voters.length })));
 
 function labelledStage(texts: StageTexts, labels: Labels): StageTexts {
-  const { leader, follower, candidate, crashed, term, vote, majority, committed } = labels;
+  const { leader, follower, candidate, crashed, term, vote, committed } = labels;
   const role = { leader, follower, candidate, precandidate: `${candidate}?` };
   const initial = ([first = '']: string) => first.toUpperCase();
-  const without: StageTexts['votes'] = (counts) => `${shares(counts)} < ${majority}`;
   return {
     ...texts,
     role,
@@ -65,12 +63,6 @@ function labelledStage(texts: StageTexts, labels: Labels): StageTexts {
     copies: shares,
     standing: { voter: '', learner: `${vote}: –`, spare: '–', leaving: '→', removed: '–' },
     half: { old: '①', new: '②', both: '① ②' },
-    majoritySide: (counts) => `${majority}: ${shares(counts)}`,
-    minoritySide: without,
-    noMajority: without,
-    canCommit: '',
-    cannotCommit: '',
-    tooManyCrashed: crashed,
     verdicts: labelledVerdicts(texts.verdicts, labels),
   };
 }

@@ -2,14 +2,17 @@
  * A move from one step to another, as a function of real time. Its sentence stands from the start. Then come the lead,
  * in which the actors are lit; the motion; and the settle, in which the consequence lands.
  */
-import type { Microseconds } from '../engine/sim';
+import { MILLISECOND, type Microseconds } from '../engine/sim';
+import { frameAt } from '../engine/trace/frame-at';
 import { clamp } from '../engine/utils';
 import { type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';
-import { isNewCluster } from './step-stage';
+import { isNewCluster, traceOfStep } from './step-stage';
 
 /** In real milliseconds. */
 const FORWARD = { leadMs: 500, settleMs: 400 };
+/** Long enough to see an entry pushed out, and another take its place. */
+const TO_DELETION = { leadMs: 500, settleMs: 1100 };
 /** Long enough to read that the cluster is another. */
 const TO_NEW_CLUSTER = { leadMs: 1500, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
@@ -52,6 +55,11 @@ export const planCut = <S extends Step>(from: S, to: S): Move<S> =>
 /** The instant of `to`'s run from which it can be played to; null if there is none. */
 const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : null);
 
+const endsInDeletion = (step: Step): boolean =>
+  frameAt(traceOfStep(step), step.time).eventHighlights.some(
+    ({ type, age }) => type === 'truncate' && age < MILLISECOND,
+  );
+
 const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != null);
 
 /**
@@ -61,7 +69,13 @@ const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != nul
  */
 export function planMove<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
-  return moveOf(from, to, start, pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about), FORWARD);
+  return moveOf(
+    from,
+    to,
+    start,
+    pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about),
+    endsInDeletion(to) ? TO_DELETION : FORWARD,
+  );
 }
 
 /** Plays backwards to a step, fast, or cuts if nothing lies between. */

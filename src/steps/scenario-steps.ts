@@ -53,6 +53,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
       run: scene.run,
       scene,
       voice,
+      hidesRules: asksFrom(scene, i),
       number,
       line,
       part,
@@ -98,6 +99,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
     const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
     const opening: TextStep = {
       ...{ run, scene, voice, number: before, line: null, part: steps[0]?.part, teaching: steps[0]?.teaching },
+      hidesRules: asksFrom(scene, 0),
       id: place === 0 ? '0' : `${place + 1}-scene`,
       time: start,
       sentence: plainSentence(title ?? lesson.title ?? ''),
@@ -129,6 +131,10 @@ function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {
   });
   return shown.length > 0 ? shown : [{ ...steps[0], sentence: SILENCE, question: undefined, invites: undefined }];
 }
+
+/** Whether this step of a scene, or a later one, asks a question. */
+const asksFrom = ({ steps }: CompiledScenario, first: number): boolean =>
+  steps.slice(first).some(({ prediction, options }) => prediction || options);
 
 function pictureIn(
   { isTimed }: CompiledScenario,

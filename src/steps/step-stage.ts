@@ -122,6 +122,19 @@ export function stageMoveOf({ from, to, lead, settle }: StepMotion, steps: reado
   return { from: before, until: to.time, lead, settle, isNewCluster: isNewCluster(from, to) };
 }
 
+/** What the sign for a rule that is off says in place of the rule's name; null if it may name the rule. */
+export function unnamedRuleOf(
+  { voice, hidesRules }: Pick<Step, 'voice' | 'hidesRules'>,
+  { labels }: StageTexts,
+): string | null {
+  return voice?.labels['rule-off'] ?? (hidesRules || voice?.isForeign ? labels['rule-off'] : null);
+}
+
 /** Without it, a scene with a rule off would pass for Raft. Empty if all rules are on. */
-export const ruleOffNoteOf = ({ run, voice }: Step, { labels }: StageTexts): string =>
-  run.config.options.off.length === 0 ? '' : (voice?.labels['rule-off'] ?? labels['rule-off']);
+export function ruleOffNoteOf(step: Step, texts: StageTexts): string {
+  const { off } = step.run.config.options;
+  if (off.length === 0) return '';
+  return (
+    unnamedRuleOf(step, texts) ?? (protocolKitOf(step.run).hasRoles ? texts.rulesOff(off) : texts.labels['rule-off'])
+  );
+}

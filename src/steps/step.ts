@@ -53,8 +53,6 @@ export interface Voice {
   readonly labels: Lesson['labels'];
   /** We have no texts in that language, so the audience sees only labels and signs. */
   readonly isForeign: boolean;
-  /** The name of a rule that is off would give a prediction away. */
-  readonly hidesRules: boolean;
 }
 
 export type StepFigure =
@@ -78,6 +76,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   /** For the lecturer. */
   readonly notes?: string;
   readonly voice?: Voice;
+  /** The name of a rule that is off would answer a question that is still to come. */
+  readonly hidesRules?: boolean;
   /** The reader may type a word in place of this one. */
   readonly usualWord?: string;
   /** Where the paper says it, and the id of the answer that has the details. */

@@ -1,4 +1,7 @@
-import { useLayoutEffect, useState } from 'react';
+import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
+import { subscribeToNothing } from '../ui/useStoreSelector';
+import { type Step, toldStepIndex } from './step';
+import type { StepPlayer } from './step-player';
 
 /**
  * Starts a player when the component mounts, and ends it when it unmounts; null until then. A player opens its run in the
@@ -15,4 +18,10 @@ export function usePlayer<Player extends { dispose(): void }>(start: () => Playe
     return started.dispose;
   }, [first]);
   return player;
+}
+
+/** The step whose sentence stands; undefined without a player. */
+export function useToldStep<S extends Step>(player: StepPlayer<S> | null | undefined): S | undefined {
+  const read = () => player?.steps[toldStepIndex(player.position())];
+  return useSyncExternalStore(player?.subscribe ?? subscribeToNothing, read, read);
 }

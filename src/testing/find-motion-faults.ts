@@ -27,11 +27,16 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   for (let elapsed = FRAME_MS; elapsed < duration + FRAME_MS; elapsed += FRAME_MS) {
     const marks = film(elapsed);
     const now = visibleByKey(marks);
-    for (const mark of lasting) if (!now.has(mark.key) && !isUnderMessage(mark.key, marks, seen)) missed.add(mark.key);
+    for (const mark of lasting)
+      if (!isPresent(mark.key, now) && !isUnderMessage(mark.key, marks, seen)) missed.add(mark.key);
     for (const mark of marks) if (mark.type === 'server' && !atRest.has(standingOf(mark))) changed.add(String(mark.id));
     for (const [key, mark] of now) {
       const earlier = before.get(key);
-      if (earlier !== undefined && jumps(film, [elapsed - FRAME_MS, earlier], [elapsed, mark]))
+      if (
+        earlier !== undefined &&
+        saysTheSame(earlier, mark) &&
+        jumps(film, [elapsed - FRAME_MS, earlier], [elapsed, mark])
+      )
         faults.add(`${key} jumps`);
     }
     for (const label of unreadableCommands(marks, size)) faults.add(`${label} travels, but cannot be read`);
@@ -45,6 +50,14 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
     );
   const vanished = [...missed].filter((key) => !isOfChanged(key));
   return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
+}
+
+/** Words may be set on another line meanwhile, and a server's caption may leave its one line to its strip. */
+function isPresent(key: string, marks: ReadonlyMap<string, Mark>): boolean {
+  if (marks.has(key)) return true;
+  const [name] = key.split(' @');
+  const server = /^(?:state|standing) (\d+)/.exec(key)?.[1];
+  return [...marks.keys()].some((other) => other.split(' @')[0] === name || other.startsWith(`tally ${server} `));
 }
 
 /** A word gives way to a message that passes over it. */

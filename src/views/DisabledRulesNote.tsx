@@ -1,5 +1,6 @@
 import { DIALOG_TEXTS, useLocalizedResource, useTexts } from '../i18n';
-import type { Voice } from '../steps/step';
+import type { Step } from '../steps/step';
+import { unnamedRuleOf } from '../steps/step-stage';
 import { useAppState } from '../store';
 
 /** The names of rules, such as the disabled ones; null while they load. */
@@ -8,15 +9,20 @@ export function useRuleNames(rules: readonly string[]): readonly string[] | null
   return switches === undefined ? null : rules.map((id) => switches[id]?.name ?? id);
 }
 
-/** Says which rules are disabled in a run; null if none. */
-export function DisabledRulesNote({ className, voice }: { readonly className: string; readonly voice?: Voice }) {
+interface DisabledRulesNoteProps {
+  readonly className: string;
+  readonly step?: Pick<Step, 'voice' | 'hidesRules'>;
+}
+
+/** Says which rules are off in a run; null if none is. */
+export function DisabledRulesNote({ className, step = {} }: DisabledRulesNoteProps) {
   const off = useAppState(({ session }) => session.run.config.options.off);
-  const { labels } = useTexts().stage;
-  const label = voice?.labels['rule-off'] ?? (voice?.hidesRules ? labels['rule-off'] : null);
-  const named = label === null ? off : [];
-  const names = useRuleNames(named);
-  const words = useLocalizedResource(named.length === 0 ? null : DIALOG_TEXTS).data;
+  const isRaft = useAppState(({ session }) => session.trace.kit.hasRoles);
+  const { stage } = useTexts();
+  // The rules of other protocols have their names in texts that load later.
+  const names = useRuleNames(isRaft ? [] : off);
+  const words = useLocalizedResource(isRaft || off.length === 0 ? null : DIALOG_TEXTS).data;
   if (off.length === 0) return null;
-  // Reserves its line while the texts load.
-  return <p className={className}>{label ?? (names === null ? '\u00a0' : words?.rulesOff(names))}</p>;
+  const named = isRaft ? stage.rulesOff(off) : names === null ? '\u00a0' : words?.rulesOff(names);
+  return <p className={className}>{unnamedRuleOf(step, stage) ?? named}</p>;
 }

@@ -1,13 +1,12 @@
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useState } from 'react';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
 import type { Arrangement, StageMove, StageView } from '../picture/stage/stage-view';
 import type { Step } from '../steps/step';
-import { toldStepIndex } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
 import { pictureOfRun, stageMoveOf, viewOfStep } from '../steps/step-stage';
+import { useToldStep } from '../steps/usePlayer';
 import { useAppState, useAppStore, useLatestViolation } from '../store';
-import { subscribeToNothing } from '../ui/useStoreSelector';
 import { useReducedMotion } from './layout/document-hooks';
 import { useShareView } from './screen-reader/shown-view';
 import { useStagePlayhead } from './useStagePlayhead';
@@ -32,8 +31,7 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const reducedMotion = useReducedMotion();
   const broken = useLatestViolation();
   const { trace, time, motion, detail } = useStagePlayhead(player);
-  const readStep = () => player?.steps[toldStepIndex(player.position())];
-  const told = useSyncExternalStore(player?.subscribe ?? subscribeToNothing, readStep, readStep);
+  const told = useToldStep(player);
   const [restedAt, setRestedAt] = useState(time);
   if ((paused || time < restedAt) && time !== restedAt) setRestedAt(time);
 

@@ -36,7 +36,8 @@ export function LessonScene({ player, view, word, onWord, picture, Words = Plain
   const { app, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
-  const { id, sentence, question, usualWord, voice } = player.steps[toldStepIndex(position)];
+  const step = player.steps[toldStepIndex(position)];
+  const { id, sentence, question, usualWord, voice } = step;
   const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
   const isLong = longest.replace(/\p{Script=Han}/gu, '   ').length > SHORT_SENTENCE;
   const spans = sentence.spans.map((span) => ({ ...span, text: withUnbrokenNumbers(span.text) }));
@@ -52,7 +53,7 @@ export function LessonScene({ player, view, word, onWord, picture, Words = Plain
       </section>
       {player.steps.some(({ run }) => run.config.options.off.length > 0) && (
         <div className="tour__rules">
-          <DisabledRulesNote className="tour__off" voice={voice} />
+          <DisabledRulesNote className="tour__off" step={step} />
         </div>
       )}
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>

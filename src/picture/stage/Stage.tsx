@@ -8,7 +8,7 @@ import { preventTouchScroll } from '../gestures/prevent-touch-scroll';
 import { MarkView } from '../marks/MarkView';
 import type { Mark } from '../marks/mark-types';
 import { distance, type Size } from '../primitives/geometry';
-import { polylinePath } from '../primitives/polyline';
+import { formatSvgPoint } from '../primitives/svg-paths';
 import { useTextScale } from '../primitives/useTextScale';
 import type { LogColumns } from '../table/log-columns';
 import type { StageSelectionTarget } from './decision-to-show';
@@ -110,9 +110,7 @@ export function StageDrawing(props: StageDrawingProps) {
         />
       ))}
       {props.overlay?.(layout, columns)}
-      {cutting.line !== null && (
-        <path className="cut-preview" d={polylinePath(cutting.line.map(({ x, y }) => [x, y]))} />
-      )}
+      {cutting.line !== null && <path className="cut-preview" d={`M${cutting.line.map(formatSvgPoint).join('L')}`} />}
     </svg>
   );
 }

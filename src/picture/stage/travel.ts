@@ -69,7 +69,7 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   if (scene.view.subject === undefined) return now;
   const { since, settle } = scene.progress;
   const restAt = (share: number) => Math.min(goal, way.restAt(share));
-  const share = sentAt <= since ? Math.max(now, restAt(at(Math.min(since, scene.time)))) : now;
+  const share = sentAt <= since ? Math.max(now, restAt(at(Math.min(since, end?.at ?? scene.time)))) : now;
   return mix(share, restAt(share), settle);
 }
 

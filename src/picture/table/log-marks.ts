@@ -1,5 +1,4 @@
 /** The logs: entries that land, turn solid or are pushed out, with their terms and indexes. */
-import { easeCubicOut } from 'd3';
 import type { Entry } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
@@ -128,7 +127,7 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   if (scene.layout.arrangement === 'ring' || !isSent || !scene.isSeated(journey.flight.packet.from))
     return { ...mark, height: mark.height * mix(0.6, 1, landed), opacity: landed };
   // What it replaces leaves first.
-  const t = scene.events('truncate', id).some((event) => event.at === at) ? clamp(landed * 1.7 - 0.7) : landed;
+  const t = scene.events('truncate', id).some((event) => event.at === at) ? clamp(landed * 1.8 - 0.8) : landed;
   const y = mix(gapBeside(scene, id, journey.flight.packet.from), mark.y, t);
   return { ...mark, y, height: mix(heightInGap(scene), mark.height, t), layer: LAYER.signs };
 }
@@ -199,7 +198,7 @@ function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width
     return column === null ? [] : { entry, column };
   });
   if (event === undefined || gone.length === 0) return [];
-  const pushed = easeCubicOut(clamp(scene.effect(event.at) * 1.5));
+  const pushed = clamp(scene.effect(event.at) * 1.3);
   const length = scene.columnAt(log, log.index);
   const seat = layout.seats[id - 1];
   // A log that ends at its server pushes them out at its other end.

@@ -110,8 +110,8 @@ function progressMarks(scene: StageScene): Mark[] {
     const [next, match] = [leader.nextIndex?.[id] ?? 0, leader.matchIndex?.[id] ?? 0];
     const key = `${id} in ${leader.term}`;
     const marks = [
-      pointer(`nextIndex ${key}`, below(scene, id, next), 'pointer', term),
-      ...(match > 0 ? [pointer(`matchIndex ${key}`, below(scene, id, match), 'filled-pointer', term)] : []),
+      pointer(`nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term),
+      ...(match > 0 ? [pointer(`matchIndex ${key} ${match}`, below(scene, id, match), 'filled-pointer', term)] : []),
     ];
     const wordings = [match, 0].map((one) => texts.verdicts.progress(leader.id, next, one));
     const isWorded = named.length > 0 ? named.includes(id) : id === followers[0];

@@ -5,14 +5,11 @@ import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry'
 import { type AnyRun, isServerToServerPacket, MILLISECOND, SECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
-import type { Language } from '../../i18n';
-import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
 import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { nonRaftScenarioById } from '../../lessons/protocols';
 import { transitionsOf } from '../../testing/protocol-run-helpers';
-import { protocolPageTexts } from './protocol-page-texts';
 import {
   isNotableTransition,
   legendMessageExamples,
@@ -136,20 +133,6 @@ test('in Zab, a follower that has copied the history hears who leads, not that t
   );
   expect(said[0]).toMatch(/^S\d tells S\d: our histories agree, and I lead epoch 1\.$/);
   expect(said).toContainEqual(expect.stringMatching(/: the write is committed\. Carry it out\.$/));
-});
-
-test('under a cut, only two-phase commit does not speak of majorities', () => {
-  const sides = (language: Language, id: string) => {
-    const { stage } = protocolPageTexts(loadAllTextsSync(language), language === 'en' ? en : zh, id);
-    return [stage.majoritySide([{ granted: 3, all: 5 }]), stage.canCommit, stage.cannotCommit];
-  };
-  expect(sides('en', 'paxos')).toEqual(['Majority side, 3 of 5', 'can decide', 'cannot decide']);
-  expect(sides('en', 'two-phase-commit')).toEqual([
-    '3 of 5 servers',
-    'too few for a new write',
-    'too few for a new write',
-  ]);
-  expect(sides('zh-CN', 'zab')).toEqual(['多数派一侧，3/5', '可以作出决定', '无法作出决定']);
 });
 
 test('where a message is lost, a client is not taken for a server', () => {

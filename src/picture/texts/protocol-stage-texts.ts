@@ -27,8 +27,6 @@ export function protocolStageTexts(
       ...stage,
       ...EMPTY_SERVER_DETAIL_LABELS,
       ...words.status,
-      ...words.sides,
-      ...withoutMajorities(words, protocol),
       letters: { follower: '', precandidate: '', candidate: '', leader: '' },
       says,
       states: statesWith(999),
@@ -41,20 +39,5 @@ export function protocolStageTexts(
       describeMessage: ({ message }) => describeMessage(message),
       chip: (number: number) => (number === 0 ? '' : (words.numbers[protocol]?.(number) ?? '')),
     } satisfies Texts['stage'],
-  };
-}
-
-/** The labels for the sides of a partition, for protocols in which a majority decides nothing. */
-function withoutMajorities({ side, everySide }: ProtocolStageTexts, protocol: string) {
-  const note = everySide[protocol];
-  if (note === undefined) return null;
-  const name: Texts['stage']['majoritySide'] = ([{ granted, all }]) => side(granted, all);
-  return {
-    majoritySide: name,
-    minoritySide: name,
-    noMajority: name,
-    canCommit: note,
-    tooManyCrashed: note,
-    cannotCommit: note,
   };
 }

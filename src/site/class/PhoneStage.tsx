@@ -62,7 +62,7 @@ export function PhoneStep({ run, time, step, asked }: ProjectedRunState & { read
   const view = useMemo(() => step?.view ?? { entries: longestLogUntil(run, time) }, [run, time, step]);
   return (
     <div className="class__step" lang={step?.voice?.language}>
-      <DisabledRulesNote className="narration__modified" voice={step?.voice} />
+      <DisabledRulesNote className="narration__modified" step={step} />
       <div className="class__stage">
         <LiveStage view={view} />
       </div>

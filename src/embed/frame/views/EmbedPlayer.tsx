@@ -1,5 +1,6 @@
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
 import { EMBED_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
+import { useToldStep } from '../../../steps/usePlayer';
 import { useAppState, useLatestViolation } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
@@ -175,13 +176,14 @@ function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: bool
   useAppState(({ session }) => session.run);
   const broken = useLatestViolation();
   const bookmarks = useEmbedModel().isUntouched() && content.story === null ? player : null;
-  const voice = player?.steps[0].voice;
+  const step = useToldStep(player);
+  const voice = step?.voice;
   const explanation = brief ? <LazyHeadline /> : <LazyExplanationPane />;
   return (
     // Not a live region: during playback it changes all the time. Important events are announced separately.
     <section className="embed__text" aria-label={texts.narration} aria-live={playing && !words ? 'off' : 'polite'}>
       <Faults />
-      <DisabledRulesNote className="embed__fault" voice={voice} />
+      <DisabledRulesNote className="embed__fault" step={step} />
       {(!words || isSilent) && !voice?.isForeign && broken !== null ? <Broken violation={broken} /> : null}
       {isSilent ? null : words ? (
         words

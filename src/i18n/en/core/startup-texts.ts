@@ -3,6 +3,7 @@ import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../../engine/sim';
 import type { ServerStateLabel } from '../../../engine/trace/frame-types';
 import { serverName } from '../../server-display-names';
+import { type RuleName, ruleNames } from '../player/option-names';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
 import { lessonLabels } from './lesson-labels';
@@ -74,17 +75,13 @@ const stage = {
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
   labels: lessonLabels,
+  /** Names the rules of Raft that are off. */
+  rulesOff: (ids: readonly string[]): string =>
+    `Not Raft: without the rule${ids.length > 1 ? 's' : ''} ${ids.map((id) => `“${ruleNames[id as RuleName] ?? id}”`).join(', ')}`,
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
     `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +
     `${entries > 0 ? `, ${plural(entries, 'entry').replace('entrys', 'entries')}` : ''}${isDoomed ? ', will be lost' : ''}`,
-  majoritySide: (shares: VoterCounts): string => `Majority side, ${ofEach(shares)}`,
-  minoritySide: (shares: VoterCounts): string => `Minority side, ${ofEach(shares)}`,
-  noMajority: (shares: VoterCounts): string => `${ofEach(shares)}, no majority`,
-  canCommit: 'can elect and commit',
-  /** For a side that has a majority, but too few servers of it are running. */
-  tooManyCrashed: 'cannot commit: too many crashed',
-  cannotCommit: 'cannot commit',
 };
 
 export const startupTexts = {

@@ -81,17 +81,6 @@ export const nonRaftStageTexts = {
     own: (parts) => parts.map(String),
   } as DecisionCardTexts['envelopes'],
   status: { crashed: 'down', paused: 'asleep' },
-  /** Under the two sides of a cut. */
-  sides: {
-    canCommit: 'can decide',
-    tooManyCrashed: 'cannot decide: too many crashed',
-    cannotCommit: 'cannot decide',
-  },
-  /** In protocols where majorities do not count: the name of each side, and what holds for all sides. */
-  side: (here: number, all: number): string => `${here} of ${all} servers`,
-  everySide: {
-    'two-phase-commit': 'too few for a new write',
-  } as Readonly<Record<string, string | undefined>>,
   states: {
     primary: () => 'in charge',
     backup: (n) => `copies S${n[0]}`,

@@ -1,5 +1,6 @@
 import type { startupTexts as en, VoterCounts } from '../../en/core/startup-texts';
 import { serverName } from '../../server-display-names';
+import { ruleNames } from '../player/option-names';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
 import { lessonLabels } from './lesson-labels';
@@ -49,15 +50,11 @@ const stage: Stage = {
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
   labels: lessonLabels,
+  rulesOff: (ids) =>
+    `不是 Raft：少了规则${ids.map((id) => `“${ruleNames[id as keyof typeof ruleNames] ?? id}”`).join('、')}`,
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }) =>
     `${messageSymbolNames[kind]}，从 ${server(from)} 到 ${server(to)}，任期 ${term}` +
     `${entries > 0 ? `，${entries} 个条目` : ''}${isDoomed ? '，将会丢失' : ''}`,
-  majoritySide: (shares) => `多数派一侧，${ofEach(shares)}`,
-  minoritySide: (shares) => `少数派一侧，${ofEach(shares)}`,
-  noMajority: (shares) => `${ofEach(shares)}，不足多数派`,
-  canCommit: '可以选举和提交',
-  tooManyCrashed: '宕机过多，无法提交',
-  cannotCommit: '无法提交',
 };
 
 export const startupTexts: typeof en = {

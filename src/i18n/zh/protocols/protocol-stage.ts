@@ -74,15 +74,6 @@ export const nonRaftStageTexts: typeof english = {
     own: (parts) => parts.map(String),
   },
   status: { crashed: '已宕机', paused: '卡住了' },
-  sides: {
-    canCommit: '可以作出决定',
-    tooManyCrashed: '宕机过多，无法作出决定',
-    cannotCommit: '无法作出决定',
-  },
-  side: (here, all) => `${here}/${all} 个节点`,
-  everySide: {
-    'two-phase-commit': '节点不全，新事务无法提交',
-  },
   states: {
     primary: () => '主节点',
     backup: (n) => `S${n[0]} 的副本`,
