@@ -115,7 +115,11 @@ export class InstructionRunner {
     const servers =
       focus?.servers.flatMap((ref) => (ref === 'leader' ? (this.servers.currentLeader() ?? []) : ref)) ?? [];
     const isEmpty = focus === null || (servers.length === 0 && !focus.client);
-    return { ...view, focus: isEmpty ? null : { servers: [...new Set(servers)], client: focus.client } };
+    if (!isEmpty) return { ...view, focus: { servers: [...new Set(servers)], client: focus.client } };
+    // A run has three hosts or more. Those that the text never names stay out of the picture.
+    const named = this.servers.named().map(({ id }) => id);
+    const hasOthers = named.length < this.recorder.cluster.hosts.length;
+    return { ...view, focus: hasOthers ? { servers: named, client: true } : null };
   }
 
   private waitUntilTime(time: Microseconds): void {

@@ -23,7 +23,7 @@ const CONDITIONS = rewrites({
 });
 
 const CLAUSE_START =
-  /,? ?(?=来自客户端|只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)|, ?(?=only to |until |from client |\w+ lost)/;
+  /,? ?(?=来自客户端|只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)|, ?(?=only to |until |from client |\w+ lost)/i;
 
 const CLAUSES = rewrites({
   '只发给 (.+)': 'only to $1',

@@ -29,6 +29,8 @@ test.each([
 
 test.each([
   ['> Both followers\nanswer at once.', 'Line 3: “answer at once.” is not read as a part of the sentence above it.'],
+  ['? Who?\n- [ ] the one\nbefore them', 'Line 4: “before them” is not read as a part'],
+  ['? Who?\n• S1 wins\n• Nobody', 'Line 3: A question needs two options or more, each on a line that begins with'],
   ['> Bob follows.\nabout Bob', 'Line 3: There is no server “Bob”, only S1, S2 and S3.'],
   ['> One.\ncrash S1\n## Two\nwiat 300 ms', 'Line 5: “wiat 300 ms” is not understood.'],
 ])('%j is refused for its cause', (lines, error) => expect(() => lessonOrThrow(TABLE + lines)).toThrow(error));

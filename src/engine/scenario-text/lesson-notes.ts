@@ -2,7 +2,7 @@
 import { closestSpelling } from '../spelling-suggestions';
 import { WORD_PLACEHOLDER } from './lesson-words';
 import { stepLineOf } from './parse-step';
-import { excerpt } from './scenario-errors';
+import { excerpt, type ScenarioError, type ScenarioProblem } from './scenario-errors';
 import type { Lesson, ReadingNote } from './scenario-types';
 import { optionOf } from './typography';
 
@@ -36,6 +36,13 @@ export const wrappedSentencesIn = (lines: readonly string[]): ReadingNote[] =>
   lines.flatMap((text, i) =>
     i > 0 && continues(lines[i - 1], text) ? { type: 'wrapped', line: i + 1, text: excerpt(text) } : [],
   );
+
+/** The cause of an error, if its line is the rest of a sentence. */
+export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError): ScenarioProblem | null {
+  const [above = '', line = ''] = [lines[error.line - 2], lines[error.line - 1]];
+  const isLikeNoLine = error.type === 'unknownLine' && error.hint === null && isProse(above) && !endsSentence(above);
+  return !isProse(line) && (isLikeNoLine || continues(above, line)) ? { type: 'wrapped', text: excerpt(line) } : null;
+}
 
 /** `{a}` and `{S1}` are sets. */
 const PLACEHOLDER = /[{｛] ?(?:[\p{L}\p{M}]{2,20}|\p{sc=Han}) ?[}｝]/gu;

@@ -83,3 +83,9 @@ test.each([
 ])('a part with a cluster of its own begins a scene: %j', (text, sizes) => {
   expect(lessonOrThrow(text).scenes.map(({ table }) => table.rows.length)).toEqual(sizes);
 });
+
+test('the picture has only the servers that the text names', () => {
+  const seenIn = (text: string) => lessonOrThrow(text).scenes[0].steps[0].view.focus?.servers;
+  expect(seenIn('servers 1\nelect S1\nwrite at S1\n> Two.\nadd S2')).toEqual([1, 2]);
+  expect(seenIn('servers 1\nelect S1\nwrite at S1\n> Three.\nadd S2 S3')).toBeUndefined();
+});

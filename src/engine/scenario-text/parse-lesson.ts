@@ -1,7 +1,7 @@
 /** Reads a whole text: its title, parts and words, and one scenario for each scene. */
 import { utf8Length } from '../share/run-limits';
 import { closestSpelling } from '../spelling-suggestions';
-import { strayPlaceholdersIn, wrappedSentencesIn } from './lesson-notes';
+import { strayPlaceholdersIn, wrappedSentenceAt, wrappedSentencesIn } from './lesson-notes';
 import { LESSON_LABELS, type LessonLabel } from './lesson-words';
 import { refuseLine } from './line-examples';
 import { SceneReader, withoutComment } from './parse-scenario';
@@ -34,13 +34,11 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
     for (const [i, line] of lines.entries()) atLine(i + 1, () => reader.add(i + 1, line));
     return reader.finish();
   });
-  const wrapped = wrappedSentencesIn(lines);
   if (!read.ok) {
     const { error } = read;
-    const rest = wrapped.find(({ line, text }) => line === error.line && !text.startsWith('>'));
-    return atLine(error.line, () => refuse(rest ? { type: 'wrapped', text: rest.text } : error));
+    return atLine(error.line, () => refuse(wrappedSentenceAt(lines, error) ?? error));
   }
-  const notes = [...wrapped, ...strayPlaceholdersIn(lines, reader.wordLine)];
+  const notes = [...wrappedSentencesIn(lines), ...strayPlaceholdersIn(lines, reader.wordLine)];
   const scenes = read.value.scenes.map((scene, i, all) => {
     const own = notes.filter(
       ({ line }) =>

@@ -124,6 +124,13 @@ export class SceneReader {
     } else if (option !== null) {
       (options ?? refuse({ type: 'strayOption' })).push({ ...parseSentence(option.text), correct: option.mark !== '' });
       if (/[×✗✘]/.test(option.mark)) this.notes.push({ type: 'cross', line, text: option.mark });
+    } else if (
+      options &&
+      options.length < 2 &&
+      LIST_MARK.test(typed) &&
+      !isTableLine(normalize(typed).replace(BULLET, ''))
+    ) {
+      refuse({ type: 'fewOptions' });
     } else if (detail !== null && ((step && this.tableLines.length > 0) || !isTableLine(normalize(typed)))) {
       addDetail(step ?? refuse({ type: 'strayDetail' }), detail, { line, text: withoutComment(normalize(typed)) });
     } else {

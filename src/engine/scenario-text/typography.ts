@@ -21,7 +21,7 @@ export function withUsualMarks(typed: string): string {
     .replaceAll('｛word｝', WORD_PLACEHOLDER);
   const item = line.replace(LIST_MARK, '');
   if (/^[?？]/.test(item)) return `?${item.slice(1)}`;
-  const sentence = /^(?:\\?>|[＞》〉]|[»›](?=\s))(.*)/.exec(item);
+  const sentence = /^(?:\\?>|[＞》〉﹥≫]|[»›](?=\s))(.*)/.exec(item);
   return sentence === null ? line.replace(/^(?:、、|／／)/, '//') : `>${sentence[1]}`;
 }
 
