@@ -187,7 +187,7 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
   return (
     <div
       className="example__picture"
-      style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ table }) => table.rows.length)) }}
+      style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ run }) => run.config.servers)) }}
     >
       <div ref={box} className="example__said stack" tabIndex={-1}>
         {detour === null ? null : (
