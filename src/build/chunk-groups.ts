@@ -103,6 +103,8 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'continue-in-sandbox',
       'syllabus',
       'reading-progress',
+      'missed-turns',
+      'LazyMissedTurns',
       'lazy-lecture-components',
       'LazyNextStepLink',
       'OpeningPicture',

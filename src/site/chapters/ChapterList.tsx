@@ -2,7 +2,6 @@ import './chapters.css';
 import { type ReactNode, useState } from 'react';
 import { type ChapterListTexts, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { useChallengeProgress } from '../../learn/challenge/progress-store';
-import { missedTurnsOf } from '../../learn/progress/missed-turns';
 import { nextStepOf, resumeAddress } from '../../learn/progress/next-step';
 import {
   isLastChapterStep,
@@ -12,16 +11,14 @@ import {
 } from '../../learn/progress/reading-progress';
 import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
 import { isTour, TOURS } from '../../lessons/tours/catalogue';
-import { lazyComponent } from '../../store/loading/lazy-component';
 import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
 import { CHAPTER_SYLLABUS, chapterNumberOf, readingMinutesOf, type SyllabusChapter } from '../../store/texts/syllabus';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ChapterThumbnail } from './ChapterThumbnail';
+import { LazyMissedTurns } from './LazyMissedTurns';
 import { OperatorFaqLinks } from './OperatorFaqLinks';
 import { TourExercises } from './TourExercises';
-
-const LazyMissedTurns = lazyComponent(async () => (await import('./MissedTurns')).MissedTurnsOfTour);
 
 /** The topics, each with the chapter that begins it. */
 const PARTS = [
@@ -143,7 +140,7 @@ function Path({ reading, contents }: PathProps) {
           <li key={chapter.id}>
             <ChapterCard chapter={chapter} contents={contents} place={places[chapter.id]} />
             <div>
-              {missedTurnsOf(chapter.id).length > 0 && <LazyMissedTurns tour={chapter.id} />}
+              <LazyMissedTurns tour={chapter.id} />
               <TourExercises tour={chapter.id} />
             </div>
           </li>

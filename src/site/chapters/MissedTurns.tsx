@@ -2,13 +2,13 @@ import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { STORY_CACHE } from '../../learn/chapter/load-story';
 import { missedTurnsOf } from '../../learn/progress/missed-turns';
 import { partsOf } from '../../steps/parts';
-import type { Story } from '../../steps/step';
 import { chapterAddress } from '../../store/route';
 
 /** Offers the missed turns of a tour again, each under the name of its part. They lead back to the tour's end. */
-export function MissedTurns({ story: { id: tour, steps } }: { readonly story: Story }) {
+export function MissedTurns({ tour }: { readonly tour: string }) {
   const texts = useTexts(TOUR_TEXTS);
-  if (tour === null) return null;
+  const steps = useLocalizedResource(STORY_CACHE, tour).data?.steps;
+  if (steps === undefined) return null;
   const missed = missedTurnsOf(tour);
   const from = `${tour}/${steps[steps.length - 1].id}`;
   const turns = partsOf(steps).flatMap(({ title, steps: ofPart }) =>
@@ -25,10 +25,4 @@ export function MissedTurns({ story: { id: tour, steps } }: { readonly story: St
       ))}
     </p>
   );
-}
-
-/** For a page that has not loaded the tour. */
-export function MissedTurnsOfTour({ tour }: { readonly tour: string }) {
-  const story = useLocalizedResource(STORY_CACHE, tour).data;
-  return story ? <MissedTurns story={story} /> : null;
 }

@@ -35,7 +35,7 @@ import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
-import { MissedTurns } from './MissedTurns';
+import { LazyMissedTurns } from './LazyMissedTurns';
 import { StoryHeader } from './StoryHeader';
 
 interface StoryReaderProps {
@@ -143,7 +143,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
           {isLookedUp && !wayBack && <LazyNextStepLink className="button" />}
           {tour !== undefined && isLast && (
             <>
-              <MissedTurns story={story} />
+              <LazyMissedTurns tour={tour.id} />
               <Button onClick={() => takeOver()}>{texts.breakIt}</Button>
               {tour.offersSummary && (
                 <a className="button" href={summaryAddress()}>
