@@ -74,7 +74,7 @@ test('one part is embedded in a post that has only the files of the embed', asyn
   expect(Object.keys(files)).toContain('raftarium/licences.txt');
   const post = await page.locator('.builder__text').innerText();
   const blog = createServer(({ url = '' }, response) => {
-    const name = url.slice(1).replace(/\/$/, '/index.html');
+    const name = new URL(url, 'http://127.0.0.1').pathname.slice(1).replace(/\/$/, '/index.html');
     const type = { js: 'javascript', css: 'css' }[name.replace(/.*\./, '')] ?? 'html';
     response.writeHead(200, { 'Content-Type': `text/${type}; charset=utf-8`, Connection: 'close' });
     response.end(name === '' ? post : files[name]);
