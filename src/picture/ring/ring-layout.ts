@@ -15,8 +15,8 @@ import { directionOf, pointOnRing, type Ring, ringPaths } from './ring-paths';
 const AT_SERVERS = { entries: 3, servers: 5, width: 700 };
 /** A narrower stage has its table below the ring. */
 const UPRIGHT = 5 / 4;
-/** The parts of the stage that the ring may take beside a table, and that the table may take below it. */
-const SHARE = { ring: 0.53, table: 0.4 };
+/** The parts of the stage that the ring may take beside a table, that the table may take below it, and that lies between them. */
+const SHARE = { ring: 0.53, table: 0.4, gutter: 0.02 };
 /** How much wider than high a ring may be, or higher than wide; and how much flatter it may get before its discs shrink. */
 const OVAL = { wide: 1.5, high: 1.15, flat: 1.15 };
 /** A smaller disc has no room for its term. */
@@ -96,10 +96,11 @@ function divide(needs: LayoutNeeds, sizes: Sizes, height: number): { zone: Box; 
       box: { x: (width - table) / 2, y: height - below, width: table, height: below },
     };
   }
-  const ring = Math.min(Math.max(width * SHARE.ring, width - widthOfTable(needs, sizes) - 12), height * 1.55);
+  const gutter = width * SHARE.gutter;
+  const ring = Math.min(Math.max(width * SHARE.ring, width - widthOfTable(needs, sizes) - gutter), height * 1.55);
   const table = Math.min(width - ring - 12, widthOfTable(needs, sizes));
-  const x = (width - ring - table - 12) / 2;
-  return { zone: { x, y: 0, width: ring, height }, box: { x: x + ring + 8, y: 0, width: table, height } };
+  const x = (width - ring - table - gutter) / 2;
+  return { zone: { x, y: 0, width: ring, height }, box: { x: x + ring + gutter - 4, y: 0, width: table, height } };
 }
 
 /** The largest ring that leaves room for its labels outside, and for messages between its servers. */

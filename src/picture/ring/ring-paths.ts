@@ -35,11 +35,11 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
   const count = seating.length;
   const seatOf = (id: ServerId) => pointOnRing(ring, seating.indexOf(id));
   /** It keeps to its right, so that a message and its answer pass each other. */
-  const bent = (from: Point, to: Point, pull: number, [start, end]: readonly number[]): QuadraticCurve => {
+  const bent = (from: Point, to: Point, pull: number): QuadraticCurve => {
     const { x, y } = interpolatePoint(interpolatePoint(from, to), hub, pull);
     const right = Math.min(40, r * 0.7) / distance(from, to);
     const control = { x: x - (to.y - from.y) * right, y: y + (to.x - from.x) * right };
-    return { a: towards(from, control, start), control, b: towards(to, control, end) };
+    return { a: towards(from, control, r + 3), control, b: towards(to, control, r + 4) };
   };
   const bottom = Math.max(...seating.map((id) => seatOf(id).y)) + r;
   /** In the middle of the gap before a seat. A crown takes some of that gap, and words stand below the ring. */
@@ -54,14 +54,18 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
     wayBetween(from, to) {
       // The nearer a straight way would be to the ring, the more it bends towards the hub.
       const nearness = Math.cos((Math.PI * (seating.indexOf(from) - seating.indexOf(to))) / count) ** 2;
-      return bent(seatOf(from), seatOf(to), 0.6 * nearness, [r + 3, r + 4]);
+      return bent(seatOf(from), seatOf(to), 0.6 * nearness);
     },
     wayOfClient({ x, y, label }: ClientPlace, server, isRequest) {
       // It begins where the client's words are not.
       const client = label.y > y + 10 ? { x: x + 20 * Math.sign(hub.x - x), y } : { x, y: y + 24 };
       const seat = seatOf(server);
       const pull = count > 2 && distance(client, seat) > distance(client, hub) ? 0.8 : 0;
-      return isRequest ? bent(client, seat, pull, [0, r + 4]) : bent(seat, client, pull, [r + 3, 0]);
+      // It keeps above the straight way, where no cut ends. A request bends further than its answer.
+      const { x: across, y: down } = interpolatePoint(interpolatePoint(client, seat), hub, pull);
+      const control = { x: across, y: down - r * (isRequest ? 0.7 : 0.1) };
+      const [a, b] = [client, towards(seat, control, r + 4)];
+      return isRequest ? { a, control, b } : { a: b, control, b: a };
     },
     cutsBetween(sides) {
       const borders = bordersIn(seating, sides, 'ring');

@@ -19,6 +19,8 @@ export interface Way {
   readonly end: number;
   /** Where a message that has come this far stands while its step rests. It is never behind. */
   restAt(share: number): number;
+  /** Where it stands while free play is paused, if it would hide something at its true place. */
+  pauseAt?(share: number): number;
   /** It fades where it arrives. Any other message enters its receiver. */
   readonly staysOnArrival?: boolean;
 }
@@ -66,8 +68,8 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
     mix(Math.min(way.start, goal), goal, last > sentAt ? clamp((time - sentAt) / (last - sentAt)) : 1);
   const now = at(end?.at ?? scene.time);
   // Without a sentence the reader moves the time, and messages stay true to it.
-  if (scene.view.subject === undefined) return now;
-  const { since, settle } = scene.progress;
+  const { since, until, settle } = scene.progress;
+  if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
   const restAt = (share: number) => Math.min(goal, way.restAt(share));
   const share = sentAt <= since ? Math.max(now, restAt(at(Math.min(since, end?.at ?? scene.time)))) : now;
   return mix(share, restAt(share), settle);

@@ -1,4 +1,5 @@
 /** In rows, entries and long messages travel down the table, and wait in the gaps between its rows. */
+import { least } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import { MIN_FONT } from '../marks/sizes';
@@ -57,6 +58,7 @@ export function wayThroughTable(
     start: isAnswer ? (gaps[0] ?? 0) : 0,
     end: last,
     restAt: (share) => (isAnswer ? (gaps.find((gap) => gap >= share - 1e-6) ?? last) : last),
+    pauseAt: (share) => least(gaps, (gap) => Math.abs(gap - share)) ?? share,
     staysOnArrival: true,
   };
 }
