@@ -40,13 +40,13 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(page.getByText('You have finished 3 of the 3 tours.')).toBeVisible();
   await page.getByRole('link', { name: /Test yourself.*Begin$/ }).click();
   const heading = page.getByRole('heading', { level: 1 });
-  for (let question = 1; question <= 14; question++) {
-    await expect(heading).toHaveText(`Question ${question} of 14`);
+  for (let question = 1; question <= 10; question++) {
+    await expect(heading).toHaveText(`Question ${question} of 10`);
     await expect(heading).toBeFocused();
     await lockGuess(page);
     await page.getByRole('button', { name: /Next question|See the result/ }).click();
   }
-  await expect(heading).toHaveText(/^\d+ of 14 right$/);
+  await expect(heading).toHaveText(/^\d of 10 right$/);
   await expect(page.getByRole('heading', { level: 2 })).toHaveCount(5);
   const mistakes = await page.locator('.quiz__lesson').count();
 

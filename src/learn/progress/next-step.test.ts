@@ -66,32 +66,26 @@ test('a test of an earlier version goes on if it was begun, and stays finished',
   }
 });
 
-test('a test that was finished with ten questions stays finished, and one that was begun gains four', () => {
+test('so does a test from before the remedies were asked', () => {
   const text =
     'four-or-five.99,long-log.99,healing.99,twice.98,wrong-next-index.99,figure-8.98,forgotten-vote.99,stale-read.96,silent-leader.99,snapshot-gap.99';
   const ten = parseWorksheet(text);
   expect(selfTest(0, answer({}, ten))).toEqual(ten);
   expect(finishedSelfTests(answer({}, ten))).toBe(1);
-  const begun = currentSelfTest(answer({}, ten.slice(0, 9)));
-  expect(begun.slice(0, 9)).toEqual(ten.slice(0, 9));
-  expect(
-    begun
-      .slice(9)
-      .map(({ id }) => id)
-      .join(),
-  ).toBe('same-number,safe-read,slow-votes,joint-majority,snapshot-gap');
+  expect(currentSelfTest(answer({}, ten.slice(0, 3)))).toEqual(ten);
+  expect(currentSelfTest(answer({}, ten))).toEqual(selfTest(1, {}));
 });
 
-test('each test has fourteen new questions on all topics, and three tests meet every challenge', () => {
+test('each test has ten new questions on all topics, and six tests meet every challenge', () => {
   let answers: SavedAnswers = {};
   for (let number = 0; number < SELF_TESTS; number++) {
     const items = currentSelfTest(answers);
     answers = answer(answers, items);
-    expect(Object.keys(answers)).toHaveLength(14 * finishedSelfTests(answers));
+    expect(Object.keys(answers)).toHaveLength(10 * finishedSelfTests(answers));
     expect(new Set(items.map(({ id }) => coreTopicOf(id)))).toEqual(new Set(CORE_TOPICS));
   }
   expect(finishedSelfTests(answers)).toBe(SELF_TESTS);
-  const met = [0, 1, 2].flatMap((number) => selfTest(number, {})).map(({ id }) => id);
+  const met = [0, 1, 2, 3, 4, 5].flatMap((number) => selfTest(number, {})).map(({ id }) => id);
   expect(new Set(met)).toEqual(new Set(CORE_CHALLENGE_IDS));
 });
 

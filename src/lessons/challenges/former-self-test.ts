@@ -1,9 +1,23 @@
-/** The tests as they were before they followed the tours. Whoever has begun or finished one keeps it. */
+/** The tests of earlier versions. Whoever has begun or finished one keeps it. */
 import type { SavedAnswers } from './challenge-progress';
 import { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
 
-/** How many questions each topic had, and from which challenges. */
+/** The rows of the test before it asked for the remedies of the third tour. */
+export const QUESTIONS_WITHOUT_REMEDIES: readonly (readonly string[])[] = [
+  ['four-or-five', 'first-candidate', 'short-log'],
+  ['long-log'],
+  ['healing', 'whose-answer', 'legal-logs'],
+  ['twice'],
+  ['wrong-next-index', 'possible-followers', 'repeated-network'],
+  ['figure-8'],
+  ['forgotten-vote', 'lost-tail'],
+  ['stale-read'],
+  ['silent-leader', 'safe-to-apply', 'deposed-leader'],
+  ['snapshot-gap', 'joint-majority'],
+];
+
+/** Before the test followed the tours: how many questions each topic had, and from which challenges. */
 const TOPICS: readonly (readonly [number, readonly string[]])[] = [
   [1, ['four-or-five']],
   [2, ['first-candidate', 'forgotten-vote']],

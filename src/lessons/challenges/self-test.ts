@@ -1,33 +1,26 @@
 /** "Test yourself" and "My mistakes". Both follow from the saved answers, so they store nothing of their own. */
 import { CORE_CHALLENGE_IDS } from '../core-topics';
 import { latestAnswerOf, type SavedAnswers } from './challenge-progress';
-import { formerSelfTest } from './former-self-test';
+import { formerSelfTest, QUESTIONS_WITHOUT_REMEDIES } from './former-self-test';
 import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
 
 /**
  * The questions of a test; successive tests go through each row. Four are always asked, for the beliefs that the first
  * tour may leave: the longer log wins, on a majority means committed, no answer means lost, an old leader is harmless.
+ * The last three rows ask for the remedies of the third tour.
  */
 const QUESTIONS: readonly (readonly string[])[] = [
   ['four-or-five', 'first-candidate', 'short-log'],
   ['long-log'],
-  ['healing', 'whose-answer', 'legal-logs'],
+  ['wrong-next-index', 'healing', 'possible-followers', 'whose-answer', 'repeated-network', 'legal-logs'],
   ['twice'],
-  ['wrong-next-index', 'possible-followers', 'repeated-network'],
   ['figure-8'],
-  ['forgotten-vote', 'lost-tail'],
+  ['forgotten-vote', 'silent-leader', 'lost-tail', 'safe-to-apply', 'deposed-leader'],
   ['stale-read'],
-  ['silent-leader', 'safe-to-apply', 'deposed-leader'],
-  ['snapshot-gap', 'joint-majority'],
-];
-
-/** The remedies of the third tour. Tests had ten questions before these, and who has answered the ten has finished. */
-const LATER_QUESTIONS: readonly (readonly string[])[] = [
-  ['same-number'],
-  ['safe-read'],
+  ['safe-read', 'same-number', 'snapshot-gap'],
   ['slow-votes'],
-  ['joint-majority', 'snapshot-gap'],
+  ['joint-majority'],
 ];
 
 /** The variants in which such a belief gives the wrong answer, and which need no more than the tours. */
@@ -54,16 +47,15 @@ export const variantToPractise = (id: string, answers: SavedAnswers): number =>
 
 /** The questions of a reader's test, from 0. */
 export function selfTest(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
-  const [items, later] = [QUESTIONS, LATER_QUESTIONS].map((rows) =>
+  const [items, withoutRemedies] = [QUESTIONS, QUESTIONS_WITHOUT_REMEDIES].map((rows) =>
     rows.map((row) => row[number % row.length]).map((id) => ({ id, variant: tellingFirst(id, DESCENDING)[number] })),
   );
-  const former = formerSelfTest(number, answers);
   const ownAnswers = (one: readonly WorksheetItem[], other: readonly WorksheetItem[]) =>
     one.filter((item) => answerTo(item, answers) && !other.some(({ id }) => id === item.id)).length;
-  if (ownAnswers(former, items) > ownAnswers(items, former)) return former;
-  const isAnswered = (item: WorksheetItem) => answerTo(item, answers) !== undefined;
-  // One of the ten comes last, so that no test ends before the later questions are asked.
-  return items.every(isAnswered) && !later.every(isAnswered) ? items : items.toSpliced(-1, 0, ...later);
+  // The answers tell which version of the test the reader has begun.
+  return [items, withoutRemedies, formerSelfTest(number, answers)].reduce((newer, older) =>
+    ownAnswers(older, newer) > ownAnswers(newer, older) ? older : newer,
+  );
 }
 
 const isFinished = (number: number, answers: SavedAnswers): boolean =>
