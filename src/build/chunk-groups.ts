@@ -87,6 +87,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'usePlayer',
       'ScreenReaderText',
       'RaftGroupChooser',
+      'useRaftGroups',
       'DisabledRulesNote',
       'log-lookup',
       'time-axis',

@@ -9,6 +9,7 @@ import { lectureStepsOfFile, lectureStepsOfLinkOrText } from './create-lecture-s
 import { loadCustomLecturePlan } from './custom-lecture-plan';
 import { countLectureSteps, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
+import { loadStoryPlan } from './story-plan';
 
 const TEXT = `# Mine
 S1: 1 1 1 / S2: 1 2 / S3: 1 2
@@ -74,4 +75,15 @@ test('texts and scenarios make a lecture of version 3, which skips a faulty scen
   expect(cues.map(({ id }) => id)).toEqual(['1', '3', '3-2', '3-3', '3-3-answer']);
   expect(countLectureSteps(cues)).toBe(4);
   expect(cues[0]).toMatchObject({ heading: 'Elections', name: 'Elections', sentence: { text: 'Who may lead?' } });
+});
+
+test('a wrong option of a turn is named above its harm, and the second case has a poll of its own', async () => {
+  const cue = (await loadStoryPlan('tour', 'en'))?.cues.find(({ id }) => id === 'lacks');
+  const { detours, secondCase } = cue?.question?.turn ?? {};
+  expect(detours).toMatchObject({ 0: { lines: ['✕ A. Yes'], poll: cue?.poll } });
+  expect(secondCase).toMatchObject([
+    { isQuestion: true, poll: { parts: [{ answer: [0] }] } },
+    { lines: ['Right answer: A. Yes'] },
+  ]);
+  expect(secondCase?.[0]).not.toMatchObject({ poll: { question: cue?.poll?.question } });
 });

@@ -47,7 +47,11 @@ export async function planOfStory(story: Story, language: Language, word = store
   /** What a choice brings on stage are cues, too. A second case has a poll of its own. */
   const turnOf = (asking: Step, { detours, secondCase, goesOn }: StepTurn): StepTurn => {
     const [again, answer] = secondCase ? cuesOf([{ ...secondCase[0], id: `${asking.id}-again` }, secondCase[1]]) : [];
-    const outcomes = Object.entries(detours).map(([option, step]) => [option, { ...cueOf(step), ...answerTo(asking) }]);
+    const asked = answerTo(asking);
+    const outcomes = Object.entries(detours).map(([option, step]) => {
+      const lines = [`✕ ${asked?.poll.parts[0].choices[Number(option)]}`];
+      return [option, { ...cueOf(step), ...asked, lines }];
+    });
     return { detours: Object.fromEntries(outcomes), secondCase: again && [again, answer], goesOn };
   };
   const cuesOf = (steps: readonly Step[]) =>

@@ -14,7 +14,7 @@ export interface Tour {
 export const TOURS: readonly Tour[] = [
   { id: 'tour', steps: 66, turns: 1, thumbnailCue: 'committed' },
   { id: 'tour-2', steps: 101, turns: 7, thumbnailCue: 'repair', offersSummary: true },
-  { id: 'tour-3', steps: 75, turns: 5, thumbnailCue: 'read' },
+  { id: 'tour-3', steps: 76, turns: 5, thumbnailCue: 'read' },
 ];
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);

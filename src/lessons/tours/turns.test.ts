@@ -16,7 +16,7 @@ const OVERWRITTEN = 'leaderCompleteness stateMachineSafety';
 const CLAIMS: Readonly<Record<string, readonly [first: readonly Claim[], second: readonly Claim[]]>> = {
   lacks: [
     [
-      { roles: 'down f3 l3', words: 'tea milk / tea cake / tea cake', broken: OVERWRITTEN },
+      { roles: 'down f3 l3', words: 'tea milk / tea cake / tea cake', broken: LOST },
       { roles: 'down f3 c3', votes: '1 - 3' },
     ],
     [
@@ -30,7 +30,7 @@ const CLAIMS: Readonly<Record<string, readonly [first: readonly Claim[], second:
       { commits: '1 1 1 0 0', answers: '?', flying: '' },
     ],
     [
-      { roles: 'down f2 l2 f2 f2', terms: '111 112 112 112 112', answers: 'tea / cake', broken: OVERWRITTEN },
+      { roles: 'down f2 l2 f2 f2', terms: '111 112 112 112 112', answers: 'tea / ?', broken: LOST },
       { terms: '111 111 111 111 111', answers: 'tea / ' },
     ],
   ],
@@ -58,7 +58,7 @@ const CLAIMS: Readonly<Record<string, readonly [first: readonly Claim[], second:
       { roles: 'down c3 f3', terms: '12 12 1111', flying: '' },
     ],
     [
-      { words: 'milk jam tea / milk jam cake / milk jam cake', broken: OVERWRITTEN },
+      { words: 'milk jam tea / milk jam cake / milk jam cake', broken: LOST },
       { roles: 'down c3 f3', terms: '122 12 122' },
     ],
   ],
