@@ -27,12 +27,12 @@ function release(story: Run, time: Microseconds) {
     { type: 'setOptions', options: { ...options, noop: true } },
     ...usualTimes(story.config, done),
   ];
-  const end = now + changes.length;
+  const end = now + 1 + changes.length;
   const actions = [...past, ...changes.map((action, i) => ({ at: now + 1 + i, action }))];
   const stops = story.config.timerStops ?? [];
   // The end of the last stop tells the story's doing from the reader's.
   const open = stops.find(({ from, to }) => from <= now && now <= to);
-  const timerStops = [...stops.filter(({ to }) => to < now), { from: open?.from ?? now, to: end }];
+  const timerStops = [...stops.filter(({ to }) => to < now), { from: open?.from ?? now + 1, to: end }];
   return { run: { ...story, config: { ...story.config, timerStops }, actions, text: undefined }, time: end };
 }
 
