@@ -135,6 +135,7 @@ test('a citation leads to its line, which plays with and without its rule; rules
 test('beside the cluster, the rule that has just fired is lit', async ({ page }) => {
   const run = { ...quietRun(), actions: [{ at: 1000, action: { type: 'expireTimer', server: 2 } } as const] };
   await page.goto(`./${linkTo(run, 2)}`);
+  await page.getByRole('button', { name: 'Why?' }).click();
   await page.getByRole('link', { name: /Raft paper, Figure 2/ }).click();
   await expect(page.locator('.summary-part [aria-current]')).toContainText('Begin an election');
   await expect(page).toHaveURL(/#run=/);
