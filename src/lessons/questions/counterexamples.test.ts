@@ -417,6 +417,74 @@ const UPHELD: readonly Attempt[] = [
     'servers 1; elect S1; write at S1; add S2; crash S1; wait 3 s',
     { roles: expect.not.stringContaining('l') },
   ],
+  [
+    'election-safety',
+    'two candidates do not both win',
+    'servers 5; S1 times out, only to S3; S2 times out, only to S3 S4 S5',
+    { roles: 'c1 l1 f1 f1 f1' },
+  ],
+  [
+    'malice',
+    'one who votes twice is enough',
+    'without one-vote-per-term; servers 3; S1 times out, only to S3; S2 times out, only to S3',
+    { roles: 'l1 l1 f1' },
+  ],
+  [
+    'log-matching',
+    'nothing is taken after another entry',
+    'S1: 1 3, leader; S2: 1 3; S3: 1 2; write at S1, replies lost',
+    { terms: '133 133 12' },
+  ],
+  [
+    'two-checks',
+    'a voter need not match the candidate',
+    'S1: 1 3; S2: 1 2 2; S3: down; elect S1',
+    { roles: 'l4 f4 down' },
+  ],
+  [
+    'leader-completeness',
+    'a longer log without the entry cannot win',
+    'S1: 1 2 |, down; S2: 1 2; S3: 1 1 1 1; S3 times out',
+    { roles: 'down f3 c3' },
+  ],
+  [
+    'state-machine-safety',
+    'a stray entry is never applied',
+    'S1: 1 2:x←2 |, leader; S2: 1 2:x←2; S3: 1 1:x←1; S1 sends heartbeats, replies lost',
+    { values: '2 2 -' },
+  ],
+  [
+    'why-not-restart',
+    'a switch in one step gives two leaders',
+    `without overlapping-majorities; ${led(3)}; add S4 S5, only to S4 S5; cut S2 S3; S2 times out`,
+    { roles: 'l1 l2 f2 f1 f1' },
+  ],
+  ['snapshot-contents', 'it restores the values', `${led(3)}; snapshot S2; crash S2; restart S2`, { values: '1 1 1' }],
+  [
+    'replace-member',
+    'adding first can stop all writes',
+    `${led(3)}; crash S3; add S4; crash S4; write x←2 at S1`,
+    { answers: '1 ?' },
+  ],
+  [
+    'lonely-server',
+    'a server that knows of others never wins alone',
+    'servers 3; crash S1 S2; wait 3 s',
+    { roles: expect.not.stringContaining('l') },
+  ],
+  [
+    'cluster-size',
+    'seven survive three failures, and no fourth',
+    `${led(7)}; crash S5 S6 S7; write x←2 at S1; crash S4; write x←3 at S1`,
+    { answers: '1 2 ?' },
+  ],
+  [
+    'client-retries',
+    'without a number, a retry undoes a later write',
+    'without deduplication; servers 3; elect S1; write x←5 at S1, answer lost; write x←2 at S1, from client 2; retry at S1',
+    { values: expect.stringMatching(/^5/) },
+  ],
+  ['many-elections', 'a healthy leader stays', `${led(5)}; wait 5 s`, { roles: 'l1 f1 f1 f1 f1' }],
 ];
 
 function play([, , lines, end, options]: Attempt): void {
