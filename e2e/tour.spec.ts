@@ -84,7 +84,7 @@ test('the reader does the tour, and takes over', async ({ page }) => {
   await doTheTour(page);
   await page.getByRole('button', { name: 'Break it yourself' }).click();
   await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
-  await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill(/^(term )?2owl$/));
+  await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
 });
 
 test('it plays by itself, and opens as a text, which can be read', async ({ page }) => {

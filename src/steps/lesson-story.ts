@@ -27,7 +27,8 @@ function release(story: Run, time: Microseconds) {
     { type: 'setOptions', options: { ...options, noop: true } },
     ...usualTimes(story.config, done),
   ];
-  const end = now + 1 + changes.length;
+  // Timers stop only after this instant, at which one may run out, and a stop is never empty.
+  const end = now + Math.max(2, changes.length);
   const actions = [...past, ...changes.map((action, i) => ({ at: now + 1 + i, action }))];
   const stops = story.config.timerStops ?? [];
   // The end of the last stop tells the story's doing from the reader's.
