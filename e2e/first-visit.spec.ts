@@ -62,7 +62,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await expect(says).toContainText('Now it cannot be lost.');
   // A sentence comes before its event. Presses in between would all happen before the word is confirmed.
   await expect(
-    live.locator('[data-cell]:has(.entry__body:not([stroke-dasharray]))', { hasText: 'figs' }).first(),
+    live.locator('[data-cell]:has(.entry__body:not([stroke-dasharray]))', { hasText: 'plums' }).first(),
   ).toBeVisible();
   for (const _ of [1, 2]) {
     const name = await live.getByRole('button', { name: /^Crash S/ }).innerText();
