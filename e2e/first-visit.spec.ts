@@ -231,11 +231,11 @@ test('a press in the drawing does not pass for a key', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const release = await holdScripts(page);
   await page.goto('./#play', { waitUntil: 'commit' });
-  const cut = await page.locator('[data-prerendered] button', { hasText: 'Cut the network' }).boundingBox();
+  const cut = await page.locator('[data-prerendered] button', { hasText: 'Cut' }).boundingBox();
   await page.mouse.click((cut?.x ?? 0) + 20, (cut?.y ?? 0) + 10);
   release();
   // A key would open a panel instead.
-  await expect(page.getByText('Drag a line across the servers').first()).toBeVisible();
+  await expect(page.getByText('Draw a line between the servers').first()).toBeVisible();
   await expect(page.locator(':focus-visible')).toHaveCount(0);
 });
 

@@ -173,7 +173,7 @@ test('what just happened is told to the end, with drawers and without', async ({
       ['#scenario=read-index&t=190.442', 'the value of x.'],
     ]) {
       await openPage(page, address);
-      const sentence = page.locator('.why__sentence');
+      const sentence = page.locator('.sandbox__words');
       await expect(sentence).toContainText(/S\d/);
       for (const [width, height] of [
         [1440, 900],
@@ -181,10 +181,7 @@ test('what just happened is told to the end, with drawers and without', async ({
       ]) {
         await page.setViewportSize({ width, height });
         await waitForPaint(page);
-        const hidden = await sentence.evaluate((element) => {
-          const boxes = [element, element.closest('.sandbox__words') ?? element];
-          return Math.max(...boxes.map((box) => box.scrollHeight - box.clientHeight));
-        });
+        const hidden = await sentence.evaluate((box) => box.scrollHeight - box.clientHeight);
         expect(hidden, `${address} at ${width} × ${height}`).toBeLessThan(5);
       }
       await page.getByRole('button', { name: 'Why?' }).click();

@@ -292,8 +292,8 @@ test('a finger moves the logs sideways and the page up and down, and a tap right
   expect(await columns.allTextContents()).not.toEqual(before);
 
   const top = await page.evaluate(() => window.scrollY);
-  await drag(0, -90);
-  await expect.poll(() => page.evaluate(() => window.scrollY)).toBeGreaterThan(top);
+  await drag(0, 90);
+  await expect.poll(() => page.evaluate(() => window.scrollY)).toBeLessThan(top);
 });
 
 test('a long press opens the menu of a server', async ({ page, context }) => {

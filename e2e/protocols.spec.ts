@@ -17,7 +17,7 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'S1, down' }).click();
-  await page.getByRole('button', { name: 'Restart', exact: true }).click();
+  await page.getByRole('button', { name: 'Restart S1' }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).first().click();
   await expect(page.getByRole('button', { name: /^S\d, called off/ })).toHaveCount(4, { timeout: 20_000 });
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();

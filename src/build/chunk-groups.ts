@@ -124,6 +124,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'OpenPanel',
       'LazyLogPane',
       'LazyExplanationPane',
+      'WhyButton',
       'command-hooks',
       'useSelectedMessage',
       'useIsScenarioModified',

@@ -11,6 +11,7 @@ import { markOverflowingTextRef, useFocusableScroll } from '../../ui';
 import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
 import { useSelectedMessage } from '../../views/useSelectedMessage';
 import { LazyHeadline } from '../../views/why/LazyExplanationPane';
+import { WhyButton } from '../../views/why/WhyButton';
 import { isDared } from './dare-origin';
 import { MentionedPanelButtons } from './MentionedPanelButtons';
 
@@ -43,7 +44,12 @@ export function SandboxWords({ back, step, cutting }: SandboxWordsProps) {
   return (
     <div className={hasTasks ? 'sandbox__words has-tasks' : 'sandbox__words'} {...scroll}>
       <section className={written ? 'told' : undefined} aria-label={written ? told : undefined} aria-live="polite">
-        {written && <p>{written}</p>}
+        {written && (
+          <p>
+            {written}
+            {written === climax?.sees && <WhyButton />}
+          </p>
+        )}
       </section>
       {!written && <LazyHeadline hasButtons inWords={isDared(back)} />}
       <div className="moment" aria-live="polite">

@@ -67,7 +67,8 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
       <section className="why why--brief" aria-label={texts.app.regions.why}>
         <p className="why__sentence">
           {message !== null && <b>{words.before(question)}</b>}
-          <span>{sentence}</span> {after}
+          <span key={sentence}>{sentence}</span>
+          {after}
         </p>
         {!after && section !== null && <p className="why__section">{section}</p>}
       </section>

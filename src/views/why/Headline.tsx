@@ -2,8 +2,10 @@ import { useEffect, useRef, useState } from 'react';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
 import { Button } from '../../ui';
+import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageTold } from './ExplanationPane';
 import { type ToldSituation, useSituation } from './useSituation';
+import { WhyButton } from './WhyButton';
 
 export interface HeadlineProps {
   /** "Why?" opens the long explanation, and a remedy has its button. */
@@ -18,20 +20,18 @@ export function Headline({ hasButtons = false, inWords = false }: HeadlineProps)
   const { regions } = useTexts().app;
   const { pane } = useTexts(EXPLANATION_TEXTS);
   const message = useMessageTold();
+  const isLost = useSelectedMessage()?.lostIn != null;
   const situation = useUntilRead(useSituation(inWords));
-  const why = hasButtons && (
-    <button type="button" className="why__more" aria-haspopup="dialog" onClick={() => store.showPanel('why')}>
-      {pane.why}
-    </button>
-  );
+  const why = hasButtons && <WhyButton />;
   if (situation === null) return <ExplanationPane brief after={why} />;
   // Without "Why?", the reason for a message follows at once.
-  const { says, button, remedy }: ToldSituation =
-    message === null ? situation : { says: pane.before(message.question) + (hasButtons ? '' : message.why) };
+  const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
+  const { says, button, remedy }: ToldSituation = ofMessage ? { says: ofMessage.trim() } : situation;
   return (
     <section className="why why--brief" aria-label={regions.why}>
       <p className="why__sentence">
-        <span key={says}>{says}</span> {why}{' '}
+        <span key={says}>{says}</span>
+        {why}
         {hasButtons && remedy && <Button onClick={() => store.act(remedy)}>{button}</Button>}
       </p>
     </section>

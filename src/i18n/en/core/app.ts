@@ -74,6 +74,7 @@ export const appTexts = {
     cutShort: 'Cut',
     healShort: 'Heal',
     more: 'More',
+    why: 'Why?',
     lose: 'Lose a message',
     back: 'Go back',
     arrange: { ring: 'As a ring', rows: 'In rows' },

@@ -23,7 +23,6 @@ export const explanationTexts = {
     stream: ({ server, hasDecisions }: { readonly server: number; readonly hasDecisions: boolean }) =>
       `${serverName(server)} leads and copies each request to the others.${hasDecisions ? '' : ' Once a request is committed, it cannot get lost.'}`,
     led: (server: number) => `${serverName(server)} leads. Its heartbeats refill the others’ timers.`,
-    why: 'Why?',
     sentence: (words: string): string => `${words}.`,
     causes: 'How this came about',
     /** A title that a sentence follows in the same line. */

@@ -68,6 +68,7 @@ export const appTexts: typeof en = {
     cutShort: '切断',
     healShort: '恢复',
     more: '更多',
+    why: '为什么？',
     lose: '丢掉一条消息',
     back: '回到之前',
     arrange: { ring: '围成一圈', rows: '排成几行' },
