@@ -143,7 +143,7 @@ export type InstructionOf<T extends Instruction['type']> = Instruction & { reado
 
 /** What the view lines have said up to a step. It goes before what the line `figure` or a host says. */
 export interface ScenarioView<Server = ServerId> {
-  /** What the camera frames; null: all. */
+  /** Who is drawn; null: all. */
   readonly focus: { readonly servers: readonly Server[]; readonly client: boolean } | null;
   readonly hidden: readonly ViewMark[];
   readonly shown: readonly ViewMark[];

@@ -20,7 +20,7 @@ export const STAGE_PARTS = [
 
 export type StagePart = (typeof STAGE_PARTS)[number];
 
-/** What the camera frames. */
+/** Who is drawn. The others are left out of the picture. */
 export interface StepFocus {
   readonly servers: readonly ServerId[];
   readonly client?: boolean;

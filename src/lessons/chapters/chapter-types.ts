@@ -86,7 +86,7 @@ export interface ChapterCue {
   readonly introduces?: readonly TeachablePictureSymbol[];
   /** The arrangement of this step, if it is not the chapter's. */
   readonly stage?: 'logs' | 'next' | 'ring';
-  /** What the camera frames; by default all. */
+  /** Who is drawn; by default all. */
   readonly focus?: StepFocus;
   /** The marks that this step leaves out. */
   readonly without?: readonly StagePart[];

@@ -42,7 +42,7 @@ export const challengeTexts = {
     ask: {
       early:
         '{first} was cut off and crashed while the votes on {value} were coming in. Now it returns. What does it tell the others?',
-      late: '{first} had all the votes for {value} when it was cut off and crashed. Now it returns. What does it tell the others? Its disk knows: a solid border means “commit”, a dashed one means no decision yet.',
+      late: '{first} had all the votes for {value} when it was cut off and crashed. Now it returns. What does it tell the others? Its disk knows: a full cell means “commit”, a dashed one means no decision yet.',
     },
     parts: { says: '{first} says' },
     words: { stored: 'Store it', dropped: 'Drop it', again: 'Vote again' },

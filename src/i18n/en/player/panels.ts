@@ -160,7 +160,7 @@ export const toolPanelTexts = {
 
   help: {
     intro:
-      'This is a real cluster, simulated in your browser. Circles are servers, rectangles are what they store, pointed marks are messages.',
+      'This is a real cluster, simulated in your browser. Discs are servers, cells are what they store, and whatever travels is a message.',
     steps: [
       'Click a server, then crash it, pause it or cut it off. Watch how the others cope.',
       'Click a message to see its fields, drop it or deliver it now.',

@@ -1,11 +1,11 @@
 export const chapterCaptions = {
-  tryIt: 'Crash the leader and watch the rings. Who will be the next candidate? Guess before one is empty.',
+  tryIt: 'Crash the leader and watch the rims. Who will be the next candidate? Guess before one is empty.',
   parts: { timeout: 'A timer runs out', votes: 'Asking for votes', leader: 'A leader', crash: 'The leader fails' },
   cues: {
     timers: {
-      say: 'Nobody leads. Who will try first? Each ring is a timer set to a random time, and {first} has the least left: {left}\u00a0ms.',
+      say: 'Nobody leads. Who will try first? Each rim is a timer set to a random time, and {first} has the least left: {left}\u00a0ms.',
       tryIt: 'Pause {first}, or let another timer run out first.',
-      ask: 'Ask which ring will run out first. Everybody can see it, and that is the point.',
+      ask: 'Ask which timer will run out first. Everybody can see it, and that is the point.',
     },
     timeout: {
       say: '{actor}’s timer ran out, and it had not heard from a leader. So {actor} becomes a candidate in term {actorTerm} and votes for itself.',

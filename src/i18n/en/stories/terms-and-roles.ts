@@ -3,7 +3,7 @@ export const chapterCaptions = {
   parts: { roles: 'Three roles', clock: 'Terms go on', yield: 'The old term yields' },
   cues: {
     quiet: {
-      say: 'Whom to believe, if several claim to lead? Back to the start: {all} followers, who only answer. Rings show how long each waits.',
+      say: 'Whom to believe, if several claim to lead? Back to the start: {all} followers, who only answer. Each rim shows how long it waits.',
     },
     candidate: {
       say: '{actor}’s patience has run out. It starts an election for a new term, term {actorTerm}: it becomes a candidate and votes for itself.',

@@ -39,7 +39,7 @@ export const challengeTexts: typeof en = {
   'back-again': {
     ask: {
       early: '{first} 正在收集对 {value} 的投票，却断了网，然后宕机。现在它回来了，会对大家说什么？',
-      late: '{first} 收齐了 {value} 的赞成票，却断了网，然后宕机。现在它回来了，会对大家说什么？看看它的磁盘：实线框表示“提交”，虚线框表示还没有决定。',
+      late: '{first} 收齐了 {value} 的赞成票，却断了网，然后宕机。现在它回来了，会对大家说什么？看看它的磁盘：填满的格子表示“提交”，虚线框表示还没有决定。',
     },
     parts: { says: '{first} 说' },
     words: { stored: '写入', dropped: '取消', again: '重新投票' },
