@@ -20,15 +20,18 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   const faults = new Set<string>();
   const last = visibleByKey(film(duration));
   let before = visibleByKey(film(0));
+  const first = before;
   const lasting = [...before.values()].filter((mark) => saysTheSame(mark, last.get(mark.key)));
   const atRest = new Set([...before.values(), ...last.values()].map(standingOf));
   const seen = new Map(before);
-  const [missed, changed] = [new Set<string>(), new Set<string>()];
+  const [missed, covered, changed] = [new Set<string>(), new Set<string>(), new Set<string>()];
   for (let elapsed = FRAME_MS; elapsed < duration + FRAME_MS; elapsed += FRAME_MS) {
     const marks = film(elapsed);
     const now = visibleByKey(marks);
-    for (const mark of lasting)
-      if (!isPresent(mark.key, now) && !isUnderMessage(mark.key, marks, seen)) missed.add(mark.key);
+    for (const { key } of lasting.filter(({ key }) => !isPresent(key, now, marks))) {
+      if (isUnderMessage(key, marks, seen)) covered.add(key);
+      else if (!hasNoRoom(key, marks, first)) missed.add(key);
+    }
     for (const mark of marks) if (mark.type === 'server' && !atRest.has(standingOf(mark))) changed.add(String(mark.id));
     for (const [key, mark] of now) {
       const earlier = before.get(key);
@@ -48,16 +51,19 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
     changed.has(
       /^(?:timer|lease|tally|state|standing|value|waits|commitIndex|leading row|row name) (\d+)/.exec(key)?.[1] ?? '',
     );
-  const vanished = [...missed].filter((key) => !isOfChanged(key));
+  const vanished = [...missed].filter((key) => !isOfChanged(key) && !covered.has(key));
   return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
 }
 
 /** Words may be set on another line meanwhile, and a server's caption may leave its one line to its strip. */
-function isPresent(key: string, marks: ReadonlyMap<string, Mark>): boolean {
-  if (marks.has(key)) return true;
+function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: readonly Mark[]): boolean {
+  if (visible.has(key)) return true;
   const [name] = key.split(' @');
   const server = /^(?:state|standing) (\d+)/.exec(key)?.[1];
-  return [...marks.keys()].some((other) => other.split(' @')[0] === name || other.startsWith(`tally ${server} `));
+  return (
+    [...visible.keys()].some((other) => other.split(' @')[0] === name) ||
+    marks.some((mark) => mark.key.startsWith(`tally ${server} `))
+  );
 }
 
 /** A word gives way to a message that passes over it. */
@@ -71,8 +77,18 @@ function isUnderMessage(key: string, marks: readonly Mark[], places: ReadonlyMap
 const standingOf = (mark: Mark) =>
   mark.type === 'server' ? `${mark.id} ${mark.status} ${mark.look} ${mark.term}` : '';
 
+/** The words of a text or a message, or how many entries a bar stands for. */
+const contentOf = (mark: Mark) =>
+  mark.type === 'text' ? mark.text : mark.type === 'pill' ? mark.lines.join() : mark.type === 'entry' ? mark.count : '';
+
 const saysTheSame = (one: Mark, other: Mark | undefined): boolean =>
-  other !== undefined && (one.type !== 'text' || one.text === Reflect.get(other, 'text'));
+  other !== undefined && contentOf(one) === contentOf(other);
+
+/** Indexes and terms give way to each other while the columns move. */
+function hasNoRoom(key: string, marks: readonly Mark[], first: ReadonlyMap<string, Mark>): boolean {
+  const hasMoved = (mark: Mark) => mark.key.startsWith('cell ') && (first.get(mark.key) ?? mark).x !== mark.x;
+  return /^(term cell|index) /.test(key) && marks.some(hasMoved);
+}
 
 /** Tells a jump from speed, by halving the time until the way is short, or the time cannot be. */
 function jumps(film: Film, [from, start]: readonly [number, Mark], [to, end]: readonly [number, Mark]): boolean {

@@ -81,8 +81,8 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     let left = start;
     // Words that are set anew are other marks, and do not jump from line to line.
     const offset = Math.round((2 * (top - place.y)) / line) + 2 * row;
-    const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset} ${parts.length}`;
-    return parts.map((own): Mark => {
+    return parts.map((own, i): Mark => {
+      const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset} ${i + 1}/${parts.length}`;
       const part = { ...own, key: own.key + setting };
       const [width, y] = [widthOf(part), top + row * line];
       const x = left + width * ('text' in part ? { start: 0, middle: 0.5, end: 1 }[anchor] : 0.5);

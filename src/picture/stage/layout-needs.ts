@@ -1,5 +1,5 @@
 /** Who is on stage, and what needs room. It looks at the whole run, so that little moves while it plays. */
-import { max, range } from 'd3';
+import { max, range, sort } from 'd3';
 import type { Entry, Operation } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -73,7 +73,12 @@ export function layoutNeedsOf(scene: StageInstant, { servers, clients }: Cast): 
   // A story keeps the seats of the servers that it will add.
   const planned = trace.run.config.servers + actions.filter(({ type }) => type === 'addServer').length;
   const isWhole = servers.length === frame.servers.length && view.entries !== undefined;
-  const ids = [...servers.map(({ id }) => id), ...(isWhole ? range(servers.length + 1, planned + 1) : [])];
+  const joining = actions.flatMap((action) => (action.type === 'changeMembers' && !view.focus ? action.voters : []));
+  const later = [
+    ...(isWhole ? range(servers.length + 1, planned + 1) : []),
+    ...joining.filter((id) => id <= frame.servers.length),
+  ];
+  const ids = sort(new Set([...servers.map(({ id }) => id), ...later]));
   const sides = sidesAmong(ids, scene.network);
   const seating = seatingOf(ids, sides, view.arrangement);
 

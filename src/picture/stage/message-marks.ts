@@ -156,10 +156,15 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   // What is too wide for the lane beside the rows passes through the table.
   if (!isRows || width <= layout.lane * 0.8) return { way: wayAlong(layout.wayBetween(from, to), size), parts };
   const isAnswer = kit.appearanceOf(message).positive !== null;
-  // Of two that cross, the one that goes up keeps right.
+  // Of two that cross, the later one keeps right.
+  const { key, sentAt } = journey.flight;
   const isOpposed = scene.history.journeys.some(
-    ({ flight: { packet } }) => packet.from === to && packet.type === message.type,
+    ({ flight: other, end }) =>
+      other.packet.from === to &&
+      other.packet.type === message.type &&
+      other.key < key &&
+      (end?.at ?? Infinity) > sentAt,
   );
-  const aside = isOpposed && layout.seats[from - 1].y > layout.seats[to - 1].y ? width + 6 : 0;
+  const aside = isOpposed ? width + 6 : 0;
   return { way: wayThroughTable(scene, from, to, layout.seats[to - 1].log.x + width / 2 + aside, isAnswer), parts };
 }

@@ -4,6 +4,7 @@ import { directedLinkIndex } from '../../engine/sim/cluster-state';
 import { LAYER, type Mark } from '../marks/mark-types';
 import { type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../primitives/geometry';
 import { arrowHeadPath, barPath, curvePath } from '../primitives/svg-paths';
+import { sidesAmong } from './sides';
 import type { StageScene } from './stage-scene';
 
 /** Where on its way a link is broken, and where a held one has its gate. */
@@ -35,6 +36,7 @@ export function networkMarks({ layout, network, cuts, servers }: StageScene): Ma
     opacity: 1,
   });
   const ids = servers.map(({ id }) => id);
+  const sides = sidesAmong(ids, network).join('|');
   const links = cross(ids, ids).flatMap(([from, to]): Mark[] => {
     const [isBroken, isHeld] = [network.cuts, network.holds].map(
       (flags) => from !== to && flags[directedLinkIndex(from, to)],
@@ -54,5 +56,5 @@ export function networkMarks({ layout, network, cuts, servers }: StageScene): Ma
       ),
     ];
   });
-  return [...cuts.map((cut, i) => line(`cut ${i}`, 'cut', curvePath(cut))), ...links];
+  return [...cuts.map((cut, i) => line(`cut ${i} of ${sides}`, 'cut', curvePath(cut))), ...links];
 }

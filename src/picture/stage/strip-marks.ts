@@ -2,6 +2,7 @@
 import { extent, sum } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { grantedVotersIn, type VoteTallyRow } from '../../engine/trace/decision-evidence';
+import type { ServerView } from '../../engine/trace/frame-types';
 import { faded } from '../marks/blend-marks';
 import { labelMarks, type Statement, type Words } from '../marks/label';
 import { LAYER, type Mark, type StripMark, type StripSeat } from '../marks/mark-types';
@@ -76,6 +77,12 @@ export function countStatements(scene: StageScene, count: Count, rank = 0): Stat
   ];
 }
 
+/** A candidate that gives up has no votes to show, but the room of its strip closes gradually. */
+function roomLeftBy(scene: StageScene, { id, role }: ServerView): number {
+  const change = role === 'follower' ? scene.events('role', id).at(-1) : undefined;
+  return change === undefined || change.from === 'leader' || change.from === role ? 0 : 1 - scene.effect(change.at);
+}
+
 /** In rows, each seat is on its server's row. The strips stand side by side, and share their room. */
 export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): Mark[] {
   const { layout, texts, kit } = scene;
@@ -88,14 +95,20 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
   const presence = ({ opacity, rows }: Count) => Math.min(1, opacity * 3) * rows.length;
   return counts.flatMap((count) => {
     const others = kin(count);
-    const width = Math.min(sizes.strip, place.width / Math.max(1, sum(others, presence)));
+    const { owner: id = 0 } = count;
+    const vacated = (last: ServerId) => sum(scene.servers, (one) => (one.id <= last ? roomLeftBy(scene, one) : 0));
+    const taken = sum(others, presence) + (id === 0 ? 0 : vacated(Infinity));
+    const width = Math.min(sizes.strip, place.width / Math.max(1, taken));
     const r = Math.min(sizes.seat + 2, layout.r * 0.5, width * 0.35);
-    const left = place.left - scene.slack + width * sum(others.slice(0, others.indexOf(count)), presence);
+    const before = sum(others.slice(0, others.indexOf(count)), presence) + vacated(id);
+    const left = place.left - scene.slack + width * before;
+    // Among others it is set anew, as words are.
+    const key = others.length > 1 && id > 0 ? `${count.key} @${others.length}` : count.key;
     const marks = count.rows.flatMap((row, half): Mark[] => {
       const voters = row.voters.filter((id) => scene.isSeated(id));
       const [x, y] = [left + width * (half + 0.5), (top + bottom) / 2];
       const strip: StripMark = {
-        ...stripOf(count, half),
+        ...stripOf({ ...count, key }, half),
         layer: LAYER.ground,
         x,
         y,

@@ -53,7 +53,7 @@ export function talliesOf(scene: StageScene): Count[] {
     const replies = scene.history.journeys.filter((one) => one.flight.packet.to === id && isCountedReply(scene, one));
     const counted = server.votes === null ? lastCount(scene, counts) : raftCount(scene, server, counts, replies);
     const opacity = (counted?.opacity ?? 0) * scene.emphasis.counts;
-    return counted?.decision.evidence?.type === 'count' && opacity > 0
+    return counted?.decision.evidence?.type === 'count' && opacity > 0.01
       ? { ...counted.decision, count: counted.decision.evidence, server, opacity }
       : [];
   });

@@ -1,5 +1,6 @@
 /** Moves the marks of a message along its way. */
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
+import { isLinkCut } from '../../engine/sim/cluster-state';
 import { clamp } from '../../engine/utils';
 import { boxOfMark } from '../marks/mark-box';
 import { LAYER, type Mark } from '../marks/mark-types';
@@ -54,6 +55,10 @@ export const wasRefused = ({ end }: Journey): boolean =>
 /** The simulator loses a message at a fixed part of its flight, but on stage it gets as far as the cut. */
 function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number | null {
   if (flight.dropReason !== 'cut' || !isServerToServerPacket<AnyProtocolTypes>(flight.packet)) return null;
+  // What a new cut catches on its way is lost where it is.
+  const change = scene.history.networkChange;
+  const { from, to } = flight.packet;
+  if (change !== undefined && flight.sentAt < change.at && !isLinkCut(change.before(), from, to)) return null;
   const at = remember(scene.cuts, JSON.stringify(curve), () => shareAtCut(curve, scene.cuts));
   return Math.max(0.04, (at ?? BLOCKED_AT.broken) - 0.04);
 }

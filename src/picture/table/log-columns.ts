@@ -2,6 +2,7 @@
 import { max, range, sum } from 'd3';
 import type { Log } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
+import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex, lastMatchingIndex } from '../logs/log-lookup';
 import { tabWidth } from '../marks/MarkShape';
@@ -33,13 +34,18 @@ function keptColumns(scene: StageInstant, logs: readonly Log[]): number[] {
   return [...named.slice(0, 1), ...partings, ...named];
 }
 
-function widthOfColumn(scene: StageInstant, layout: StageLayout, logs: readonly Log[], column: number): number {
+function widthOfColumn(
+  scene: StageInstant,
+  layout: StageLayout,
+  servers: readonly ServerView[],
+  column: number,
+): number {
   const { frame, texts } = scene;
   const { note } = layout.sizes;
-  const widths = frame.servers.map((server, i) => {
+  const widths = servers.map((server) => {
     if (column <= server.base)
       return (estimateTextWidth(texts.labels.snapshot, note) + 8) / (server.base + 1 - frame.firstIndex);
-    const entry = scene.entryIn(logs[i], column);
+    const entry = scene.entryIn(server.log, column);
     if (entry === null) return 0;
     const { termNumber } = scene.headOf(server, entry);
     const [whole, short = whole] = scene.labelsOf(entry);
@@ -68,12 +74,16 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
         return event.type === 'truncate' && stored === null ? (event.entries.at(-1) ?? later) : later;
       }, log),
     );
+    const servers = frame.servers.map((server, i) => {
+      const snapshot = snapshotsOf(scene).find((one) => one.server === server.id && one.at >= instant);
+      return { ...server, log: logs[i], base: snapshot === undefined ? server.base : snapshot.from - 1 };
+    });
     const last = Math.max(frame.firstIndex - 1, ...logs.map((log) => scene.columnAt(log, log.index)));
     return columnSpans({
       first: frame.firstIndex,
       last,
       kept: [last, ...keptColumns(scene, logs)],
-      widthOf: (column) => widthOfColumn(scene, layout, logs, column),
+      widthOf: (column) => widthOfColumn(scene, layout, servers, column),
       room: layout.logs?.width ?? 0,
       spare: layout.logs?.spare ?? 0,
       usual: layout.logs?.column ?? 0,
@@ -82,6 +92,17 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
   });
 }
 
+function leftAmong(spans: readonly Span[], column: number): number {
+  const { from, to, x, width } = spans.find((span) => column < span.to + 1) ?? spans[spans.length - 1];
+  return Math.max(0, x + (width * (column - from)) / (to + 1 - from));
+}
+
+/** The snapshots that servers have lately made or installed. */
+const snapshotsOf = ({ history }: StageInstant) =>
+  history.decisions.flatMap(({ at, server, question, answer }) =>
+    answer === 'yes' && (question.type === 'compact' || question.type === 'install') ? { at, server, ...question } : [],
+  );
+
 /** While entries land or go, the columns are a blend of those before and after. */
 export class LogColumns {
   /** The first column of each piece that is drawn, ascending. The last is the empty one after the longest log. */
@@ -89,11 +110,9 @@ export class LogColumns {
   private readonly states: readonly { readonly spans: readonly Span[]; readonly weight: number }[];
 
   constructor(scene: StageInstant, layout: StageLayout) {
-    const changes = scene.history.events
-      .flat()
-      .filter(({ type, at }) => (type === 'append' || type === 'truncate') && scene.effect(at) < 1)
-      .map(({ at }) => at);
-    const instants = [...new Set(changes), Infinity].sort((a, b) => a - b);
+    const changes = scene.history.events.flat().filter(({ type }) => type === 'append' || type === 'truncate');
+    const moving = [...changes, ...snapshotsOf(scene)].flatMap(({ at }) => (scene.effect(at) < 1 ? at : []));
+    const instants = [...new Set(moving), Infinity].sort((a, b) => a - b);
     this.states = instants.map((at, i) => ({
       spans: spansBefore(scene, layout, at),
       weight: (i === 0 ? 1 : scene.effect(instants[i - 1])) - scene.effect(at),
@@ -110,12 +129,14 @@ export class LogColumns {
 
   /** The distance of a column from the left edge of its log. The column may have a fraction. */
   left(column: number): number {
-    const left = sum(this.states, ({ spans, weight }) => {
-      const { from, to, x, width } = spans.find((span) => column < span.to + 1) ?? spans[spans.length - 1];
-      return weight * Math.max(0, x + (width * (column - from)) / (to + 1 - from));
-    });
+    const left = sum(this.states, ({ spans, weight }) => weight * leftAmong(spans, column));
     // Rounded, so that what stands still is not drawn again.
     return Math.round(left * 1000) / 1000;
+  }
+
+  /** The same, once the entries have landed or gone. */
+  leftAtRest(column: number): number {
+    return leftAmong(this.states[this.states.length - 1].spans, column);
   }
 
   /** The width of a cell that covers these columns. */

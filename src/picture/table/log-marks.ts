@@ -208,13 +208,19 @@ function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width
     table === null
       ? columns.width(gone[0].column) + 2
       : Math.min(table.limit - scene.slack, layout.size.width - 4) - edge - 2;
-  const needed = columns.left(gone[gone.length - 1].column + 1) - columns.left(gone[0].column);
-  const hasColumns = columns.left(gone[gone.length - 1].column + 1) <= width + 1;
-  const isBelow = needed * 0.6 > free && (table?.gap ?? 0) >= MIN_FONT + 4 && hasColumns;
-  const scale = isBelow ? 1 : Math.min(1, free / needed);
+  const [start, end] = [gone[0].column, gone[gone.length - 1].column + 1];
+  const needed = columns.left(end) - columns.left(start);
+  // Where they go depends on the columns at rest, or they would change their way while the columns move.
+  const rest = (column: number) => seat.log.x + columns.leftAtRest(column);
+  const isBelow =
+    table !== null &&
+    table.gap >= MIN_FONT + 4 &&
+    rest(end) <= seat.log.x + width + 1 &&
+    (rest(end) - rest(start)) * 0.6 > Math.min(table.limit, layout.size.width - 4) - rest(length + 1) - 10;
+  const scale = isBelow ? 1 : clamp(free / needed);
   const marks = gone.map(({ entry, column }): EntryMark => {
     const from = { ...scene.slot(id, column), width: columns.width(column), height: cellHeight };
-    const along = (columns.left(column + 0.5) - columns.left(gone[0].column)) * scale;
+    const along = (columns.left(column + 0.5) - columns.left(start)) * scale;
     const to = isBelow
       ? { ...from, y: gapBeside(scene, id, null), height: heightInGap(scene) }
       : { x: edge + direction * along, y: from.y, width: from.width * scale, height: cellHeight * 0.8 };
@@ -362,7 +368,7 @@ export function outlineMarks(
       ...scene.slot(server, from, to),
       ...size,
       type: 'box',
-      key: `${key} ${server} ${first} ${last}`,
+      key: `${key} ${server} ${first} ${last}${first <= base ? ' @snapshot' : ''}`,
       layer: LAYER.notes,
       look,
       opacity,

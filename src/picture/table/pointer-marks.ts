@@ -67,7 +67,14 @@ function wordsBeside(
   const [before, after] = [left - start, end - right];
   const text = firstThatFits(wordings, Math.max(before, after), sizes.note);
   const isRight = estimateTextWidth(text, sizes.note) <= after;
-  const mark = textMark({ ...words, text }, isRight ? right : left, points[0].y, sizes.note, isRight ? 'start' : 'end');
+  const key = isRight ? words.key : `${words.key} @left`;
+  const mark = textMark(
+    { ...words, key, text },
+    isRight ? right : left,
+    points[0].y,
+    sizes.note,
+    isRight ? 'start' : 'end',
+  );
   const opacity = gap < 4 * sizes.line ? 1 - Math.min(1, scene.pushedOut(scene.frame.servers[id - 1])) : 1;
   return text === '' ? [] : [{ ...mark, opacity }];
 }
