@@ -32,7 +32,7 @@ function smallTexts(page: Page): Promise<string[]> {
   return page.evaluate(() =>
     [...document.querySelectorAll('.slide *')]
       .filter((element) => [...element.childNodes].some((node) => node.nodeType === 3 && node.nodeValue?.trim()))
-      .filter((element) => element.closest('.unseen, .logs-hidden') === null && element.getClientRects().length > 0)
+      .filter((element) => element.closest('.unseen') === null && element.getClientRects().length > 0)
       .map((element) => {
         // The factor by which the page scales the element.
         const zoom = Number.parseFloat(getComputedStyle(document.querySelector('.slide') as Element).zoom);

@@ -50,7 +50,7 @@ function layoutFaults(page: Page, expected: readonly string[] = PARTS): Promise<
     }
     for (const element of document.querySelectorAll('.page button, .page label, .page h1, .page h2, .page th')) {
       const { overflow, display } = getComputedStyle(element);
-      if (element.closest('.unseen, .logs-hidden, .operations') !== null || display === 'contents') continue;
+      if (element.closest('.unseen, .operations') !== null || display === 'contents') continue;
       const isCut = element.scrollWidth > element.clientWidth + 1 && overflow !== 'visible';
       if (element.clientWidth > 0 && isCut) faults.push(`cut off: ${element.textContent}`);
     }
@@ -93,7 +93,7 @@ function smallTexts(page: Page, least: number): Promise<string[]> {
   return page.evaluate((pixels) => {
     const small = [...document.querySelectorAll('.page *')].filter((element) => {
       const own = [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim() !== '');
-      const isSeen = element.closest('.unseen, .skip, .logs-hidden') === null && element.getClientRects().length > 0;
+      const isSeen = element.closest('.unseen, .skip') === null && element.getClientRects().length > 0;
       if (!own || !isSeen) return false;
       // The factor by which an element is scaled: its size on the screen compared with its own.
       let zoom = 1;

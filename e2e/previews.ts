@@ -147,7 +147,7 @@ async function draw(browser: Browser, url: string, { hash, titles }: Subject): P
       document.body.innerHTML = `<main style="position:fixed;inset:0;display:grid;grid-template-columns:1fr 250px;background:var(--surface);z-index:99">
         <div style="background:center/contain no-repeat url(data:image/png;base64,${source});margin:6px"></div>
         <div style="display:flex;flex-direction:column;justify-content:center;gap:14px;padding:0 26px 0 14px">
-          <b style="font:650 22px var(--font-ui);color:var(--role-leader)">Raftarium</b>
+          <b style="font:650 22px var(--font-ui);color:var(--term-1-deep)">Raftarium</b>
           <span style="font:400 31px/1.15 var(--font-voice);text-wrap:balance"></span>
           <span lang="zh-CN" style="font:400 23px/1.35 var(--font-voice);color:var(--ink-2)"></span>
         </div></main>`;

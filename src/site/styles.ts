@@ -11,7 +11,6 @@ import './shell/drop-zone.css';
 import '../picture/primitives/symbols.css';
 import '../picture/marks/marks.css';
 import '../picture/stage/stage.css';
-import '../picture/logs/log-evidence.css';
 import '../views/client/operations.css';
 import '../picture/logs/LogTable.css';
 import './home/home.css';

@@ -46,12 +46,10 @@ const tally = (rows: readonly VoteTallyRow[]) =>
 function labelledStage(texts: StageTexts, labels: Labels): StageTexts {
   const { leader, follower, candidate, crashed, term, vote, committed } = labels;
   const role = { leader, follower, candidate, precandidate: `${candidate}?` };
-  const initial = ([first = '']: string) => first.toUpperCase();
   return {
     ...texts,
     role,
     crashed,
-    letters: { leader: initial(leader), follower: initial(follower), candidate: initial(candidate), precandidate: '?' },
     says: ({ state }) => role[state as keyof typeof role] ?? '',
     states: Object.values(role),
     usualStates: [follower, candidate, leader],

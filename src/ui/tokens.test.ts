@@ -102,7 +102,6 @@ function deltaE([l1, a1, b1]: Rgb, [l2, a2, b2]: Rgb): number {
 const distance = (one: Rgb, other: Rgb, vision: string) => deltaE(lab(seenBy(one, vision)), lab(seenBy(other, vision)));
 
 const GROUNDS = ['page', 'surface', 'sunken', 'raised'];
-const ROLES = ['follower', 'candidate', 'leader', 'crashed', 'paused'];
 const TERMS = [1, 2, 3, 4, 5, 6, 7, 8];
 const SERIES = [1, 2, 3, 4, 5, 6].map((n) => `series-${n}`);
 type Pair = readonly [one: string, other: string];
@@ -114,14 +113,6 @@ const TEXTS: readonly Pair[] = [
   ...across(['ink', 'ink-2', 'ink-3'], GROUNDS),
   ['ink', 'fault-tint'],
   ['on-primary', 'primary'],
-  ...['candidate', 'leader', 'crashed', 'paused'].map((role): Pair => [`on-${role}`, `role-${role}`]),
-  ...across(
-    ['ink', 'ink-2'],
-    ['follower', 'candidate', 'crashed', 'paused'].map((role) => `role-${role}-body`),
-  ),
-  ['on-leader', 'role-leader-body'],
-  ['on-follower', 'role-follower-body'],
-  ...['vote', 'append', 'snapshot'].map((kind): Pair => [`on-${kind}`, `msg-${kind}`]),
   ['on-fault', 'fault'],
   ['on-full', 'no-term-full'],
   ...TERMS.flatMap((term): Pair[] => [
@@ -133,11 +124,7 @@ const TEXTS: readonly Pair[] = [
 
 /** Graphics with their backgrounds. */
 const MARKS: readonly Pair[] = [
-  ...across(
-    ['edge', 'focus', 'timer', 'fault', 'commit', 'msg-vote', 'msg-append', 'msg-heartbeat', 'msg-snapshot'],
-    ['page', 'surface'],
-  ),
-  ...across([...ROLES.map((role) => `role-${role}`), ...SERIES], ['page', 'surface']),
+  ...across(['edge', 'focus', 'fault', ...SERIES], ['page', 'surface']),
   ...TERMS.flatMap((term) => across([`term-${term}-line`], ['surface', 'lane', `term-${term}-fill`])),
 ];
 
@@ -164,16 +151,6 @@ describe.each(THEMES)('in the %s theme', (theme) => {
   test.each(Object.keys(VISIONS))('a term differs from the next by ΔE00 of 8 at least (%s vision)', (vision) => {
     const deep = (term: number) => tokens.get(`term-${term}-deep`) ?? fail(`term ${term}`);
     expect(TERMS.filter((term) => distance(deep(term), deep((term % TERMS.length) + 1), vision) < 8)).toEqual([]);
-  });
-
-  test.each(Object.keys(VISIONS))('roles differ by ΔE00 of 11 at least (%s vision)', (vision) => {
-    const close = ROLES.flatMap((one, i) =>
-      ROLES.slice(i + 1).map((other) => {
-        const [a, b] = [one, other].map((role) => tokens.get(`role-${role}`) ?? fail(role));
-        return { pair: `${one}, ${other}`, far: distance(a, b, vision) };
-      }),
-    ).filter(({ far }) => far < 11);
-    expect(close).toEqual([]);
   });
 });
 

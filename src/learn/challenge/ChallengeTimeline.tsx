@@ -141,12 +141,12 @@ function RunLanes({ drawing, lanes, axis }: LanesProps) {
   const { server } = useTexts().common;
   return (
     <LanesUpToPlayhead names={lanes.map((_, i) => server(i + 1))} lanes={lanes} axis={axis}>
-      <path className="story-line__rail" d={drawing.rails} />
+      <path className="stage-line is-fault" d={drawing.rails} />
       {Object.entries(drawing.lines).map(([look, d]) => (
-        <path key={look} className={`story-line__message is-${look}`} d={d} />
+        <path key={look} className={`story-line__message ${look}`} d={d} />
       ))}
       {Object.entries(drawing.lanes).map(([look, d]) => (
-        <path key={look} className={`story-line__lane is-${look}`} d={d} />
+        <path key={look} className={`server-lane ${look}`} d={d} />
       ))}
       {drawing.crashes.map(({ x, y }) => (
         <path

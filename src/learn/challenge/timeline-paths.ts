@@ -1,8 +1,8 @@
 /** The timeline of a challenge as SVG paths: lanes, messages and partitions of one run. */
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { termColorClassName } from '../../picture/primitives/canvas-styles';
 import { roundToTenth } from '../../picture/primitives/geometry';
-import { MESSAGE_COLOR_BY_KIND } from '../../picture/primitives/message-glyphs';
 import {
   createMessageLineTracker,
   type MessageLine,
@@ -11,11 +11,11 @@ import {
   transitionsForMessageLines,
 } from '../../picture/timeline/message-lines';
 import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
-import { type LaneRole, lanePartitionLinesOf, laneRoleOf } from '../../picture/timeline/timeline-lanes';
+import { lanePartitionLinesOf, laneRoleOf } from '../../picture/timeline/timeline-lanes';
 
 export interface RunLanePaths {
-  readonly lanes: Readonly<Partial<Record<LaneRole, string>>>;
-  /** Messages grouped by style. */
+  /** Lanes and messages, grouped by their classes. */
+  readonly lanes: Readonly<Record<string, string>>;
   readonly lines: Readonly<Record<string, string>>;
   readonly crashes: readonly { readonly x: number; readonly y: number }[];
   readonly rails: string;
@@ -30,16 +30,16 @@ export function traceUntil(run: Trace['run'], until: number): Trace {
 
 /** @param lanes the centre of each server's lane, in pixels */
 export function runLanePaths(trace: Trace, axis: TimeAxis, lanes: readonly number[]): RunLanePaths {
-  const drawn: Partial<Record<LaneRole, string>> = {};
+  const drawn: Record<string, string> = {};
   const crashes: { x: number; y: number }[] = [];
   for (const [i, spans] of trace.spans.entries()) {
     for (const span of spans) {
       if (span.to <= axis.from || span.from >= axis.to) continue;
-      const look = laneRoleOf(span);
+      const look = `is-${laneRoleOf(span)} ${termColorClassName(span.term)}`;
       const from = timeToX(axis, Math.max(axis.from, span.from));
       const to = timeToX(axis, Math.min(axis.to, span.to));
       drawn[look] = `${drawn[look] ?? ''}M${roundToTenth(from)} ${lanes[i]}H${roundToTenth(to)}`;
-      if (look === 'crashed' && span.from >= axis.from) crashes.push({ x: from, y: lanes[i] });
+      if (span.status === 'crashed' && span.from >= axis.from) crashes.push({ x: from, y: lanes[i] });
     }
   }
   return { lanes: drawn, lines: linesOf(trace, axis, lanes), crashes, rails: railsPath(trace, axis, lanes) };
@@ -51,8 +51,8 @@ function linesOf(trace: Trace, axis: TimeAxis, lanes: readonly number[]): Record
   const note = (line: MessageLine) => {
     if (line.end < axis.from || line.start > axis.to) return;
     const { x1, y1, x2, y2 } = messageLineSegment(line, axis, lanes);
-    const hue = MESSAGE_COLOR_BY_KIND[line.kind];
-    const look = line.fate === 'lost' ? 'lost' : line.positive === false ? `${hue} is-no` : hue;
+    const kind = line.positive === false ? 'no' : line.kind;
+    const look = line.fate === 'lost' ? 'is-lost' : `is-${kind} ${termColorClassName(line.term)}`;
     paths[look] =
       `${paths[look] ?? ''}M${roundToTenth(x1)} ${roundToTenth(y1)}L${roundToTenth(x2)} ${roundToTenth(y2)}`;
   };

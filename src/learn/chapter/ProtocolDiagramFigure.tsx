@@ -7,13 +7,9 @@ import type {
   DiagramMessage,
   ProtocolDiagram,
 } from '../../lessons/chapters';
+import { MarkView } from '../../picture/marks/MarkView';
 import { ScrollRightButton, useSize } from '../../ui';
-import {
-  diagramMessagePath,
-  layoutProtocolDiagram,
-  type ProtocolDiagramLayout,
-  partitionLinePath,
-} from './diagram-layout';
+import { diagramMessagePath, layoutProtocolDiagram, type ProtocolDiagramLayout } from './diagram-layout';
 import './protocol-diagram.css';
 
 /** Narrower drawings would cut off words, so they scroll sideways instead, in pixels. */
@@ -55,7 +51,7 @@ export function ProtocolDiagramFigure({ diagram, words }: DrawingProps) {
         tabIndex={isWider ? 0 : -1}
       >
         {layout === null ? null : (
-          <svg width={layout.width} height={layout.height} role="img" aria-label={title}>
+          <svg className="term-1" width={layout.width} height={layout.height} role="img" aria-label={title}>
             <defs>
               <pattern
                 id="drawing-stuck"
@@ -99,14 +95,37 @@ interface PartProps {
   readonly say: (key: string | undefined) => string | null;
 }
 
+/** These diagrams show no terms, so they have one hue. */
+const DISC = {
+  type: 'server',
+  key: '',
+  layer: 0,
+  opacity: 1,
+  isAside: true,
+  id: 0,
+  term: 1,
+  status: 'up',
+  description: '',
+  termText: '',
+  termNumber: '',
+} as const;
+
+const LANE_ROLES = { plain: 'follower', stuck: 'follower', asks: 'candidate', leads: 'leader', down: 'crashed' };
+
 function Names({ diagram, layout, say }: PartProps) {
   const { nameX, r } = layout;
   return diagram.lanes.map(({ name, role, spans }) => (
     <g key={name}>
-      <circle className={`drawing__disc is-${stateOf(spans)}`} cx={nameX} cy={layout.y(name)} r={r} />
-      <text className={`drawing__letter is-${stateOf(spans)}`} x={nameX} y={layout.y(name) + 5} textAnchor="middle">
-        {name}
-      </text>
+      <MarkView
+        mark={{
+          ...DISC,
+          name,
+          r,
+          x: nameX,
+          y: layout.y(name),
+          look: stateOf(spans) === 'leads' ? 'leader' : 'follower',
+        }}
+      />
       {layout.hasRoles ? (
         <text className="drawing__role" x={nameX - r - 10} y={layout.y(name) + 5} textAnchor="end">
           {say(role)}
@@ -131,7 +150,7 @@ function Spans({ diagram, layout, say }: PartProps) {
       const [x1, x2, y] = [layout.x(from), layout.x(to), layout.y(name)];
       return (
         <g key={`${name} ${from}`}>
-          <path className={`drawing__lane is-${state}`} d={`M${x1} ${y}H${x2}`} />
+          <path className={`server-lane is-${LANE_ROLES[state]}`} d={`M${x1} ${y}H${x2}`} />
           {state === 'stuck' ? (
             <rect className="drawing__stuck" x={x1} y={y - BAND} width={x2 - x1} height={2 * BAND} rx={3} />
           ) : null}
@@ -178,7 +197,7 @@ function Wall({
 }) {
   if (cut === undefined) return null;
   const y = Math.round(layout.y(cut.below) + layout.pitch / 2);
-  return <path className="drawing__wall" d={partitionLinePath(layout.x(cut.from), layout.x(cut.to), y)} />;
+  return <path className="stage-line is-cut" d={`M${layout.x(cut.from)} ${y}H${layout.x(cut.to)}`} />;
 }
 
 interface MessageProps {
@@ -197,7 +216,7 @@ function Message({ line, layout, text, wall }: MessageProps) {
         <path className="drawing__lost" d={`M${tip.x - 5} ${tip.y - 5}l10 10M${tip.x + 5} ${tip.y - 5}l-10 10`} />
       ) : (
         <path
-          className={`drawing__tip is-${line.kind}`}
+          className="drawing__tip"
           d="M-9 -4.5H-5L0 0L-5 4.5H-9Z"
           transform={`translate(${tip.x} ${tip.y}) rotate(${tip.angle})`}
         />

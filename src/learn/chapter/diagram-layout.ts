@@ -91,12 +91,3 @@ export function diagramMessagePath(
 function lostAt(y1: number, y2: number, wall: number | null): number {
   return wall === null ? LOST_AT : (wall - y1) / (y2 - y1);
 }
-
-/** A line with ticks across: the sign for a partition on all pictures. */
-export function partitionLinePath(x1: number, x2: number, y: number): string {
-  const ticks = Array.from(
-    { length: Math.floor((x2 - x1) / 8) },
-    (_, i) => `M${roundToTenth(x1 + 4 + 8 * i)} ${y - 3}v6`,
-  );
-  return `M${roundToTenth(x1)} ${y - 3}H${roundToTenth(x2)}M${roundToTenth(x1)} ${y + 3}H${roundToTenth(x2)}${ticks.join('')}`;
-}

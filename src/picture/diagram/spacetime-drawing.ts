@@ -3,19 +3,18 @@
  * crossing lines takes 20 to 140 ms, a thousand short strokes 4 to 8.
  */
 import type { EventSymbol } from '../../engine/trace/event-table-columns';
-import { cachedPath2D } from '../primitives/canvas-styles';
 import { estimateTextWidth, type Point } from '../primitives/geometry';
-import { MESSAGE_COLOR_BY_KIND, requestGlyphPath, responseGlyphPath } from '../primitives/message-glyphs';
-import { checkPath, crossPath } from '../primitives/svg-paths';
+import { checkPath, circlePath, crossPath, questionPath } from '../primitives/svg-paths';
 import { type LineSegment, messageLineSegment } from '../timeline/message-lines';
-import type { CanvasPalette } from '../timeline/palette';
+import { type CanvasPalette, termColors } from '../timeline/palette';
 import { timeToX } from '../timeline/time-axis';
 import type { TimeTickLayout } from '../timeline/time-ticks';
 import {
   drawArrowHead,
-  drawCrossMark,
+  drawCross,
   drawLaneLabel,
   drawPartitionLine,
+  drawShape,
   drawText,
   laneStyle,
 } from '../timeline/timeline-drawing';
@@ -50,9 +49,9 @@ export interface SpacetimeDrawOptions {
 
 /** The opacity of everything that is not highlighted. */
 const DIMMED_OPACITY = 0.16;
-/** Lines of at least this length can show the glyph of their message, unless there are too many. */
-const MIN_LINE_LENGTH_FOR_GLYPH = 58;
-const GLYPHS_MAX = 160;
+/** Lines of at least this length can show the sign of their message, unless there are too many. */
+const MIN_LINE_LENGTH_FOR_SIGN = 58;
+const MAX_LINES_WITH_SIGNS = 160;
 
 export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeDrawOptions): void {
   const { axis, layout } = scene;
@@ -108,7 +107,7 @@ function drawDot(pen: DrawingContext, palette: CanvasPalette, x: number, y: numb
   }
   pen.fillStyle = palette.surface;
   pen.fillRect(x - 6.5, y - 6.5, 13, 13);
-  pen.fillStyle = sign === 'snapshot' ? palette.snapshot : palette.ink;
+  pen.fillStyle = palette.ink;
   if (sign === 'snapshot') for (const dy of [-4.4, -1, 2.4]) pen.fillRect(x - 5, y + dy, 10, 2);
   else {
     pen.fillRect(x - 4.5, y - 1, 9, 2);
@@ -157,8 +156,8 @@ function drawLane(
     stroke(pen, axis.left, lane.y, Math.min(axis.right, timeToX(axis, known)), lane.y);
     return;
   }
-  for (const { authority, x1, x2 } of lane.runs) {
-    const [color, width, dash] = laneStyle(palette, authority);
+  for (const { authority, term, x1, x2 } of lane.runs) {
+    const [color, width, dash] = laneStyle(palette, authority, term);
     pen.strokeStyle = color;
     pen.lineWidth = width;
     pen.setLineDash(dash);
@@ -179,7 +178,7 @@ function stroke(pen: DrawingContext, x1: number, y1: number, x2: number, y2: num
 function drawGround(pen: DrawingContext, scene: SpacetimeScene, { palette }: SpacetimeDrawOptions): void {
   const { axis, layout, density, rails } = scene;
   const [top, bottom] = [layout.lanes[0], layout.lanes[layout.servers - 1]];
-  pen.fillStyle = palette.append;
+  pen.fillStyle = palette.soft;
   density.forEach((count, column) => {
     if (count === 0) return;
     pen.globalAlpha = Math.min(0.26, 0.05 + count / 160);
@@ -202,7 +201,6 @@ interface Style {
   readonly color: string;
   readonly width: number;
   readonly dash: readonly number[];
-  readonly alpha: number;
 }
 
 /** Draws lines of the same style together, because changing the style is slow. */
@@ -214,44 +212,39 @@ function drawLines(
 ): void {
   const { axis, layout } = scene;
   const bold = layout.pitch < 18 ? 0.75 : 1;
-  const before = pen.globalAlpha;
   const groups = new Map<string, { style: Style; members: { line: SpacetimeLine; at: LineSegment }[] }>();
   for (const line of lines) {
     const isStrong = options.strong.has(line.message);
-    const name = `${line.kind} ${line.response} ${line.positive === false} ${isStrong}`;
+    const name = `${line.kind} ${line.term} ${line.response} ${line.positive === false} ${isStrong}`;
     const at = messageLineSegment(line, axis, layout.lanes);
     const group = groups.get(name);
     if (group !== undefined) group.members.push({ line, at });
     else groups.set(name, { style: styleOf(line, options.palette, bold, isStrong), members: [{ line, at }] });
   }
-  const hasGlyphs = lines.length <= GLYPHS_MAX;
+  const hasSigns = lines.length <= MAX_LINES_WITH_SIGNS;
   for (const { style, members } of groups.values()) {
-    pen.globalAlpha = before * style.alpha;
     pen.strokeStyle = style.color;
     pen.lineWidth = style.width;
     pen.setLineDash(style.dash as number[]);
     // One by one: a single path of many crossing lines is far slower.
     for (const { at } of members) stroke(pen, at.x1, at.y1, at.x2, at.y2);
     pen.setLineDash([]);
-    pen.globalAlpha = before;
     for (const { line, at } of members) drawEnd(pen, options.palette, line, at, bold, style.color);
-    if (hasGlyphs) for (const { line, at } of members) glyphOn(pen, options.palette, line, at, style.color);
+    if (hasSigns) for (const { line, at } of members) drawSignOn(pen, options.palette, line, at);
   }
-  pen.globalAlpha = before;
 }
 
 function styleOf(
-  { kind, response, positive }: SpacetimeLine,
+  { kind, term, response, positive }: SpacetimeLine,
   palette: CanvasPalette,
   bold: number,
   strong: boolean,
 ): Style {
   const isHeartbeat = kind === 'heartbeat';
   return {
-    color: kind === 'client' ? palette.soft : palette[MESSAGE_COLOR_BY_KIND[kind]],
-    width: strong ? 3 : (isHeartbeat ? 0.9 : response ? 1.2 : 1.7) * bold,
+    color: termColors(palette, term).line,
+    width: strong ? 3 : (isHeartbeat ? 0.7 : response ? 1.2 : 1.7) * bold,
     dash: positive === false ? [3, 2.5] : kind === 'prevote' ? [1.5, 3] : [],
-    alpha: isHeartbeat && !strong ? palette.heartbeatAlpha : 1,
   };
 }
 
@@ -270,31 +263,47 @@ function drawEnd(
     pen.strokeStyle = color;
     drawArrowHead(pen, x2 - x1, y2 - y1, x2, y2, bold);
   } else if (line.fate !== 'flying' && line.kind !== 'heartbeat') {
-    pen.strokeStyle = palette.fault;
-    pen.lineWidth = 1.5;
-    pen.beginPath();
-    drawCrossMark(pen, x2, y2, 3.6);
-    pen.stroke();
+    drawCross(pen, palette, x2, y2);
   }
 }
 
-function glyphOn(
-  pen: DrawingContext,
-  palette: CanvasPalette,
-  line: SpacetimeLine,
-  at: LineSegment,
-  color: string,
-): void {
+function drawSignOn(pen: DrawingContext, palette: CanvasPalette, line: SpacetimeLine, at: LineSegment): void {
   const [dx, dy] = [at.x2 - at.x1, at.y2 - at.y1];
-  if (Math.hypot(dx, dy) < MIN_LINE_LENGTH_FOR_GLYPH || Math.abs(dx) < 14) return;
+  if (Math.hypot(dx, dy) < MIN_LINE_LENGTH_FOR_SIGN || Math.abs(dx) < 14) return;
   // Not in the middle of the line, where lines of other messages cross.
   const t = line.fate === 'arrived' || line.fate === 'waiting' ? (line.response ? 0.36 : 0.42) : 0.6;
-  drawGlyph(pen, palette, line, { x: at.x1 + dx * t, y: at.y1 + dy * t, angle: Math.atan2(dy, dx) }, color);
+  pen.save();
+  pen.translate(at.x1 + dx * t, at.y1 + dy * t);
+  drawSign(pen, palette, line);
+  pen.restore();
+}
+
+const cellsPath = (count: number): string =>
+  Array.from({ length: count }, (_, i) => `M${(i - count / 2) * 8} -5.5h8v11h-8Z`).join('');
+
+/** A message as the stage draws it without words: a dot, a question, an answer, its entries or a snapshot. */
+function drawSign(pen: DrawingContext, palette: CanvasPalette, line: SpacetimeLine): void {
+  const { kind, positive, entries, term } = line;
+  const { ink, surface, track, soft } = palette;
+  const hue = termColors(palette, term);
+  const sign = (d: string, fill: string, edge: string, color: string) => {
+    drawShape(pen, circlePath(6.5), fill, edge, 1.2);
+    drawShape(pen, d, null, color, 1.5);
+  };
+  if (positive === false) sign(crossPath(2.4), surface, ink, ink);
+  else if (kind === 'heartbeat')
+    drawShape(pen, circlePath(positive ? 2.6 : 3.6), positive ? surface : hue.deep, hue.line, 1.2);
+  else if (positive) sign(checkPath(3.1), hue.deep, hue.line, hue.onDeep);
+  else if (kind === 'snapshot') drawShape(pen, 'M-9 -5.5h18v11h-18Z', track, soft, 1.2);
+  else if (kind === 'client') drawShape(pen, cellsPath(1), surface, ink, 1.2);
+  // The table of events does not know the terms of the entries, so they have no hue.
+  else if (entries > 0) drawShape(pen, cellsPath(Math.min(3, entries)), surface, hue.line, 1.4);
+  else sign(`${questionPath(6.5)}v1`, hue.fill, hue.line, hue.ink);
 }
 
 function drawLabels(
   pen: DrawingContext,
-  { lanes, layout, axis, hasLetters }: SpacetimeScene,
+  { lanes, layout, axis }: SpacetimeScene,
   { palette, lit }: SpacetimeDrawOptions,
 ): void {
   lanes.forEach(({ labels, y }, i) => {
@@ -304,7 +313,7 @@ function drawLabels(
       const isLit =
         stretches?.some(({ from, to }) => x >= timeToX(axis, from) - 12 && x <= timeToX(axis, to) + 12) ?? true;
       pen.globalAlpha = isLit ? 1 : DIMMED_OPACITY;
-      drawLaneLabel(pen, palette, { ...layout, hasLetters }, label, y);
+      drawLaneLabel(pen, palette, layout, label, y);
     }
   });
   pen.globalAlpha = 1;
@@ -412,72 +421,4 @@ function drawChosen(pen: DrawingContext, { axis }: SpacetimeScene, { palette, ch
   pen.lineWidth = 2.5;
   disc(pen, x, y, 13);
   pen.stroke();
-}
-
-// The glyphs of messages, small enough for the space-time diagram.
-
-interface GlyphPosition {
-  readonly x: number;
-  readonly y: number;
-  readonly angle: number;
-}
-
-const TAG = { length: 19, height: 13 };
-const SMALL_TAG = { length: 14, height: 9.5 };
-const LARGE_TAG = { length: 23, height: 15 };
-const DROP = { radius: 6, length: 17 };
-
-/** Tags are requests, drops are responses. Solid means full or yes, hollow means empty or no. */
-function drawGlyph(
-  pen: DrawingContext,
-  palette: CanvasPalette,
-  line: SpacetimeLine,
-  { x, y, angle }: GlyphPosition,
-  color: string,
-): void {
-  const hollow = line.kind === 'heartbeat' || line.positive === false || line.kind === 'prevote';
-  pen.save();
-  pen.translate(x, y);
-  pen.rotate(angle);
-  const body = cachedPath2D(outlineOf(line));
-  pen.fillStyle = hollow ? palette.surface : color;
-  pen.strokeStyle = hollow ? color : palette.surface;
-  pen.lineWidth = 1.4;
-  pen.fill(body);
-  pen.stroke(body);
-  if (line.response) drawAnswer(pen, palette, line, angle, hollow ? color : palette.surface);
-  else if (!hollow) drawContent(pen, palette, line);
-  pen.restore();
-}
-
-function outlineOf({ response, kind }: SpacetimeLine): string {
-  if (response) return responseGlyphPath(DROP.radius, DROP.length);
-  const { length, height } = kind === 'heartbeat' ? SMALL_TAG : kind === 'snapshot' ? LARGE_TAG : TAG;
-  return requestGlyphPath(length, height);
-}
-
-function drawAnswer(
-  pen: DrawingContext,
-  _palette: CanvasPalette,
-  { positive }: SpacetimeLine,
-  angle: number,
-  color: string,
-): void {
-  pen.translate(DROP.radius - DROP.length / 2, 0);
-  pen.rotate(-angle);
-  pen.strokeStyle = color;
-  pen.lineWidth = 1.6;
-  pen.stroke(cachedPath2D(positive === false ? crossPath(2.2) : checkPath(3)));
-}
-
-function drawContent(pen: DrawingContext, palette: CanvasPalette, { kind, entries }: SpacetimeLine): void {
-  pen.strokeStyle = palette.surface;
-  pen.fillStyle = palette.surface;
-  pen.lineWidth = 1.3;
-  pen.beginPath();
-  if (kind === 'vote' || kind === 'handover') pen.arc(-2.5, 0, 2.9, 0, 2 * Math.PI);
-  else if (kind === 'snapshot') for (const dy of [-3.4, 0, 3.4]) pen.rect(-8, dy - 0.7, 10, 1.4);
-  else for (let i = 0; i < Math.min(3, Math.max(1, entries)); i++) pen.rect(-7 + 4.4 * i, -2.6, 3.2, 5.2);
-  if (kind === 'vote') pen.stroke();
-  else pen.fill();
 }

@@ -8,6 +8,7 @@ import { type LaneRole, laneRoleOf, type TimelineLayout } from '../timeline/time
 /** A part of a lane, as drawn. */
 export interface LaneSegment {
   readonly authority: LaneRole;
+  readonly term: number;
   readonly x1: number;
   readonly x2: number;
 }
@@ -30,18 +31,20 @@ const LABEL_GAP = 14;
 
 /** The parts of a lane up to an instant. `spans` are those of one server that overlap the window. */
 export function laneSegments(spans: readonly ServerRolePeriod[], axis: TimeAxis, upTo: number): LaneSegment[] {
-  const runs: { authority: LaneRole; x1: number; x2: number }[] = [];
+  const runs: { authority: LaneRole; term: number; x1: number; x2: number }[] = [];
   for (const span of spans) {
     const x1 = Math.max(axis.left, timeToX(axis, Math.max(span.from, axis.from)));
     const x2 = Math.min(axis.right, timeToX(axis, Math.min(span.to, upTo, axis.to)));
     if (x2 <= x1) continue;
     const authority = laneRoleOf(span);
+    const { term } = span;
     const last = runs.at(-1);
-    if (last?.authority === authority) last.x2 = x2;
+    if (last?.authority === authority && last.term === term) last.x2 = x2;
     else if (last !== undefined && last.x2 - last.x1 < MIN_SEGMENT_PX) {
       last.x2 = x2;
-      if (x2 - last.x1 >= MIN_SEGMENT_PX || PRIORITY[authority] > PRIORITY[last.authority]) last.authority = authority;
-    } else runs.push({ authority, x1, x2 });
+      if (x2 - last.x1 >= MIN_SEGMENT_PX || PRIORITY[authority] > PRIORITY[last.authority])
+        Object.assign(last, { authority, term });
+    } else runs.push({ authority, term, x1, x2 });
   }
   return runs;
 }

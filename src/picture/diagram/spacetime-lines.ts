@@ -14,13 +14,15 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import type { MessageLineEnds } from '../timeline/message-lines';
 import { type TimeAxis, type TimeWindow, timeToX } from '../timeline/time-axis';
-import { laneWherePartitionStopsMessage } from '../timeline/timeline-lanes';
+import { laneWherePartitionStopsMessage, termOfServerAt } from '../timeline/timeline-lanes';
 import { laneOfServerOrClient, type SpacetimeLayout } from './spacetime-lanes';
 
 export interface SpacetimeLine extends MessageLineEnds {
   /** The index of the message in the event table. */
   readonly message: number;
   readonly kind: FlightKind;
+  /** That of its sender; 0 for what passes between a client and a server. */
+  readonly term: number;
   readonly response: boolean;
   /** Whether a response grants the vote or reports success; null for requests. */
   readonly positive: boolean | null;
@@ -67,7 +69,7 @@ interface LineOptions {
 
 /** The messages of the window, without duplicates. */
 export function spacetimeLines(
-  run: Trace['run'],
+  trace: Trace,
   eventTable: EventTable,
   axis: TimeAxis,
   layout: SpacetimeLayout,
@@ -93,7 +95,7 @@ export function spacetimeLines(
     if (isFolded(messages, m)) continue;
     const rank = rankOf(messages, m);
     if (rank < admitted.sampled) {
-      const line = lineOf(eventTable, run, layout, m);
+      const line = lineOf(eventTable, trace, layout, m);
       if (line === null) continue;
       if (rank < admitted.whole || isFirst(taken, axis, line)) {
         lines.push(line);
@@ -177,7 +179,7 @@ function rankOf(messages: EventTable['messages'], m: number): number {
 
 function lineOf(
   { messages, until }: EventTable,
-  run: Trace['run'],
+  trace: Trace,
   layout: SpacetimeLayout,
   m: number,
 ): SpacetimeLine | null {
@@ -197,8 +199,9 @@ function lineOf(
     start,
     end: isOver ? messages.end[m] : arrives,
     reach,
-    rail: MESSAGE_FATES[fate] === 'cut' ? laneWherePartitionStopsMessage(run, gone, from, to) : 0,
+    rail: MESSAGE_FATES[fate] === 'cut' ? laneWherePartitionStopsMessage(trace.run, gone, from, to) : 0,
     kind: FLIGHT_KINDS[messages.kind[m]],
+    term: messages.kind[m] === CLIENT ? 0 : termOfServerAt(trace, messages.from[m], start),
     response: messages.response[m] === 1,
     positive: messages.positive[m] === 2 ? null : messages.positive[m] === 1,
     entries: messages.entries[m],

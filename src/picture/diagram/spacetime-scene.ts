@@ -51,7 +51,6 @@ export interface SpacetimeScene extends VisibleMessageLines {
   readonly ticks: TimeTickLayout;
   /** How far the run is known. */
   readonly known: number;
-  readonly hasLetters: boolean;
 }
 
 export interface SpacetimeSceneOptions {
@@ -77,7 +76,7 @@ export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
   const seen = { from: axis.from, to: Math.min(known, axis.to) };
   const lines = { perMillisecond: 1000 / perPixel, folds: near, everything: wish.everything };
   return {
-    ...spacetimeLines(trace.run, eventTable, axis, layout, lines),
+    ...spacetimeLines(trace, eventTable, axis, layout, lines),
     axis,
     layout,
     lanes: layout.lanes.map((y, i) => laneOf(trace, i, y, axis, layout, known)),
@@ -89,7 +88,6 @@ export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
     marks: spacetimeKeyMomentMarkers(trace, eventTable, axis),
     ticks: ticksOf(axis, near),
     known,
-    hasLetters: trace.kit.hasRoles,
   };
 }
 

@@ -274,7 +274,7 @@ function print({
     `plot ${n(layout.left)} to ${n(layout.right)}, known to ${at(rest.known)}, not drawn: ${rest.hiddenHeartbeats} heartbeats, ${rest.hiddenOthers} others`,
     `ticks ${ticks.unit}: ${ticks.ticks.map(({ text, x }) => `${text} at ${n(x)}`).join(', ')}`,
     ...lanes.flatMap(({ y, runs, labels }, i) => [
-      `lane ${laneName(i + 1)} at ${n(y)}: ${runs.map(({ authority, x1, x2 }) => `${authority} ${n(x1)}–${n(x2)}`).join(', ')}`,
+      `lane ${laneName(i + 1)} at ${n(y)}: ${runs.map(({ authority, term, x1, x2 }) => `${authority} ${term} ${n(x1)}–${n(x2)}`).join(', ')}`,
       `  labels: ${labels.map(({ badge, term, x }) => `${[badge, term].filter((one) => one !== null).join(' ')} at ${n(x)}`).join(', ')}`,
     ]),
     ...rails.map(

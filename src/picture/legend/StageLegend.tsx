@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react';
 import type { DialogTexts } from '../../i18n';
 import type { LegendMessageExample } from '../../i18n/protocol-text-params';
+import { ServerBadge, TermChip } from '../marks/badges';
 import { MarkView } from '../marks/MarkView';
-import { RoleBadge, TermChip } from '../primitives/badges';
-import { crossPath } from '../primitives/svg-paths';
 import type { StageTexts } from '../stage/stage-types';
 import { legendGroups } from './legend-marks';
 import '../primitives/symbols.css';
@@ -74,11 +73,11 @@ function LaneItems({ legend }: Pick<LegendTexts, 'legend'>) {
   return (
     <>
       <Lanes legend={legend} />
-      <Item text={legend.laneCut} height={24}>
+      <Item text={legend.laneCut} height={32}>
         <path className="legend-gate legend-gate--cut" d="M-52 0H52" />
         <GateName text="→S3 ×" className="legend-gate-name legend-gate-name--cut" />
       </Item>
-      <Item text={legend.laneHold} height={24}>
+      <Item text={legend.laneHold} height={32}>
         <path className="legend-gate" d="M-52 0H52" />
         <GateName text="S3→ ‖" className="legend-gate-name" />
       </Item>
@@ -107,17 +106,16 @@ function Lanes({ legend }: Pick<LegendTexts, 'legend'>) {
     ['paused', legend.lanePaused],
   ] as const;
   return lanes.map(([look, text]) => (
-    <Item key={look} text={text} height={24}>
-      <g className={`look-${look}`}>
-        <path className={`legend-lane lane-${look}`} d="M-52 0H52" />
-        {look === 'crashed' && <path className="stage-line is-fault" d={crossPath(5, { x: -52, y: 0 })} />}
-        {(look === 'precandidate' || look === 'candidate' || look === 'leader') && (
-          <>
-            <RoleBadge role={look} r={8.5} x={-50} />
-            <TermChip term={4} x={-29} fontSize={12} />
-          </>
-        )}
-      </g>
+    <Item key={look} text={text} height={32}>
+      <path className={`server-lane term-2 is-${look}`} d="M-52 0H52" />
+      {look === 'crashed' || look === 'paused' ? (
+        <ServerBadge look="follower" status={look} term={2} x={-50} />
+      ) : (
+        <>
+          {look !== 'follower' && <ServerBadge look={look} term={2} x={-50} />}
+          <TermChip term={2} x={look === 'follower' ? -48 : -33} />
+        </>
+      )}
     </Item>
   ));
 }

@@ -41,8 +41,14 @@ function show(element: React.ReactNode, language: 'en' | 'zh-CN' = 'en'): HTMLEl
 
 afterEach(() => end());
 
+/** A run at an instant. */
+function at(run: Trace['run'], time: number) {
+  const trace = createTrace(run);
+  return { trace, frame: frameAt(trace, time) };
+}
+
 const logTable = (more: Partial<LogTableProps> = {}) => (
-  <LogTable frame={frame} selected={null} width={388} height={330} {...more} />
+  <LogTable frame={frame} trace={trace} selected={null} width={388} height={330} {...more} />
 );
 
 test('is a table whose cells describe their content', () => {
@@ -65,21 +71,19 @@ test('an entry is dashed only until it is committed, also if its leader crashes 
     ],
   });
   const calm = createTrace(run);
-  let at = 200_000;
-  while (frameAt(calm, at).servers[0].commitIndex < 2) at += 1000;
-  const crashed = createTrace(withRecordedAction(run, at, { type: 'crash', server: 1 }));
-  const looks = (time: number, known?: Trace) => {
-    const cells = show(logTable({ frame: frameAt(crashed, time), trace: known })).querySelectorAll(
+  let commit = 200_000;
+  while (frameAt(calm, commit).servers[0].commitIndex < 2) commit += 1000;
+  const crashed = createTrace(withRecordedAction(run, commit, { type: 'crash', server: 1 }));
+  const looks = (time: number) => {
+    const cells = show(logTable({ frame: frameAt(crashed, time), trace: crashed })).querySelectorAll(
       '[title^="entry 2,"]',
     );
     const found = new Set([...cells].map(({ className }) => /is-(open|unaware)/.exec(className)?.[1]));
     end();
     return [...found];
   };
-  expect(looks(at - 2000, crashed)).toEqual(['open']);
-  expect(looks(at + 1000, crashed)).toEqual(['unaware']);
-  // A question shows only what each server knows.
-  expect(looks(at + 1000)).toEqual(['open']);
+  expect(looks(commit - 2000)).toEqual(['open']);
+  expect(looks(commit + 1000)).toEqual(['unaware']);
 });
 
 test('another protocol speaks neither of roles and terms nor of a commit index', () => {
@@ -96,7 +100,7 @@ test('what a server has promised has a column of its own, and an entry has the c
     'BAJbMSw1LHt9LFtbMTk2MDAwLHsidHlwZSI6InNldENsaWVudHMiLCJpbnRlcnZhbCI6MTAwMDAwfV0sWzE5NzAwMDAseyJ0eXBlIjoiY3Jhc2giLCJzZXJ2ZXIiOjR9XV1dmsU';
   const run = decodeAnyRun(link);
   if (!run.ok) throw new Error('The link is damaged.');
-  const table = logTable({ frame: frameAt(createTrace(run.value), 3_433_000) });
+  const table = logTable(at(run.value, 3_433_000));
   const words = protocolPageTexts(loadAllTextsSync('en'), nonRaftProtocolTexts, 'paxos');
   const box = show(<TextsProvider value={words}>{table}</TextsProvider>);
   const rows = [...box.querySelectorAll<HTMLElement>('tbody tr')];
@@ -154,7 +158,7 @@ test('servers can be selected, in Chinese too', () => {
 
 /** The cells in a row of a scenario's log table. */
 function cellsOf(id: string, ms: number, row: number): (string | null)[] {
-  const box = show(logTable({ frame: frameAt(createTrace(runOfScenario(id)), ms * 1000) }));
+  const box = show(logTable(at(runOfScenario(id), ms * 1000)));
   const cells = box.querySelectorAll('tbody tr')[row - 1].querySelectorAll('td');
   return [...cells].map((cell) => `${cell.ariaLabel ?? cell.getAttribute('aria-label')} | ${cell.textContent}`);
 }
@@ -171,9 +175,9 @@ test('words look alike, whatever their length and the room', () => {
       put(160, 'x', '7'),
     ],
   });
-  const box = show(logTable({ frame: frameAt(createTrace(run), 400_000) }));
+  const box = show(logTable(at(run, 400_000)));
   const [first] = box.querySelectorAll('tbody tr');
-  expect([...first.querySelectorAll('.log-cell')].map((cell) => cell.lastChild?.textContent?.trim())).toEqual([
+  expect([...first.querySelectorAll('.entry__command')].map((cell) => cell.textContent)).toEqual([
     'no-op',
     'bread',
     'tea',
@@ -189,15 +193,13 @@ test('a snapshot is one block over the entries that it replaced', () => {
 
 test('configuration entries show who was added or removed', () => {
   const added = cellsOf('add-server', 460, 2);
-  expect(added.find((cell) => cell?.includes('members'))).toMatch(
-    /^entry 4, .*members S1, S2, S3 and S4.* \| 1\n\+S4$/,
-  );
+  expect(added.find((cell) => cell?.includes('members'))).toMatch(/^entry 4, .*members S1, S2, S3 and S4.* \| \+S4$/);
   end();
   const removed = cellsOf('remove-leader', 300, 2);
-  expect(removed.find((cell) => cell?.includes('members'))).toContain('1\n−S1');
+  expect(removed.find((cell) => cell?.includes('members'))).toContain('| −S1');
   end();
   const joint = cellsOf('joint-consensus', 248, 1);
-  expect(joint.find((cell) => cell?.includes('joint'))).toContain('\n123/345');
+  expect(joint.find((cell) => cell?.includes('joint'))).toContain('123/345');
 });
 
 test('the scrubber is a slider with the time as its value, and keys move it', () => {
@@ -224,10 +226,10 @@ test('a cell with room for one word drops the key of a long value, not its end',
   });
   const box = show(
     <TextsProvider value={protocolPageTexts(loadAllTextsSync('en'), nonRaftProtocolTexts, 'zab')}>
-      {logTable({ frame: frameAt(createTrace(run), 1_500_000), width: 240, height: 160, compact: true })}
+      {logTable({ ...at(run, 1_500_000), width: 240, height: 160, compact: true })}
     </TextsProvider>,
   );
-  expect(box.querySelector('.style-number .log-cell')?.textContent).toBe('plums');
+  expect(box.querySelector('.log-cell')?.textContent).toBe('plums');
 });
 
 test.each([
@@ -243,13 +245,43 @@ test.each([
       [100, write],
     ],
   });
-  const box = show(logTable({ frame: frameAt(createTrace(run), 900_000) }));
-  expect([...box.querySelectorAll('.log-cell')].at(-1)?.textContent).toBe(`1\n${shown}`);
-  expect(box.querySelector('.is-long')).toBeNull();
+  const box = show(logTable(at(run, 900_000)));
+  expect([...box.querySelectorAll('.log-cell')].at(-1)?.textContent).toBe(shown);
 });
 
 test('the twelve columns of Figure 7 are shown rather than their commands', () => {
-  const box = show(logTable({ frame: frameAt(createTrace(runOfScenario('figure-7')), 0), minColumns: 13, width: 340 }));
+  const box = show(logTable({ ...at(runOfScenario('figure-7'), 0), minColumns: 13, width: 340 }));
   expect(box.querySelector('.log-gap')).toBeNull();
   expect(box.querySelectorAll('tbody tr')[4].textContent).toContain('111445566677');
+});
+
+test('a run of entries names its term once', () => {
+  const box = show(logTable({ ...at(runOfScenario('figure-7'), 0), width: 900 }));
+  const tabs = box.querySelectorAll('tbody tr')[4].querySelectorAll('.entry__term');
+  expect([...tabs].map((tab) => tab.textContent)).toEqual(['1', '4', '5', '6', '7']);
+});
+
+test('differences are outlined as far as a log reaches, and a cut is a line between rows', () => {
+  const cut = withRecordedAction(trace.run, 800_000, { type: 'isolate', server: 5 });
+  const shown = at(cut, 900_000);
+  const { index } = shown.frame.servers[0].log;
+  const differingRanges = [[index, index] as const, [index + 1, index + 2] as const];
+  const box = show(logTable({ ...shown, differingRanges }));
+  expect(box.querySelectorAll('.stage-box.is-named')).toHaveLength(1);
+  expect(box.querySelectorAll('.stage-line.is-cut')).toHaveLength(1);
+});
+
+test('overwritten entries are struck out, and fade while it plays', () => {
+  const { trace: repaired } = at(runOfScenario('figure-7'), 0);
+  const isDeleting = (time: number) => frameAt(repaired, time).eventHighlights.some(({ type }) => type === 'truncate');
+  let time = 0;
+  while (!isDeleting(time)) time += 5000;
+  const opacity = (more: Partial<LogTableProps>) => {
+    const box = show(logTable({ trace: repaired, frame: frameAt(repaired, time + 10_000), minColumns: 13, ...more }));
+    const found = box.querySelector('.entry.is-deleted')?.parentElement?.getAttribute('opacity');
+    end();
+    return found;
+  };
+  expect(Number(opacity({}))).toBeLessThan(1);
+  expect(opacity({ decision: null })).toBeNull();
 });

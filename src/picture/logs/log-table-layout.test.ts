@@ -9,14 +9,10 @@ import { logCommandLabel } from './entry-labels';
 import { lastMatchingIndex } from './log-lookup';
 import {
   columnEntries,
-  commitIndexLinePath,
-  deletedEntryOpacity,
   firstDivergingIndex,
   type LogColumn,
   logColumns,
-  logColumnX,
   logIndexCenterX,
-  logIndexRightEdgeX,
   logIndexToKeepVisible,
   logRowY,
   logTableLayout,
@@ -149,57 +145,48 @@ describe('layout', () => {
     width: fc.integer({ min: 280, max: 1000 }),
     height: fc.integer({ min: 210, max: 700 }),
     servers: fc.integer({ min: 3, max: 9 }),
-    compact: fc.boolean(),
+    minColumns: fc.nat(13),
+    hasLongNumbers: fc.boolean(),
+    widest: fc.nat(200),
+    used: fc.nat(30),
   });
 
   test('keeps rows and columns inside and apart', () => {
     fc.assert(
-      fc.property(layouts, ({ width, height, servers, compact }) => {
-        const layout = logTableLayout(width, height, servers, compact);
+      fc.property(layouts, (needs) => {
+        const layout = logTableLayout(needs);
         expect(layout.cellWidth).toBeLessThan(layout.pitch);
         expect(layout.cellHeight).toBeLessThan(layout.rowPitch);
-        expect(logColumnX(layout, layout.room - 1) + layout.cellWidth).toBeLessThanOrEqual(width);
-        expect(logRowY(layout, servers - 1) + layout.rowPitch).toBeLessThanOrEqual(height + 1);
+        expect(layout.left + (layout.room - 1) * layout.pitch + layout.cellWidth).toBeLessThanOrEqual(needs.width);
+        expect(logRowY(layout, needs.servers)).toBeLessThanOrEqual(needs.height + 1);
       }),
     );
   });
 
-  test('puts the term above the command if there is height, and only terms where commands have no room', () => {
-    expect(logTableLayout(388, 300, 5, false).style).toBe('stacked');
-    expect(logTableLayout(388, 230, 9, false).style).toBe('inline');
-    expect(logTableLayout(358, 190, 5, true)).toMatchObject({ style: 'inline', room: 6 });
-    expect(logTableLayout(300, 190, 5, true).style).toBe('number');
-    for (const pledged of ['promised', 'its epoch', '已承诺', '所在纪元']) {
-      const { style, cellWidth } = logTableLayout(358, 190, 5, true, 0, true, pledged);
-      expect(style, pledged).toBe('inline');
-      expect(cellWidth, pledged).toBeGreaterThanOrEqual(logTableLayout(358, 190, 5, true, 0, true).cellWidth);
-    }
+  const phone = { width: 358, height: 190, servers: 5 };
+
+  test('shows only terms where commands have no room', () => {
+    expect(logTableLayout(phone)).toMatchObject({ hasCommands: true, room: 6 });
+    expect(logTableLayout({ ...phone, width: 300 }).hasCommands).toBe(false);
+    for (const promiseHeading of ['promised', 'its epoch', '已承诺', '所在纪元'])
+      expect(logTableLayout({ ...phone, hasLongNumbers: true, promiseHeading }).hasCommands, promiseHeading).toBe(true);
     // A question about a log needs all of it.
-    expect(logTableLayout(358, 190, 5, true, 6)).toMatchObject({ style: 'inline', room: 6 });
-    expect(logTableLayout(358, 190, 5, true, 9)).toMatchObject({ style: 'number', room: 9 });
-    expect(logTableLayout(388, 300, 5, false).room).toBe(7);
+    expect(logTableLayout({ ...phone, minColumns: 9 })).toMatchObject({ hasCommands: false, room: 9 });
+  });
+
+  test('has wider cells for long numbers, unless that leaves too few columns', () => {
+    const wide = { ...phone, width: 610 };
+    expect(logTableLayout({ ...wide, hasLongNumbers: true }).cellWidth).toBeGreaterThan(logTableLayout(wide).cellWidth);
+    expect(logTableLayout({ ...phone, hasLongNumbers: true })).toEqual(logTableLayout(phone));
   });
 
   test('puts indexes in their columns or gaps, and nowhere beyond the end', () => {
-    const layout = logTableLayout(388, 300, 5, false);
+    const layout = logTableLayout(phone);
     const columns = logColumns({ last: 30, room: layout.room, start: null, keep: 0, focus: null });
-    expect(logIndexCenterX(layout, columns, 30)).toBe(logColumnX(layout, 5) + layout.cellWidth / 2);
-    expect(logIndexCenterX(layout, columns, 3)).toBe(logColumnX(layout, 0) + layout.cellWidth / 2);
+    const first = layout.left + layout.cellWidth / 2;
+    expect(logIndexCenterX(layout, columns, 30)).toBe(first + 4 * layout.pitch);
+    expect(logIndexCenterX(layout, columns, 3)).toBe(first);
     expect(logIndexCenterX(layout, columns, 99)).toBeNull();
-    expect(logIndexRightEdgeX(layout, columns, 0)).toBeLessThan(layout.left);
-    expect(logIndexRightEdgeX(layout, columns, 30)).toBeGreaterThan(logColumnX(layout, 5) + layout.cellWidth);
-    expect(logIndexRightEdgeX(layout, columns, 30)).toBeLessThan(logColumnX(layout, 6));
-    expect(logIndexRightEdgeX(layout, columns, 2)).toBe(logColumnX(layout, 0) + 3);
-  });
-
-  test('draws one stepped line, interrupted by partitions and crashed servers', () => {
-    const layout = logTableLayout(388, 300, 4, false);
-    const count = (path: string, letter: string) => path.split(letter).length - 1;
-    const whole = commitIndexLinePath(layout, [100, 100, 150, 150], [false, false, false, false]);
-    expect(count(whole, 'M')).toBe(1);
-    expect(count(whole, 'H')).toBe(3);
-    expect(count(commitIndexLinePath(layout, [100, 100, 150, 150], [false, true, false, false]), 'M')).toBe(2);
-    expect(count(commitIndexLinePath(layout, [100, null, 150, 150], [false, false, false, false]), 'M')).toBe(2);
   });
 });
 
@@ -242,16 +229,4 @@ test('commands are short', () => {
   expect(logCommandLabel({ ...client, operation: { type: 'put', key: 'x', value: '1' } }, '')).toBe('x←1');
   expect(logCommandLabel({ ...client, operation: { type: 'append', key: 'x', value: '1' } }, '')).toBe('x+=1');
   expect(logCommandLabel({ ...client, operation: { type: 'get', key: 'x' } }, '')).toBe('x?');
-});
-
-test('lost entries fade', () => {
-  expect(deletedEntryOpacity(0)).toBe(1);
-  expect(deletedEntryOpacity(100_000)).toBe(0.5);
-  expect(deletedEntryOpacity(900_000)).toBe(0);
-});
-
-test('a small table has wider cells for long numbers, unless that leaves too few columns', () => {
-  expect(logTableLayout(610, 160, 5, true).cellWidth).toBeLessThan(52);
-  expect(logTableLayout(610, 160, 5, true, 0, true).cellWidth).toBeGreaterThanOrEqual(52);
-  expect(logTableLayout(358, 160, 5, true, 0, true)).toEqual(logTableLayout(358, 160, 5, true));
 });

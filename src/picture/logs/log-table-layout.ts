@@ -1,7 +1,7 @@
 /** The layout of the log table, and the choice of columns for long logs. Lengths are CSS pixels. */
 
 import type { Entry, Log, LogIndex } from '../../engine/cluster-model';
-import { EVENT_HIGHLIGHT_DURATION, type Frame, type ServerView } from '../../engine/trace/frame-types';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../primitives/geometry';
 import { lastMatchingIndex, lastUpTo } from './log-lookup';
@@ -11,11 +11,10 @@ export type LogColumn =
   | { readonly type: 'entry'; readonly index: LogIndex }
   | { readonly type: 'gap'; readonly from: LogIndex; readonly to: LogIndex };
 
-/** The content of a cell: term above command, both in one line, or only the term. */
-type CellStyle = 'stacked' | 'inline' | 'number';
-
 export interface LogTableLayout {
-  readonly style: CellStyle;
+  /** Without room for commands, cells show only their terms. */
+  readonly hasCommands: boolean;
+  readonly font: number;
   /** The width of a column between the names and the entries. */
   readonly aside: number;
   /** The left edge of the first column, and the distance between columns. */
@@ -23,107 +22,60 @@ export interface LogTableLayout {
   readonly pitch: number;
   readonly cellWidth: number;
   readonly cellHeight: number;
-  /** The top of the first row's cells, and the distance between rows. */
-  readonly top: number;
   readonly rowPitch: number;
   /** How many columns fit. */
   readonly room: number;
 }
 
-/** The least widths for a term and a short command. Cells grow to fill the table. */
-const CELL: Record<CellStyle, { width: number; most: number; gap: number }> = {
-  stacked: { width: 41, most: 46, gap: 5 },
-  inline: { width: 52, most: 58, gap: 5 },
-  number: { width: 28, most: 42, gap: 4 },
-};
-
-/** The same for a term and a command on phones, and the columns that must fit to show commands there. */
-const CELL_SMALL = { width: 42, most: 58, gap: 4 };
+export const CELL_GAP = 4;
+/** The distance between columns: for commands, and for terms alone. */
+const PITCH = { commands: { least: 46, usual: 58 }, terms: { least: 20, usual: 40 } };
+/** What numbers such as 1.1 need more. */
+const LONG_NUMBER_PX = 10;
+/** Commands are shown only if so many columns fit. */
 const MIN_COLUMNS = 6;
-/** For a term alone, where more columns are wanted than usually fit. */
-const CELL_NARROW = { width: 17, most: 30, gap: 3 };
-
-/** The space below the cells of each row, for the triangles. */
-const ROW_FOOTER_PX = 14;
-const SMALL_ROW_FOOTER_PX = 9;
 /** The space above the first row, for the column numbers. */
 const HEADER_HEIGHT_PX = 22;
-
 /** What a row needs before its first cell, besides the name of its server. */
-const BADGE_ROOM_PX = 44;
+const BADGE_ROOM_PX = 34;
 
-/**
- * @param height the height of rows and column numbers; 9 servers need 180
- * @param compact for phones and small heights: shows only terms if there is no room for commands
- * @param wanted as many columns as this rather than commands, also if the table is not compact
- * @param longNumbers entries have numbers such as 1.1, for which cells are wider if there is room
- * @param pledged the head of a column for what servers have promised, which belongs to no entry
- */
-export function logTableLayout(
-  width: number,
-  height: number,
-  servers: number,
-  compact: boolean,
-  wanted = 0,
-  longNumbers = false,
-  pledged = '',
-  nameWidth = 0,
-): LogTableLayout {
-  const rowPitch = clamp(Math.floor((height - HEADER_HEIGHT_PX - 4) / servers), 20, compact ? 33 : 53);
-  const foot = rowPitch >= 40 ? ROW_FOOTER_PX : SMALL_ROW_FOOTER_PX;
-  const cellHeight = Math.max(14, Math.min(compact ? 27 : 36, rowPitch - foot + (compact ? 3 : 0)));
-  const aside = pledged === '' ? 0 : Math.ceil(estimateTextWidth(pledged, 12)) + 12;
-  const left = Math.max(rowPitch >= 40 ? 58 : 52, Math.min(width / 3, BADGE_ROOM_PX + nameWidth)) + aside;
-  const roomFor = ({ gap }: typeof CELL_SMALL, least: number) => Math.floor((width - left - 1 + gap) / (least + gap));
-  // The column of promises counts towards the minimum, or phones would have to drop the entries' numbers for it.
-  const fewest = Math.max(MIN_COLUMNS - Math.ceil(aside / CELL.inline.width), wanted);
-  const fits = (cell: typeof CELL_SMALL) => roomFor(cell, cell.width) >= fewest;
-  const holdsWanted = (cell: typeof CELL_SMALL) => roomFor(cell, cell.width) >= wanted;
-  const withCommands = cellHeight >= 30 ? 'stacked' : 'inline';
-  const hasCommands = compact ? fits(CELL_SMALL) : holdsWanted(CELL[withCommands]);
-  const style: CellStyle = hasCommands ? withCommands : 'number';
-  const isNarrow = !hasCommands && !longNumbers && !holdsWanted(CELL.number) && holdsWanted(CELL_NARROW);
-  const usual = isNarrow ? CELL_NARROW : CELL[style];
-  const cell = compact && hasCommands && !(longNumbers && fits(CELL.inline)) ? CELL_SMALL : usual;
-  const space = width - left - 1 + cell.gap;
-  const most = roomFor(cell, cell.width);
-  const room = Math.max(3, hasCommands ? most : Math.max(roomFor(cell, cell.most), Math.min(most, wanted)));
-  const cellWidth = Math.floor(clamp(space / room - cell.gap, cell.width, cell.most) * 2) / 2;
-  return {
-    style,
-    aside,
-    left,
-    pitch: cellWidth + cell.gap,
-    cellWidth,
-    cellHeight,
-    top: HEADER_HEIGHT_PX,
-    rowPitch,
-    room,
-  };
+interface LogTableNeeds {
+  readonly width: number;
+  /** Of rows and column numbers; 9 servers need 210. */
+  readonly height: number;
+  readonly servers: number;
+  /** As many columns as this, rather than commands. */
+  readonly minColumns?: number;
+  /** Entries have numbers such as 1.1. */
+  readonly hasLongNumbers?: boolean;
+  /** The head of a column for what servers have promised, which belongs to no entry. */
+  readonly promiseHeading?: string;
+  readonly nameWidth?: number;
+  /** A cell may be as wide as the longest command, while the columns that are in use still fit. */
+  readonly widest?: number;
+  readonly used?: number;
 }
 
-/** Logs that fit into this many columns get wider cells in a wide table. */
-export const MAX_COLUMNS_FOR_WIDE_CELLS = 7;
-
-/** The same table with few columns, if it has room for many more. */
-export function widenLogTableLayout(layout: LogTableLayout): LogTableLayout {
-  const { room, pitch, cellWidth } = layout;
-  if (room < MAX_COLUMNS_FOR_WIDE_CELLS * 1.5) return layout;
-  const wider = Math.floor(Math.min(2 * pitch, (pitch * room) / MAX_COLUMNS_FOR_WIDE_CELLS));
-  return { ...layout, room: MAX_COLUMNS_FOR_WIDE_CELLS, pitch: wider, cellWidth: wider - (pitch - cellWidth) };
-}
-
-/** The width of a cell that shows this note and command whole. */
-export const logCellWidthFor = ({ style }: LogTableLayout, note: string, command: string): number =>
-  Math.ceil(style === 'inline' ? estimateTextWidth(`${note} ${command}`, 12) : estimateTextWidth(command, 13)) + 5;
-
-/** The same table with cells up to this wide, as far as it can give up columns beyond the `used` ones. */
-export function fitLogTableLayout(layout: LogTableLayout, used: number, cellWidth: number): LogTableLayout {
-  const gap = layout.pitch - layout.cellWidth;
-  const space = layout.pitch * layout.room;
-  const pitch = Math.min(cellWidth + gap, Math.floor(space / Math.max(3, used)));
-  if (layout.style === 'number' || pitch <= layout.pitch) return layout;
-  return { ...layout, room: Math.floor(space / pitch), pitch, cellWidth: pitch - gap };
+export function logTableLayout(needs: LogTableNeeds): LogTableLayout {
+  const { width, height, servers, minColumns = 0, promiseHeading = '', nameWidth = 0, widest = 0, used = 0 } = needs;
+  const rowPitch = clamp(Math.floor((height - HEADER_HEIGHT_PX - 4) / servers), 20, 44);
+  const cellHeight = Math.round(rowPitch * 0.74);
+  const aside = promiseHeading === '' ? 0 : Math.ceil(estimateTextWidth(promiseHeading, 12)) + 12;
+  const left = Math.max(52, Math.min(width / 3, BADGE_ROOM_PX + nameWidth)) + aside;
+  const space = width - left - 2 + CELL_GAP;
+  // The column of promises counts towards the minimum, or phones would have to drop the commands for it.
+  const fewest = Math.max(MIN_COLUMNS - Math.ceil(aside / PITCH.commands.least), minColumns);
+  const hasCommands = space / fewest >= PITCH.commands.least;
+  const { least, usual } = hasCommands ? PITCH.commands : PITCH.terms;
+  const more = needs.hasLongNumbers ? LONG_NUMBER_PX : 0;
+  const columnsOf = (pitch: number) => Math.floor(space / pitch);
+  // Long commands get wider cells, as long as the columns in use still fit.
+  const usualRoom = Math.max(columnsOf(usual + more), hasCommands ? fewest : minColumns);
+  const wanted = hasCommands ? Math.max(columnsOf(widest + CELL_GAP), used, minColumns) : usualRoom;
+  const room = Math.max(3, Math.min(wanted, usualRoom, columnsOf(hasCommands ? least : least + more)));
+  const pitch = Math.floor((2 * space) / room) / 2;
+  const font = cellHeight >= 22 ? 13 : 12;
+  return { hasCommands, font, aside, left, pitch, cellWidth: pitch - CELL_GAP, cellHeight, rowPitch, room };
 }
 
 interface LogExtent {
@@ -212,10 +164,6 @@ export function columnEntries(log: Log, columns: readonly LogColumn[]): (Entry |
   return found;
 }
 
-/** How a row shows entries without columns: if its log ends among them, it says where. */
-export const collapsedEntriesText = (from: LogIndex, to: LogIndex, { index }: Log): string =>
-  index < from ? '' : index < to ? `…${index}` : '⋯';
-
 /** The first index to show: after the shortest snapshot, or the first of the run. */
 export function firstShownIndex({ servers, firstIndex }: Pick<Frame, 'servers' | 'firstIndex'>): LogIndex {
   const bases = servers.filter(({ log }) => log.index > 0).map(({ base }) => base);
@@ -240,68 +188,16 @@ export function longestLogIndex(frame: Frame): LogIndex {
   return frame.servers.reduce((most, { log }) => Math.max(most, log.index), 0);
 }
 
-export function logColumnX(layout: LogTableLayout, column: number): number {
-  return layout.left + column * layout.pitch;
-}
-
 /** The centre of the column, or of the gap, that contains an index; null beyond the end. */
 export function logIndexCenterX(layout: LogTableLayout, columns: readonly LogColumn[], index: LogIndex): number | null {
   if (index < (columns[0]?.type === 'entry' ? columns[0].index : 1)) {
     return columns[0]?.type === 'entry' && columns[0].index === index + 1 ? layout.left - 8 : null;
   }
-  const at = columnOf(columns, index);
-  return at < 0 ? null : logColumnX(layout, at) + layout.cellWidth / 2;
-}
-
-/** The edge to the right of an index, where the commitIndex line is. Within a gap, near its start. */
-export function logIndexRightEdgeX(layout: LogTableLayout, columns: readonly LogColumn[], index: LogIndex): number {
-  const half = (layout.pitch - layout.cellWidth) / 2;
-  if (index <= 0) return layout.left - half;
-  const at = columnOf(columns, index);
-  if (at < 0) return logColumnX(layout, isBefore(columns, index) ? 0 : columns.length) - half;
-  const column = columns[at];
-  if (column.type === 'gap' && index < column.to) return logColumnX(layout, at) + 3;
-  return logColumnX(layout, at + 1) - half;
-}
-
-function isBefore([first]: readonly LogColumn[], index: LogIndex): boolean {
-  return first !== undefined && index < (first.type === 'entry' ? first.index : first.from);
-}
-
-function columnOf(columns: readonly LogColumn[], index: LogIndex): number {
-  return columns.findIndex((column) =>
+  const at = columns.findIndex((column) =>
     column.type === 'entry' ? column.index === index : column.from <= index && index <= column.to,
   );
+  return at < 0 ? null : layout.left + at * layout.pitch + layout.cellWidth / 2;
 }
 
-export function logRowY(layout: LogTableLayout, row: number): number {
-  return layout.top + row * layout.rowPitch;
-}
-
-/**
- * The stepped line through the servers' commitIndexes, from top to bottom. `edges` are the positions in each row, null
- * for none. `breaks[i]` interrupts the line between row i and the next.
- */
-export function commitIndexLinePath(
-  layout: LogTableLayout,
-  edges: readonly (number | null)[],
-  breaks: readonly boolean[],
-): string {
-  const parts: string[] = [];
-  const over = Math.min(6, (layout.rowPitch - layout.cellHeight) / 2);
-  edges.forEach((x, row) => {
-    if (x === null) return;
-    const joined = row > 0 && edges[row - 1] !== null && !breaks[row - 1];
-    const top = logRowY(layout, row);
-    // Below the triangles, so that the line does not cross them.
-    const turn = top - (layout.rowPitch < 40 ? 2 : 3.5);
-    parts.push(joined ? `V${turn}H${x}` : `M${x} ${top - over}`);
-    parts.push(`V${top + layout.cellHeight + over}`);
-  });
-  return parts.join('');
-}
-
-/** The opacity of a deleted entry, from 1 to 0, `age` microseconds after its deletion. */
-export function deletedEntryOpacity(age: number): number {
-  return clamp(1 - age / EVENT_HIGHLIGHT_DURATION, 0, 1);
-}
+/** The top of the cells of a row, from 0. */
+export const logRowY = (layout: LogTableLayout, row: number): number => HEADER_HEIGHT_PX + row * layout.rowPitch;

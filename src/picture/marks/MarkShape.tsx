@@ -10,10 +10,12 @@ import {
   diskFillPath,
   diskPath,
   diskTopPath,
+  pausePath,
+  questionPath,
 } from '../primitives/svg-paths';
 import { firstThatFits, fitText } from './fit-text';
 import type { EntryMark, Mark, PillMark, RimMark, ServerMark, StripMark } from './mark-types';
-import { crownHeight, MIN_FONT } from './sizes';
+import { BADGE, crownHeight, MIN_FONT } from './sizes';
 
 interface Of<M extends Mark> {
   readonly mark: M;
@@ -105,7 +107,9 @@ function Server({ mark }: Of<ServerMark>) {
   const { name, look, status } = mark;
   const r = tenth(mark.r);
   const { term, termAt, nameAt } = linesInDisc(mark);
-  const [crown, corner, sign] = [crownHeight(r), tenth(r * 0.76), tenth(Math.max(3.5, r * 0.17))];
+  // Without a name, the middle is free for the sign of a fault.
+  const [crown, corner] = name === '' ? [BADGE.crown, 0] : [crownHeight(r), tenth(r * 0.76)];
+  const sign = tenth(Math.max(3.5, r * 0.17));
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
     <g aria-hidden="true">
@@ -126,7 +130,7 @@ function Server({ mark }: Of<ServerMark>) {
           className="server__fault"
           transform={`translate(${corner} ${-corner})`}
           strokeWidth={tenth(sign * 0.55)}
-          d={status === 'crashed' ? crossPath(sign) : `M0 ${-sign}V${sign}M${sign * 1.1} ${-sign}V${sign}`}
+          d={status === 'crashed' ? crossPath(sign) : pausePath(sign)}
         />
       )}
     </g>
@@ -196,12 +200,6 @@ function Entry({ mark }: Of<EntryMark>) {
     </g>
   );
 }
-
-/** A question mark that is no text: many of them may be under way. */
-const questionPath = (r: number) => {
-  const s = tenth(r * 0.3);
-  return `M${-s} ${tenth(-s * 0.8)}a${s} ${s} 0 1 1 ${tenth(s * 1.5)} ${tenth(s * 0.85)}q${tenth(-s * 0.5)} ${tenth(s * 0.3)} ${tenth(-s * 0.5)} ${tenth(s * 0.6)}m0 ${tenth(s * 1.2)}v.1`;
-};
 
 const SIGNS: Partial<Record<PillMark['look'], (r: number) => string>> = {
   yes: (r) => checkPath(r * 0.48),

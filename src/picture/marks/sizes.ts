@@ -66,3 +66,6 @@ export const rimWidth = (r: number): number => Math.max(2.5, r * 0.11);
 
 /** A smaller disc has no room for the value that its server remembers. */
 export const MIN_RADIUS_FOR_VALUE = 28;
+
+/** A disc without words, beside the stage: its radius, and how far its crown stands above it. */
+export const BADGE = { r: 6.5, crown: 9 };

@@ -48,6 +48,16 @@ export function checkPath(size: number): string {
   return `M${formatSvgNumber(-size)} ${formatSvgNumber(size * 0.08)}L${formatSvgNumber(-size * 0.28)} ${formatSvgNumber(size * 0.76)}L${formatSvgNumber(size)} ${formatSvgNumber(-size * 0.72)}`;
 }
 
+/** A question mark that is no text: many of them may be under way. */
+export const questionPath = (r: number) => {
+  const s = roundToTenth(r * 0.3);
+  return `M${-s} ${roundToTenth(-s * 0.8)}a${s} ${s} 0 1 1 ${roundToTenth(s * 1.5)} ${roundToTenth(s * 0.85)}q${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.3)} ${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.6)}m0 ${roundToTenth(s * 1.2)}v.1`;
+};
+
+/** Two upright bars, `size` pixels to each side. */
+export const pausePath = (size: number): string =>
+  [-0.55, 0.55].map((side) => `M${formatSvgPoint({ x: side * size, y: -size })}V${size}`).join('');
+
 /** An open arrow head at the end of a curve. It shows the direction of a message while nothing moves. */
 export function arrowHeadPath(curve: QuadraticCurve, size = 7): string {
   const [left, right] = [2.65, -2.65].map((turn) => polarPoint(curve.b, size, angleOnCurve(curve, 1) + turn));

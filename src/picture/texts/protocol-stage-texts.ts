@@ -27,7 +27,6 @@ export function protocolStageTexts(
       ...stage,
       ...EMPTY_SERVER_DETAIL_LABELS,
       ...words.status,
-      letters: { follower: '', precandidate: '', candidate: '', leader: '' },
       says,
       states: statesWith(999),
       usualStates: statesWith(99),

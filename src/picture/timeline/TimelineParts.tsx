@@ -3,7 +3,7 @@ import { type KeyboardEvent, memo, type RefObject, useEffect, useRef, useState, 
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
-import { RoleBadge } from '../primitives/badges';
+import { ServerBadge } from '../marks/badges';
 import { leaderWhoseIndexesAreShown } from '../primitives/geometry';
 import { checkPath, crossPath } from '../primitives/svg-paths';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
@@ -107,7 +107,7 @@ export function TimelineLegend() {
       {items.map(({ kind, text }) => (
         <li key={kind} className={`timeline-legend__${kind}`}>
           <svg className="marks-svg" width="20" height="20" viewBox="-10 -10 20 20" aria-hidden="true">
-            <MarkSign kind={kind} />
+            <MarkSign kind={kind} term={null} />
           </svg>
           {text}
         </li>
@@ -264,16 +264,16 @@ const MarkButton = memo(function MarkButton({ placed, index, reachable, actions 
       }}
       onBlur={() => actions.current.onTip(null)}
     >
-      <MarkPicture kind={mark.kind} />
+      <MarkPicture kind={mark.kind} term={mark.term} />
     </button>
   );
 });
 
 /** Memoised: it does not depend on the position. */
-const MarkPicture = memo(function MarkPicture({ kind }: { kind: TimelineMarker['kind'] }) {
+const MarkPicture = memo(function MarkPicture({ kind, term }: Pick<TimelineMarker, 'kind' | 'term'>) {
   return (
     <svg className="marks-svg" width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">
-      <MarkSign kind={kind} />
+      <MarkSign kind={kind} term={term} />
     </svg>
   );
 });
@@ -287,21 +287,18 @@ function nextOf(key: string, current: number, count: number): number | null {
 }
 
 const BADGES = {
-  election: { role: 'candidate', status: 'up', r: 8.5 },
-  leader: { role: 'leader', status: 'up', r: 8.5 },
-  crash: { role: 'follower', status: 'crashed', r: 8 },
-  pause: { role: 'follower', status: 'paused', r: 8 },
+  election: { look: 'candidate', y: 4 },
+  leader: { look: 'leader', y: 4 },
+  crash: { look: 'follower', status: 'crashed' },
+  pause: { look: 'follower', status: 'paused' },
 } as const;
 
 const SIGNS = {
   commit: { look: 'mark-commit', d: checkPath(6) },
   decision: { look: 'mark-commit', d: checkPath(6) },
   refusal: { look: 'mark-commit', d: `${crossPath(2.6)}M7 0A7 7 0 1 1 -7 0A7 7 0 1 1 7 0` },
-  cut: {
-    look: 'mark-fault',
-    d: 'M-7.5-3.5H7.5M-7.5 3.5H7.5M-5-3.5V3.5M-1.7-3.5V3.5M1.7-3.5V3.5M5-3.5V3.5',
-  },
-  heal: { look: 'mark-heal', d: 'M-9-3.5H-3M3-3.5H9M-9 3.5H-3M3 3.5H9M-7-3.5V3.5M-4.6-3.5V3.5M4.6-3.5V3.5M7-3.5V3.5' },
+  cut: { look: 'stage-line is-cut', d: 'M-7 0H7' },
+  heal: { look: 'mark-heal', d: 'M-9 0H-2M2 0H9M-5-4L-1 0L-5 4M5-4L1 0L5 4' },
   restart: { look: 'mark-heal', d: 'M5.2-2.2A5.6 5.6 0 1 0 5.6 1M5.6-6V-2H1.6' },
   resume: { look: 'mark-heal', d: 'M-3.5-5.2L5 0L-3.5 5.2Z' },
   message: { look: 'mark-fault', d: crossPath(4.5) },
@@ -312,8 +309,8 @@ const SIGNS = {
 } satisfies Record<Exclude<TimelineMarker['kind'], keyof typeof BADGES>, { readonly look: string; readonly d: string }>;
 
 /** The symbol of a key moment around the origin, about 18 pixels high. */
-function MarkSign({ kind }: { kind: TimelineMarker['kind'] }) {
-  if (kind in BADGES) return <RoleBadge {...BADGES[kind as keyof typeof BADGES]} />;
+function MarkSign({ kind, term }: Pick<TimelineMarker, 'kind' | 'term'>) {
+  if (kind in BADGES) return <ServerBadge {...BADGES[kind as keyof typeof BADGES]} term={term ?? 0} />;
   const { look, d } = SIGNS[kind as keyof typeof SIGNS];
   return <path className={look} d={d} />;
 }

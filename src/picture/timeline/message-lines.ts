@@ -6,7 +6,7 @@ import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { KeyMomentType, Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
-import { laneWherePartitionStopsMessage } from './timeline-lanes';
+import { laneWherePartitionStopsMessage, termOfServerAt } from './timeline-lanes';
 
 type Transition = Trace['tail'][number];
 type Flight = NonNullable<Transition['flight']>;
@@ -16,6 +16,8 @@ export interface MessageLine {
   readonly from: ServerId;
   readonly to: ServerId;
   readonly kind: ServerMessageKind;
+  /** That of its sender. */
+  readonly term: number;
   readonly response: boolean;
   /** Whether a response grants the vote or reports success; null for requests. */
   readonly positive: boolean | null;
@@ -57,23 +59,23 @@ export function trackMessageLines(
         ? { ...line, rail: laneWherePartitionStopsMessage(trace.run, at, line.from, line.to) }
         : line,
     );
-  if (flight !== null && (kind === 'deliver' || kind === 'wait')) finish(trace.kit, book, flight, at, 'arrived', done);
-  if (flight !== null && kind === 'lose') finish(trace.kit, book, flight, at, 'lost', done);
+  if (flight !== null && (kind === 'deliver' || kind === 'wait')) finish(trace, book, flight, at, 'arrived', done);
+  if (flight !== null && kind === 'lose') finish(trace, book, flight, at, 'lost', done);
   for (const event of transition.events) {
-    if (event.type === 'send' || event.type === 'duplicate') start(trace.kit, book, event.flight);
-    else if (event.type === 'lose') finish(trace.kit, book, event.flight, at, 'lost', done);
+    if (event.type === 'send' || event.type === 'duplicate') start(trace, book, event.flight);
+    else if (event.type === 'lose') finish(trace, book, event.flight, at, 'lost', done);
   }
 }
 
-function start(kit: Trace['kit'], book: MessageLineTracker, flight: Flight): void {
-  const line = lineOf(kit, book, flight);
+function start(trace: Trace, book: MessageLineTracker, flight: Flight): void {
+  const line = lineOf(trace, book, flight);
   if (line === null) return;
   if (line.kind === 'heartbeat' && !line.response) book.heartbeats.add(flight.packet.id);
   book.flying.set(line.key, line);
 }
 
 function finish(
-  kit: Trace['kit'],
+  trace: Trace,
   book: MessageLineTracker,
   flight: Flight,
   at: number,
@@ -84,7 +86,7 @@ function finish(
   const known = book.flying.get(flight.key);
   if (known === undefined && at > flight.arrivesAt) return;
   book.flying.delete(flight.key);
-  const line = known ?? lineOf(kit, book, flight);
+  const line = known ?? lineOf(trace, book, flight);
   if (line === null) return;
   const whole = Math.max(1, flight.arrivesAt - flight.sentAt);
   const reach = Math.min(1, Math.max(0, (at - flight.sentAt) / whole));
@@ -92,15 +94,16 @@ function finish(
   done(fate === 'arrived' ? { ...line, end: at, reach: 1, fate } : { ...line, reach, fate });
 }
 
-function lineOf(kit: Trace['kit'], book: MessageLineTracker, flight: Flight): MessageLine | null {
+function lineOf(trace: Trace, book: MessageLineTracker, flight: Flight): MessageLine | null {
   const { packet } = flight;
-  const { kind, positive, entries } = flightAppearance(kit, packet, book.heartbeats);
+  const { kind, positive, entries } = flightAppearance(trace.kit, packet, book.heartbeats);
   if (kind === 'client') return null;
   return {
     key: flight.key,
     from: packet.from,
     to: packet.to,
     kind,
+    term: termOfServerAt(trace, packet.from, flight.sentAt),
     response: positive !== null,
     positive,
     entries,

@@ -7,32 +7,18 @@ const NAMES = {
   track: '--track',
   surface: '--surface',
   fault: '--fault',
-  vote: '--msg-vote',
-  append: '--msg-append',
-  heartbeat: '--msg-heartbeat',
-  snapshot: '--msg-snapshot',
-  follower: '--role-follower',
-  followerBody: '--role-follower-body',
-  onFollower: '--on-follower',
-  candidate: '--role-candidate',
-  onCandidate: '--on-candidate',
-  leader: '--role-leader',
-  onLeader: '--on-leader',
-  crashed: '--role-crashed',
-  onCrashed: '--on-crashed',
-  paused: '--role-paused',
-  onPaused: '--on-paused',
+  edge: '--edge',
 } as const;
 
-interface TermColors {
+export interface TermColors {
+  readonly deep: string;
+  readonly onDeep: string;
   readonly fill: string;
   readonly line: string;
   readonly ink: string;
 }
 
 export type CanvasPalette = Readonly<Record<keyof typeof NAMES, string>> & {
-  /** The opacity of heartbeats, 0 to 1. */
-  readonly heartbeatAlpha: number;
   readonly font: string;
   readonly terms: readonly TermColors[];
   /** Term 0 has no hue of its own. */
@@ -45,16 +31,17 @@ export function readCanvasPalette(element: Element): CanvasPalette {
   const read = (name: string) => style.getPropertyValue(name).trim();
   const named = Object.fromEntries(Object.entries(NAMES).map(([key, name]) => [key, read(name)]));
   const terms = Array.from({ length: 8 }, (_, i) => ({
+    deep: read(`--term-${i + 1}-deep`),
+    onDeep: read(`--term-${i + 1}-on-deep`),
     fill: read(`--term-${i + 1}-fill`),
     line: read(`--term-${i + 1}-line`),
     ink: read(`--term-${i + 1}-ink`),
   }));
   return {
     ...(named as Record<keyof typeof NAMES, string>),
-    heartbeatAlpha: Number(read('--heartbeat-alpha')) || 0.68,
     font: style.fontFamily,
     terms,
-    noTerm: { fill: read('--sunken'), line: read('--edge'), ink: read('--ink-2') },
+    noTerm: { deep: named.soft, onDeep: named.surface, fill: read('--lane'), line: named.edge, ink: named.soft },
   };
 }
 

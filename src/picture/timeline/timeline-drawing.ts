@@ -2,9 +2,10 @@
 
 import type { ServerRolePeriod } from '../../engine/trace/trace-types';
 import type { DrawingContext } from '../diagram/display-list';
+import { BADGE } from '../marks/sizes';
 import { cachedPath2D } from '../primitives/canvas-styles';
 import type { Point } from '../primitives/geometry';
-import { MESSAGE_COLOR_BY_KIND, roleBadgePath } from '../primitives/message-glyphs';
+import { circlePath, crossPath, crownPath, pausePath } from '../primitives/svg-paths';
 import { type MessageLine, messageLineSegment } from './message-lines';
 import { type CanvasPalette, termColors } from './palette';
 import { type TimeAxis, timeToX } from './time-axis';
@@ -18,15 +19,6 @@ import {
   termChipWidth,
 } from './timeline-lanes';
 
-const SHAPES = {
-  follower: 'circle',
-  precandidate: 'diamond',
-  candidate: 'diamond',
-  leader: 'hexagon',
-  crashed: 'octagon',
-  paused: 'square',
-} as const;
-
 export function drawTimelineLane(
   pen: DrawingContext,
   palette: CanvasPalette,
@@ -38,7 +30,7 @@ export function drawTimelineLane(
   const from = Math.max(axis.left, timeToX(axis, span.from));
   const to = Math.min(axis.right, timeToX(axis, span.to));
   if (to <= from) return;
-  const [color, width, dash] = laneStyle(palette, authority);
+  const [color, width, dash] = laneStyle(palette, authority, span.term);
   pen.strokeStyle = color;
   pen.lineWidth = width;
   pen.setLineDash(dash);
@@ -50,96 +42,66 @@ export function drawTimelineLane(
   pen.setLineDash([]);
 }
 
-export function laneStyle(palette: CanvasPalette, authority: LaneRole): [string, number, number[]] {
-  switch (authority) {
-    case 'follower':
-      return [palette.follower, 1.8, []];
-    case 'precandidate':
-      return [palette.candidate, 2.6, [2.6, 3.4]];
-    case 'candidate':
-      return [palette.candidate, 5, [6, 2.5]];
-    case 'leader':
-      return [palette.leader, 6.5, []];
-    case 'paused':
-      return [palette.paused, 5, [2, 2.5]];
-    case 'crashed':
-      return [palette.follower, 1.4, [1.4, 4]];
-  }
+/** Weight and dashes tell the role. */
+const LANE_STYLES: Record<LaneRole, [width: number, dash: number[]]> = {
+  follower: [1.8, []],
+  precandidate: [2.6, [2.6, 3.4]],
+  candidate: [5, [6, 2.5]],
+  leader: [6.5, []],
+  paused: [5, [2, 2.5]],
+  crashed: [1.4, [1.4, 4]],
+};
+
+export function laneStyle(palette: CanvasPalette, role: LaneRole, term: number): [string, number, number[]] {
+  const isStopped = role === 'paused' || role === 'crashed';
+  return [isStopped ? palette.edge : termColors(palette, term).line, ...LANE_STYLES[role]];
 }
 
 export function drawLaneLabel(
   pen: DrawingContext,
   palette: CanvasPalette,
-  layout: Pick<TimelineLayout, 'badge' | 'chip'> & { readonly hasLetters: boolean },
+  layout: Pick<TimelineLayout, 'badge' | 'chip'>,
   label: LaneLabel,
   y: number,
 ): void {
   let { x } = label;
   if (label.badge !== null) {
-    drawBadge(pen, palette, label.badge, { x: x + LANE_BADGE_WIDTH_PX / 2, y }, layout.badge / 2, layout.hasLetters);
+    drawBadge(pen, palette, label, { x: x + LANE_BADGE_WIDTH_PX / 2, y }, layout.badge / LANE_BADGE_WIDTH_PX);
     x += LANE_BADGE_WIDTH_PX - 1;
   }
   if (label.term !== null) drawChip(pen, palette, label.term, x, y, layout.chip);
 }
 
-function drawBadge(
-  pen: DrawingContext,
-  palette: CanvasPalette,
-  authority: LaneRole,
-  { x, y }: Point,
-  r: number,
-  hasLetter: boolean,
-): void {
-  const [fill, on] = badgeColors(palette, authority);
+/** What `ServerBadge` is in SVG. */
+function drawBadge(pen: DrawingContext, palette: CanvasPalette, label: LaneLabel, at: Point, scale: number): void {
+  const { badge, ownTerm } = label;
+  const { deep, fill, line } = termColors(palette, badge === 'crashed' ? 0 : ownTerm);
+  const { ink, surface, fault } = palette;
   pen.save();
-  pen.translate(x, y);
-  pen.fillStyle = palette.surface;
-  pen.fill(cachedPath2D(roleBadgePath(SHAPES[authority], r + 1.8)));
-  pen.fillStyle = fill;
-  pen.fill(cachedPath2D(roleBadgePath(SHAPES[authority], r)));
-  if (authority === 'follower' || authority === 'precandidate') {
-    pen.strokeStyle = authority === 'follower' ? palette.follower : palette.candidate;
-    pen.lineWidth = 1.5;
-    pen.stroke(cachedPath2D(roleBadgePath(SHAPES[authority], r - 0.75)));
+  pen.translate(at.x, at.y);
+  pen.scale(scale, scale);
+  drawShape(pen, circlePath(BADGE.r + 1.5), surface, surface, 1);
+  drawShape(pen, circlePath(BADGE.r), badge === 'leader' ? deep : fill, line, 1);
+  if (badge === 'crashed' || badge === 'paused') {
+    drawShape(pen, badge === 'crashed' ? crossPath(3.5) : pausePath(3.5), null, fault, 2);
+  } else if (badge !== 'follower') {
+    pen.translate(0, -BADGE.r - 1.5);
+    pen.setLineDash(badge === 'precandidate' ? [2.4, 1.8] : []);
+    drawShape(pen, crownPath(BADGE.crown - 2.5), badge === 'leader' ? ink : surface, ink, 1.2);
   }
-  if (hasLetter || authority === 'crashed' || authority === 'paused') drawSign(pen, palette, authority, on, r);
   pen.restore();
 }
 
-function badgeColors(palette: CanvasPalette, authority: LaneRole): [string, string] {
-  switch (authority) {
-    case 'follower':
-      return [palette.followerBody, palette.onFollower];
-    case 'precandidate':
-      return [palette.surface, palette.ink];
-    case 'candidate':
-      return [palette.candidate, palette.onCandidate];
-    case 'leader':
-      return [palette.leader, palette.onLeader];
-    case 'paused':
-      return [palette.paused, palette.onPaused];
-    case 'crashed':
-      return [palette.crashed, palette.onCrashed];
+/** @param d as in SVG */
+export function drawShape(pen: DrawingContext, d: string, fill: string | null, line: string, width: number): void {
+  const shape = cachedPath2D(d);
+  if (fill !== null) {
+    pen.fillStyle = fill;
+    pen.fill(shape);
   }
-}
-
-function drawSign(pen: DrawingContext, palette: CanvasPalette, authority: LaneRole, color: string, r: number): void {
-  pen.strokeStyle = color;
-  pen.lineWidth = r * 0.24;
-  pen.beginPath();
-  if (authority === 'crashed') {
-    const s = r * 0.38;
-    drawCrossMark(pen, 0, 0, s);
-  } else if (authority === 'paused') {
-    pen.moveTo(-r * 0.28, -r * 0.42);
-    pen.lineTo(-r * 0.28, r * 0.42);
-    pen.moveTo(r * 0.28, -r * 0.42);
-    pen.lineTo(r * 0.28, r * 0.42);
-  } else {
-    drawText(pen, palette, authority.charAt(0).toUpperCase(), 0, 0, color);
-    return;
-  }
-  pen.stroke();
+  pen.strokeStyle = line;
+  pen.lineWidth = width;
+  pen.stroke(shape);
 }
 
 function drawChip(
@@ -154,13 +116,13 @@ function drawChip(
   const width = termChipWidth(term);
   pen.fillStyle = palette.surface;
   pen.beginPath();
-  pen.roundRect(x - 1.5, y - height / 2 - 1.5, width + 3, height + 3, 4);
+  pen.roundRect(x - 1.5, y - height / 2 - 1.5, width + 3, height + 3, height);
   pen.fill();
   pen.fillStyle = fill;
   pen.strokeStyle = line;
   pen.lineWidth = 1.3;
   pen.beginPath();
-  pen.roundRect(x + 0.65, y - height / 2 + 0.65, width - 1.3, height - 1.3, 3);
+  pen.roundRect(x + 0.65, y - height / 2 + 0.65, width - 1.3, height - 1.3, height);
   pen.fill();
   pen.stroke();
   drawText(pen, palette, String(term), x + width / 2, y, ink);
@@ -183,7 +145,7 @@ export function drawText(
 }
 
 /**
- * A message from lane to lane. Heartbeats are paler, refusals dashed, and lost messages end in a cross or a short bar.
+ * A message from lane to lane. Heartbeats are thinner, refusals dashed, and lost messages end in a cross or a short bar.
  */
 export function drawMessageLine(
   pen: DrawingContext,
@@ -194,12 +156,10 @@ export function drawMessageLine(
 ): void {
   const { x1, y1, x2: x, y2: y } = messageLineSegment(line, axis, layout.lanes);
   const isHeartbeat = line.kind === 'heartbeat';
-  const color = palette[MESSAGE_COLOR_BY_KIND[line.kind]];
-  pen.globalAlpha = isHeartbeat ? palette.heartbeatAlpha : 1;
-  pen.strokeStyle = color;
+  pen.strokeStyle = termColors(palette, line.term).line;
   // With lanes close together, there are many lines per pixel.
   const bold = layout.pitch < 18 ? 0.75 : 1;
-  pen.lineWidth = (isHeartbeat ? 0.9 : line.response ? 1.2 : 1.7) * bold;
+  pen.lineWidth = (isHeartbeat ? 0.7 : line.response ? 1.2 : 1.7) * bold;
   pen.setLineDash(line.positive === false ? [3, 2.5] : line.kind === 'prevote' ? [1.5, 3] : []);
   pen.beginPath();
   pen.moveTo(x1, y1);
@@ -207,7 +167,6 @@ export function drawMessageLine(
   pen.stroke();
   pen.setLineDash([]);
   if (line.fate !== 'lost' && !isHeartbeat && !line.response) drawArrowHead(pen, x - x1, y - y1, x, y, bold);
-  pen.globalAlpha = 1;
   if (line.fate === 'lost' && !isHeartbeat) drawCross(pen, palette, x, y);
 }
 
@@ -222,19 +181,15 @@ export function drawArrowHead(pen: DrawingContext, dx: number, dy: number, x: nu
   pen.stroke();
 }
 
-function drawCross(pen: DrawingContext, palette: CanvasPalette, x: number, y: number): void {
+export function drawCross(pen: DrawingContext, palette: CanvasPalette, x: number, y: number): void {
   pen.strokeStyle = palette.fault;
   pen.lineWidth = 1.5;
   pen.beginPath();
-  drawCrossMark(pen, x, y, 3.3);
+  for (const side of [3.4, -3.4]) {
+    pen.moveTo(x - side, y - 3.4);
+    pen.lineTo(x + side, y + 3.4);
+  }
   pen.stroke();
-}
-
-export function drawCrossMark(pen: DrawingContext, x: number, y: number, s: number): void {
-  pen.moveTo(x - s, y - s);
-  pen.lineTo(x + s, y + s);
-  pen.moveTo(x + s, y - s);
-  pen.lineTo(x - s, y + s);
 }
 
 export function drawPartitionLine(
@@ -249,16 +204,9 @@ export function drawPartitionLine(
   if (to <= from) return;
   const y = (layout.lanes[rail.after - 1] + layout.lanes[rail.after]) / 2;
   pen.strokeStyle = palette.fault;
-  pen.lineWidth = 1.6;
+  pen.lineWidth = 2.6;
   pen.beginPath();
   pen.moveTo(from, y);
   pen.lineTo(to, y);
   pen.stroke();
-  pen.lineWidth = 4;
-  pen.setLineDash([1.3, 6.2]);
-  pen.beginPath();
-  pen.moveTo(from, y + 2.4);
-  pen.lineTo(to, y + 2.4);
-  pen.stroke();
-  pen.setLineDash([]);
 }

@@ -15,7 +15,10 @@ export interface LaneLabel {
   /** The left edge of the badge, or of the term chip if there is no badge. */
   readonly x: number;
   readonly badge: LaneRole | null;
+  /** The number on the chip. */
   readonly term: number | null;
+  /** The server's term, which gives the badge its hue also where no chip names it. */
+  readonly ownTerm: number;
   /** When the server entered this state. */
   readonly at: number;
 }
@@ -59,6 +62,10 @@ export function rolePeriodsWithin(
   while (end < spans.length && spans[end].from < to) end++;
   return spans.slice(low, end);
 }
+
+/** The term of a server at an instant, which is the hue of what it sends then. A client has none. */
+export const termOfServerAt = ({ spans }: Trace, server: number, time: number): number =>
+  rolePeriodsWithin(spans[server - 1] ?? [], { from: time, to: time + 1 })[0]?.term ?? 0;
 
 /**
  * A badge and a term chip at each change, and at the left edge for the state before. Of labels that would overlap, the
@@ -116,7 +123,7 @@ function labelOf(
   const news = before === null || before.term !== span.term || authority === 'leader';
   const term = news && (span.term > 0 || hasTermZero) && (badge !== 'crashed' || before === null) ? span.term : null;
   const half = badge === null ? (term === null ? 0 : termChipWidth(term) / 2) : LANE_BADGE_WIDTH_PX / 2;
-  return { x: timeToX(axis, Math.max(span.from, axis.from)) - half, badge, term, at: span.from };
+  return { x: timeToX(axis, Math.max(span.from, axis.from)) - half, badge, term, ownTerm: span.term, at: span.from };
 }
 
 /** There is no room for a newer term's chip beside a leader's label, so that label shows the newer term. */
@@ -127,7 +134,7 @@ function withLatestTerm(label: LaneLabel, spans: readonly ServerRolePeriod[], i:
   for (let next = i + 1; next < spans.length && timeToX(axis, spans[next].from) <= end; next++) {
     if (laneRoleOf(spans[next]) === 'leader' && spans[next].term > 0) term = spans[next].term;
   }
-  return { ...label, term };
+  return { ...label, term, ownTerm: term ?? label.ownTerm };
 }
 
 function rank({ badge, term }: LaneLabel): number {

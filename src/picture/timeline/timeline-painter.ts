@@ -107,7 +107,7 @@ function drawLanes(
   dense: boolean,
 ): void {
   const { palette, axis, layout } = view;
-  const hasLetters = view.trace.kit.hasRoles;
+  const hasTermZero = view.trace.kit.hasRoles;
   clip(pen, view);
   if (dense) drawDensity(pen, view);
   for (const rail of rails) drawPartitionLine(pen, palette, axis, layout, rail);
@@ -119,10 +119,9 @@ function drawLanes(
   pen.save();
   pen.scale(view.ratio, view.ratio);
   // With lanes close together, badges go above the chips of their neighbours.
-  const labels = layout.lanes.flatMap((y, i) => laneLabels(spans[i], axis, hasLetters).map((label) => ({ label, y })));
+  const labels = layout.lanes.flatMap((y, i) => laneLabels(spans[i], axis, hasTermZero).map((label) => ({ label, y })));
   labels.sort((a, b) => Number(a.label.badge !== null) - Number(b.label.badge !== null));
-  const look = { ...layout, hasLetters };
-  for (const { label, y } of labels) drawLaneLabel(pen, palette, look, label, y);
+  for (const { label, y } of labels) drawLaneLabel(pen, palette, layout, label, y);
   pen.restore();
 }
 
@@ -130,7 +129,7 @@ function drawLanes(
 function drawDensity(pen: Context2D, { trace, axis, layout, palette }: TimelineView): void {
   const top = layout.lanes[0];
   const bottom = layout.lanes[layout.lanes.length - 1];
-  pen.fillStyle = palette.append;
+  pen.fillStyle = palette.soft;
   for (const { from, to, rate } of transitionDensity(trace, axis)) {
     const x = Math.max(axis.left, timeToX(axis, from));
     pen.globalAlpha = Math.min(0.22, 0.05 + rate / 12_000);

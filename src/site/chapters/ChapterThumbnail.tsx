@@ -110,8 +110,8 @@ function Cluster({ trace, time, hasLogs }: Still & Pick<Scene, 'hasLogs'>) {
         entries: Math.max(4, ...servers.map(({ log }) => log.index)),
         without: [...LEFT_OUT, 'timers'],
       }
-    : { arrangement: 'ring', without: [...LEFT_OUT, 'logs', 'terms'] };
-  return <StageDrawing {...{ trace, time, view }} texts={{ ...stage, usualStates: [], voted: () => '' }} size={SIZE} />;
+    : { arrangement: 'ring', without: [...LEFT_OUT, 'logs'] };
+  return <StageDrawing {...{ trace, time, view }} texts={stage} size={SIZE} />;
 }
 
 const LEFT_OUT = ['client', 'values', 'verdicts', 'tallies'] as const;

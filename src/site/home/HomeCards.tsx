@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTexts } from '../../i18n';
 import { LESSON_COUNTS } from '../../lessons/lesson-counts';
+import { ServerBadge } from '../../picture/marks/badges';
 import { Icon } from '../../ui';
 
 /** The three uses. */
@@ -56,20 +57,14 @@ function LearnFigure() {
 function PlayFigure() {
   return (
     <svg className="card__figure" viewBox="0 0 176 78" width="176" height="78" aria-hidden="true">
-      <g className="card__leader">
-        <circle cx="26" cy="18" r="10" />
-        <circle cx="152" cy="39" r="10" />
+      <g transform="scale(1.5)">
+        <ServerBadge look="leader" term={1} x={17} y={17} />
+        <ServerBadge look="follower" term={1} x={17} y={42} />
+        <ServerBadge look="leader" term={2} x={101} y={29} />
+        <ServerBadge look="follower" term={2} x={70} y={13} />
+        <ServerBadge look="follower" term={2} x={70} y={42} />
       </g>
-      <g className="card__leader-ring">
-        <circle cx="26" cy="18" r="14" />
-        <circle cx="152" cy="39" r="14" />
-      </g>
-      <g className="card__follower">
-        <circle cx="26" cy="60" r="10" />
-        <circle cx="104" cy="18" r="10" />
-        <circle cx="104" cy="60" r="10" />
-      </g>
-      <path className="card__wall" d="M62 3V75M70 3V75M62 6H70M62 17H70M62 28H70M62 39H70M62 50H70M62 61H70M62 72H70" />
+      <path className="stage-line is-cut" d="M66 4V74" />
     </svg>
   );
 }
@@ -85,10 +80,10 @@ function TeachFigure() {
       ))}
       <path className="card__line" d="M78 39H112M105 33L112 39L105 45" />
       <rect className="card__line" x="126" y="2" width="112" height="74" rx="6" />
-      <circle className="card__leader" cx="182" cy="23" r="10" />
-      <g className="card__follower">
-        <circle cx="158" cy="54" r="10" />
-        <circle cx="206" cy="54" r="10" />
+      <g transform="scale(1.5)">
+        <ServerBadge look="leader" term={1} x={121} y={21} />
+        <ServerBadge look="follower" term={1} x={104} y={38} />
+        <ServerBadge look="follower" term={1} x={138} y={38} />
       </g>
     </svg>
   );

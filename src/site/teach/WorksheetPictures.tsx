@@ -85,6 +85,7 @@ function SituationPictures({ situation, logs, clients, name, children }: Picture
       {logs ? (
         <LogTable
           frame={frame}
+          trace={trace}
           of={name}
           selected={situation.select ?? null}
           width={WIDTH}

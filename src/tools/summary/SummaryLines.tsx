@@ -20,7 +20,7 @@ interface SummaryLinesProps {
 export function SummaryLines({ lit, onChoose, children }: SummaryLinesProps) {
   const words = useTexts(SUMMARY_TEXTS);
   return (Object.keys(SUMMARY_PARTS) as SummaryPartId[]).map((part) => (
-    <section key={part} className={`summary-part summary-part--${part}`}>
+    <section key={part} className="summary-part">
       <h2>
         {words.parts[part]} <small>{SUMMARY_SECTIONS[part]}</small>
       </h2>

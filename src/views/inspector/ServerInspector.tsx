@@ -7,7 +7,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import { isRecord } from '../../engine/utils';
 import { INSPECTOR_TEXTS, useTexts } from '../../i18n';
-import { RoleBadge, TermChip } from '../../picture/primitives/badges';
+import { ServerBadge, TermChip } from '../../picture/marks/badges';
 import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
 import { Button, Icon } from '../../ui';
@@ -90,13 +90,13 @@ function Head({ state }: { readonly state: InspectorServerState }) {
   return (
     <div className="inspector__head">
       <svg width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true">
-        <RoleBadge role={role} status={status} apart={apart} r={10.5} />
+        <ServerBadge look={apart === null ? role : 'outsider'} status={status} term={term} y={4} />
       </svg>
       <h2>{words.title(id, name)}</h2>
       {isolated ? <span className="inspector__note">{words.isolated}</span> : null}
       {chip === '' ? null : (
         <svg className="inspector__chip" width="52" height="22" viewBox="-26 -11 52 22" role="img" aria-label={chip}>
-          <TermChip term={term} text={chip} x={0} y={0} />
+          <TermChip term={term} text={chip} />
         </svg>
       )}
     </div>

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useM
 import type { KeyMoment, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
-import { RoleBadge } from '../../../picture/primitives/badges';
+import { ServerBadge } from '../../../picture/marks/badges';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { useSize } from '../../../ui';
@@ -125,10 +125,10 @@ function Bar({ axis, marks }: { readonly axis: TimeAxis; readonly marks: readonl
   );
 }
 
-function MarkGlyph({ mark: { type }, x }: { readonly mark: KeyMoment; readonly x: number }) {
+function MarkGlyph({ mark: { type, term }, x }: { readonly mark: KeyMoment; readonly x: number }) {
   if (type === 'leader' || type === 'election') {
     const role = type === 'leader' ? 'leader' : 'candidate';
-    return <RoleBadge role={role} r={9} x={x} y={MIDDLE} fontSize={12} />;
+    return <ServerBadge look={role} term={term ?? 0} x={x} y={MIDDLE} />;
   }
   if (type === 'crash') {
     return <path className="embed__crash" d={`M${x - 5} ${MIDDLE - 5}l10 10M${x + 5} ${MIDDLE - 5}l-10 10`} />;

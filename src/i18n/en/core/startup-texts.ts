@@ -43,8 +43,6 @@ const stage = {
   server,
   chip: (term: number): string => `term ${term}`,
   role: roles,
-  /** In the marks of servers. */
-  letters: { follower: 'F', precandidate: 'P', candidate: 'C', leader: 'L' },
   /** What a server does, or has promised. Empty while the words of its protocol still load. */
   says: ({ state }: ServerStateLabel): string => roles[state as Role] ?? '',
   /** All that it can be said to do: there has to be room for it. */

@@ -24,7 +24,6 @@ const stage: Stage = {
   server,
   chip: (term) => `任期 ${term}`,
   role,
-  letters: { follower: 'F', precandidate: 'P', candidate: 'C', leader: 'L' },
   says: ({ state }) => role[state as keyof typeof role] ?? '',
   states: Object.values(role),
   usualStates: [role.follower, role.candidate, role.leader],
