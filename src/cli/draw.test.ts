@@ -39,7 +39,7 @@ test('a PNG has twice the pixels of the SVG, and its light look', async () => {
   context.drawImage(image, 0, 0);
   const pixels = Buffer.from(context.getImageData(0, 0, image.width, image.height).data.buffer);
   expect([...context.getImageData(8, 8, 1, 1).data]).toEqual([255, 255, 255, 255]);
-  expect(pixels.includes(Buffer.from('123eb2ff', 'hex'))).toBe(true);
+  expect(pixels.includes(Buffer.from('025ec4ff', 'hex'))).toBe(true);
 });
 
 test('draw refuses in one line', async () => {

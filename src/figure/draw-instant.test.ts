@@ -13,7 +13,8 @@ test('the Share panel gives the picture of raftarium draw', () => {
 });
 
 test('a file shows only the servers in focus', () => {
-  const namesIn = (view: string) => draw(`servers 3\nas ring\n> Look.\n${view}`).match(/(?<=>)S\d(?=<\/text>)/g);
+  const namesIn = (view: string) =>
+    draw(`servers 3\nas ring\n> Look.\nhide logs\n${view}`).match(/(?<=>)S\d(?=<\/text>)/g);
   expect(namesIn('focus S1')).toEqual(['S1']);
   expect(namesIn('focus all')).toEqual(['S1', 'S2', 'S3']);
 });

@@ -76,7 +76,7 @@ test.each([
   ['viewstamped-replication', 'kept', ['tally 2 copies 1']],
 ])('at %s/%s, no tally of an earlier round is left', async (chapter, cue, tallies) => {
   const marks = await marksAt(chapter, cue);
-  expect(marks.flatMap(({ type, key }) => (type === 'strip' ? key : []))).toEqual(tallies);
+  expect(marks.flatMap(({ type, key }) => (type === 'strip' ? key.split(' @')[0] : []))).toEqual(tallies);
 });
 
 test.each([

@@ -21,6 +21,8 @@ const SHARE = { ring: 0.53, table: 0.4, gutter: 0.02 };
 const OVAL = { wide: 1.5, high: 1.15, flat: 1.15 };
 /** A smaller disc has no room for its term. */
 const MIN_RADIUS = 14.5;
+/** In less, the discs of five servers would touch if they had words above and below. */
+const MIN_HEIGHT_FOR_LABELS = 150;
 /** A server has its label beside it, unless it is this near to the top or bottom of the ring. */
 const SIDEWAYS = 0.6;
 /** Between a disc and its words or log. */
@@ -98,7 +100,7 @@ function divide(needs: LayoutNeeds, sizes: Sizes, height: number): { zone: Box; 
   }
   const gutter = width * SHARE.gutter;
   const ring = Math.min(Math.max(width * SHARE.ring, width - widthOfTable(needs, sizes) - gutter), height * 1.55);
-  const table = Math.min(width - ring - 12, widthOfTable(needs, sizes));
+  const table = Math.min(width - ring - Math.max(12, gutter), widthOfTable(needs, sizes));
   const x = (width - ring - table - gutter) / 2;
   return { zone: { x, y: 0, width: ring, height }, box: { x: x + ring + gutter - 4, y: 0, width: table, height } };
 }
@@ -106,8 +108,8 @@ function divide(needs: LayoutNeeds, sizes: Sizes, height: number): { zone: Box; 
 /** The largest ring that leaves room for its labels outside, and for messages between its servers. */
 function ringIn(room: Box, { seating, caption, hasNote }: LayoutNeeds, sizes: Sizes, logWidth: number) {
   const count = seating.length;
-  // A picture without any words, such as a thumbnail, gives all its room to the ring.
-  const hasLabels = caption > 0 || hasNote;
+  // A picture without any words, such as a thumbnail, gives all its room to the ring. So does a very low one.
+  const hasLabels = (caption > 0 || hasNote) && room.height >= MIN_HEIGHT_FOR_LABELS;
   const labelWidth = hasLabels ? clamp(caption * sizes.note, sizes.label, Math.max(sizes.label, room.width * 0.2)) : 0;
   const labelLines = !hasLabels ? 0 : room.height >= 17 * sizes.line || caption * sizes.note > 2 * sizes.label ? 2 : 1;
   const words = Math.max(labelLines * sizes.line + 6, logWidth > 0 ? sizes.cell * 0.8 + 8 : 0);

@@ -77,7 +77,11 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
     case 'members': {
       const counted = claim.of.flatMap((id) => membersOf(scene, id, claim));
       const agreed = [...new Set(counted.flatMap(agreedIn))].sort();
-      return { counted, notes: claim.count === undefined ? [] : [verdicts.counted(claim.count, agreed)] };
+      // Two servers count different things, so their counts are not added up.
+      return {
+        counted,
+        notes: claim.count === undefined || claim.of.length > 1 ? [] : [verdicts.counted(claim.count, agreed)],
+      };
     }
     case 'lastEntries': {
       // Which log is more up to date (§5.4.1).

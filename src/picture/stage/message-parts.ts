@@ -127,7 +127,8 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
     entries.length > 0
       ? view.showsNext || isNamed || view.you === to
       : subject.heartbeats && (view.showsNext || (subject.messages && !subject.commitIndex));
-  return entryAtIndex(log, index)?.term !== term || isWatched === true || scene.selects(journey.flight.key);
+  const isChosen = scene.selects(journey.flight.key) && !subject.commitIndex;
+  return entryAtIndex(log, index)?.term !== term || isWatched === true || isChosen;
 }
 
 /** In rows, entries keep their columns, and the check stands in the column that it asks about. Positions are absolute. */

@@ -101,13 +101,16 @@ export interface StageLayout {
 
 /** A verdict with its reason fits on one line of this width. */
 const WIDTH_OF_VERDICT = 44;
+/** A lower stage needs all its height for the servers. */
+const MIN_LINES_FOR_NOTE = 10;
 
 /** The lines at the bottom of the stage, and the height that they leave. */
 export function noteAndHeight({ width, height, hasNote }: LayoutNeeds, { note: font, line }: Sizes) {
-  const lines = !hasNote ? 0 : width >= WIDTH_OF_VERDICT * font ? 1 : 2;
+  if (!hasNote || height < MIN_LINES_FOR_NOTE * line) return { note: null, height };
+  const lines = width >= WIDTH_OF_VERDICT * font ? 1 : 2;
   const y = height - (lines * line) / 2 - 2;
-  const note: LabelPlace | null = hasNote ? { left: 2, right: width - 2, x: width / 2, y, lines, grows: 'both' } : null;
-  return { note, height: height - (hasNote ? lines * line + 4 : 0) };
+  const note: LabelPlace = { left: 2, right: width - 2, x: width / 2, y, lines, grows: 'both' };
+  return { note, height: height - lines * line - 4 };
 }
 
 /** A list whose index 0 is S1. */

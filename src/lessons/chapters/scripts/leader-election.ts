@@ -37,7 +37,6 @@ export const chapter: Chapter = {
         }),
         defineCue('timeout', on.electionStart(4), '§5.2', {
           about: { servers: [4], timers: true },
-          focus: { servers: [4] },
           without: ['verdicts'],
           holds: (at) => at.server(4).votedFor === 4 && at.server(4).leader === null,
           point: serverHighlightTarget(4),
@@ -62,7 +61,6 @@ export const chapter: Chapter = {
         defineCue('disk', on.send('RequestVoteResponse'), 'Figure 2, State; §5.2', {
           pause: 'midway',
           about: { servers: [5], disk: true },
-          focus: { servers: [5] },
           holds: (at) => {
             const voter = at.transition.server ?? 0;
             return at.transition.kind === 'diskWrite' && at.host(voter).durable.votedFor === 4;

@@ -24,7 +24,6 @@ export const chapter: Chapter = {
         defineCue('candidate', on.electionStart(2), '§5.2', {
           introduces: ['term'],
           about: { servers: [2], timers: true },
-          focus: { servers: [2] },
           without: ['verdicts'],
           holds: (at) => at.candidates.join() === '2' && at.server(2).votedFor === 2 && at.leaders.length === 0,
           point: serverHighlightTarget(2),
