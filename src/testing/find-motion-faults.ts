@@ -110,8 +110,11 @@ function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
     if (width > mark.width) return false;
     const box = boxAround(mark, width * 0.8, mark.font * 0.5);
     const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height;
+    // Ways cross in a ring, so one entry may pass over another. It may not travel on top of it.
+    const passes = (over: EntryMark) =>
+      over.look === 'travelling' && Math.abs(over.y - mark.y) > 2 && over.x !== mark.x;
     const covers = (over: EntryMark) =>
-      over.label !== mark.label && boxesOverlap(box, boxAround(over, over.width, over.height));
+      over.label !== mark.label && !passes(over) && boxesOverlap(box, boxAround(over, over.width, over.height));
     return isInside && !entries.slice(i + 1).some(covers);
   };
   const travelling = entries.flatMap((mark) =>

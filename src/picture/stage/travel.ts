@@ -122,13 +122,13 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
   if (end?.isLost) {
     // At the corner, so that the words stay in sight.
     const box = boxes[boxes.length - 1];
-    const corner =
-      box.height > 2.2 * scene.layout.sizes.sign ? { x: x + box.x + box.width, y: point.y + box.y } : { x, y: point.y };
+    const hasWords = box.height > 2.2 * scene.layout.sizes.sign;
+    const corner = hasWords ? { x: x + box.x + box.width, y: point.y + box.y } : { x, y: point.y };
     const shown = Math.min(1, light * 1.5) * scene.during(end.at, end.at + STAYS);
     marks.push({
       ...corner,
       type: 'path',
-      key: `lost ${flight.key}`,
+      key: `lost ${flight.key}${hasWords ? ' @corner' : ''}`,
       layer: LAYER.messages,
       look: 'fault',
       d: crossPath(light < 1 ? 4 : 6),
