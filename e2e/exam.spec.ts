@@ -1,12 +1,14 @@
 /** From the first page through the tours to a test and its mistakes; Raft on one page. */
+
 import type { Page } from '@playwright/test';
+import { STEP_COUNTS } from '../src/lessons/step-counts';
 import { TOURS } from '../src/lessons/tours/catalogue.ts';
 import { emulateReducedMotion, expect, linkTo, quietRun, test } from './helpers.ts';
 
 /** As if the reader had finished this many tours. */
 async function haveRead(page: Page, count: number): Promise<void> {
   const read = TOURS.slice(0, count);
-  const places = Object.fromEntries(read.map(({ id, steps }) => [id, { cue: 'end', step: steps }]));
+  const places = Object.fromEntries(read.map(({ id }) => [id, { cue: 'end', step: STEP_COUNTS[id].steps }]));
   await page.goto('./#learn');
   await page.evaluate(
     (kept) => localStorage.setItem('raftarium.reading', kept),

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { expect } from 'vitest';
 
 const FOLDER = resolve(import.meta.dirname, 'golden');
@@ -9,15 +9,20 @@ const tidied = (text: string) => `${text.replaceAll('\r\n', '\n').trimEnd()}\n`;
 
 /** Compares a text with testing/golden/NAME.txt. `npm run golden` rewrites the file instead. */
 export function expectGolden(name: string, text: string, folder: string = FOLDER): void {
-  const path = join(folder, `${name}.txt`);
+  expectGoldenFile(join(folder, `${name}.txt`), text);
+}
+
+/** The same for any file, such as a module whose content is computed. */
+export function expectGoldenFile(path: string, text: string): void {
+  const name = basename(path);
   const actual = tidied(text);
   if (process.env.RAFTARIUM_GOLDEN === 'write') {
     mkdirSync(dirname(path), { recursive: true });
     if (!existsSync(path) || readFileSync(path, 'utf8') !== actual) writeFileSync(path, actual);
     return;
   }
-  if (!existsSync(path)) throw new Error(`${name}.txt is missing: write it with npm run golden, and read it`);
+  if (!existsSync(path)) throw new Error(`${name} is missing: write it with npm run golden, and read it`);
   const expected = tidied(readFileSync(path, 'utf8'));
   const advice = 'commit a rewrite (npm run golden) only when you understand every changed line';
-  expect(actual, `${name}.txt differs: ${advice}`).toBe(expected);
+  expect(actual, `${name} differs: ${advice}`).toBe(expected);
 }

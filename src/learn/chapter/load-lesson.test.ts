@@ -4,6 +4,7 @@ import { type AnyRun, type Run, SECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHAPTER_LIST_TEXTS } from '../../i18n';
+import { STEP_COUNTS } from '../../lessons/step-counts';
 import { TOURS } from '../../lessons/tours/catalogue';
 import { planMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
@@ -16,10 +17,10 @@ import { loadTour } from './load-lesson';
 const tour = await loadTour('en', 'tour');
 const stepWith = (word: string, cue: string) => stepsWithWord(tour, word).filter(({ id }) => id === cue)[0];
 
-test.each(TOURS)('the catalogue tells the truth about $id', async ({ id, steps: count, thumbnailCue }) => {
+test.each(TOURS)('the catalogue tells the truth about $id', async ({ id, thumbnailCue }) => {
   for (const language of ['en', 'zh-CN']) {
     const { title, steps } = await loadTour(language, id);
-    expect([title, steps.length]).toEqual([(await CHAPTER_LIST_TEXTS.load(language))[id].title, count]);
+    expect([title, steps.length]).toEqual([(await CHAPTER_LIST_TEXTS.load(language))[id].title, STEP_COUNTS[id].steps]);
     expect(steps.map((step) => step.id)).toContain(thumbnailCue);
   }
 });

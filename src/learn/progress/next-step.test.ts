@@ -10,6 +10,7 @@ import { currentSelfTest, finishedSelfTests, mistakesToAskAgain, selfTest } from
 import { SELF_TESTS } from '../../lessons/challenges/variant-numbers';
 import { parseWorksheet, type WorksheetItem } from '../../lessons/challenges/worksheet-items';
 import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, TOUR_EXERCISES } from '../../lessons/core-topics';
+import { STEP_COUNTS } from '../../lessons/step-counts';
 import { TOURS } from '../../lessons/tours/catalogue';
 import { loadStory } from '../chapter/load-story';
 import { nextStepOf } from './next-step';
@@ -17,7 +18,7 @@ import type { ReadingProgress } from './reading-progress';
 
 const read = (tours: number): ReadingProgress => ({
   last: TOURS[tours - 1]?.id ?? null,
-  places: Object.fromEntries(TOURS.slice(0, tours).map(({ id, steps }) => [id, { cue: 'end', step: steps }])),
+  places: Object.fromEntries(TOURS.slice(0, tours).map(({ id }) => [id, { cue: 'end', step: STEP_COUNTS[id].steps }])),
 });
 
 const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: readonly string[] = []) =>

@@ -1,6 +1,5 @@
 /** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
-import { findChapter } from '../../lessons/chapters/catalogue';
-import { TOURS } from '../../lessons/tours/catalogue';
+import { STEP_COUNTS } from '../../lessons/step-counts';
 import { browserStorage } from '../../store/browser-storage';
 import { READING_KEY as KEY } from '../../store/stored-keys';
 
@@ -57,7 +56,7 @@ const EARLIER_ENDS: Readonly<Record<string, string>> = {
 /** Whether this place is the end of its chapter. */
 export function isLastChapterStep(chapter: string, place: ReadingPosition | undefined): boolean {
   if (place === undefined) return false;
-  const steps = (findChapter(chapter) ?? TOURS.find(({ id }) => id === chapter))?.steps ?? Number.POSITIVE_INFINITY;
+  const steps = STEP_COUNTS[chapter]?.steps ?? Number.POSITIVE_INFINITY;
   return place.step >= steps || place.cue === EARLIER_ENDS[chapter];
 }
 

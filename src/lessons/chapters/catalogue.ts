@@ -4,8 +4,6 @@ import type { Chapter } from './chapter-types';
 export interface ChapterCatalogueEntry {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
-  /** Number of cues. */
-  readonly steps: number;
   /** The id of the challenge that follows the chapter, if it has taught enough for one. */
   readonly challenge?: string;
   /** Rejects if loading fails. */
@@ -28,7 +26,6 @@ interface ReleasedChapter {
 export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   {
     id: 'replicated-state',
-    steps: 12,
     load: () => import('./scripts/one-server'),
     captions: 'one-server',
     released: {
@@ -38,7 +35,6 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   },
   {
     id: 'majorities',
-    steps: 13,
     challenge: 'minority-leader',
     load: () => import('./scripts/two-sides'),
     captions: 'two-sides',
@@ -47,62 +43,56 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
       load: () => import('./scripts/majorities'),
     },
   },
-  { id: 'terms-and-roles', steps: 12, challenge: 'rocket-term', load: () => import('./scripts/terms-and-roles') },
-  { id: 'leader-election', steps: 16, challenge: 'first-candidate', load: () => import('./scripts/leader-election') },
-  { id: 'split-votes', steps: 14, challenge: 'near-tie', load: () => import('./scripts/split-votes') },
-  { id: 'log-replication', steps: 20, challenge: 'whose-answer', load: () => import('./scripts/log-replication') },
+  { id: 'terms-and-roles', challenge: 'rocket-term', load: () => import('./scripts/terms-and-roles') },
+  { id: 'leader-election', challenge: 'first-candidate', load: () => import('./scripts/leader-election') },
+  { id: 'split-votes', challenge: 'near-tie', load: () => import('./scripts/split-votes') },
+  { id: 'log-replication', challenge: 'whose-answer', load: () => import('./scripts/log-replication') },
   {
     id: 'consistency-check',
-    steps: 12,
     challenge: 'wrong-next-index',
     load: () => import('./scripts/consistency-check'),
   },
-  { id: 'repairing-logs', steps: 13, challenge: 'possible-followers', load: () => import('./scripts/repairing-logs') },
+  { id: 'repairing-logs', challenge: 'possible-followers', load: () => import('./scripts/repairing-logs') },
   {
     id: 'election-restriction',
-    steps: 16,
     challenge: 'short-log',
     load: () => import('./scripts/election-restriction'),
   },
-  { id: 'earlier-terms', steps: 22, challenge: 'figure-8', load: () => import('./scripts/earlier-terms') },
-  { id: 'partition', steps: 15, challenge: 'healing', load: () => import('./scripts/partition') },
-  { id: 'leader-crashes', steps: 29, challenge: 'twice', load: () => import('./scripts/leader-crashes') },
-  { id: 'reads', steps: 27, challenge: 'stale-read', load: () => import('./scripts/reads') },
-  { id: 'snapshots', steps: 17, challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },
-  { id: 'members', steps: 25, challenge: 'joint-majority', load: () => import('./scripts/members') },
-  { id: 'staying-calm', steps: 24, challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
-  { id: 'many-groups', steps: 11, challenge: 'many-groups', load: () => import('./scripts/many-groups') },
+  { id: 'earlier-terms', challenge: 'figure-8', load: () => import('./scripts/earlier-terms') },
+  { id: 'partition', challenge: 'healing', load: () => import('./scripts/partition') },
+  { id: 'leader-crashes', challenge: 'twice', load: () => import('./scripts/leader-crashes') },
+  { id: 'reads', challenge: 'stale-read', load: () => import('./scripts/reads') },
+  { id: 'snapshots', challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },
+  { id: 'members', challenge: 'joint-majority', load: () => import('./scripts/members') },
+  { id: 'staying-calm', challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
+  { id: 'many-groups', challenge: 'many-groups', load: () => import('./scripts/many-groups') },
   {
     id: 'where-raft-stands',
-    steps: 15,
     challenge: 'deposed-leader',
     load: () => import('./scripts/where-raft-stands'),
   },
   // Practice.
-  { id: 'slow-disks', steps: 11, challenge: 'slow-heartbeats', load: () => import('./scripts/slow-disks') },
-  { id: 'election-timeouts', steps: 8, challenge: 'go-worldwide', load: () => import('./scripts/election-timeouts') },
-  { id: 'lost-quorum', steps: 10, challenge: 'everybody-off', load: () => import('./scripts/lost-quorum') },
+  { id: 'slow-disks', challenge: 'slow-heartbeats', load: () => import('./scripts/slow-disks') },
+  { id: 'election-timeouts', challenge: 'go-worldwide', load: () => import('./scripts/election-timeouts') },
+  { id: 'lost-quorum', challenge: 'everybody-off', load: () => import('./scripts/lost-quorum') },
   {
     id: 'replacing-servers',
-    steps: 11,
     challenge: 'leaving-early',
     load: () => import('./scripts/replacing-servers'),
   },
-  { id: 'what-clients-do', steps: 9, challenge: 'repeated-network', load: () => import('./scripts/what-clients-do') },
-  { id: 'cluster-size', steps: 9, challenge: 'forgotten-vote', load: () => import('./scripts/cluster-size') },
+  { id: 'what-clients-do', challenge: 'repeated-network', load: () => import('./scripts/what-clients-do') },
+  { id: 'cluster-size', challenge: 'forgotten-vote', load: () => import('./scripts/cluster-size') },
   // Other protocols.
-  { id: 'two-phase-commit', steps: 15, challenge: 'who-waits', load: () => import('./scripts/two-phase-commit') },
-  { id: 'paxos', steps: 15, challenge: 'which-value', load: () => import('./scripts/paxos') },
-  { id: 'zab', steps: 14, challenge: 'last-words', load: () => import('./scripts/zab') },
+  { id: 'two-phase-commit', challenge: 'who-waits', load: () => import('./scripts/two-phase-commit') },
+  { id: 'paxos', challenge: 'which-value', load: () => import('./scripts/paxos') },
+  { id: 'zab', challenge: 'last-words', load: () => import('./scripts/zab') },
   {
     id: 'viewstamped-replication',
-    steps: 13,
     challenge: 'next-in-line',
     load: () => import('./scripts/viewstamped-replication'),
   },
   {
     id: 'same-trouble',
-    steps: 15,
     challenge: 'what-is-kept',
     load: () => import('./scripts/same-trouble'),
     together: true,

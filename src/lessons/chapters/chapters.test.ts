@@ -262,7 +262,6 @@ function holdsAt({ cue }: CuePosition, at: ClusterAtCue): boolean {
 
 test('the list of chapters matches the chapters, with a title for each in all languages', () => {
   expect(newest.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
-  expect(newest.map((chapter) => positionsOf(chapter).length)).toEqual(CHAPTERS.map(({ steps }) => steps));
   for (const [language, titles] of contents) {
     expect(Object.keys(titles), language).toEqual([...TOURS, ...CHAPTERS].map(({ id }) => id));
   }

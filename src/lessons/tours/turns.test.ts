@@ -7,6 +7,7 @@ import type { Step, StepPair } from '../../steps/step';
 import { readingMinutesOf } from '../../store/texts/syllabus';
 import { lessonOrThrow } from '../../testing/scenario-helpers';
 import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/tour-helpers';
+import { STEP_COUNTS } from '../step-counts';
 import { TOURS } from './catalogue';
 
 const LOST = 'leaderCompleteness';
@@ -184,7 +185,7 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
 test('each part of the later tours ends with a turn', () => {
   for (const { title, steps } of TOLD.en.slice(1).flatMap(partsOf))
     expect(steps.filter(({ id }) => id !== 'end').at(-2)?.question?.turn, title).toBeDefined();
-  expect(TOLD.en.map((steps) => casesIn(steps).length)).toEqual(TOURS.map(({ turns }) => turns));
+  expect(TOLD.en.map((steps) => casesIn(steps).length)).toEqual(TOURS.map(({ id }) => STEP_COUNTS[id].turns));
   expect(TOLD.en.flatMap(casesIn).map(({ id }) => id)).toEqual(Object.keys(CLAIMS));
 });
 

@@ -1,12 +1,13 @@
 /** All chapters in the order in which they are read. */
 import type { ChapterListTexts } from '../../i18n';
 import { CHAPTERS, type ChapterCatalogueEntry } from '../../lessons/chapters/catalogue';
+import { STEP_COUNTS } from '../../lessons/step-counts';
 import { isTour, TOURS } from '../../lessons/tours/catalogue';
 
 /** Retired chapters, each with its replacement. Their links still work, but they are not listed. */
 const REPLACED: Readonly<Record<string, string>> = { 'where-raft-stands': 'two-phase-commit' };
 
-export type SyllabusChapter = Pick<ChapterCatalogueEntry, 'id' | 'steps' | 'together'>;
+export type SyllabusChapter = Pick<ChapterCatalogueEntry, 'id' | 'together'>;
 
 export const CHAPTER_SYLLABUS: readonly SyllabusChapter[] = CHAPTERS.filter(({ id }) => !(id in REPLACED));
 
@@ -29,8 +30,8 @@ const secondsAStepOf = (id: string): number => (id === TOURS[0].id ? 9 : isTour(
 /** To decide, besides reading the two steps of a turn. In the first tour, it has one fact to go by. */
 const secondsATurnOf = (id: string): number => (id === TOURS[0].id ? 5 : 10);
 
-export function readingMinutesOf({ id, steps }: SyllabusChapter): number {
-  const turns = TOURS.find((tour) => tour.id === id)?.turns ?? 0;
+export function readingMinutesOf({ id }: SyllabusChapter): number {
+  const { steps, turns = 0 } = STEP_COUNTS[id];
   return Math.ceil((steps * secondsAStepOf(id) + turns * secondsATurnOf(id)) / 60);
 }
 
