@@ -112,6 +112,8 @@ export interface Story {
   readonly id: string | null;
   readonly title: string;
   readonly steps: readonly Step[];
+  /** A chapter's suggestion of what to try after taking over. */
+  readonly tryIt?: string;
   /** Absent for a chapter, which is code. */
   readonly lesson?: {
     readonly text: string;
@@ -128,6 +130,10 @@ export const SILENCE = plainSentence('');
 /** The steps with the reader's word. Empty: the usual one. */
 export const stepsWithWord = ({ steps, lesson }: Story, word: string): readonly Step[] =>
   lesson === undefined || word.trim() === '' ? steps : lesson.stepsWith(word.trim());
+
+/** The step whose cluster a reader gets who takes over at `step`. */
+export const stepToTakeOver = (steps: readonly Step[], step: Step): Step =>
+  steps.find(({ id }) => id === step.tryAt) ?? step;
 
 export interface StepPosition {
   /** The step that was reached last. */

@@ -21,7 +21,12 @@ export const STORY_CACHE = createLazyCache(async (language, key = ''): Promise<S
   ]);
   if (book === null) return null;
   const { chapter, captions } = book;
-  return { id: chapter.id, title: contents[chapter.id].title, steps: stepsOfChapter(chapter, captions, texts) };
+  return {
+    id: chapter.id,
+    title: contents[chapter.id].title,
+    steps: stepsOfChapter(chapter, captions, texts),
+    tryIt: captions.tryIt,
+  };
 });
 
 /** Null if there is no such story. Rejects when loading fails. */

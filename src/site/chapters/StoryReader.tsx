@@ -11,7 +11,7 @@ import { runToTakeOver } from '../../learn/reader/take-over';
 import type { SideBySideRun } from '../../lessons/chapters';
 import { isTour, TOURS } from '../../lessons/tours/catalogue';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
-import { type Step, type Story, stepsWithWord, toldStepIndex } from '../../steps/step';
+import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';
 import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
@@ -217,7 +217,7 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
   return (beside) => {
     store.pause();
     const here = player.steps[player.position().index];
-    const step = player.steps.find(({ id }) => id === here.tryAt) ?? here;
+    const step = stepToTakeOver(player.steps, here);
     const { group = 1 } = step === here ? store.getState().session : step;
     const time = Math.max(0, (step === here ? store.time() : step.time) + (beside?.shift ?? 0));
     const back = story.id === null ? null : { chapter: story.id, cue: here.id, ...(group > 1 && { group }) };

@@ -35,7 +35,7 @@ import {
   type EmbedDraft,
   type EmbedPreviewHeight,
   embedDraftHeight,
-  embedViewsForChapter,
+  embedViewsOfStory,
   growEmbedPreviewHeight,
   parseEmbedSize,
   protocolOfEmbedOptions,
@@ -68,8 +68,8 @@ export function EmbedBuilder({ link, place }: { readonly link: string | null; re
     const named = scenario !== undefined ? scenarioAddress(scenario) : protocol && protocolAddress(protocol);
     if (named === undefined || (await preloadForAddress(named))) apply();
   };
-  const story = draft.content === 'story' ? `${draft.story} ${draft.instant}`.trim() : null;
-  const { data: needed } = useLocalizedResource(story === null ? null : embedViewsForChapter, story ?? '');
+  const { story } = useChosenStory(draft);
+  const needed = draft.content === 'story' && story !== null ? embedViewsOfStory(story) : undefined;
   const { options, faults } = useMemo(() => draftToEmbedOptions(draft, needed), [draft, needed]);
   const { views } = options;
   const slide = SLIDE_IFRAME_SIZES[draft.kind];

@@ -8,6 +8,7 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { createRaftRun, SECOND, withBookmarks } from '../../engine/sim';
 import { clusterAt, createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { loadStory } from '../../learn/chapter/load-story';
 import { resolveScenarioByName } from '../../lessons/scenario-registry';
 import { TOURS } from '../../lessons/tours/catalogue';
 import { createNewClusterRun } from '../../store';
@@ -22,7 +23,7 @@ import {
   draftHasSpeakerNotes,
   draftToEmbedOptions,
   embedDraftHeight,
-  embedViewsForChapter,
+  embedViewsOfStory,
   growEmbedPreviewHeight,
   protocolOfEmbedOptions,
   updateEmbedDraft,
@@ -54,13 +55,16 @@ test('a link becomes an embed of its run', () => {
 test('a chapter about logs is shown with them, unless its author chooses', async () => {
   const viewsOf = async (link: string, views: typeof DEFAULT_EMBED_DRAFT.views = null) => {
     const draft = draftFromPageLink({ ...DEFAULT_EMBED_DRAFT, views }, link);
-    return draftToEmbedOptions(draft, await embedViewsForChapter('en', `${draft.story} ${draft.instant}`.trim()))
-      .options.views;
+    const story = await loadStory('en', draft.story, draft.instant.slice('cue:'.length) || null);
+    return story && draftToEmbedOptions(draft, embedViewsOfStory(story)).options.views;
   };
   expect(await viewsOf('#story=repairing-logs')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=repairing-logs', ['cluster'])).toEqual(['cluster']);
   expect(await viewsOf('#story=leader-election')).toEqual(['cluster']);
+  // Only a few of its steps show logs.
+  expect(await viewsOf('#story=staying-calm')).toEqual(['cluster']);
   // Its words stand in logs.
+  expect(await viewsOf('#story=replicated-state')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=majorities')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=majorities&cue=plums')).toEqual(['cluster', 'log']);
 });

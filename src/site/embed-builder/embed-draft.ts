@@ -13,10 +13,8 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
 import { storyOfRun } from '../../learn/chapter/load-lesson';
 import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
-import { findChapter } from '../../lessons/chapters/catalogue';
 import { levelChallengeId, levelIdOfChallenge } from '../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
-import { isTour } from '../../lessons/tours/catalogue';
 import type { Story } from '../../steps/step';
 import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../store';
 import { loadedScenario } from '../../store/loading/preload-for-address';
@@ -156,11 +154,10 @@ interface EmbedResult {
 
 const CLUSTER: EmbedOptions['views'] = ['cluster'];
 
-/** The views that a chapter needs, with the logs if it mentions them. `id` is the chapter, optionally with a step. */
-export async function embedViewsForChapter(_language: string, id: string): Promise<EmbedOptions['views']> {
-  const [story, cue = null] = id.split(' cue:');
-  const found = await findChapter(story, cue)?.load();
-  return isTour(story) || found?.chapter.logs || found?.chapter.words ? EMBED_DEFAULTS.views : CLUSTER;
+/** The views that a tour or chapter needs: with the logs if most of its steps show them. */
+export function embedViewsOfStory({ steps, lesson }: Story): EmbedOptions['views'] {
+  const withLogs = steps.filter(({ picture }) => !picture?.without?.includes('logs'));
+  return lesson !== undefined || withLogs.length > steps.length / 2 ? EMBED_DEFAULTS.views : CLUSTER;
 }
 
 /**

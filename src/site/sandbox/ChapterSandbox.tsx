@@ -1,21 +1,10 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { type ChapterCaptions, fillCaptionPlaceholders, useLocalizedResource, useTexts } from '../../i18n';
-import { CHAPTER_CACHE, type LoadedChapter } from '../../learn/chapter/chapter-cache';
-import { stepOfCue } from '../../learn/chapter/chapter-steps';
+import { useLocalizedResource, useTexts } from '../../i18n';
 import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
-import {
-  type Chapter,
-  type CuePosition,
-  chapterTextsId,
-  cueToOpenInSandbox,
-  findChapter,
-  findCuePositions,
-  tryItValuesAt,
-} from '../../lessons/chapters';
 import { isTour } from '../../lessons/tours/catalogue';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
-import { stepsWithWord } from '../../steps/step';
+import { type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
 import { viewOfStep } from '../../steps/step-stage';
 import { hasRunningLeader, useAppState, useAppStore, useFrameSelector } from '../../store';
 import type { ChapterLink } from '../../store/route';
@@ -35,30 +24,29 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
   const steps = useMemo(() => (story ? stepsWithWord(story, storedWord()) : []), [story]);
   if (key !== '' && story === undefined && !failed) return null;
   const step = steps.find(({ id }) => id === back.cue);
-  if (!isTour(back.chapter))
-    return <ChapterWithTask back={back}>{(taken) => children(taken && { ...taken, step })}</ChapterWithTask>;
+  if (!isTour(back.chapter)) {
+    if (!story) return children(null);
+    return (
+      <TakenChapter story={story} step={step}>
+        {children}
+      </TakenChapter>
+    );
+  }
   // The last step hands over an ordinary cluster.
   if (step === undefined || step === steps.at(-1)) return children(IN_WORDS);
   return children({ view: { ...IN_WORDS.view, arrangement: step.picture?.arrangement ?? 'rows' }, step });
 }
 
-function ChapterWithTask({ back, children }: ChapterSandboxProps) {
-  const entry = findChapter(back.chapter, back.cue);
-  const { data, failed } = useLocalizedResource(
-    entry === null ? null : CHAPTER_CACHE,
-    entry === null ? '' : chapterTextsId(entry),
-  );
-  if (entry === null || failed) return children(null);
-  if (data == null) return null;
-  return (
-    <TakenChapter back={back} {...data}>
-      {children}
-    </TakenChapter>
-  );
+interface TakenChapterProps extends Pick<ChapterSandboxProps, 'children'> {
+  readonly story: Story;
+  /** Undefined if the address names no step of the chapter. */
+  readonly step: Step | undefined;
 }
 
-function TakenChapter({ back, chapter, captions, children }: ChapterSandboxProps & LoadedChapter) {
-  const view = useTask(chapter, captions, back);
+function TakenChapter({ story, step, children }: TakenChapterProps) {
+  const here = step ?? story.steps[0];
+  useTask(story, here);
+  const view = useMemo(() => viewToTakeOver(story.steps, here), [story, here]);
   const writes = useAppState(
     ({ session }) => session.run.actions.filter(({ action }) => action.type === 'clientRequest').length,
   );
@@ -66,44 +54,31 @@ function TakenChapter({ back, chapter, captions, children }: ChapterSandboxProps
   // Whoever writes wants to see where that goes, even in a chapter without logs.
   const hasWritten = writes > before;
   const without = view.without?.filter((part) => !hasWritten || (part !== 'logs' && part !== 'client'));
-  return children({ view: { ...view, without } });
+  return children({ view: { ...view, without }, step });
 }
 
 /** The reader may crash the leader, and then has to see the election. */
 const ALWAYS_DRAWN: readonly StagePart[] = ['messages', 'tallies'];
 
-function viewToTakeOver(chapter: Chapter, cues: readonly CuePosition[], taken: CuePosition): StageView {
-  const steps = cues.map((cue) => stepOfCue(chapter, cue));
-  const { without = [], ...view } = viewOfStep(steps[taken.index], steps);
+function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
+  const { without = [], ...view } = viewOfStep(stepToTakeOver(steps, step), steps);
   return { ...view, subject: undefined, focus: null, without: without.filter((part) => !ALWAYS_DRAWN.includes(part)) };
 }
 
-/** Shows the task in the sandbox, once the cluster is in a state that allows it. Returns the chapter's view. */
-function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLink) {
+/** Shows the task in the sandbox, once the cluster is in a state that allows it. */
+function useTask({ steps, tryIt: chapterTask = '' }: Story, step: Step): void {
   const store = useAppStore();
-  const { common, app, pages } = useTexts();
-  const { text, isForLeader, view } = useMemo(() => {
-    const found = findCuePositions(chapter);
-    const positions = found.ok ? found.value : [];
-    const position = positions.find((one) => one.cue.id === cue) ?? positions[0];
-    const taken = cueToOpenInSandbox(positions, position);
-    const own = captions.cues[position.cue.id]?.tryIt;
-    const last = positions[positions.length - 1];
-    // A cue's task applies at its instant; the chapter's task at a given instant, or else to any working cluster.
-    const isForAny = own === undefined && last.cue.tryAt === undefined;
-    const isForOther = own === undefined && !isForAny && taken !== cueToOpenInSandbox(positions, last);
-    const asked = fillCaptionPlaceholders(
-      isForOther ? pages.story.free : (own ?? captions.tryIt),
-      tryItValuesAt(chapter, positions, position),
-      common,
-    );
+  const { app, pages } = useTexts();
+  const { text, isForLeader } = useMemo(() => {
+    const last = steps[steps.length - 1];
+    const own = step.tryIt === chapterTask ? undefined : step.tryIt;
+    // A step's task applies at its instant; the chapter's task at a given instant, or else to any working cluster.
+    const isForAny = own === undefined && last.tryAt === undefined;
+    const isForOther = own === undefined && !isForAny && stepToTakeOver(steps, step) !== stepToTakeOver(steps, last);
+    const asked = isForOther ? pages.story.free : (own ?? chapterTask);
     const isCut = new Set(store.frame().network.groups).size > 1;
-    return {
-      text: isForAny && isCut ? `${pages.story.healFirst} ${asked}` : asked,
-      isForLeader: isForAny,
-      view: viewToTakeOver(chapter, positions, taken),
-    };
-  }, [chapter, captions, cue, common, pages, store]);
+    return { text: isForAny && isCut ? `${pages.story.healFirst} ${asked}` : asked, isForLeader: isForAny };
+  }, [steps, chapterTask, step, pages, store]);
   // Selects the server that the task is about.
   useEffect(() => {
     const names = [...new Set(text.match(/S\d/g))];
@@ -133,7 +108,6 @@ function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLi
     store.setTask(task);
     return () => store.setTask(null);
   }, [store, task]);
-  return view;
 }
 
 /** Servers that have no leader after so many timeouts may never have one. */
