@@ -16,7 +16,7 @@ import {
 import { CHAPTER_LIST_TEXTS } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 import { loadFaqTexts } from '../src/i18n/faq-text-loaders';
-import { CHAPTERS, clusterAtCue, findCuePositions } from '../src/lessons/chapters';
+import { CHAPTERS } from '../src/lessons/chapters';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/lessons/questions';
 import { SCENARIOS } from '../src/lessons/scenarios';
 import { TOURS } from '../src/lessons/tours/catalogue';
@@ -102,17 +102,7 @@ async function chapters(): Promise<Subject[]> {
     hash: `#story=${id}&cue=${cue}`,
     titles: [en, zh].map((all) => all[id as keyof typeof en].title),
   });
-  return Promise.all([
-    ...TOURS.map(({ id, thumbnailCue }) => at(id, thumbnailCue)),
-    ...CHAPTERS.map(async ({ id, load }) => {
-      const { chapter } = await load();
-      if (chapter.thumbnailCue !== undefined) return at(id, chapter.thumbnailCue);
-      const positions = findCuePositions(chapter);
-      if (!positions.ok) throw new Error(positions.error);
-      const worths = positions.value.map((position) => worthOf(clusterAtCue(chapter, position).cluster));
-      return at(id, positions.value[worths.indexOf(Math.max(...worths))].cue.id);
-    }),
-  ]);
+  return [...TOURS, ...CHAPTERS].map(({ id, thumbnail }) => at(id, thumbnail));
 }
 
 async function questions(): Promise<Subject[]> {

@@ -18,6 +18,7 @@ import { pictureOfCue } from './chapter-picture';
 export function stepOfCue(chapter: Chapter, position: CuePosition): Step {
   const { cue, time, since, act } = position;
   const { run, id: scenario } = runOfChapterAct(chapter, act);
+  const scene = chapter.acts[act];
   return {
     id: cue.id,
     run,
@@ -28,6 +29,7 @@ export function stepOfCue(chapter: Chapter, position: CuePosition): Step {
     about: { since, ...cue.about },
     picture: pictureOfCue(chapter, position),
     point: () => cue.point?.(clusterAtCue(chapter, position)) ?? null,
+    together: scene.sideBySide && { runs: sideBySideRunsOfAct(scene), each: {}, from: scene.scenario.from },
   };
 }
 
@@ -43,12 +45,12 @@ export function stepsOfChapter(chapter: Chapter, captions: ChapterCaptions, { co
   return positions.map((position) => {
     const { id, part, section, question: details, tryAt, figure } = position.cue;
     const { say, predict, next, ask } = captions.cues[id];
-    const act = chapter.acts[position.act];
+    const step = stepOfCue(chapter, position);
     const facts = captionValuesAt(position.cue, clusterAtCue(chapter, position));
     const fill = (template: string) => plainSentence(fillCaptionPlaceholders(template, facts, common));
     const tryIt = tryItTextAtCue(captions, id, position.index + 1 === positions.length) ?? undefined;
     return {
-      ...stepOfCue(chapter, position),
+      ...step,
       picture: { ...pictureOfCue(chapter, position), ...(chapter.words && { words: captions.words ?? {} }) },
       sentence: fill(say),
       question: predict && {
@@ -62,11 +64,7 @@ export function stepsOfChapter(chapter: Chapter, captions: ChapterCaptions, { co
       tryIt: tryIt && fillCaptionPlaceholders(tryIt, tryItValuesAt(chapter, positions, position), common),
       tryAt,
       figure: figure && figureOf(figure),
-      together: act.sideBySide && {
-        runs: sideBySideRunsOfAct(act),
-        each: captions.each?.[id] ?? {},
-        from: act.scenario.from,
-      },
+      together: step.together && { ...step.together, each: captions.each?.[id] ?? {} },
     };
   });
 }

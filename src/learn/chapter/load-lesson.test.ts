@@ -17,11 +17,11 @@ import { loadTour } from './load-lesson';
 const tour = await loadTour('en', 'tour');
 const stepWith = (word: string, cue: string) => stepsWithWord(tour, word).filter(({ id }) => id === cue)[0];
 
-test.each(TOURS)('the catalogue tells the truth about $id', async ({ id, thumbnailCue }) => {
+test.each(TOURS)('the catalogue tells the truth about $id', async ({ id, thumbnail }) => {
   for (const language of ['en', 'zh-CN']) {
     const { title, steps } = await loadTour(language, id);
     expect([title, steps.length]).toEqual([(await CHAPTER_LIST_TEXTS.load(language))[id].title, STEP_COUNTS[id].steps]);
-    expect(steps.map((step) => step.id)).toContain(thumbnailCue);
+    expect(steps.map((step) => step.id)).toContain(thumbnail);
   }
 });
 

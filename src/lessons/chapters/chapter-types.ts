@@ -26,8 +26,6 @@ export interface Chapter {
   readonly words?: boolean;
   /** The symbols that readers know from earlier chapters; all by default. Others are not drawn before their cue. */
   readonly knows?: readonly TeachablePictureSymbol[];
-  /** The id of the cue used as the chapter's thumbnail; by default a busy moment is chosen. */
-  readonly thumbnailCue?: string;
   /** The runs of the chapter in order; most chapters have one. */
   readonly acts: readonly ChapterAct[];
 }

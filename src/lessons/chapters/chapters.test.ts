@@ -262,6 +262,8 @@ function holdsAt({ cue }: CuePosition, at: ClusterAtCue): boolean {
 
 test('the list of chapters matches the chapters, with a title for each in all languages', () => {
   expect(newest.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
+  for (const [i, { thumbnail }] of CHAPTERS.entries())
+    expect(positionsOf(newest[i]).map(({ cue }) => cue.id)).toContain(thumbnail);
   for (const [language, titles] of contents) {
     expect(Object.keys(titles), language).toEqual([...TOURS, ...CHAPTERS].map(({ id }) => id));
   }

@@ -2,16 +2,16 @@
 export interface Tour {
   readonly id: string;
   /** The step that stands for it in a link's preview. */
-  readonly thumbnailCue: string;
+  readonly thumbnail: string;
   /** Its last step also leads to "Raft on one page". */
   readonly offersSummary?: true;
 }
 
 /** In the order in which they are read. */
 export const TOURS: readonly Tour[] = [
-  { id: 'tour', thumbnailCue: 'committed' },
-  { id: 'tour-2', thumbnailCue: 'repair', offersSummary: true },
-  { id: 'tour-3', thumbnailCue: 'read' },
+  { id: 'tour', thumbnail: 'committed' },
+  { id: 'tour-2', thumbnail: 'repair', offersSummary: true },
+  { id: 'tour-3', thumbnail: 'read' },
 ];
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);

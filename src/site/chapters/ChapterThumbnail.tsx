@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
-import { advanceCluster, createRaftCluster, type Microseconds, type Run, runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { useTexts } from '../../i18n';
-import { type Chapter, findCuePositions, sideBySideRunsOfAct } from '../../lessons/chapters';
-import { findChapter } from '../../lessons/chapters/catalogue';
+import { loadThumbnailStep } from '../../learn/chapter/load-thumbnail-step';
 import { StageDrawing } from '../../picture/stage/Stage';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
+import type { Step } from '../../steps/step';
+import { traceOfStep } from '../../steps/step-stage';
 
 type Still = Omit<StageMoment, 'view'>;
 
@@ -16,17 +16,15 @@ interface Scene {
   readonly hasLogs: boolean;
 }
 
-/** A chapter's run at its best moment, drawn once it comes into view. */
+/** The step that stands for a chapter, drawn once it comes into view. */
 export function ChapterThumbnail({ id }: { readonly id: string }) {
   const box = useRef<HTMLDivElement>(null);
   const [scene, setScene] = useState<Scene | null>(null);
   useEffect(() => {
     let isWanted = true;
     const draw = async () => {
-      const story = await findChapter(id)?.load();
-      // Yields to the event loop, so that the list can be scrolled meanwhile.
-      await new Promise((resolve) => setTimeout(resolve));
-      if (isWanted && story !== undefined) setScene(sceneOf(story.chapter));
+      const step = await loadThumbnailStep(id);
+      if (isWanted && step !== null) setScene(sceneOf(step));
     };
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
@@ -55,47 +53,12 @@ export function ChapterThumbnail({ id }: { readonly id: string }) {
   );
 }
 
-function sceneOf(chapter: Chapter): Scene {
-  const { acts, thumbnailCue } = chapter;
-  if (thumbnailCue !== undefined) {
-    // Cues depend only on those before them in the same act.
-    const act = acts.find(({ cues }) => cues.some(({ id }) => id === thumbnailCue)) ?? acts[0];
-    const positions = findCuePositions({ ...chapter, acts: [act] });
-    const time = positions.ok ? (positions.value.find(({ cue }) => cue.id === thumbnailCue)?.time ?? 0) : 0;
-    return {
-      stills: sideBySideRunsOfAct(act).map(({ run, shift }) => ({ trace: createTrace(run), time: time + shift })),
-      hasLogs: false,
-    };
-  }
-  const { run, until } = acts[0].scenario;
-  const trace = createTrace(runOfRaftGroup(run, 1));
-  const hasLogs = acts.some(({ cues }) => cues.filter(({ about }) => about?.cells).length > cues.length / 2);
-  return { stills: [{ trace, time: bestMoment(trace.run as Run, until, hasLogs) }], hasLogs };
-}
-
-const SAMPLE_COUNT = 40;
-/** Longer logs are no more interesting. */
-const COLUMNS = 8;
-
-/** The instant with the most to see: two leaders, cuts, crashes and messages, or logs that differ. */
-function bestMoment(run: Run, until: Microseconds, hasLogs: boolean): Microseconds {
-  const cluster = createRaftCluster(run);
-  let best = { time: until, worth: 0 };
-  for (let i = 1; i <= SAMPLE_COUNT; i++) {
-    const time = Math.round((until * i) / SAMPLE_COUNT);
-    advanceCluster(cluster, run, time);
-    const { hosts, flights, network } = cluster;
-    const leaders = hosts.filter(({ status, server }) => status === 'up' && server.role === 'leader').length;
-    const down = hosts.filter(({ status }) => status !== 'up').length;
-    const sides = new Set(network.groups).size - 1;
-    const logs = new Set(hosts.map(({ server }) => server.log)).size;
-    const entries = Math.max(...hosts.map(({ server }) => server.log.index));
-    const worth = hasLogs
-      ? 3 * logs + Math.min(COLUMNS, entries)
-      : Math.min(5, flights.length) + 12 * Math.max(0, leaders - 1) + 2 * down + 3 * sides;
-    if (worth > best.worth) best = { time, worth };
-  }
-  return best.time;
+function sceneOf(step: Step): Scene {
+  const { time, together, about } = step;
+  const stills = together?.runs.map(({ run, shift }) => ({ trace: createTrace(run), time: time + shift }));
+  return stills
+    ? { stills, hasLogs: false }
+    : { stills: [{ trace: traceOfStep(step), time }], hasLogs: !!about?.cells };
 }
 
 const SIZE = { width: 400, height: 240 };

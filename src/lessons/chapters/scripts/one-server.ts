@@ -13,7 +13,6 @@ export const chapter: Chapter = {
   client: false,
   words: true,
   knows: [],
-  thumbnailCue: 'copies',
   acts: [
     {
       scenario: oneServerScenario,

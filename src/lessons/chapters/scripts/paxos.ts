@@ -29,7 +29,6 @@ export const chapter: Chapter = {
   id: 'paxos',
   logs: true,
   client: false,
-  thumbnailCue: 'adopt',
   acts: [
     {
       scenario: chapterActRunOfPlan('paxos', {

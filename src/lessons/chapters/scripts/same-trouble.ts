@@ -58,7 +58,6 @@ export const chapter: Chapter = {
   id: 'same-trouble',
   logs: true,
   client: false,
-  thumbnailCue: 'taken-over',
   acts: [
     {
       ...together('leader-dies'),

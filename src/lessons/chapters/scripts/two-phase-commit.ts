@@ -15,7 +15,6 @@ export const chapter: Chapter = {
   id: 'two-phase-commit',
   logs: true,
   client: false,
-  thumbnailCue: 'crash',
   acts: [
     {
       scenario: chapterActRunOfPlan('two-phase-commit', { steps: [{ when: 30, act: act.put('x', '5') }] }),

@@ -15,7 +15,6 @@ export const chapter: Chapter = {
   id: 'viewstamped-replication',
   logs: true,
   client: false,
-  thumbnailCue: 'best',
   acts: [
     {
       scenario: chapterActRunOfPlan('viewstamped-replication', {

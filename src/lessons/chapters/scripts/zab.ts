@@ -16,7 +16,6 @@ export const chapter: Chapter = {
   id: 'zab',
   logs: true,
   client: false,
-  thumbnailCue: 'better',
   acts: [
     {
       scenario: chapterActRunOfPlan('zab', {
