@@ -14,7 +14,7 @@ const ALL = new Map(
   ),
 );
 
-export const captionsOf = (language: string, name: string) => ALL.get(`${language} ${name}`)?.cues ?? {};
+export const captionsOf = (language: string, name: string) => ALL.get(`${language} ${name}`)?.steps ?? {};
 
 export const fillCaptionText = (
   language: string,

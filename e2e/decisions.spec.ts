@@ -137,8 +137,8 @@ function overlapsIn(page: Page, isAtStep = true): Promise<string[]> {
 }
 
 /** @param picture a selector that matches once the step is drawn */
-async function showStep(page: Page, chapter: string, cue: string, step: number, picture: string): Promise<void> {
-  await goTo(page, `#story=${chapter}&cue=${cue}`);
+async function showStep(page: Page, chapter: string, stepId: string, step: number, picture: string): Promise<void> {
+  await goTo(page, `#story=${chapter}&cue=${stepId}`);
   await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', String(step));
   await expect(page.locator(`main ${picture}`).first()).toBeAttached();
   await waitForPaint(page);
@@ -192,14 +192,14 @@ for (const language of Object.keys(LANGUAGES) as Language[]) {
       for (const { id, load } of CHAPTERS) {
         test(id, async ({ page }) => {
           await presetSettings(page, { language });
-          const cues = (await load()).chapter.acts.flatMap((act) => act.cues);
-          for (const [i, cue] of cues.entries()) {
+          const steps = (await load()).chapter.acts.flatMap((act) => act.steps);
+          for (const [i, step] of steps.entries()) {
             await showStep(
               page,
               id,
-              cue.id,
+              step.id,
               i + 1,
-              cue.figure === undefined ? '[data-server="1"]' : ':is(.beside, .drawing)',
+              step.figure === undefined ? '[data-server="1"]' : ':is(.beside, .drawing)',
             );
             const sentence = await page.locator('.tour__sentence').innerText();
             const faults = async () => [
@@ -207,7 +207,7 @@ for (const language of Object.keys(LANGUAGES) as Language[]) {
               ...(await overlapsIn(page)),
             ];
             // The marks of the step before fade out first.
-            await expect.configure({ soft: true, timeout: 5000 }).poll(faults, `${id}/${cue.id}`).toEqual([]);
+            await expect.configure({ soft: true, timeout: 5000 }).poll(faults, `${id}/${step.id}`).toEqual([]);
           }
           await expect(page.locator('html')).toHaveAttribute('lang', language);
         });

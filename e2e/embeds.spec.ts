@@ -504,7 +504,7 @@ function hidden(): (string | null)[] {
     .map((server) => server.getAttribute('data-server'));
 }
 
-test('bookmarks are cues with captions, which the button for presenting leaves free', async ({ page, baseURL }) => {
+test('bookmarks are steps with captions, which the button for presenting leaves free', async ({ page, baseURL }) => {
   const bookmarks = [200, 260].map((at) => ({ at: at * 1000, name: '', caption: `Look at ${at}.`, notes: '' }));
   const run = encodeRun({ ...createRaftRun(7), bookmarks });
   await page.goto(`${baseURL}#teach`);

@@ -268,7 +268,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   await expect(here.locator('.slide__step strong')).toHaveText(`${count - 1} of ${count}`);
   expect(await stateOf(again)).toMatchObject({ ...seen(before), cue: before.cue });
 
-  // After the last cue the deck advances, and the remote controls the deck.
+  // After the last step the deck advances, and the remote controls the deck.
   await again.locator('.slide__tick[aria-current]').focus();
   for (let i = 0; i < 6 && (await page.evaluate('deck.getIndices().h')) === 1; i++) {
     await page.keyboard.press('PageDown');

@@ -177,9 +177,9 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   for (const id of [3, 4]) await expectAbove(serverLocator(page, id), page.locator('.page__foot'));
 
-  // There are no keys for the next cue of a lecture.
+  // There are no keys for the next step of a lecture.
   await page.goto('./#lecture=leader-election');
-  const next = page.getByRole('button', { name: 'Next cue' });
+  const next = page.getByRole('button', { name: 'Next step' });
   await expectLarge(next);
   await next.tap();
   await expect(page.locator('.slide__step')).toContainText('2 of 16');

@@ -97,9 +97,9 @@ function scenarios(): Subject[] {
 
 async function chapters(): Promise<Subject[]> {
   const [en, zh] = await Promise.all([CHAPTER_LIST_TEXTS.load('en'), CHAPTER_LIST_TEXTS.load('zh-CN')]);
-  const at = (id: string, cue: string): Subject => ({
+  const at = (id: string, stepId: string): Subject => ({
     name: `c-${id}`,
-    hash: `#story=${id}&cue=${cue}`,
+    hash: `#story=${id}&cue=${stepId}`,
     titles: [en, zh].map((all) => all[id as keyof typeof en].title),
   });
   return [...TOURS, ...CHAPTERS].map(({ id, thumbnail }) => at(id, thumbnail));

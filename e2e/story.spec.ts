@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { runnerImport } from 'vite';
 import type { Language } from '../src/i18n';
-import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtCue, findCuePositions } from '../src/lessons/chapters';
+import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtStep, locateSteps } from '../src/lessons/chapters';
 import { CHAPTER_SYLLABUS } from '../src/store/texts/syllabus';
 import { accessibilityViolations } from './axe.ts';
 import {
@@ -34,15 +34,15 @@ async function saidIn(id: string, language: Language): Promise<readonly Said[]> 
   if (entry === undefined) throw new Error(`there is no chapter ${id}`);
   loading ??= loadTexts();
   const [{ chapter }, { module: texts }] = await Promise.all([entry.load(), loading]);
-  const cues = texts.captionsOf(language, chapterTextsId(chapter));
-  const positions = findCuePositions(chapter);
+  const steps = texts.captionsOf(language, chapterTextsId(chapter));
+  const positions = locateSteps(chapter);
   if (!positions.ok) throw new Error(positions.error);
   return positions.value.map((position) => ({
-    id: position.cue.id,
+    id: position.step.id,
     caption: texts.fillCaptionText(
       language,
-      cues[position.cue.id].say,
-      captionValuesAt(position.cue, clusterAtCue(chapter, position)),
+      steps[position.step.id].say,
+      captionValuesAt(position.step, clusterAtStep(chapter, position)),
     ),
   }));
 }
@@ -82,7 +82,7 @@ const words = async (page: Page) => {
   return region.textContent();
 };
 
-async function expectCue(page: Page, said: Said, index: number): Promise<void> {
+async function expectStep(page: Page, said: Said, index: number): Promise<void> {
   // For screen readers, a question follows it.
   await expect(caption(page)).toContainText(said.caption);
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(index + 1));
@@ -106,10 +106,10 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.getByRole('link', { name: 'Learn', exact: true }).click();
     await page.getByRole('link', { name: /Leader election/ }).click();
     const next = page.getByRole('button', { name: 'Next', exact: true });
-    await expectCue(page, said[0], 0);
+    await expectStep(page, said[0], 0);
     const place = await next.boundingBox();
     for (const [i, position] of said.entries()) {
-      await expectCue(page, position, i);
+      await expectStep(page, position, i);
       expect(await layoutFaults(page), position.id).toEqual([]);
       if (i + 1 === said.length) break;
       if (!(await isAsking(page))) expect(await next.boundingBox()).toEqual(place);
@@ -118,11 +118,11 @@ test.describe('on a screen of 1280 × 720', () => {
     expect(await page.getByRole('button', { name: 'Next chapter' }).boundingBox()).toEqual(place);
     for (const [i, position] of [...said.entries()].reverse().slice(1, 4)) {
       await page.keyboard.press('ArrowLeft');
-      await expectCue(page, position, i);
+      await expectStep(page, position, i);
     }
     await page.keyboard.press('End');
     await page.keyboard.press('Space');
-    await expectCue(page, (await saidIn('split-votes', 'en'))[0], 0);
+    await expectStep(page, (await saidIn('split-votes', 'en'))[0], 0);
     await chooseFromMenu(page, /^Split votes/, 'All chapters');
     await expect(page.getByRole('link', { name: /Split votes.*Begin$/ })).toBeVisible();
     await expect(page.getByRole('link', { name: /Leader election.*Finished/ })).toBeVisible();
@@ -131,25 +131,25 @@ test.describe('on a screen of 1280 × 720', () => {
   test('it plays to the next step by itself, and Back returns exactly', async ({ page }) => {
     const said = await saidIn('leader-election', 'en');
     await openPage(page, '#story=leader-election&cue=vote');
-    await expectCue(page, said[3], 3);
+    await expectStep(page, said[3], 3);
     const before = await words(page);
     await page.keyboard.press('Space');
-    await expectCue(page, said[4], 4);
+    await expectStep(page, said[4], 4);
     const after = await words(page);
     await page.keyboard.press('Space');
     await page.keyboard.press('PageUp');
-    await expectCue(page, said[4], 4);
+    await expectStep(page, said[4], 4);
     expect(await words(page)).toBe(after);
     await page.keyboard.press('ArrowLeft');
-    await expectCue(page, said[3], 3);
+    await expectStep(page, said[3], 3);
     await waitForPaint(page);
     expect(await words(page)).toBe(before);
     // A press during a move finishes it, and a step can be played again.
     for (let i = 0; i < 3; i++) await pressNext(page, i);
-    await expectCue(page, said[5], 5);
+    await expectStep(page, said[5], 5);
     await chooseFromMenu(page, 'More', 'Play this step again');
     await expect(page).toHaveURL(new RegExp(`cue=${said[4].id}$`));
-    await expectCue(page, said[5], 5);
+    await expectStep(page, said[5], 5);
   });
 
   for (const id of ['members', 'where-raft-stands']) {
@@ -159,7 +159,7 @@ test.describe('on a screen of 1280 × 720', () => {
       await emulateReducedMotion(page);
       await openPage(page, `#story=${id}`);
       for (const [i, position] of said.entries()) {
-        await expectCue(page, position, i);
+        await expectStep(page, position, i);
         expect(await layoutFaults(page), position.id).toEqual([]);
         if (i + 1 === said.length) break;
         await pressNext(page, i);
@@ -173,13 +173,13 @@ test.describe('on a screen of 1280 × 720', () => {
     const said = await saidIn('where-raft-stands', 'en');
     await openPage(page, '#story=where-raft-stands');
     await page.keyboard.press('Space');
-    await expectCue(page, said[1], 1);
+    await expectStep(page, said[1], 1);
     await expect(page.getByRole('img', { name: 'Two-phase commit: the coordinator crashes' })).toBeVisible();
     await expect(serverLocator(page, 1)).toBeHidden();
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(serverLocator(page, 1)).toHaveAccessibleName(/leader/);
     await page.getByRole('link', { name: 'Back to the chapter' }).click();
-    await expectCue(page, said[1], 1);
+    await expectStep(page, said[1], 1);
     await expect(page.getByRole('img', { name: 'Two-phase commit: the coordinator crashes' })).toBeVisible();
   });
 
@@ -188,7 +188,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await presetSettings(page, { drawers: ['timeline', 'logs'] });
     const said = await saidIn('leader-election', 'en');
     await openPage(page, '#story=leader-election&cue=requests');
-    await expectCue(page, said[2], 2);
+    await expectStep(page, said[2], 2);
     const before = await words(page);
     const place = await serverLocator(page, 4).boundingBox();
     await page.getByRole('button', { name: 'Take over' }).click();
@@ -213,14 +213,14 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.reload();
     await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);
     await page.getByRole('link', { name: 'Back to the chapter' }).click();
-    await expectCue(page, said[2], 2);
+    await expectStep(page, said[2], 2);
     await waitForPaint(page);
     expect(await words(page)).toBe(before);
     await page.reload();
-    await expectCue(page, said[2], 2);
+    await expectStep(page, said[2], 2);
     expect(await words(page)).toBe(before);
     await pressNext(page, 0);
-    await expectCue(page, said[3], 3);
+    await expectStep(page, said[3], 3);
     // Another step is another experiment: undoing does not return to the first.
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(page).toHaveURL(new RegExp(`&back=leader-election\\.${said[3].id}$`));
@@ -233,18 +233,18 @@ test.describe('on a screen of 1280 × 720', () => {
     const said = await saidIn('split-votes', 'en');
     await openPage(page, '#story=split-votes');
     await page.keyboard.press('Space');
-    await expectCue(page, said[1], 1);
+    await expectStep(page, said[1], 1);
     const box = await page.getByRole('slider').boundingBox();
     if (box === null) throw new Error('There is no timeline.');
     await page.mouse.click(box.x + box.width - 4, box.y + box.height / 2);
-    await expectCue(page, said[said.length - 1], said.length - 1);
+    await expectStep(page, said[said.length - 1], said.length - 1);
     await page.mouse.click(box.x + 4, box.y + box.height / 2);
-    await expectCue(page, said[0], 0);
+    await expectStep(page, said[0], 0);
     await chooseFromMenu(page, /^Split votes/, 'Choose a chapter', /Log replication/);
-    await expectCue(page, (await saidIn('log-replication', 'en'))[0], 0);
+    await expectStep(page, (await saidIn('log-replication', 'en'))[0], 0);
     await page.getByRole('button', { name: '中文界面' }).click();
     const [first] = await saidIn('log-replication', 'zh-CN');
-    await expectCue(page, first, 0);
+    await expectStep(page, first, 0);
     // A large screen is often a projector, but only lecturers are offered the lecture.
     await page.setViewportSize({ width: 1920, height: 1080 });
     await expect(page.getByRole('link', { name: '讲课' })).toHaveCount(0);
@@ -272,7 +272,7 @@ test.describe('on a screen of 1280 × 720', () => {
     for (const { id } of CHAPTER_SYLLABUS) await expect(page.locator(`a[href^="#story=${id}"]`).first()).toBeAttached();
     await openPage(page, '#story=split-votes&cue=nonsense');
     await expect(page.getByText(/This chapter has no such step/)).toBeVisible();
-    await expectCue(page, (await saidIn('split-votes', 'en'))[0], 0);
+    await expectStep(page, (await saidIn('split-votes', 'en'))[0], 0);
   });
 });
 
@@ -295,7 +295,7 @@ test.describe('on a phone', () => {
     const next = controls.locator('.controls__next');
     const place = await next.boundingBox();
     for (const [i, position] of said.entries()) {
-      await expectCue(page, position, i);
+      await expectStep(page, position, i);
       expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
       if (!(await isAsking(page))) expect(await next.boundingBox()).toEqual(place);
       if (i + 1 === said.length) break;
@@ -304,18 +304,18 @@ test.describe('on a phone', () => {
       // A tap right after a swipe counts too.
       if (i % 2 === 0) await next.tap();
       else await swipe(320, 60);
-      await expectCue(page, said[i + 1], i + 1);
+      await expectStep(page, said[i + 1], i + 1);
     }
     await swipe(60, 320);
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(said.length - 1));
-    await expectCue(page, said[said.length - 2], said.length - 2);
+    await expectStep(page, said[said.length - 2], said.length - 2);
     for (const button of await controls.getByRole('button').all()) {
       const box = await button.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     }
     await page.getByRole('button', { name: 'Take over' }).tap();
     await page.getByRole('link', { name: 'Back to the chapter' }).tap();
-    await expectCue(page, said[said.length - 2], said.length - 2);
+    await expectStep(page, said[said.length - 2], said.length - 2);
     // The warning that a rule is off leaves room for the way back.
     await openPage(page, '#story=earlier-terms&cue=off');
     await page.getByRole('button', { name: 'Take over' }).tap();
@@ -341,7 +341,7 @@ test('the longest caption of every chapter fits on one screen', async ({ page })
     const longest = said.reduce((a, b) => (b.caption.length > a.caption.length ? b : a));
     // It may be shown with a diagram, where there are no servers to wait for.
     await goTo(page, `#story=${id}&cue=${longest.id}`);
-    await expectCue(page, longest, said.indexOf(longest));
+    await expectStep(page, longest, said.indexOf(longest));
     await waitForPaint(page);
     expect(await layoutFaults(page), `${id}, ${longest.id}`).toEqual([]);
   }
@@ -359,8 +359,8 @@ test('axe finds nothing on the first page, in the list and in the story in any t
     '#story=where-raft-stands&cue=raft-stays',
   ]) {
     await goTo(page, hash);
-    const cue = /cue=(.+)/.exec(hash)?.[1];
-    await expect(cue === undefined ? page.getByRole('heading', { level: 1 }) : caption(page)).toBeVisible();
+    const stepId = /cue=(.+)/.exec(hash)?.[1];
+    await expect(stepId === undefined ? page.getByRole('heading', { level: 1 }) : caption(page)).toBeVisible();
     await expect(page.getByRole('heading').first()).toBeVisible();
     await waitForPaint(page);
     expect(await accessibilityViolations(page), hash).toEqual([]);

@@ -6,10 +6,10 @@ import { chooseFromMenu, emulateReducedMotion, expect, openPage, serverLocator, 
 
 const sentence = (page: Page) => page.locator('.tour__sentence');
 
-async function goOnTo(page: Page, cue: string): Promise<void> {
+async function goOnTo(page: Page, stepId: string): Promise<void> {
   const progress = page.getByRole('slider', { name: 'Step' });
   const names = [...readFileSync('src/lessons/tours/tour.en.raft', 'utf8').matchAll(/^name (.+)/gm)];
-  const goal = names.findIndex(([, name]) => name === cue) + 1;
+  const goal = names.findIndex(([, name]) => name === stepId) + 1;
   for (let step = Number(await progress.getAttribute('aria-valuenow')); step < goal; step++) {
     await page.locator('.controls__next').click();
     await expect(progress).toHaveAttribute('aria-valuenow', String(step + 1));

@@ -11,7 +11,7 @@ interface ChapterTitle {
 export type ChapterListTexts = Readonly<Record<string, ChapterTitle>>;
 
 /** A caption, and a suggestion of what to try. Both may contain placeholders. */
-interface CueText {
+interface StepText {
   readonly say: string;
   readonly tryIt?: string;
   /** What the button to the next step says; "Next" by default. */
@@ -19,11 +19,11 @@ interface CueText {
   /** What a lecturer can ask the audience here, before a later step answers it. Only the presenter sees it. */
   readonly ask?: string;
   /** What the reader may guess here. The next step shows the answer. */
-  readonly predict?: CuePrediction;
+  readonly predict?: StepPrediction;
 }
 
-/** Its texts may have the placeholders of the cue's caption. */
-interface CuePrediction {
+/** Its texts may have the placeholders of the step's caption. */
+interface StepPrediction {
   readonly question: string;
   readonly options: readonly string[];
   /** The index of the right option. */
@@ -31,14 +31,14 @@ interface CuePrediction {
 }
 
 export interface ChapterCaptions {
-  /** What to try: shown at the end, and when the reader takes over at a cue without its own suggestion. */
+  /** What to try: shown at the end, and when the reader takes over at a step without its own suggestion. */
   readonly tryIt: string;
   /** Names of the parts. */
   readonly parts: Readonly<Record<string, string>>;
-  readonly cues: Readonly<Record<string, CueText>>;
+  readonly steps: Readonly<Record<string, StepText>>;
   /** How the picture writes the words that the servers of this chapter remember. */
   readonly words?: Readonly<Record<string, string>>;
-  /** For chapters that compare protocols: how each of them fares, by cue and protocol. */
+  /** For chapters that compare protocols: how each of them fares, by step and protocol. */
   readonly each?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** For chapters with drawings. */
   readonly figures?: FigureTexts;
@@ -58,9 +58,9 @@ export interface FigureTexts {
 
 const CAPTIONS = import.meta.glob<ChapterCaptions>('./*/stories/*.ts', { import: 'chapterCaptions' });
 
-/** What to try at a cue: its own suggestion, or at the end that of the chapter. */
-export const tryItTextAtCue = ({ cues, tryIt }: ChapterCaptions, cue: string, isLast: boolean): string | null =>
-  cues[cue].tryIt ?? (isLast ? tryIt : null);
+/** What to try at a step: its own suggestion, or at the end that of the chapter. */
+export const tryItTextAtStep = ({ steps, tryIt }: ChapterCaptions, stepId: string, isLast: boolean): string | null =>
+  steps[stepId].tryIt ?? (isLast ? tryIt : null);
 
 /** The captions of an existing chapter. Rejects if they cannot be fetched. */
 export const loadChapterCaptions = (language: Language, chapter: string): Promise<ChapterCaptions> =>

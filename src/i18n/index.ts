@@ -9,7 +9,7 @@ export {
   type FigureTexts,
   fillCaptionPlaceholders,
   loadChapterCaptions,
-  tryItTextAtCue,
+  tryItTextAtStep,
 } from './chapter-text-loaders';
 export type { DiagramMessageTextParams } from './diagram-text-types';
 export type { UnreadableFileCause } from './en/diagnose/log-report';

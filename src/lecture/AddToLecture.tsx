@@ -23,9 +23,9 @@ interface AddToLectureProps {
 /** The step that the page shows, or its whole chapter. */
 export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps & { readonly chapter: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const [cue] = useState(cueOfPage);
+  const [stepId] = useState(stepOfPage);
   const whole = async () => lectureStepsOfChapter(chapter);
-  const one = async () => (await whole()).filter((step, i) => (cue === null ? i === 0 : step.cue === cue));
+  const one = async () => (await whole()).filter((step, i) => (stepId === null ? i === 0 : step.cue === stepId));
   return (
     <Framed onClose={onClose}>
       <AddToLectureForm
@@ -40,7 +40,7 @@ export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps 
 }
 
 /** The address always names the step on stage. */
-function cueOfPage(): string | null {
+function stepOfPage(): string | null {
   const route = parseRoute(window.location.hash);
   return route?.page === 'story' ? route.cue : null;
 }

@@ -5,11 +5,11 @@ import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
 import { isTurnAt } from '../steps/turns';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { Button, Icon } from '../ui';
-import { CueLines } from './CueWords';
 import { classPollStateOf } from './class-poll-state';
-import { useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
+import { useLectureSession, useLectureState, useToldSlideStep } from './lecture-hooks';
 import { projectionOf } from './phone-mirroring';
 import { type ClassPollQuestion, pollBarLengths } from './poll';
+import { SlideLines } from './SlideWords';
 import type { PollTally } from './sync/class-messages';
 import { displayUrl, useLecturerState } from './sync/lecturer-client';
 
@@ -24,7 +24,7 @@ interface HallProps {
 /** The hall sees these, so they follow the labels of a lesson. */
 function usePollWords(): ClassPollTexts {
   const words = useTexts(CLASS_POLL_TEXTS);
-  const { labels = {}, isForeign = false } = useToldCue().voice ?? {};
+  const { labels = {}, isForeign = false } = useToldSlideStep().voice ?? {};
   const { ask = words.ask, hands = words.hands, results: show = words.show } = labels;
   const signs = {
     again: `↻ ${ask}`,
@@ -36,7 +36,7 @@ function usePollWords(): ClassPollTexts {
 
 /** What there is to choose from, or who chose what. */
 export const ClassPoll = (props: HallProps) => (
-  <LoadBoundary fallback={() => <CueLines lines={props.lines} />}>
+  <LoadBoundary fallback={() => <SlideLines lines={props.lines} />}>
     <HallContent {...props} />
   </LoadBoundary>
 );
@@ -44,11 +44,11 @@ export const ClassPoll = (props: HallProps) => (
 function useVotes(poll: ClassPollQuestion) {
   const desk = useLecturerState();
   const { place, show } = useLectureState();
-  const { cues } = useLectureSession().plan;
+  const { steps } = useLectureSession().plan;
   return {
     desk,
     isReachable: desk?.outage === null,
-    ...classPollStateOf(poll, projectionOf(cues[place.index], cues), desk, show.hands),
+    ...classPollStateOf(poll, projectionOf(steps[place.index], steps), desk, show.hands),
   };
 }
 
@@ -60,7 +60,7 @@ function HallContent({ poll, lines, isRevealed }: HallProps) {
   useEffect(() => {
     if (mustShow) close(true);
   }, [mustShow]);
-  if (rounds.length === 0 || (asked?.isOpen && !isRevealed)) return <CueLines lines={lines} />;
+  if (rounds.length === 0 || (asked?.isOpen && !isRevealed)) return <SlideLines lines={lines} />;
   return <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} words={words} />;
 }
 
@@ -111,7 +111,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
 function PlayOptionButtons({ poll, words }: Pick<BarsProps, 'poll' | 'words'>) {
   const session = useLectureSession();
   const { place, improvised } = useLectureState();
-  if (improvised || !isTurnAt(session.plan.cues, place.index)) return null;
+  if (improvised || !isTurnAt(session.plan.steps, place.index)) return null;
   return poll.parts[0].choices.map((choice, i) => (
     <Button key={choice} variant="plain" aria-label={words.play(choice)} onClick={() => session.choose(i)}>
       <Icon name="play" size={16} />

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
-import { useLectureState, useToldCue } from './lecture-hooks';
+import { useLectureState, useToldSlideStep } from './lecture-hooks';
 import { CurrentStateQrCode } from './qr/CurrentStateQrCode';
 import { QrCode } from './qr/QrCode';
 import { readerAddressOf } from './qr/step-address';
@@ -10,10 +10,10 @@ import { displayUrl, useLecturerState } from './sync/lecturer-client';
 export function LectureQrOverlay() {
   const words = useTexts(LECTURE_TEXTS);
   const room = useLecturerState()?.address;
-  const cue = useToldCue();
-  const isForeign = cue.voice?.isForeign;
+  const step = useToldSlideStep();
+  const isForeign = step.voice?.isForeign;
   const { improvised, side } = useLectureState();
-  const ofStep = useCallback((most: number) => readerAddressOf(cue, most), [cue]);
+  const ofStep = useCallback((most: number) => readerAddressOf(step, most), [step]);
   const title = room === undefined ? words.qrTitle : words.qrRoom;
   return (
     <div className="slide__qr" role="status" aria-label={title}>

@@ -13,20 +13,20 @@ import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
 import { LazyHeadline } from '../views/why/LazyExplanationPane';
 import { AskClassButtons, ClassPoll } from './ClassPoll';
-import { CueLines, CueWords } from './CueWords';
 import {
-  useCueOfShownCaption,
   useIsQuestionOpenOnSlide,
   useLectureSession,
   useLectureState,
-  useToldCue,
+  useStepOfShownCaption,
+  useToldSlideStep,
 } from './lecture-hooks';
 import { type PenStroke, slidePointUnderPointer } from './overlay-state';
-import type { LectureCue } from './plan/lecture-plan';
+import type { SlideStep } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
+import { SlideLines, SlideWords } from './SlideWords';
 import { TextSlide } from './TextSlide';
 
-const WhatIfStage = lazyComponent<LiveStageProps<LectureCue>>(
+const WhatIfStage = lazyComponent<LiveStageProps<SlideStep>>(
   async () => (await import('./WhatIf')).WhatIfStage,
   ({ player, view }) => <LiveStage player={player} view={view} />,
 );
@@ -40,7 +40,7 @@ const NARROW = 640;
 /** The smallest readable scale. Low but wide frames use their own size instead. */
 const ZOOM_LEAST = 0.47;
 
-/** The audience's view: stage, caption, logs and cues. The presenter view contains a smaller copy. */
+/** The audience's view: stage, caption, logs and steps. The presenter view contains a smaller copy. */
 export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -70,14 +70,14 @@ export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
 function StepButtons() {
   const { controls } = useLectureSession();
   const { actions } = useTexts(LECTURE_TEXTS);
-  const labels = useToldCue().voice?.labels;
+  const labels = useToldSlideStep().voice?.labels;
   return (
     <div className="slide__steps">
       <Button icon={<Icon name="previous" />} onClick={controls.back}>
-        {labels?.back ?? actions.cueBack.label}
+        {labels?.back ?? actions.slideBack.label}
       </Button>
       <Button variant="primary" icon={<Icon name="next" />} onClick={controls.next}>
-        {labels?.next ?? actions.cueNext.label}
+        {labels?.next ?? actions.slideNext.label}
       </Button>
     </div>
   );
@@ -90,39 +90,44 @@ function EdgeStepButtons() {
   return (
     <div className="lecture__thumbs">
       <IconButton
-        label={actions.cueBack.label}
+        label={actions.slideBack.label}
         icon={<Icon name="previous" />}
         variant="outline"
         onClick={controls.back}
       />
-      <IconButton label={actions.cueNext.label} icon={<Icon name="next" />} variant="primary" onClick={controls.next} />
+      <IconButton
+        label={actions.slideNext.label}
+        icon={<Icon name="next" />}
+        variant="primary"
+        onClick={controls.next}
+      />
     </div>
   );
 }
 
 function Contents({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
-  const cue = plan.cues[useLectureState().place.index];
-  const { picture = pictureOfRun(cue.run), lines } = cue;
+  const step = plan.steps[useLectureState().place.index];
+  const { picture = pictureOfRun(step.run), lines } = step;
   // Rows need the width, unless there are options to choose from.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
-  const isWhole = isWide || !showsStage(cue);
+  const isWhole = isWide || !showsStage(step);
   return (
     <Overlays quiet={quiet}>
-      {cue.heading === undefined ? (
-        <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={cue.voice?.language}>
-          {showsStage(cue) ? (
+      {step.heading === undefined ? (
+        <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={step.voice?.language}>
+          {showsStage(step) ? (
             <SlideStage />
           ) : (
             <div className="slide__figure">
-              <ChapterFigures step={cue} singleRow />
+              <ChapterFigures step={step} singleRow />
             </div>
           )}
           <Caption quiet={quiet} />
         </div>
       ) : (
         <div className="slide__body" aria-live={quiet ? undefined : 'polite'}>
-          <TextSlide cue={cue} />
+          <TextSlide step={step} />
         </div>
       )}
       <SlideFooter quiet={quiet} />
@@ -130,28 +135,28 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   );
 }
 
-/** The caption of the current cue, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
+/** The caption of the current step, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
 function Caption({ quiet }: { readonly quiet: boolean }) {
-  const { explains, voice } = useToldCue();
+  const { explains, voice } = useToldSlideStep();
   const { improvised } = useLectureState();
-  const { cue, isPast } = useCueOfShownCaption();
+  const { step, isPast } = useStepOfShownCaption();
   const isWhy = explains || improvised;
   const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
   // Our explanations are sentences, which no label translates.
   if (isWhy && voice?.isForeign) return null;
   const choices =
-    cue?.poll === undefined ? (
-      <CueLines lines={cue?.lines} />
+    step?.poll === undefined ? (
+      <SlideLines lines={step?.lines} />
     ) : (
       <>
-        <ClassPoll poll={cue.poll} lines={cue.lines ?? []} isRevealed={cue.isQuestion !== true} />
-        {quiet || !cue.isQuestion ? null : <AskClassButtons key={cue.id} poll={cue.poll} />}
+        <ClassPoll poll={step.poll} lines={step.lines ?? []} isRevealed={step.isQuestion !== true} />
+        {quiet || !step.isQuestion ? null : <AskClassButtons key={step.id} poll={step.poll} />}
       </>
     );
   return (
     <div
       className={`slide__caption${isPast && !isWhy ? ' is-past' : ''}`}
-      data-length={isWhy ? 'long' : lengthOf([cue?.sentence.text, cue?.asks?.text, ...(cue?.lines ?? [])].join(' '))}
+      data-length={isWhy ? 'long' : lengthOf([step?.sentence.text, step?.asks?.text, ...(step?.lines ?? [])].join(' '))}
       aria-live={quiet ? undefined : 'polite'}
     >
       {improvised && isAtTable ? (
@@ -159,7 +164,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       ) : isWhy ? (
         <LazyHeadline />
       ) : (
-        cue && <CueWords cue={cue}>{choices}</CueWords>
+        step && <SlideWords step={step}>{choices}</SlideWords>
       )}
       {explains && !improvised ? choices : null}
     </div>
@@ -178,17 +183,17 @@ function SlideStage() {
   const box = useRef<HTMLDivElement>(null);
   const { show, side, improvised } = useLectureState();
   const { player } = useLectureSession();
-  const step = useToldCue();
+  const step = useToldSlideStep();
   const { showsFaults, voice } = step;
-  const { isPast } = useCueOfShownCaption();
+  const { isPast } = useStepOfShownCaption();
   const isAsking = useIsQuestionOpenOnSlide();
   const transform = useFocusTransform(box, show.focus);
-  const Stage = useAppState(({ session }) => session.run.text !== undefined) ? WhatIfStage : LiveStage<LectureCue>;
-  const viewAt = (cue: LectureCue): Partial<StageView> => ({
+  const Stage = useAppState(({ session }) => session.run.text !== undefined) ? WhatIfStage : LiveStage<SlideStep>;
+  const viewAt = (step: SlideStep): Partial<StageView> => ({
     ...(!isAsking && { isQuestion: false }),
     ...((improvised || side !== 0) && { notes: undefined }),
     ...((improvised || isPast) && { subject: undefined }),
-    ...(improvised && { without: cue.picture?.without?.filter((part) => part === 'logs' || part === 'values') }),
+    ...(improvised && { without: step.picture?.without?.filter((part) => part === 'logs' || part === 'values') }),
   });
   return (
     <section className="slide__stage" aria-label={texts.app.regions.stage}>

@@ -2,21 +2,27 @@ import { useEffect, useMemo, useRef } from 'react';
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { useAppState, useAppStore } from '../store';
-import { useCurrentCue, useLecturePermissions, useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
+import {
+  useCurrentStep,
+  useLecturePermissions,
+  useLectureSession,
+  useLectureState,
+  useToldSlideStep,
+} from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
 
-/** The footer of a slide: the cues on a timeline, the controls, and the progress of the lecture. */
+/** The footer of a slide: the steps on a timeline, the controls, and the progress of the lecture. */
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const { improvised } = useLectureState();
-  const { reached } = useCurrentCue();
+  const { reached } = useCurrentStep();
   const words = useTexts(LECTURE_TEXTS);
   const protocol = useAppState(({ session }) => session.trace.kit.id);
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const name = names[protocol];
   const isNamed = protocol === DEFAULT_PROTOCOL || name === undefined || plan.title.includes(name);
-  const isForeign = useToldCue().voice?.isForeign;
-  const [number, count] = [plan.cues.slice(0, reached), plan.cues].map(countLectureSteps);
+  const isForeign = useToldSlideStep().voice?.isForeign;
+  const [number, count] = [plan.steps.slice(0, reached), plan.steps].map(countLectureSteps);
   return (
     <footer className="slide__foot">
       <Line />
@@ -37,18 +43,18 @@ function Keys() {
   const texts = useTexts();
   const words = useTexts(LECTURE_TEXTS).keys;
   const { plan } = useLectureSession();
-  const isLast = useCurrentCue().reached === plan.cues.length;
+  const isLast = useCurrentStep().reached === plan.steps.length;
   const allows = useLecturePermissions();
   const shortcuts = useAppState((state) => state.settings.shortcuts);
   const keys = [
-    ['→', isLast && plan.next !== undefined ? words.nextChapter : words.next, 'cueNext'],
-    ['←', words.back, 'cueBack'],
+    ['→', isLast && plan.next !== undefined ? words.nextChapter : words.next, 'slideNext'],
+    ['←', words.back, 'slideBack'],
     [texts.keyName(' '), words.play, 'play'],
     ['1–9', words.servers, 'selectServer'],
     ['C', words.crash, 'crash'],
     ['B', words.black, 'black'],
     ['S', words.presenter, 'presenter'],
-  ].filter(([, , id]) => allows(id) && (shortcuts || id.startsWith('cue')));
+  ].filter(([, , id]) => allows(id) && (shortcuts || id.startsWith('slide')));
   return (
     <ul className="slide__keys">
       {keys.map(([key, what]) => (
@@ -60,15 +66,15 @@ function Keys() {
   );
 }
 
-/** The part of the run with its cues, filled up to the play head. Each cue is a link. */
+/** The part of the run with its steps, filled up to the play head. Each step is a link. */
 function Line() {
   const session = useLectureSession();
   const store = useAppStore();
   const words = useTexts(LECTURE_TEXTS);
   const { place } = useLectureState();
-  const { cues } = session.plan;
+  const { steps } = session.plan;
   const run = useAppState((state) => state.session.run);
-  const { from, to, shown } = useMemo(() => spanOf(cues, place.index), [cues, place.index]);
+  const { from, to, shown } = useMemo(() => spanOf(steps, place.index), [steps, place.index]);
   const seen = useRef<HTMLDivElement>(null);
   /** As fractions of the line's length. */
   const xOf = (time: number) => Math.min(1, Math.max(0, (time - from) / (to - from)));
@@ -85,15 +91,15 @@ function Line() {
   return (
     <div className="slide__line" role="toolbar" aria-label={words.line}>
       <div ref={seen} className="slide__seen" />
-      {shown.map(({ cue, index }) => (
+      {shown.map(({ step, index }) => (
         <button
           key={index}
           type="button"
           className="slide__tick"
-          style={{ left: `${100 * xOf(cue.time)}%` }}
+          style={{ left: `${100 * xOf(step.time)}%` }}
           tabIndex={index === place.index ? 0 : -1}
           aria-current={index === place.index ? 'step' : undefined}
-          aria-label={words.toCue(countLectureSteps(cues.slice(0, index + 1)), cue.name)}
+          aria-label={words.toStep(countLectureSteps(steps.slice(0, index + 1)), step.name)}
           onClick={() => session.goTo(index)}
         />
       ))}
@@ -101,10 +107,10 @@ function Line() {
   );
 }
 
-/** The cues of the same run, with their time range. */
-function spanOf(cues: ReturnType<typeof useLectureSession>['plan']['cues'], at: number) {
-  const shown = cues.map((cue, index) => ({ cue, index })).filter(({ cue }) => cue.run === cues[at].run);
-  const times = shown.map(({ cue }) => cue.time);
+/** The steps of the same run, with their time range. */
+function spanOf(steps: ReturnType<typeof useLectureSession>['plan']['steps'], at: number) {
+  const shown = steps.map((step, index) => ({ step, index })).filter(({ step }) => step.run === steps[at].run);
+  const times = shown.map(({ step }) => step.time);
   const first = Math.min(...times);
   const last = Math.max(...times);
   const length = Math.max(1000, last - first);

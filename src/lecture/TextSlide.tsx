@@ -1,9 +1,9 @@
 import './text-slide.css';
 import { SentenceText } from '../steps/SentenceText';
-import type { LectureCue } from './plan/lecture-plan';
+import type { SlideStep } from './plan/lecture-plan';
 
 /** A slide without a cluster. It takes the size of its letters from its place. */
-export function TextSlide({ cue: { heading, sentence } }: { readonly cue: LectureCue }) {
+export function TextSlide({ step: { heading, sentence } }: { readonly step: SlideStep }) {
   return (
     <div className="text-slide">
       {heading ? <h2>{heading}</h2> : null}

@@ -10,7 +10,7 @@ import { useTableEditor } from '../learn/example/useTableEditor';
 import { useAppState, useAppStore } from '../store';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { useLecturePermissions, useLectureState } from './lecture-hooks';
-import type { LectureCue } from './plan/lecture-plan';
+import type { SlideStep } from './plan/lecture-plan';
 
 /** The table on stage; null while it plays, or if no table can hold it. */
 function usePausedTable(): LogTable | null {
@@ -24,7 +24,7 @@ function usePausedTable(): LogTable | null {
   }, [run, trace, time]);
 }
 
-export function WhatIfStage(props: LiveStageProps<LectureCue>) {
+export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const store = useAppStore();
   const table = usePausedTable();
   const { improvised } = useLectureState();
@@ -38,8 +38,8 @@ export function WhatIfStage(props: LiveStageProps<LectureCue>) {
   const { view } = props;
   const entries =
     improvised && table !== null ? table.firstIndex - 1 + Math.max(...table.rows.map(({ log }) => log.length)) : null;
-  const viewAt = (cue: LectureCue) => ({
-    ...(typeof view === 'function' ? view(cue) : view),
+  const viewAt = (step: SlideStep) => ({
+    ...(typeof view === 'function' ? view(step) : view),
     ...(entries !== null && { entries }),
   });
   return (

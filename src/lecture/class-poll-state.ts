@@ -70,13 +70,13 @@ export function usePollRemoteControl(session: LectureSession): void {
         session.controls.qr();
         return true;
       }
-      const { cues } = session.plan;
-      const cue = cues[place.index];
-      const { poll, isQuestion } = cue;
+      const { steps } = session.plan;
+      const step = steps[place.index];
+      const { poll, isQuestion } = step;
       if (poll === undefined || !isQuestion) return false;
-      const { asked, rounds, ask, close } = classPollStateOf(poll, projectionOf(cue, cues), desk, show.hands);
+      const { asked, rounds, ask, close } = classPollStateOf(poll, projectionOf(step, steps), desk, show.hands);
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
-      const choice = isAtQuestion ? choiceOfHall(cues, place, rounds.at(-1)?.[0] ?? []) : null;
+      const choice = isAtQuestion ? choiceOfHall(steps, place, rounds.at(-1)?.[0] ?? []) : null;
       if (hasClass && asked?.isOpen) close(false);
       else if (choice !== null) session.choose(choice);
       else if (hasClass && isAtQuestion && asked === null && rounds.length === 0) ask();

@@ -1,8 +1,8 @@
 /**
- * The address of a lecture names the plan, the cue, and the exact instant, so that a reload restores everything:
+ * The address of a lecture names the plan, the step, and the exact instant, so that a reload restores everything:
  * `#lecture=<chapter>&cue=<id>&t=<ms>`, `#lecture=own&run=<run>&cue=<number>&t=<ms>` for the bookmarks of a run, or
  * `#lecture=named&steps=<lecture>&cue=<number>&t=<ms>` for a lecture with a name. `now` is the
- * improvised run on stage, `until` the end of the automatic cues for a run without bookmarks, `of` its scenario, `with` the channel that
+ * improvised run on stage, `until` the end of the automatic steps for a run without bookmarks, `of` its scenario, `with` the channel that
  * syncs the windows, and `role` the view of this window.
  */
 import { formatLinkTime, parseLinkTime } from '../engine/share/link-time-format';
@@ -16,9 +16,9 @@ export interface LectureAddress {
     | { readonly type: 'own'; readonly run: string; readonly of?: string }
     /** As `encodeLecture` writes it. */
     | { readonly type: 'named'; readonly steps: string };
-  /** A cue of the chapter, or the number of a bookmark or step from 1; null: the first. */
+  /** A step of the chapter, or the number of a bookmark or step from 1; null: the first. */
   readonly cue: string | null;
-  /** Null: the time of the cue. */
+  /** Null: the time of the step. */
   readonly time: Microseconds | null;
   readonly now: string | null;
   /** For a run without bookmarks; null: not set yet. */
@@ -28,7 +28,7 @@ export interface LectureAddress {
 }
 
 const NAME = /^[a-z0-9-]{1,60}$/;
-const CUE = /^[\p{L}\d-]{1,60}$/u;
+const STEP_ID = /^[\p{L}\d-]{1,60}$/u;
 const SCENARIO = /^[a-z0-9/-]{1,120}$/;
 const RUN = /^[\w-]+$/;
 
@@ -45,7 +45,7 @@ export function parseLectureAddress(hash: string): LectureAddress | null {
   if (source === null) return null;
   return {
     source,
-    cue: of('cue', CUE),
+    cue: of('cue', STEP_ID),
     time: fields.has('t') ? parseLinkTime(fields.get('t')) : null,
     now: of('now', RUN),
     until: fields.has('until') ? parseLinkTime(fields.get('until')) : null,

@@ -6,7 +6,7 @@ import { lectureCommandForKey, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
 import { toggleFullScreen } from '../ui/full-screen';
 import type { LectureSession, LectureState } from './lecture-session';
-import type { LectureCue } from './plan/lecture-plan';
+import type { SlideStep } from './plan/lecture-plan';
 
 const SessionContext = createContext<LectureSession | null>(null);
 
@@ -23,51 +23,51 @@ export function useLectureState(): LectureState {
   return useSyncExternalStore(session.subscribe, session.state);
 }
 
-/** The cue at the current instant. */
-interface CurrentCue {
-  /** Null before the first cue of the run. */
-  readonly cue: LectureCue | null;
-  /** The number of cues reached, including this one. */
+/** The step at the current instant. */
+interface CurrentStep {
+  /** Null before the first step of the run. */
+  readonly step: SlideStep | null;
+  /** The number of steps reached, including this one. */
   readonly reached: number;
-  /** The run has moved on from the cue. */
+  /** The run has moved on from the step. */
   readonly isPast: boolean;
 }
 
-export function useCurrentCue(): CurrentCue {
+export function useCurrentStep(): CurrentStep {
   const { plan } = useLectureSession();
   const { place, side, improvised } = useLectureState();
-  // A rewind belongs to the cue that it goes to.
+  // A rewind belongs to the step that it goes to.
   if (place.goal !== null && place.goal < place.index)
-    return { cue: plan.cues[place.goal], reached: place.goal + 1, isPast: true };
+    return { step: plan.steps[place.goal], reached: place.goal + 1, isPast: true };
   const isAhead = side < 0 && !improvised;
-  return { cue: isAhead ? null : plan.cues[place.index], reached: place.index + (isAhead ? 0 : 1), isPast: side > 0 };
+  return { step: isAhead ? null : plan.steps[place.index], reached: place.index + (isAhead ? 0 : 1), isPast: side > 0 };
 }
 
-/** The cue that is being played to, if its caption comes first. An answer waits until the run has given it. */
-function useAnnouncedCue(): LectureCue | null {
-  const { cues } = useLectureSession().plan;
+/** The step that is being played to, if its caption comes first. An answer waits until the run has given it. */
+function useAnnouncedStep(): SlideStep | null {
+  const { steps } = useLectureSession().plan;
   const { index, goal } = useLectureState().place;
-  return goal === null || (goal > index && cues[index].isQuestion) ? null : cues[goal];
+  return goal === null || (goal > index && steps[index].isQuestion) ? null : steps[goal];
 }
 
-/** The cue whose caption is on the slide. */
-export function useCueOfShownCaption(): Pick<CurrentCue, 'cue' | 'isPast'> {
-  const announced = useAnnouncedCue();
-  const current = useCurrentCue();
-  return announced === null ? current : { cue: announced, isPast: false };
+/** The step whose caption is on the slide. */
+export function useStepOfShownCaption(): Pick<CurrentStep, 'step' | 'isPast'> {
+  const announced = useAnnouncedStep();
+  const current = useCurrentStep();
+  return announced === null ? current : { step: announced, isPast: false };
 }
 
-/** The cue that the slide is about, even before its instant. */
-export function useToldCue(): LectureCue {
+/** The step that the slide is about, even before its instant. */
+export function useToldSlideStep(): SlideStep {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
-  return useAnnouncedCue() ?? plan.cues[place.index];
+  return useAnnouncedStep() ?? plan.steps[place.index];
 }
 
 /** The props of the way out, which the hall sees whenever the pointer moves. */
 export function useLeaveProps({ plan }: LectureSession) {
   const { leave } = useTexts(LECTURE_TEXTS);
-  return { className: 'lecture__leave', 'aria-label': leave, children: plan.cues[0].voice?.isForeign ? '✕' : leave };
+  return { className: 'lecture__leave', 'aria-label': leave, children: plan.steps[0].voice?.isForeign ? '✕' : leave };
 }
 
 const always = () => true;
@@ -128,6 +128,6 @@ export function useDocumentTitle(title: string): void {
 /** Whether the slide asks a question, whose answer its pictures must not give away. */
 export function useIsQuestionOpenOnSlide(): boolean {
   const { side, improvised } = useLectureState();
-  const { cue } = useCurrentCue();
-  return cue?.isQuestion === true && side === 0 && !improvised;
+  const { step } = useCurrentStep();
+  return step?.isQuestion === true && side === 0 && !improvised;
 }

@@ -17,13 +17,13 @@ import {
   parseLectureOverlays,
   slidePointUnderPointer,
 } from './overlay-state';
-import { loadKeyMomentCues } from './plan/auto-captions';
+import { loadKeyMomentSteps } from './plan/auto-captions';
 import {
-  automaticCuesEndTime,
-  cueIndexAt,
+  automaticStepsEndTime,
   type LecturePlan,
   lecturePlanOfBookmarks,
   lecturePlanOfKeyMoments,
+  slideIndexAt,
   withoutRepeatedNotes,
 } from './plan/lecture-plan';
 import { loadStoryPlan } from './plan/story-plan';
@@ -97,14 +97,14 @@ describe('with the four buttons of a remote', () => {
   });
 
   test('on paper, the notes of a section stand at its first step', async () => {
-    const { cues } = await chapterPlan('leader-election');
-    const [first, second, third] = cues.slice(0, 3).map((cue, i) => withoutRepeatedNotes(cue, cues[i - 1]));
-    expect(first).toBe(cues[0].notes);
+    const { steps } = await chapterPlan('leader-election');
+    const [first, second, third] = steps.slice(0, 3).map((step, i) => withoutRepeatedNotes(step, steps[i - 1]));
+    expect(first).toBe(steps[0].notes);
     expect(second).toBe('Raft paper, §5.2');
-    expect(third).toBe(cues[2].notes);
+    expect(third).toBe(steps[2].notes);
   });
 
-  test('a chapter can be presented forward and back, with every cue exactly restored', async () => {
+  test('a chapter can be presented forward and back, with every step exactly restored', async () => {
     const plan = await chapterPlan('log-replication');
     const lecture = begin(plan, '#lecture=log-replication');
     const seen = [lecture.digest()];
@@ -112,17 +112,17 @@ describe('with the four buttons of a remote', () => {
       while (lecture.session.state().place.goal !== null) lecture.page.pass(100);
     };
     // To another run it cuts at once.
-    const isPlayed = (n: number) => plan.cues[n].run === plan.cues[n - 1].run;
-    for (let n = 1; n < plan.cues.length; n++) {
+    const isPlayed = (n: number) => plan.steps[n].run === plan.steps[n - 1].run;
+    for (let n = 1; n < plan.steps.length; n++) {
       lecture.session.controls.next();
       expect(lecture.session.state().place.goal).toBe(isPlayed(n) ? n : null);
       arrive();
       seen.push(lecture.digest());
-      expect(lecture.store.time()).toBe(plan.cues[n].time);
+      expect(lecture.store.time()).toBe(plan.steps[n].time);
     }
     lecture.session.controls.next();
-    expect(lecture.index()).toBe(plan.cues.length - 1);
-    for (let n = plan.cues.length - 2; n >= 0; n--) {
+    expect(lecture.index()).toBe(plan.steps.length - 1);
+    for (let n = plan.steps.length - 2; n >= 0; n--) {
       lecture.session.controls.back();
       arrive();
       expect([lecture.index(), lecture.digest()]).toEqual([n, seen[n]]);
@@ -131,13 +131,13 @@ describe('with the four buttons of a remote', () => {
     expect(lecture.index()).toBe(0);
   });
 
-  test('it plays to the next cue and pauses exactly there', async () => {
+  test('it plays to the next step and pauses exactly there', async () => {
     const plan = await chapterPlan('log-replication');
     const lecture = begin(plan, '#lecture=log-replication&cue=redirect');
     lecture.session.controls.next();
     for (let n = 0; n < 400 && lecture.session.state().place.goal !== null; n++) lecture.page.pass(16);
     expect(lecture.store.getState().playback.playing).toBe(false);
-    expect(lecture.store.time()).toBe(plan.cues[3].time);
+    expect(lecture.store.time()).toBe(plan.steps[3].time);
   });
 
   test('a press on the black screen only brings the picture back', () => {
@@ -159,24 +159,24 @@ describe('bookmarks', () => {
       times.push(lecture.store.time());
     }
     expect(times).toEqual([700_000, 200_000, 400_000]);
-    expect(own.cues.map(({ name }) => name)).toEqual(['Later', 'Bookmark 2', 'Last']);
+    expect(own.steps.map(({ name }) => name)).toEqual(['Later', 'Bookmark 2', 'Last']);
   });
 
-  test('may be missing: the key moments become cues, a little beyond what was seen', async () => {
+  test('may be missing: the key moments become steps, a little beyond what was seen', async () => {
     const run = createRaftRun(1);
-    const end = automaticCuesEndTime(run, 2 * SECOND);
+    const end = automaticStepsEndTime(run, 2 * SECOND);
     const trace = createTrace(run);
     extendTrace(trace, end);
-    const plan = lecturePlanOfKeyMoments(run, 'Mine', await loadKeyMomentCues(run, trace.marks, [0, end], 'en'));
-    const times = plan.cues.map(({ time }) => time);
+    const plan = lecturePlanOfKeyMoments(run, 'Mine', await loadKeyMomentSteps(run, trace.marks, [0, end], 'en'));
+    const times = plan.steps.map(({ time }) => time);
     expect(end).toBeGreaterThan(2 * SECOND);
     expect(times).toEqual([0, ...new Set(trace.marks.map(({ at }) => at))]);
-    expect(plan.cues.map(({ name }) => name)).toContain((await EMBED_TEXTS.load('en')).marks.leader);
-    expect(plan.cues.every(({ explains }) => explains)).toBe(true);
+    expect(plan.steps.map(({ name }) => name)).toContain((await EMBED_TEXTS.load('en')).marks.leader);
+    expect(plan.steps.every(({ explains }) => explains)).toBe(true);
   });
 });
 
-describe('the current cue follows the play head', () => {
+describe('the current step follows the play head', () => {
   const inOrder = { ...marked, bookmarks: marked.bookmarks?.toSorted((a, b) => a.at - b.at) };
   const plan = lecturePlanOfBookmarks(inOrder, 'Mine', (name) => name);
   const address = `#lecture=own&run=${encodeRun(inOrder)}`;
@@ -187,21 +187,21 @@ describe('the current cue follows the play head', () => {
     store.play();
     for (let n = 0; n < 99 && store.time() < 750_000; n++) {
       page.pass(16);
-      expect(index()).toBe(cueIndexAt(plan.cues, store.time()));
+      expect(index()).toBe(slideIndexAt(plan.steps, store.time()));
     }
     expect([index(), session.state().place.goal]).toEqual([2, null]);
     store.pause();
     for (const time of [450_000, 200_000, 900_000, 399_999]) {
       store.seek(time);
       page.pass(16);
-      expect(index()).toBe(cueIndexAt(plan.cues, time));
+      expect(index()).toBe(slideIndexAt(plan.steps, time));
     }
     session.controls.next();
     session.controls.next();
     expect([index(), store.time()]).toEqual([1, 400_000]);
   });
 
-  test('back rewinds to the cue that the play head has passed', () => {
+  test('back rewinds to the step that the play head has passed', () => {
     const { session, store, page } = begin(plan, address);
     store.seek(300_000);
     page.pass(16);
@@ -213,7 +213,7 @@ describe('the current cue follows the play head', () => {
     expect([session.state().place, store.time()]).toEqual([{ index: 0, goal: null }, 200_000]);
   });
 
-  test('a crash on the way to a cue stays', () => {
+  test('a crash on the way to a step stays', () => {
     const { session, store, page } = begin(plan, address);
     session.controls.next();
     for (let n = 0; n < 50; n++) page.pass(16);
@@ -229,16 +229,16 @@ describe('the current cue follows the play head', () => {
     };
     expect(from(450)).toEqual([1, 450_000]);
     expect(from(5000)).toEqual([2, 5_000_000]);
-    // There is nothing to present before the first cue, so it starts there.
+    // There is nothing to present before the first step, so it starts there.
     expect(from(100)).toEqual([0, 200_000]);
   });
 
   test('in presentation order, even if that differs from the order in time', () => {
-    const { cues } = own;
-    expect(cues.map(({ time }) => time)).toEqual([700_000, 200_000, 400_000]);
-    expect([300_000, 800_000].map((time) => stepIndexAt(cues, 1, time))).toEqual([1, 2]);
-    expect([650_000, 750_000].map((time) => stepIndexAt(cues, 0, time))).toEqual([0, 0]);
-    expect([300_000, 100_000].map((time) => stepIndexAt(cues, 2, time))).toEqual([1, 0]);
+    const { steps } = own;
+    expect(steps.map(({ time }) => time)).toEqual([700_000, 200_000, 400_000]);
+    expect([300_000, 800_000].map((time) => stepIndexAt(steps, 1, time))).toEqual([1, 2]);
+    expect([650_000, 750_000].map((time) => stepIndexAt(steps, 0, time))).toEqual([0, 0]);
+    expect([300_000, 100_000].map((time) => stepIndexAt(steps, 2, time))).toEqual([1, 0]);
   });
 });
 
@@ -250,7 +250,7 @@ test('a run still matches the plan without its bookmarks', () => {
   expect(lecture.session.state().improvised).toBe(true);
 });
 
-test('it reaches a cue without animation frames', () => {
+test('it reaches a step without animation frames', () => {
   const lecture = begin(own, `${ownAddress}&cue=2`);
   lecture.session.controls.next();
   lecture.page.setHidden(true);
@@ -262,7 +262,7 @@ test('it reaches a cue without animation frames', () => {
 });
 
 describe('a reload during the lecture', () => {
-  test('restores the exact instant between cues, the screen and the timer', () => {
+  test('restores the exact instant between steps, the screen and the timer', () => {
     const lecture = begin(own, `${ownAddress}&cue=2`);
     lecture.session.controls.next();
     for (let n = 0; n < 40; n++) lecture.page.pass(16);
@@ -303,7 +303,7 @@ describe('a reload during the lecture', () => {
 });
 
 describe('overlays', () => {
-  test('drawings are limited in size and erased at the next cue', () => {
+  test('drawings are limited in size and erased at the next step', () => {
     const lecture = begin(own, ownAddress, { reduced: true });
     for (let n = 0; n < 300; n++) lecture.session.draw([[n, n]], true);
     expect(lecture.session.state().ink.length).toBe(200);
@@ -347,7 +347,7 @@ describe('overlays', () => {
     expect(LECTURE_SYNC_PARSERS.laser([1, 2, 3])).toBeUndefined();
   });
 
-  test('can be changed by another window, like the position; the next cue erases them', () => {
+  test('can be changed by another window, like the position; the next step erases them', () => {
     const lecture = begin(own, ownAddress, { reduced: true });
     const { session } = lecture;
     session.applyOverlays({ show: { ...NO_LECTURE_OVERLAYS, black: true, focus: 2 }, ink: [[[1, 2]]], laser: [5, 6] });

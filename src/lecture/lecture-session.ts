@@ -21,7 +21,7 @@ import {
   parseLectureOverlays,
   type SlidePoint,
 } from './overlay-state';
-import { cueIndexAt, type LectureCue, type LecturePlan, upgradeCueAddress } from './plan/lecture-plan';
+import { type LecturePlan, type SlideStep, slideIndexAt, upgradeStepAddress } from './plan/lecture-plan';
 import type { StoreSync, WindowSync } from './sync';
 import type { PollTally } from './sync/class-messages';
 import { randomWindowId } from './sync/window-id';
@@ -36,7 +36,7 @@ interface LectureOverlays {
 
 export interface LectureState extends LectureOverlays {
   readonly place: StepPosition;
-  /** Whether the play head is before the cue, at it, or after it. */
+  /** Whether the play head is before the step, at it, or after it. */
   readonly side: -1 | 0 | 1;
   /** The active pointer tool of this window. */
   readonly tool: 'laser' | 'ink' | null;
@@ -60,9 +60,9 @@ export interface LectureEnvironment {
   /** The history state from before a reload. */
   readonly kept: unknown;
   readonly openWindow: (address: string, name: string) => void;
-  /** Whether this window decides when a cue is reached, if windows outside the lecture follow it too. */
+  /** Whether this window decides when a step is reached, if windows outside the lecture follow it too. */
   readonly drivesPlayback?: () => boolean;
-  /** Called when there is no further cue in that direction. */
+  /** Called when there is no further step in that direction. */
   readonly onEnd?: (direction: -1 | 1) => void;
   /** Opens the next chapter in this window, with the history state that goes on there. */
   readonly openChapter?: (address: string, state: unknown) => void;
@@ -84,7 +84,7 @@ export const BROWSER_SERVICES: Pick<LectureEnvironment, 'hidden' | 'clock' | 'to
 export class LectureSession {
   readonly source: LectureAddress['source'];
   /** Pictures read its progress. Move it through `controls`. */
-  readonly player: StepPlayer<LectureCue>;
+  readonly player: StepPlayer<SlideStep>;
   private readonly store: AppStore;
   private readonly address: LectureAddress;
   private readonly environment: LectureEnvironment;
@@ -117,7 +117,7 @@ export class LectureSession {
     this.channel = address.channel;
     this.runs = runTexts(links.encodeRun);
     const first = firstPlace(plan, address, links);
-    this.player = createStepPlayer(storePlayback(store, this.runs.isSame), plan.cues, {
+    this.player = createStepPlayer(storePlayback(store, this.runs.isSame), plan.steps, {
       first: first.index,
       tracksPlayhead: true,
       drivesPlayback: () => (this.following?.drivesPlayback() ?? true) && (environment.drivesPlayback?.() ?? true),
@@ -139,10 +139,10 @@ export class LectureSession {
     this.save();
   }
 
-  /** In a turn, with the cues of the hall's choice. */
+  /** In a turn, with the steps of the hall's choice. */
   get plan(): LecturePlan {
-    const { steps: cues } = this.player;
-    if (cues !== this.planOnStage.cues) this.planOnStage = { ...this.planOnStage, cues };
+    const { steps } = this.player;
+    if (steps !== this.planOnStage.steps) this.planOnStage = { ...this.planOnStage, steps };
     return this.planOnStage;
   }
 
@@ -157,13 +157,13 @@ export class LectureSession {
     const place = this.player.position();
     return {
       place,
-      side: Math.sign(this.store.time() - this.plan.cues[place.index].time) as LectureState['side'],
+      side: Math.sign(this.store.time() - this.plan.steps[place.index].time) as LectureState['side'],
       improvised: this.isImprovised(),
     };
   }
 
   private isImprovised(): boolean {
-    return !this.runs.isSame(this.store.getState().session.run, this.plan.cues[this.player.position().index].run);
+    return !this.runs.isSame(this.store.getState().session.run, this.plan.steps[this.player.position().index].run);
   }
 
   private put(fields: Partial<LectureState>): void {
@@ -191,10 +191,10 @@ export class LectureSession {
     const rewound = goal !== null && goal < index ? this.player.written[goal] : null;
     // Nor with what only a choice has brought on stage.
     const written = this.player.written[index];
-    const unchosen = written.run === this.plan.cues[index].run ? null : written;
+    const unchosen = written.run === this.plan.steps[index].run ? null : written;
     return serializeLectureAddress({
       ...this.address,
-      cue: (rewound ?? this.plan.cues[index]).id,
+      cue: (rewound ?? this.plan.steps[index]).id,
       time: (rewound ?? unchosen)?.time ?? this.store.time(),
       now: this.isImprovised() ? this.runs.textOf(this.store.getState().session.run) : null,
       channel: this.channel,
@@ -269,7 +269,7 @@ export class LectureSession {
     });
   }
 
-  /** The step after the last cue, or before the first. */
+  /** Called for a move past the last step, or before the first. */
   private end(direction: -1 | 1): void {
     this.environment.onEnd?.(direction);
     const chapter = direction > 0 ? this.plan.next?.id : this.plan.before && `${this.plan.before}/${END}`;
@@ -294,7 +294,7 @@ export class LectureSession {
     back: () => this.step(() => this.player.back() || this.end(-1)),
     again: () => this.step(() => this.player.again()),
     first: () => this.goTo(0),
-    last: () => this.goTo(this.plan.cues.length - 1),
+    last: () => this.goTo(this.plan.steps.length - 1),
     black: () => this.setShow({ black: !this.current.show.black }),
     presenter: () => this.openOther(),
     focus: () => this.enlarge(),
@@ -353,7 +353,7 @@ export class LectureSession {
     if (fields.show !== undefined || fields.timer !== undefined) this.save();
   };
 
-  /** Updates the current cue; needed where no animation frames arrive. */
+  /** Updates the current step; needed where no animation frames arrive. */
   readonly look = () => {
     this.store.stopIfArrived();
     this.player.look();
@@ -402,25 +402,25 @@ export class LectureSession {
 
 interface FirstPlace {
   readonly index: number;
-  /** The position of the play head; null: at the cue. */
+  /** The position of the play head; null: at the step. */
   readonly time: Microseconds | null;
   /** The improvised run; null: none. */
   readonly now: AnyRun | null;
 }
 
-/** Where the lecture begins: at the cue in the address, at the play head if it comes from the run itself, or at the start. */
-function firstPlace({ cues }: LecturePlan, { now, ...address }: LectureAddress, { decodeRun }: LinkCodec): FirstPlace {
-  const { cue, time } = upgradeCueAddress(cues, address);
-  const named = cues.findIndex(({ id }) => id === cue);
-  const found = named < 0 && cue === END ? cues.length - 1 : named;
+/** Where the lecture begins: at the step in the address, at the play head if it comes from the run itself, or at the start. */
+function firstPlace({ steps }: LecturePlan, { now, ...address }: LectureAddress, { decodeRun }: LinkCodec): FirstPlace {
+  const { cue, time } = upgradeStepAddress(steps, address);
+  const named = steps.findIndex(({ id }) => id === cue);
+  const found = named < 0 && cue === END ? steps.length - 1 : named;
   const isFromRun = cue === null && time !== null;
-  const index = isFromRun ? cueIndexAt(cues, time) : Math.max(0, found);
-  const isReached = found >= 0 || (isFromRun && cues[index].time <= time);
+  const index = isFromRun ? slideIndexAt(steps, time) : Math.max(0, found);
+  const isReached = found >= 0 || (isFromRun && steps[index].time <= time);
   const improvised = now === null ? null : decodeRun(now);
   return { index, time: isReached ? time : null, now: improvised?.ok ? improvised.value : null };
 }
 
-/** A cue id in the address that stands for the last cue. */
+/** A step id in the address that stands for the last step. */
 const END = 'end';
 
 const readChapter = (value: unknown) =>

@@ -7,7 +7,7 @@ import type { Step } from '../steps/step';
 import { viewOfStep } from '../steps/step-stage';
 import { type AppStore, importLinkCodec, useAppStore } from '../store';
 import { loadedLinkCodec, preloadForAddress } from '../store/loading/preload-for-address';
-import { useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
+import { useLectureSession, useLectureState, useToldSlideStep } from './lecture-hooks';
 import { LOOK_MAX, type PhoneDisplayState } from './sync/class-messages';
 import { sendPhoneDisplayState, useLecturerState } from './sync/lecturer-client';
 
@@ -91,10 +91,10 @@ export function mirrorToPhones(
  * @param leads whether they follow this window; the presenter's shows the same
  */
 export function usePhoneMirroring(leads: boolean): void {
-  const { cues } = useLectureSession().plan;
+  const { steps } = useLectureSession().plan;
   const { improvised } = useLectureState();
-  const cue = useToldCue();
-  const { poll, picture, heading } = cue;
+  const slide = useToldSlideStep();
+  const { poll, picture, heading } = slide;
   const store = useAppStore();
   const desk = useLecturerState();
   const hasClass = leads && desk?.outage === null;
@@ -102,10 +102,10 @@ export function usePhoneMirroring(leads: boolean): void {
   const showsRun = !picture?.isQuestion && heading === undefined;
   useEffect(() => {
     if (!hasClass || isAsked) return undefined;
-    const step = improvised ? undefined : projectionOf(cue, cues).step;
+    const step = improvised ? undefined : projectionOf(slide, steps).step;
     if (showsRun) return mirrorToPhones(store, { question: null }, step);
     // The run would give the answer away, or is not on the projector.
     sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     return undefined;
-  }, [store, hasClass, isAsked, showsRun, improvised, cue, cues]);
+  }, [store, hasClass, isAsked, showsRun, improvised, slide, steps]);
 }

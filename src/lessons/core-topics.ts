@@ -1,11 +1,11 @@
 /** What a reader of the tours can answer. */
 import type { LevelId } from './levels/level-ids';
-import { type ChapterCueRef, chapterCueRef as step } from './questions/faq-types';
+import { type ChapterStepRef, chapterStepRef as step } from './questions/faq-types';
 
 export interface CoreTopic {
   readonly id: 'elections' | 'logs' | 'safety' | 'clients' | 'growth';
   /** The challenges that need no more than the tours, and no luck, each with the step that teaches it. */
-  readonly challenges: Readonly<Record<string, ChapterCueRef>>;
+  readonly challenges: Readonly<Record<string, ChapterStepRef>>;
 }
 
 export const CORE_TOPICS: readonly CoreTopic[] = [

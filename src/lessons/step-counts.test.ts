@@ -19,7 +19,7 @@ test('the counts of steps are those of the tours and chapters', async () => {
   });
   const chapters = CHAPTERS.map(async ({ id, load }) => {
     const { chapter } = await load();
-    return lineOf(id, `steps: ${chapter.acts.flatMap(({ cues }) => cues).length}`);
+    return lineOf(id, `steps: ${chapter.acts.flatMap(({ steps }) => steps).length}`);
   });
   const lines = await Promise.all([...tours, ...chapters]);
   expectGoldenFile(join(import.meta.dirname, 'step-counts.ts'), [HEAD, ...lines, '};'].join('\n'));

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { AnyRun } from '../engine/sim';
-import { stepOfCue } from '../learn/chapter/chapter-steps';
-import { CHAPTERS, type Chapter, type CuePosition, findChapter, findCuePositions } from '../lessons/chapters';
+import { stepOfLocated } from '../learn/chapter/chapter-steps';
+import { CHAPTERS, type Chapter, findChapter, type LocatedStep, locateSteps } from '../lessons/chapters';
 import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { storePlayback } from '../store/playback/store-playback';
@@ -20,20 +20,20 @@ function pass(milliseconds: number): void {
 const createChapterPlayer = (
   store: AppStore,
   told: Chapter,
-  cues: readonly CuePosition[],
+  steps: readonly LocatedStep[],
   options?: StepPlayerOptions,
 ) =>
   createStepPlayer(
     storePlayback(store),
-    cues.map((cue) => stepOfCue(told, cue)),
+    steps.map((step) => stepOfLocated(told, step)),
     options,
   );
 
 const entry = findChapter('leader-election');
 if (entry === null) throw new Error('the chapter has gone');
 const { chapter } = await entry.load();
-const found = findCuePositions(chapter);
-const positions: readonly CuePosition[] = found.ok ? found.value : [];
+const found = locateSteps(chapter);
+const positions: readonly LocatedStep[] = found.ok ? found.value : [];
 
 let store: AppStore;
 let player: StepPlayer;
@@ -48,7 +48,7 @@ function begin(reduced = false): void {
 beforeEach(() => begin());
 
 describe('next', () => {
-  it('plays to the next cue and pauses exactly there', () => {
+  it('plays to the next step and pauses exactly there', () => {
     expect([store.time(), player.position()]).toEqual([positions[0].time, { index: 0, goal: null }]);
     player.next();
     pass(800);
@@ -100,7 +100,7 @@ describe('back', () => {
     expect(player.progress.getSnapshot()).toEqual({ time: positions[2].time, motion: null });
   });
 
-  it('returns to the previous cue, then to earlier ones', () => {
+  it('returns to the previous step, then to earlier ones', () => {
     player.goTo(3);
     player.next();
     pass(200);
@@ -130,8 +130,8 @@ describe('with a rule switched off and a violation on the way', async () => {
     acts.some(({ scenario }) => scenario.id !== null && isRuleOff(scenario.run)),
   );
 
-  it.each(breaking.map((told) => [told.id, told] as const))('every step of %s reaches its cue', async (_, told) => {
-    const moments = findCuePositions(told);
+  it.each(breaking.map((told) => [told.id, told] as const))('every step of %s reaches its step', async (_, told) => {
+    const moments = locateSteps(told);
     if (!moments.ok) throw new Error(moments.error);
     // The monitor loads asynchronously.
     await Promise.resolve();
@@ -159,7 +159,7 @@ it('reopens its run after the store has shown another', () => {
   expect(store.frame().servers).toHaveLength(5);
 });
 
-it('selects what the cue is about', () => {
+it('selects what the step is about', () => {
   player.goTo(1);
   expect(store.getState().view.selection).toEqual({ type: 'server', id: 4 });
 });
@@ -273,11 +273,11 @@ it('plays without a store', () => {
   expect([playback.frames.current().time, playback.isPlaying(), page.pending()]).toEqual([positions[0].time, false, 0]);
 });
 
-it('shows the group that a cue is about, from the start of the step', async () => {
+it('shows the group that a step is about, from the start of the step', async () => {
   const entry = findChapter('many-groups');
   if (entry === null) throw new Error('the chapter has gone');
   const told = (await entry.load()).chapter;
-  const moments = findCuePositions(told);
+  const moments = locateSteps(told);
   if (!moments.ok) throw new Error(moments.error);
   const groups = createChapterPlayer(store, told, moments.value, { first: 1 });
   const shown = () => store.getState().session.group;

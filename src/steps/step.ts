@@ -3,7 +3,7 @@ import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/sc
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
 import type { ChapterCaptions, FigureTexts } from '../i18n';
-import type { Chapter, CueFigure, CuePosition, SideBySideRun } from '../lessons/chapters';
+import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../lessons/chapters';
 import type { StageSelectionTarget } from '../picture/stage/decision-to-show';
 import type { StageView } from '../picture/stage/stage-view';
 import type { AnimationClock } from './animation-clock';
@@ -56,11 +56,11 @@ export interface Voice {
 }
 
 export type StepFigure =
-  | (Exclude<CueFigure, { type: 'verdicts' }> & { readonly words: FigureTexts })
+  | (Exclude<ChapterFigure, { type: 'verdicts' }> & { readonly words: FigureTexts })
   | {
       readonly type: 'verdicts';
       readonly chapter: Chapter;
-      readonly positions: readonly CuePosition[];
+      readonly positions: readonly LocatedStep[];
       readonly captions: ChapterCaptions;
     };
 

@@ -46,7 +46,7 @@ describe('an address', () => {
     expect(printVersionAddress('#run=AUQ&t=4')).toBeNull();
   });
 
-  it('of the story names chapter and cue', () => {
+  it('of the story names chapter and step', () => {
     expect(parseRoute('#learn')).toEqual({ page: 'learn' });
     expect(parseRoute('#story=split-votes')).toEqual({ page: 'story', chapter: 'split-votes', cue: null });
     expect(parseRoute('#story=split-votes&cue=tie')).toEqual({ page: 'story', chapter: 'split-votes', cue: 'tie' });

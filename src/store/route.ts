@@ -1,7 +1,7 @@
 /** Maps addresses to pages. The sandbox's own addresses are parsed in store/address. */
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 
-/** A cue of a chapter in a link. */
+/** A step of a chapter in a link. */
 export interface ChapterLink {
   readonly chapter: string;
   /** Null: the start of the chapter. */
@@ -78,7 +78,7 @@ export type Route =
   /** `id`: the function to write; null for the list. `code`: a text that the link holds, packed. */
   | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
   | ({ readonly page: 'example' } & ExampleLink)
-  /** `back`: the cue, challenge or task from which the sandbox was opened. */
+  /** `back`: the step, challenge or task from which the sandbox was opened. */
   | { readonly page: 'play'; readonly back: SandboxOrigin | null };
 
 export type PageId = Route['page'];
@@ -137,7 +137,7 @@ export function parseRoute(hash: string): Route | null {
     : null;
 }
 
-/** The address of a cue, from `#` on. */
+/** The address of a step, from `#` on. */
 export function chapterAddress({ chapter, run, cue, from }: ChapterLink): string {
   const fields = Object.entries({ story: chapter, run, cue, from }).filter(([, value]) => value != null);
   return `#${fields.map((field) => field.join('=')).join('&')}`;

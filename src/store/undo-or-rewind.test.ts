@@ -4,7 +4,7 @@ import { loadProtocol } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { type Action, type AnyRun, createRaftRun } from '../engine/sim';
 import { keyMomentBefore } from '../engine/trace/find-transitions';
-import { raftGroupClusterAt } from '../lessons/chapters/locate-cues';
+import { raftGroupClusterAt } from '../lessons/chapters/locate-steps';
 import { nonRaftScenarioById } from '../lessons/protocols';
 import { linkCodec } from './address/link-codec';
 import { serializeAddress } from './address/serialize-address';

@@ -1,11 +1,11 @@
 /** Compares what a sentence counts, and whom it calls leader or crashed, with the cluster that the reader sees. */
 import type { Language } from '../i18n';
-import type { ClusterAtCue } from '../lessons/chapters/cluster-at-cue';
+import type { ClusterAtStep } from '../lessons/chapters/cluster-at-step';
 
 interface Claim {
   readonly says: RegExp;
   /** @param word the first group of the pattern, @param term the second, if it has one */
-  readonly isSeen: (at: ClusterAtCue, word: string, term: string | undefined) => boolean;
+  readonly isSeen: (at: ClusterAtStep, word: string, term: string | undefined) => boolean;
 }
 
 const NUMBERS: Readonly<Record<Language, readonly string[]>> = {
@@ -16,22 +16,22 @@ const numberOf = (word: string): number =>
   Math.max(...Object.values(NUMBERS).map((words) => words.indexOf(word.toLowerCase())));
 
 /** How many servers store each entry at the end of any log. */
-function copiesOfLast(at: ClusterAtCue): number[] {
+function copiesOfLast(at: ClusterAtStep): number[] {
   return at.ids.flatMap((id) => {
     const log = at.log(id);
     return log.length === 0 ? [] : [at.holders(log.length, log[log.length - 1]).length];
   });
 }
 
-const stored = (at: ClusterAtCue, word: string) => copiesOfLast(at).includes(numberOf(word));
-const storedBesides = (at: ClusterAtCue, word: string) => copiesOfLast(at).includes(numberOf(word) + 1);
-const leads = (at: ClusterAtCue, name: string, term: string | undefined) => {
+const stored = (at: ClusterAtStep, word: string) => copiesOfLast(at).includes(numberOf(word));
+const storedBesides = (at: ClusterAtStep, word: string) => copiesOfLast(at).includes(numberOf(word) + 1);
+const leads = (at: ClusterAtStep, name: string, term: string | undefined) => {
   const id = Number(name.slice(1));
   return at.leaders.includes(id) && (term === undefined || at.server(id).currentTerm === Number(term));
 };
-const isDown = (at: ClusterAtCue, name: string) => at.crashed.includes(Number(name.slice(1)));
-const leaders = (at: ClusterAtCue, word: string) => at.leaders.length === numberOf(word);
-const nobody = (at: ClusterAtCue) => at.leaders.length === 0;
+const isDown = (at: ClusterAtStep, name: string) => at.crashed.includes(Number(name.slice(1)));
+const leaders = (at: ClusterAtStep, word: string) => at.leaders.length === numberOf(word);
+const nobody = (at: ClusterAtStep) => at.leaders.length === 0;
 
 const CLAIMS: Readonly<Record<Language, readonly Claim[]>> = {
   en: [
@@ -54,7 +54,7 @@ const CLAIMS: Readonly<Record<Language, readonly Claim[]>> = {
 };
 
 /** The parts of a text that the cluster contradicts. Questions and conditions claim nothing. */
-export function findContradictedClaims(language: Language, text: string, at: ClusterAtCue): string[] {
+export function findContradictedClaims(language: Language, text: string, at: ClusterAtStep): string[] {
   const sentences = text.match(/[^.!?。！？]+[.!?。！？]*/g) ?? [];
   const claiming = sentences.filter((sentence) => !/[?？]|\bif\b|要是|如果/i.test(sentence));
   return claiming.flatMap((sentence) =>

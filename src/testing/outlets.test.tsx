@@ -13,11 +13,11 @@ import { stepsOfFigure, stillOfFigure } from '../figure/figure-content';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { loadTour } from '../learn/chapter/load-lesson';
 import { loadStory } from '../learn/chapter/load-story';
-import { CueWords } from '../lecture/CueWords';
 import { parseLectureAddress } from '../lecture/lecture-address';
-import { stillOfCue } from '../lecture/PrintedCuePicture';
+import { stillOfSlide } from '../lecture/PrintedStepPicture';
 import { parseProjectedRunState, projectionOf, writeLook } from '../lecture/phone-mirroring';
 import { loadLecturePlan } from '../lecture/plan/load-plan';
+import { SlideWords } from '../lecture/SlideWords';
 import { lectureVideoClipsOf } from '../lecture/slides/lecture-video-clips';
 import { revealDeckHtml, withoutAnyNotes } from '../lecture/slides/reveal-deck';
 import { TOURS } from '../lessons/tours/catalogue';
@@ -89,26 +89,28 @@ describe.each(['tour', 'majorities', 'partition', 'own'])('%s', async (id) => {
   const address = parseLectureAddress(`#lecture=${id}${run}`);
   const loaded = address && (await loadLecturePlan(address, texts, { decodeRun: decodeAnyRun }));
   assert(loaded !== null, 'it is a lecture');
-  const { cues } = loaded.plan;
+  const { steps: chapterSteps } = loaded.plan;
 
   test('in an embed', async () => {
     expect(sightsOf((await embedded(`${run || `story=${id}`}&word=owl`)).steps)).toEqual(page);
   });
 
   test('on the projector, on paper and in a film', () => {
-    const held = lectureVideoClipsOf(cues).filter(({ motion }) => motion === undefined);
-    expect(held.map(({ cue }) => sightOf(cue, stillOfCue(cue, cues)))).toEqual(page);
+    const held = lectureVideoClipsOf(chapterSteps).filter(({ motion }) => motion === undefined);
+    expect(held.map(({ step }) => sightOf(step, stillOfSlide(step, chapterSteps)))).toEqual(page);
     for (const [i, { sentence, question }] of page.entries()) {
-      const words = renderToStaticMarkup(<CueWords cue={cues[i]} />);
+      const words = renderToStaticMarkup(<SlideWords step={chapterSteps[i]} />);
       for (const said of [sentence, question?.sentence ?? sentence, ...(question?.options ?? [])])
         expect(words).toContain(renderToStaticMarkup(<SentenceText sentence={said} />));
-      expect(cues[i].isQuestion && cues[i].poll?.text).toBe(question && (question.sentence ?? sentence).text);
+      expect(chapterSteps[i].isQuestion && chapterSteps[i].poll?.text).toBe(
+        question && (question.sentence ?? sentence).text,
+      );
     }
   });
 
   test('on a phone, which gets no notes', async () => {
-    for (const [i, cue] of cues.entries()) {
-      const shown = await parseProjectedRunState(await writeLook(projectionOf(cue, cues)));
+    for (const [i, step] of chapterSteps.entries()) {
+      const shown = await parseProjectedRunState(await writeLook(projectionOf(step, chapterSteps)));
       assert(shown?.step !== undefined, 'the phone gets a step');
       expect(shown.step.sentence).toEqual(page[i].sentence);
       expect(marksOf({ trace: createTrace(shown.run), time: shown.time, view: shown.step.view })).toEqual(

@@ -2,8 +2,8 @@
 import type { LectureStep } from '../engine/share/lecture-file';
 
 /** Steps that follow each other in a tour. The first has the minutes of all. */
-const scene = (chapter: string, minutes: number, cues: string): readonly LectureStep[] =>
-  cues.split(' ').map((cue, i) => ({ type: 'chapter', chapter, cue, ...(i === 0 && { minutes }) }));
+const scene = (chapter: string, minutes: number, steps: string): readonly LectureStep[] =>
+  steps.split(' ').map((cue, i) => ({ type: 'chapter', chapter, cue, ...(i === 0 && { minutes }) }));
 
 export const EXAMPLE_LECTURE: readonly LectureStep[] = [
   ...scene('tour', 2, 'copies survives misses disagree consensus'),

@@ -21,9 +21,9 @@ test('the tasks of a chapter have the same buttons in all languages', async () =
   for (const entry of CHAPTERS) {
     const [first, ...others] = await Promise.all(
       LANGUAGES.map(async (language) => {
-        const { tryIt, cues } = await loadChapterCaptions(language, chapterTextsId(entry));
+        const { tryIt, steps } = await loadChapterCaptions(language, chapterTextsId(entry));
         const { actions } = loadAllTextsSync(language);
-        return [tryIt, ...Object.values(cues).map((cue) => cue.tryIt ?? '')].map((task) =>
+        return [tryIt, ...Object.values(steps).map((step) => step.tryIt ?? '')].map((task) =>
           panelsMentionedIn(task, actions),
         );
       }),

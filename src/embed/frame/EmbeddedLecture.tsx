@@ -13,17 +13,17 @@ import {
 } from '../../lecture/lecture-hooks';
 import { type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
 import {
-  cueIndexAt,
   type LecturePlan,
   lecturePlanOfBookmarks,
   type NamedInstant,
+  slideIndexAt,
 } from '../../lecture/plan/lecture-plan';
 import { type AppStore, importLinkCodec } from '../../store';
 import '../../lecture/lecture.css';
 import { loadStoryPlan, planOfStory } from '../../lecture/plan/story-plan';
 import type { Story } from '../../steps/step';
 
-/** The lecture to open: a story, else the run on stage with these moments as cues if it has no bookmarks. */
+/** The lecture to open: a story, else the run on stage with these moments as steps if it has no bookmarks. */
 export interface EmbeddedLectureRequest {
   readonly story: Story | null;
   readonly cue: string | null;
@@ -61,8 +61,8 @@ export async function prepareEmbeddedLecture(
   const marked = given?.ok ? given.value : markedRun();
   const isSilent = (marked.bookmarks ?? []).every(({ caption, notes }) => caption === '' && notes === '');
   const plan = lecturePlanOfBookmarks(marked, request.title, marks.name);
-  const cues = plan.cues.map((cue) => ({ ...cue, explains: isSilent || cue.explains }));
-  return begin({ ...plan, cues }, { type: 'own', run: links.encodeRun(marked) });
+  const slides = plan.steps.map((step) => ({ ...step, explains: isSilent || step.explains }));
+  return begin({ ...plan, steps: slides }, { type: 'own', run: links.encodeRun(marked) });
 
   function sourceOf({ id, steps }: Story): LectureAddress['source'] {
     return id === null ? { type: 'own', run: links.encodeRun(steps[0].run) } : { type: 'chapter', id };
@@ -76,9 +76,9 @@ export async function prepareEmbeddedLecture(
 
   function begin(plan: LecturePlan, source: LectureAddress['source']): () => LectureSession {
     return () => {
-      const isCue = plan.cues.some(({ id }) => id === request.cue);
-      const nearest = plan.cues[cueIndexAt(plan.cues, store.time())].id;
-      const first = { cue: isCue ? request.cue : nearest, time: store.time(), now: null };
+      const isStep = plan.steps.some(({ id }) => id === request.cue);
+      const nearest = plan.steps[slideIndexAt(plan.steps, store.time())].id;
+      const first = { cue: isStep ? request.cue : nearest, time: store.time(), now: null };
       const { cue, time, now } = saved ?? first;
       const address = { source, cue, time, now, until: null, channel: null, role: 'audience' } as const;
       return new LectureSession(store, plan, address, environment, links);

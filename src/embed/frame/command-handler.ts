@@ -162,11 +162,11 @@ async function embedCode(embed: EmbedModel): Promise<string> {
   const { challenge } = content;
   if (challenge !== null)
     return iframeCode({ ...own, t: undefined, challenge: challenge.id, seed: challenge.variant }, fullPageUrl(hash));
-  const [story, run, cue] = ['story', 'run', 'cue'].map((name) => fields.get(name));
+  const [story, run, stepId] = ['story', 'run', 'cue'].map((name) => fields.get(name));
   const { from, to } = content.what;
-  if (cue !== null) {
+  if (stepId !== null) {
     const first = from ?? (to === null ? null : (`cue:${state().player?.steps[0].id}` as const));
-    return iframeCode({ ...own, story, run, t: { type: 'cue', id: cue }, from: first, to }, fullPageUrl(hash));
+    return iframeCode({ ...own, story, run, t: { type: 'cue', id: stepId }, from: first, to }, fullPageUrl(hash));
   }
   const t = { type: 'time', at: store.time() } as const;
   // Some scenarios need only their name.
@@ -184,8 +184,8 @@ async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { typ
     return;
   }
   if (to.type === 'time') return void embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
-  if (!embed.goToCue(to.id)) {
-    // The cue may be one of the chapter's other version.
+  if (!embed.goToStep(to.id)) {
+    // The step may be one of the chapter's other version.
     const { what, story } = embed.state().content;
     const other = story && (await fetchEmbedContent({ ...what, t: to }));
     if (other?.fault !== null) throw new Error('There is no such cue.');
@@ -254,7 +254,7 @@ function stateOf(embed: EmbedModel): unknown {
     challenge: content.challenge?.id ?? null,
     variant: content.challenge?.variant ?? null,
     phase: exercisePlayer?.phase() ?? null,
-    cue: cueOf(embed),
+    cue: stepIdOf(embed),
     seed: session.run.seed,
     views: options.views,
     theme: settings.theme,
@@ -265,8 +265,8 @@ function stateOf(embed: EmbedModel): unknown {
   };
 }
 
-/** The id of the cue that was reached last; null before a run's first bookmark. */
-function cueOf({ store, state }: EmbedModel): string | null {
+/** The id of the step that was reached last; null before a run's first bookmark. */
+function stepIdOf({ store, state }: EmbedModel): string | null {
   const { player, content } = state();
   const step = player?.steps[player.position().index];
   const isAhead = content.story === null && player?.steps.every(({ time }) => time > store.time());

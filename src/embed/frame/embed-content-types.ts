@@ -22,7 +22,7 @@ export interface EmbedStoryContent extends Story {
   pressNext(player: StepPlayer): boolean;
 }
 
-/** The bookmarks in the shown part of a run, which are its cues. */
+/** The bookmarks in the shown part of a run, which are its steps. */
 export interface EmbedBookmarks {
   readonly steps: readonly Step[];
   readonly createPlayer: typeof createBookmarkPlayer;

@@ -78,7 +78,7 @@ export function createEmbedModel(
       store.stepMark(direction);
       return store.time() !== before;
     },
-    goToCue: (id) => {
+    goToStep: (id) => {
       const { player } = state();
       const index = player?.steps.findIndex((step) => step.id === id) ?? -1;
       if (player === null || index < 0) return false;
@@ -111,7 +111,7 @@ export function createEmbedModel(
   return embed;
 }
 
-/** Starts the chapter or the bookmarks, at the cue or instant that the options name. */
+/** Starts the chapter or the bookmarks, at the step or instant that the options name. */
 function startStepPlayer(
   store: AppStore,
   { story, bookmarks, time }: EmbedContent,

@@ -38,10 +38,10 @@ export interface EmbedModel {
   loadChallenge(challenge: string, seed: number): Promise<void>;
   /** Shows other content, paused at its instant. */
   show(content: EmbedContent): void;
-  /** Goes to the next or previous cue, or key moment if there are no cues. Returns false if there is none. */
+  /** Goes to the next or previous step, or key moment if there are no steps. Returns false if there is none. */
   step(direction: -1 | 1): boolean;
-  /** Goes to a cue. Returns false if it does not exist. */
-  goToCue(id: string): boolean;
+  /** Goes to a step. Returns false if it does not exist. */
+  goToStep(id: string): boolean;
   setSpeed(speed: EmbedOptions['speed']): void;
   play(): void;
   toggle(): void;

@@ -112,17 +112,17 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
       tell('time', now());
     }),
     embed.subscribe(({ player }, before) => {
-      if (player !== before.player) followCues();
+      if (player !== before.player) followSteps();
     }),
   ];
-  let stopCues = () => {};
-  const followCues = () => {
-    stopCues();
+  let stopSteps = () => {};
+  const followSteps = () => {
+    stopSteps();
     const { player } = embed.state();
     if (player === null) return;
     let index = player.position().index;
     let { goal } = player.position();
-    stopCues = player.subscribe(() => {
+    stopSteps = player.subscribe(() => {
       // The first bookmark is reached without a change of index.
       const hasArrived = goal === player.position().index && player.position().goal === null;
       goal = player.position().goal;
@@ -132,9 +132,9 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
       link();
     });
   };
-  followCues();
+  followSteps();
   return () => {
-    stopCues();
+    stopSteps();
     for (const end of ends) end();
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The lecture view of an embed: large and dark, with cues for a presenter's remote, a pointer, drawing, a black screen,
+ * The lecture view of an embed: large and dark, with steps for a presenter's remote, a pointer, drawing, a black screen,
  * and a QR code.
  */
 
@@ -10,7 +10,7 @@ import { EMBED_TEXTS, type Language, loadTexts, negotiateLanguage, TextsProvider
 import { CurrentProtocolTextsProvider } from '../../learn/user-protocol/CurrentProtocolTextsProvider';
 import type { LectureSession } from '../../lecture/lecture-session';
 import { LECTURE_SYNC_PARSERS } from '../../lecture/overlay-state';
-import { loadKeyMomentCues } from '../../lecture/plan/auto-captions';
+import { loadKeyMomentSteps } from '../../lecture/plan/auto-captions';
 import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../lecture/sync';
 import type { StepPosition } from '../../steps/step';
 import { isSamePosition } from '../../steps/step-position';
@@ -90,7 +90,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
   const unsubscribes = [
     tellsStory(embed, session) ? keepInStep(embed, session) : () => undefined,
     syncOverlays(embed, session, !tellsStory(embed, session)),
-    // Leaves the lecture when other content is loaded: its cues would no longer match.
+    // Leaves the lecture when other content is loaded: its steps would no longer match.
     embed.subscribe(({ content, player, options }, before) => {
       if (options.theme !== before.options.theme) theme = options.theme;
       if (content !== before.content || player !== before.player) leave();
@@ -128,19 +128,19 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
 }
 
 /** The commands of a presenter's remote. */
-const REMOTE: readonly string[] = ['cueNext', 'cueBack', 'black', 'close'];
+const REMOTE: readonly string[] = ['slideNext', 'slideBack', 'black', 'close'];
 
-/** Whether the cues of the lecture are those of the embed's chapter. */
-function tellsStory(embed: EmbedModel, { plan: { cues } }: LectureSession): boolean {
+/** Whether the steps of the lecture are those of the embed's chapter. */
+function tellsStory(embed: EmbedModel, { plan: { steps } }: LectureSession): boolean {
   const { player, content } = embed.state();
   return (
     content.story !== null &&
-    player?.steps.length === cues.length &&
-    player.steps.every(({ id }, i) => id === cues[i].id)
+    player?.steps.length === steps.length &&
+    player.steps.every(({ id }, i) => id === steps[i].id)
   );
 }
 
-/** Keeps the embed's chapter and the lecture at the same cue. */
+/** Keeps the embed's chapter and the lecture at the same step. */
 function keepInStep(embed: EmbedModel, session: LectureSession): () => void {
   const { player } = embed.state();
   if (player === null) return () => undefined;
@@ -186,7 +186,7 @@ async function requestOf(
     story: isStory ? { ...story, steps: player.written } : null,
     cue: story !== null && player !== null ? player.steps[player.position().index].id : null,
     title: document.title,
-    moments: await loadKeyMomentCues(run, keyMomentsUntil(trace, end), [content.time, end], language),
+    moments: await loadKeyMomentSteps(run, keyMomentsUntil(trace, end), [content.time, end], language),
     source,
     address,
   };
@@ -199,14 +199,14 @@ const PLAN_MOST = 10_000;
 
 /**
  * Syncs the state of the lecture, as the embed's role allows. Returns a function that stops it.
- * @param tellsPlace also sync the position; not needed for a chapter's cues, which embeds sync themselves
+ * @param tellsPlace also sync the position; not needed for a chapter's steps, which embeds sync themselves
  */
 function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: boolean): () => void {
   const { sync: name, role } = embed.state().options;
   const wire = embed.copies === null || name === null ? null : openWindowChannel(`embed.${name}.hall`);
   if (wire === null) return () => undefined;
-  // Positions are shared only between equal lists of cues.
-  const plan = session.plan.cues.map(({ time }) => time).join();
+  // Positions are shared only between equal lists of steps.
+  const plan = session.plan.steps.map(({ time }) => time).join();
   const hasPlace = tellsPlace && plan.length <= PLAN_MOST;
   const { show, ink, laser, timer } = LECTURE_SYNC_PARSERS;
   const sync = createWindowSync({
@@ -252,7 +252,7 @@ function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: bo
   };
 }
 
-/** Accepts positions in the same list of cues. */
+/** Accepts positions in the same list of steps. */
 const placeReader =
   (plan: string): SyncValueParser =>
   (value) => {

@@ -94,7 +94,7 @@ test('late in a run, `t` counts beside `from`', async () => {
   expect(store.time()).toBe(t.at);
 });
 
-test('the bookmarks in the shown part of a run are its cues', async () => {
+test('the bookmarks in the shown part of a run are its steps', async () => {
   const marks = [100, 200, 300].map((at) => ({ at: at * MS, name: '', caption: `At ${at}.`, notes: '' }));
   const run = encodeRun({ ...createRaftRun(7), bookmarks: marks });
   const content = await fetchEmbedContent({ ...EMBED_DEFAULTS, run, from: 150 * MS, t: { type: 'cue', id: '3' } });
@@ -136,7 +136,7 @@ test('`to` ends a story at a step, and a link out of it opens the same step in t
   const hidden = { isVisible: () => false, onChange: () => () => undefined } as unknown as EmbedModel['visibility'];
   const embed = createEmbedModel(hidden, options, await fetchEmbedContent(options));
   expect(embed.state().player?.steps.map(({ id }) => id)).toEqual(['index', 'entry-term', 'commit-index']);
-  embed.goToCue('entry-term');
+  embed.goToStep('entry-term');
   expect(fullPageUrlForEmbed(embed)).toBe('#story=tour-2&cue=entry-term');
   for (const what of [{ story: 'tour-2' }, { scenario: 'split-vote' }])
     expect((await fetchEmbedContent({ ...EMBED_DEFAULTS, ...what, to: 'cue:none' })).fault).toBe('cue');

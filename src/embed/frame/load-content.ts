@@ -29,7 +29,7 @@ export async function fetchEmbedContent(what: EmbedContentOptions, language = sh
   return content;
 }
 
-/** A run's bookmarks, or the steps of its scenario, are its cues, with their numbers as ids. */
+/** A run's steps are its bookmarks, or those of its scenario. Their numbers are their ids. */
 async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   const { what, run, from, until } = content;
   if (what.run === null || run === null || (run.bookmarks ?? run.text) === undefined) return content;
@@ -79,7 +79,7 @@ function trimmed(content: EmbedContent): EmbedContent {
 
 async function find(what: EmbedContentOptions, language: Language): Promise<EmbedContent> {
   const time = what.t.type === 'time' ? what.t.at : 0;
-  const cue = what.t.type === 'cue' ? what.t.id : null;
+  const stepId = what.t.type === 'cue' ? what.t.id : null;
   // Content that cannot be opened falls back to a new cluster.
   const plain: EmbedContent = {
     what,
@@ -101,12 +101,12 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
     if (!run.ok) return { ...plain, fault: 'run' };
     // User code runs only after a click on the full page.
     if (run.value.config.code !== undefined) return { ...plain, fault: 'code' };
-    return { ...plain, run: run.value, fault: cue === null ? null : 'cue' };
+    return { ...plain, run: run.value, fault: stepId === null ? null : 'cue' };
   }
   if (what.challenge !== null)
     return (await import('./load-challenge')).fetchEmbedChallenge(plain, what.challenge, what);
   if (what.story !== null) return (await import('./load-story')).fetchEmbedStory(plain, what.story, language);
-  const fault = cue !== null || [what.from, what.to].some((at) => typeof at === 'string') ? 'cue' : null;
+  const fault = stepId !== null || [what.from, what.to].some((at) => typeof at === 'string') ? 'cue' : null;
   const name = qualifiedScenarioName(what.protocol, what.scenario);
   // A protocol alone begins with its first scenario.
   const isNew = what.scenario === null && (what.servers !== null || what.seed !== null);

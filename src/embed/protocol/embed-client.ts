@@ -15,7 +15,7 @@ export const EMBED_PARAMETER_NAMES = (
 export interface EmbedCommands {
   play(): Promise<unknown>;
   pause(): Promise<unknown>;
-  /** Seeks to milliseconds of virtual time, or to a cue of the chapter: `cue:` and its id. */
+  /** Seeks to milliseconds of virtual time, or to a step of the chapter: `cue:` and its id. */
   seek(t: number | string): Promise<unknown>;
   /** Resolves with the number of steps made. */
   step(fields?: { by?: 'event' | 'key' | 'cue'; n?: number }): Promise<unknown>;

@@ -38,7 +38,7 @@ export interface RaftariumParameters {
   readonly code?: string;
   /** The text behind `run=` in a link. */
   readonly run?: string;
-  /** The first instant to show, or `cue:` and the id of a cue of the chapter. */
+  /** The first instant to show, or `cue:` and the id of a step of the chapter. */
   readonly t?: number | string;
   /** The part to show: times, or `cue:` and the ids of its first and last step. */
   readonly from?: number | string;

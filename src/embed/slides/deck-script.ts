@@ -12,8 +12,8 @@ const REPLY_TIMEOUT_MS = { unheard: 400, heard: 3000 };
 /** Embeds that have sent a message. */
 const connectedEmbeds = new WeakSet<object>();
 
-/** The cue that each chapter has reached. reveal.js unloads the frames of a slide that it leaves. */
-const cues = new WeakMap<HTMLIFrameElement, unknown>();
+/** The step that each chapter has reached. reveal.js unloads the frames of a slide that it leaves. */
+const steps = new WeakMap<HTMLIFrameElement, unknown>();
 
 /** `embed.html` is in the folder of this script. */
 const address = new URL('embed.html', (document.currentScript as HTMLScriptElement).src).href;
@@ -116,11 +116,11 @@ window.addEventListener(
     const frame = frames().find(({ contentWindow }) => contentWindow === source);
     if (frame === undefined || source === null) return;
     connectedEmbeds.add(source);
-    if (data?.type === 'cue') cues.set(frame, data.id);
+    if (data?.type === 'cue') steps.set(frame, data.id);
     if (data?.type === 'ready') {
       light();
       tellTheme(frame);
-      const t = cues.get(frame);
+      const t = steps.get(frame);
       if (t !== undefined) frame.contentWindow?.postMessage({ raftarium: 1, id: 'cue', type: 'seek', t }, '*');
     }
     const asked = data?.type === 'reply' ? waiting.get(data.id) : undefined;

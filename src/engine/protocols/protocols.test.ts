@@ -1,7 +1,7 @@
 /** What the protocols beside Raft do in trouble. */
 import { describe, expect, test } from 'vitest';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/random-protocol-runs';
-import { raftGroupClusterAt } from '../../lessons/chapters/locate-cues';
+import { raftGroupClusterAt } from '../../lessons/chapters/locate-steps';
 import { nonRaftScenarioById } from '../../lessons/protocols';
 import { type ScenarioPlan, scenarioFromPlan } from '../../lessons/protocols/scenario-plan';
 import { act, on } from '../../lessons/vocabulary';

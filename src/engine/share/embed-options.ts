@@ -108,7 +108,7 @@ export interface EmbedParameterCodec<Value> {
 }
 
 const ID = /^[A-Za-z0-9][A-Za-z0-9_-]{0,99}$/;
-const CUE = /^[\p{L}\d][\p{L}\d_-]{0,99}$/u;
+const STEP_ID = /^[\p{L}\d][\p{L}\d_-]{0,99}$/u;
 const ORIGIN = /^https?:\/\/[^/\s?#]{1,255}$/;
 
 /** Something packed for links, at most this long. */
@@ -251,7 +251,7 @@ export function parseEmbedOptions(
 }
 
 function readInstant(text: string): EmbedInstant | undefined {
-  if (text.startsWith('cue:')) return CUE.test(text.slice(4)) ? { type: 'cue', id: text.slice(4) } : undefined;
+  if (text.startsWith('cue:')) return STEP_ID.test(text.slice(4)) ? { type: 'cue', id: text.slice(4) } : undefined;
   const at = text === '' ? null : parseLinkTime(text);
   return at === null ? undefined : { type: 'time', at };
 }

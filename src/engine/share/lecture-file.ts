@@ -32,7 +32,7 @@ interface StepWords {
   readonly notes?: string;
 }
 
-/** A cue of a chapter. */
+/** A step of a chapter. */
 export interface LectureChapterStep extends StepWords {
   readonly type: 'chapter';
   readonly chapter: string;

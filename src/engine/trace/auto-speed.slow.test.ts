@@ -1,7 +1,7 @@
 /** Nobody waits long for the next event, and every election can be followed: in all scenarios and chapters. */
 import { describe, expect, test } from 'vitest';
-import { stepOfCue } from '../../learn/chapter/chapter-steps';
-import { CHAPTERS, findCuePositions, raftGroupOfCue, runOfChapterAct } from '../../lessons/chapters';
+import { stepOfLocated } from '../../learn/chapter/chapter-steps';
+import { CHAPTERS, locateSteps, raftGroupOfStep, runOfChapterAct } from '../../lessons/chapters';
 import { nonRaftScenarioById, SCENARIO_PLANS } from '../../lessons/protocols';
 import { SCENARIOS } from '../../lessons/scenarios';
 import { elapsedAt, planMove } from '../../steps/move';
@@ -125,28 +125,28 @@ test.each(Object.entries(SCENARIO_PLANS))('%s is told in rounds that can be read
 describe.each(CHAPTERS)('chapter $id', (entry) => {
   test('each step', async () => {
     const { chapter } = await entry.load();
-    const found = findCuePositions(chapter);
+    const found = locateSteps(chapter);
     if (!found.ok) throw new Error(found.error);
-    for (const [i, { act, cue, time }] of found.value.entries()) {
+    for (const [i, { act, step, time }] of found.value.entries()) {
       const before = found.value[i - 1];
       // There is nothing to play between different runs, or figures.
-      if (before?.act !== act || before.cue.figure !== undefined || cue.figure !== undefined) continue;
+      if (before?.act !== act || before.step.figure !== undefined || step.figure !== undefined) continue;
       const { run } = runOfChapterAct(chapter, act);
-      const group = raftGroupOfCue(cue);
-      const move = planMove(stepOfCue(chapter, before), stepOfCue(chapter, found.value[i]));
+      const group = raftGroupOfStep(step);
+      const move = planMove(stepOfLocated(chapter, before), stepOfLocated(chapter, found.value[i]));
       const clock = (at: Microseconds) => elapsedAt(move, at) - move.departure;
-      expect(clock(time), `the way to ${cue.id}`).toBeLessThanOrEqual(STEP_MOST);
+      expect(clock(time), `the way to ${step.id}`).toBeLessThanOrEqual(STEP_MOST);
       const { elections } = whatHappens(runOfRaftGroup(run, group), time);
-      const { busy } = whatHappens(runOfRaftGroup(run, group), time, cue.about?.heartbeats);
+      const { busy } = whatHappens(runOfRaftGroup(run, group), time, step.about?.heartbeats);
       // Where several protocols are shown, another one is busy meanwhile.
       if (chapter.acts[act].sideBySide !== undefined) continue;
       const shown = [...busy.filter(({ to }) => to > before.time), { from: time, to: time }];
-      const most = cue.about?.timers ? TIMERS_MOST : SILENCE_MOST;
-      expect(longestSilence(shown, before.time, clock), `the way to ${cue.id}`).toBeLessThanOrEqual(most);
+      const most = step.about?.timers ? TIMERS_MOST : SILENCE_MOST;
+      expect(longestSilence(shown, before.time, clock), `the way to ${step.id}`).toBeLessThanOrEqual(most);
       const own = elections.filter(({ from }) => from > before.time);
       // Where one leader follows another, that is the story, and not how each was elected.
       for (const { from, to } of own.length > 1 ? [] : own) {
-        expect(clock(to) - clock(from), `the way to ${cue.id}`).toBeGreaterThanOrEqual(ELECTION_LEAST);
+        expect(clock(to) - clock(from), `the way to ${step.id}`).toBeGreaterThanOrEqual(ELECTION_LEAST);
       }
     }
   });

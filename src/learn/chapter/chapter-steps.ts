@@ -1,57 +1,57 @@
-import { type ChapterCaptions, fillCaptionPlaceholders, type Texts, tryItTextAtCue } from '../../i18n';
+import { type ChapterCaptions, fillCaptionPlaceholders, type Texts, tryItTextAtStep } from '../../i18n';
 import {
   type Chapter,
-  type CueFigure,
-  type CuePosition,
+  type ChapterFigure,
   captionValuesAt,
-  clusterAtCue,
-  findCuePositions,
-  raftGroupOfCue,
+  clusterAtStep,
+  type LocatedStep,
+  locateSteps,
+  raftGroupOfStep,
   runOfChapterAct,
   sideBySideRunsOfAct,
   tryItValuesAt,
 } from '../../lessons/chapters';
 import { plainSentence, SILENCE, type Step } from '../../steps/step';
-import { pictureOfCue } from './chapter-picture';
+import { pictureOfChapterStep } from './chapter-picture';
 
-/** A cue of a chapter as a step, without its words. */
-export function stepOfCue(chapter: Chapter, position: CuePosition): Step {
-  const { cue, time, since, act } = position;
+/** What a chapter's script says about a step, without its words. */
+export function stepOfLocated(chapter: Chapter, position: LocatedStep): Step {
+  const { step, time, since, act } = position;
   const { run, id: scenario } = runOfChapterAct(chapter, act);
   const scene = chapter.acts[act];
   return {
-    id: cue.id,
+    id: step.id,
     run,
     time,
     sentence: SILENCE,
     scenario,
-    group: raftGroupOfCue(cue),
-    about: { since, ...cue.about },
-    picture: pictureOfCue(chapter, position),
-    point: () => cue.point?.(clusterAtCue(chapter, position)) ?? null,
+    group: raftGroupOfStep(step),
+    about: { since, ...step.about },
+    picture: pictureOfChapterStep(chapter, position),
+    point: () => step.point?.(clusterAtStep(chapter, position)) ?? null,
     together: scene.sideBySide && { runs: sideBySideRunsOfAct(scene), each: {}, from: scene.scenario.from },
   };
 }
 
 /** The steps of a chapter, with their texts filled in from the cluster. */
 export function stepsOfChapter(chapter: Chapter, captions: ChapterCaptions, { common, citation }: Texts): Step[] {
-  const found = findCuePositions(chapter);
+  const found = locateSteps(chapter);
   if (!found.ok) throw new Error(`The story has no moment for ${found.error}.`);
   const positions = found.value;
-  const figureOf = (figure: CueFigure): Step['figure'] =>
+  const figureOf = (figure: ChapterFigure): Step['figure'] =>
     figure.type === 'verdicts'
       ? { ...figure, chapter, positions, captions }
       : captions.figures && { ...figure, words: captions.figures };
   return positions.map((position) => {
-    const { id, part, section, question: details, tryAt, figure } = position.cue;
-    const { say, predict, next, ask } = captions.cues[id];
-    const step = stepOfCue(chapter, position);
-    const facts = captionValuesAt(position.cue, clusterAtCue(chapter, position));
+    const { id, part, section, question: details, tryAt, figure } = position.step;
+    const { say, predict, next, ask } = captions.steps[id];
+    const step = stepOfLocated(chapter, position);
+    const facts = captionValuesAt(position.step, clusterAtStep(chapter, position));
     const fill = (template: string) => plainSentence(fillCaptionPlaceholders(template, facts, common));
-    const tryIt = tryItTextAtCue(captions, id, position.index + 1 === positions.length) ?? undefined;
+    const tryIt = tryItTextAtStep(captions, id, position.index + 1 === positions.length) ?? undefined;
     return {
       ...step,
-      picture: { ...pictureOfCue(chapter, position), ...(chapter.words && { words: captions.words ?? {} }) },
+      picture: { ...pictureOfChapterStep(chapter, position), ...(chapter.words && { words: captions.words ?? {} }) },
       sentence: fill(say),
       question: predict && {
         sentence: fill(predict.question),

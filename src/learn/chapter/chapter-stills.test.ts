@@ -53,8 +53,8 @@ test.each([
   ['viewstamped-replication', 'logs', ['', 'my log, for view 1, x=5']],
   ['staying-calm', 'would', toFour('would you vote for S5?, pre-vote for term 2')],
   ['staying-calm', 'begin', ['TimeoutNow, start an election']],
-])('the messages of %s/%s say what they ask or carry', async (chapter, cue, said) => {
-  expect(await messagesAt(chapter, cue)).toEqual(said);
+])('the messages of %s/%s say what they ask or carry', async (chapter, stepId, said) => {
+  expect(await messagesAt(chapter, stepId)).toEqual(said);
 });
 
 test.each([
@@ -74,8 +74,8 @@ test('a client stands on the side of the server that it asks', async () => {
 test.each([
   ['paxos', 'rivals', []],
   ['viewstamped-replication', 'kept', ['tally 2 copies 1']],
-])('at %s/%s, no tally of an earlier round is left', async (chapter, cue, tallies) => {
-  const marks = await marksAt(chapter, cue);
+])('at %s/%s, no tally of an earlier round is left', async (chapter, stepId, tallies) => {
+  const marks = await marksAt(chapter, stepId);
   expect(marks.flatMap(({ type, key }) => (type === 'strip' ? key.split(' @')[0] : []))).toEqual(tallies);
 });
 
@@ -86,8 +86,8 @@ test.each([
   ['viewstamped-replication', 'crash', 1],
   ['viewstamped-replication', 'logs', 1],
   ['two-phase-commit', 'crash', 0],
-])('at %s/%s, every copy of the write has solid %i', async (chapter, cue, solid) => {
-  const marks = await marksAt(chapter, cue);
+])('at %s/%s, every copy of the write has solid %i', async (chapter, stepId, solid) => {
+  const marks = await marksAt(chapter, stepId);
   const entries = marks.filter((mark) => mark.type === 'entry');
   expect(new Set(entries.filter(({ label }) => label === 'x=5').map((entry) => entry.solid))).toEqual(new Set([solid]));
 });
@@ -101,8 +101,8 @@ test.each([
   ['paxos', 'adopt', 'S5 proposes x=5, not its own x=7'],
   ['two-phase-commit', 'recover', 'S1 calls it off'],
   ['two-phase-commit', 'torn', 'S4 calls it off'],
-])('the verdict at %s/%s is its subject: %s', async (chapter, cue, verdict) => {
-  expect((await wordsAt(chapter, cue)).join(' ')).toContain(verdict);
+])('the verdict at %s/%s is its subject: %s', async (chapter, stepId, verdict) => {
+  expect((await wordsAt(chapter, stepId)).join(' ')).toContain(verdict);
 });
 
 test('entries that depose a leader do not bounce off it', async () => {

@@ -7,8 +7,8 @@ import { diagramMessagePath, layoutProtocolDiagram } from './diagram-layout';
 const entry = findChapter('where-raft-stands');
 if (entry === null) throw new Error('the chapter has gone');
 const { chapter } = await entry.load();
-const diagrams = chapter.acts.flatMap(({ cues }) =>
-  cues.flatMap(({ figure }): ProtocolDiagram[] => (figure?.type === 'diagram' ? [figure.diagram] : [])),
+const diagrams = chapter.acts.flatMap(({ steps }) =>
+  steps.flatMap(({ figure }): ProtocolDiagram[] => (figure?.type === 'diagram' ? [figure.diagram] : [])),
 );
 
 describe.each(['en', 'zh-CN'] as const)('drawings in %s', async (language) => {

@@ -15,7 +15,7 @@ import { runToTakeOver } from '../reader/take-over';
 import { loadTour } from './load-lesson';
 
 const tour = await loadTour('en', 'tour');
-const stepWith = (word: string, cue: string) => stepsWithWord(tour, word).filter(({ id }) => id === cue)[0];
+const stepWith = (word: string, stepId: string) => stepsWithWord(tour, word).filter(({ id }) => id === stepId)[0];
 
 test.each(TOURS)('the catalogue tells the truth about $id', async ({ id, thumbnail }) => {
   for (const language of ['en', 'zh-CN']) {

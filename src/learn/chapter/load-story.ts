@@ -7,8 +7,8 @@ import { CHAPTER_CACHE } from './chapter-cache';
 import { stepsOfChapter } from './chapter-steps';
 
 /** Tells a chapter from its retired version, which `cue` may name. Empty if there is no such story. */
-export function storyKeyOf(id: string, cue: string | null): string {
-  const entry = findChapter(id, cue);
+export function storyKeyOf(id: string, stepId: string | null): string {
+  const entry = findChapter(id, stepId);
   return entry !== null ? chapterTextsId(entry) : isTour(id) ? id : '';
 }
 
@@ -30,5 +30,5 @@ export const STORY_CACHE = createLazyCache(async (language, key = ''): Promise<S
 });
 
 /** Null if there is no such story. Rejects when loading fails. */
-export const loadStory = (language: Language, id: string, cue: string | null = null): Promise<Story | null> =>
-  STORY_CACHE.load(language, storyKeyOf(id, cue));
+export const loadStory = (language: Language, id: string, stepId: string | null = null): Promise<Story | null> =>
+  STORY_CACHE.load(language, storyKeyOf(id, stepId));

@@ -1,7 +1,7 @@
 import { findChapter } from '../../lessons/chapters/catalogue';
 import { loadFaqIllustration } from '../../lessons/questions/load-faq-illustration';
 import type { Step } from '../../steps/step';
-import { stepOfCue } from './chapter-steps';
+import { stepOfLocated } from './chapter-steps';
 
 /** The step that stands for a chapter. A list has many, so it is simulated only up to that step, and has no words. */
 export async function loadThumbnailStep(id: string): Promise<Step | null> {
@@ -11,5 +11,5 @@ export async function loadThumbnailStep(id: string): Promise<Step | null> {
   // Yields to the event loop, so that the list can be scrolled meanwhile.
   await new Promise((resolve) => setTimeout(resolve));
   const { chapter, position } = await loadFaqIllustration({ chapter: id, cue: entry.thumbnail });
-  return stepOfCue(chapter, position);
+  return stepOfLocated(chapter, position);
 }

@@ -47,8 +47,8 @@ async function loadMomentNames(run: AnyRun, language: Language): Promise<(mark: 
   return ({ at }) => happened(at).slice(0, RUN_LIMITS.bookmarkName);
 }
 
-/** The cues of a run without bookmarks: its start, its key moments, and its violations. */
-export async function loadKeyMomentCues(
+/** The steps of a run without bookmarks: its start, its key moments, and its violations. */
+export async function loadKeyMomentSteps(
   run: AnyRun,
   marks: readonly KeyMoment[],
   [from, to]: readonly [Microseconds, Microseconds],

@@ -119,10 +119,10 @@ export async function lectureStepsOfLinkOrText(text: string): Promise<StepsFound
   ]);
 }
 
-async function stepsOfChapterLink(chapter: string, cue: string | null): Promise<StepsFound> {
+async function stepsOfChapterLink(chapter: string, stepId: string | null): Promise<StepsFound> {
   const steps = await lectureStepsOfChapter(chapter);
   if (steps.length === 0) return fault('unknown');
-  const one = steps.filter((step) => step.cue === cue);
+  const one = steps.filter((step) => step.cue === stepId);
   return found(one.length > 0 ? one : steps);
 }
 

@@ -30,7 +30,7 @@ import {
   lectureStepsOfLinkOrText,
 } from './create-lecture-steps';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
-import { countLectureSteps, plannedMinutesUntil, upgradeCueAddress, withoutSolutions } from './lecture-plan';
+import { countLectureSteps, plannedMinutesUntil, upgradeStepAddress, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 
 const planIn = (language: Language, lecture: Lecture) =>
@@ -55,33 +55,33 @@ const memory = () => {
 describe('a lecture with a name', () => {
   test('plays the example in both languages: every step is there, and it takes 45 minutes', async () => {
     for (const language of ['en', 'zh-CN'] as const) {
-      const { cues } = await planIn(language, { name: 'x', steps: EXAMPLE_LECTURE });
+      const { steps } = await planIn(language, { name: 'x', steps: EXAMPLE_LECTURE });
       const challenges = EXAMPLE_LECTURE.filter(({ type }) => type === 'challenge').length;
-      expect(cues.length).toBe(EXAMPLE_LECTURE.length + challenges);
+      expect(steps.length).toBe(EXAMPLE_LECTURE.length + challenges);
       // The slides count as the editor does.
-      expect(countLectureSteps(cues)).toBe(EXAMPLE_LECTURE.length);
-      expect(cues.every(({ sentence }) => sentence.text !== '')).toBe(true);
-      expect(plannedMinutesUntil(cues, cues.length)).toBe(45);
+      expect(countLectureSteps(steps)).toBe(EXAMPLE_LECTURE.length);
+      expect(steps.every(({ sentence }) => sentence.text !== '')).toBe(true);
+      expect(plannedMinutesUntil(steps, steps.length)).toBe(45);
     }
   });
 
-  test('keeps all its steps without solutions, and no answer in a cue or a note', async () => {
+  test('keeps all its steps without solutions, and no answer on a slide or in a note', async () => {
     const steps = [
       ...EXAMPLE_LECTURE,
       { type: 'challenge', challenge: levelChallengeId(LEVEL_IDS[0]), variant: 1 } as const,
     ];
-    const cues = withoutSolutions((await planIn('en', { name: '', steps })).cues);
-    expect(countLectureSteps(cues)).toBe(steps.length);
-    expect(cues.filter(({ id }) => id.endsWith('-answer'))).toEqual([]);
-    expect(new Set(cues.filter(({ isQuestion }) => isQuestion).map(({ notes }) => notes))).toEqual(new Set(['']));
+    const slides = withoutSolutions((await planIn('en', { name: '', steps })).steps);
+    expect(countLectureSteps(slides)).toBe(steps.length);
+    expect(slides.filter(({ id }) => id.endsWith('-answer'))).toEqual([]);
+    expect(new Set(slides.filter(({ isQuestion }) => isQuestion).map(({ notes }) => notes))).toEqual(new Set(['']));
   });
 
-  test('asks a challenge first and answers it in the next cue; the answer is in the notes from the start', async () => {
-    const { cues } = await planIn('en', {
+  test('asks a challenge first and answers it in the next step; the answer is in the notes from the start', async () => {
+    const { steps: slides } = await planIn('en', {
       name: '',
       steps: [{ type: 'challenge', challenge: 'first-candidate', variant: 1, minutes: 3 }],
     });
-    const [question, answer] = cues;
+    const [question, answer] = slides;
     expect(question.sentence.text).toMatch(/\?$/);
     expect(question.lines?.join()).toContain('Yes · No');
     expect(question.picture?.notes?.join()).toMatch(/ms left/);
@@ -90,7 +90,7 @@ describe('a lecture with a name', () => {
     expect([question.minutes, answer.minutes]).toEqual([3, undefined]);
     const steps = [{ type: 'challenge', challenge: 'first-candidate', variant: 1 }] as const;
     const chinese = await planIn('zh-CN', { name: '', steps });
-    expect(chinese.cues[0].lines?.[0]).toMatch(/^最先参选？S1 · /);
+    expect(chinese.steps[0].lines?.[0]).toMatch(/^最先参选？S1 · /);
   });
 
   test('says what has just happened where nobody wrote anything: at a commit, the commit', async () => {
@@ -99,19 +99,19 @@ describe('a lecture with a name', () => {
     extendTrace(trace, 3_000_000);
     const commit = transitionsBetween(trace, 0, 3_000_000).find(({ rules }) => rules.includes('commitByCounting'));
     const at = commit?.at ?? 0;
-    const { cues } = await planIn('en', { name: '', steps: [{ type: 'run', run: encodeAnyRun(run), at }] });
-    expect(cues[0].sentence.text).toMatch(/^Why .* entry 1.*\? .* a majority/);
+    const { steps } = await planIn('en', { name: '', steps: [{ type: 'run', run: encodeAnyRun(run), at }] });
+    expect(steps[0].sentence.text).toMatch(/^Why .* entry 1.*\? .* a majority/);
     // The bookmark of a run says it, too.
     const plain = { ...run, bookmarks: [{ at, name: '', caption: '', notes: '' }] };
     const own = { source: { type: 'own', run: encodeAnyRun(plain) }, cue: null, time: null, until: null } as const;
     const { plan } = (await loadLecturePlan(own, loadAllTextsSync('en'), { decodeRun: decodeAnyRun })) ?? {};
-    expect(plan?.cues[0]).toMatchObject({ sentence: cues[0].sentence, explains: true });
-    expect(cues[0].time).toBe(at);
+    expect(plan?.steps[0]).toMatchObject({ sentence: steps[0].sentence, explains: true });
+    expect(steps[0].time).toBe(at);
   });
 
   test('lists bookmarks by their names, as the lecture of their run does', async () => {
-    const { cues } = await planIn('en', { name: '', steps: lectureStepsOfBookmarks(marked) });
-    expect(cues.map(({ name, sentence }) => [name, sentence.text])).toEqual([
+    const { steps } = await planIn('en', { name: '', steps: lectureStepsOfBookmarks(marked) });
+    expect(steps.map(({ name, sentence }) => [name, sentence.text])).toEqual([
       ['Start', 'Start'],
       ['Quiet', 'Nobody leads.'],
     ]);
@@ -119,14 +119,14 @@ describe('a lecture with a name', () => {
 
   test('takes steps from chapters on any protocol, and shows several at once', async () => {
     const chapters = await Promise.all(['leader-election', 'paxos', 'same-trouble'].map(lectureStepsOfChapter));
-    const { cues } = await planIn('en', { name: '', steps: chapters.flat() });
-    expect(cues.length).toBe(chapters.flat().length);
-    expect(new Set(cues.map(({ run }) => run.protocol))).toEqual(new Set([undefined, 'paxos', 'two-phase-commit']));
-    const together = cues.flatMap((cue) => cue.together ?? []);
+    const { steps } = await planIn('en', { name: '', steps: chapters.flat() });
+    expect(steps.length).toBe(chapters.flat().length);
+    expect(new Set(steps.map(({ run }) => run.protocol))).toEqual(new Set([undefined, 'paxos', 'two-phase-commit']));
+    const together = steps.flatMap((step) => step.together ?? []);
     expect(together).toHaveLength(chapters[2].length);
     expect(new Set(together.map(({ runs }) => runs.length))).toEqual(new Set([4]));
-    for (const [i, cue] of cues.entries()) {
-      if (cues[i + 1]?.run === cue.run) expect(cues[i + 1].time).toBeGreaterThan(cue.time);
+    for (const [i, step] of steps.entries()) {
+      if (steps[i + 1]?.run === step.run) expect(steps[i + 1].time).toBeGreaterThan(step.time);
     }
   });
 
@@ -139,20 +139,20 @@ describe('a lecture with a name', () => {
     for (const at of [climax, climax + 1000]) shelf.append(kept, [lectureStepOfRun(run, at)]);
     const [{ lecture }, ...others] = createSavedLectureStore(storage).getState();
     expect([lecture.steps.length, others]).toEqual([2, []]);
-    const { cues } = await planIn('en', lecture);
-    expect(cues).toHaveLength(2);
+    const { steps } = await planIn('en', lecture);
+    expect(steps).toHaveLength(2);
     for (const {
       sentence: { text: caption },
-    } of cues)
+    } of steps)
       expect(caption).not.toContain(nonRaftProtocolTexts.why);
   });
 
   test('asks about other protocols, too, and plays to the answer', async () => {
-    const { cues } = await planIn('en', {
+    const { steps } = await planIn('en', {
       name: '',
       steps: [{ type: 'challenge', challenge: 'who-waits', variant: 1 }],
     });
-    const [question, answer] = cues;
+    const [question, answer] = steps;
     expect(question.lines).toEqual(['Still waiting? 0 · 1 · 2 · 3 · 4']);
     expect(answer.lines).toEqual(['Still waiting: 0']);
     expect(answer.run).toBe(question.run);
@@ -165,7 +165,7 @@ describe('a lecture with a name', () => {
       { type: 'chapter', chapter: 'reads', cue: 'from-the-future' },
       { type: 'challenge', challenge: 'from-the-future', variant: 1 },
     ] as const;
-    expect((await planIn('en', { name: '', steps })).cues).toEqual([]);
+    expect((await planIn('en', { name: '', steps })).steps).toEqual([]);
   });
 });
 
@@ -173,14 +173,14 @@ test('a level asks the class for each decision, and says what Raft does', async 
   for (const id of LEVEL_IDS) {
     const steps = [{ type: 'challenge', challenge: levelChallengeId(id), variant: 1 }] as const;
     for (const language of LANGUAGES) {
-      const { cues } = await planIn(language, { name: '', steps });
-      expect(cues.length).toBeGreaterThanOrEqual(2);
-      expect(cues.filter(({ isQuestion }) => isQuestion)).toHaveLength(cues.length / 2);
-      expect(cues.map(({ time }) => time)).toEqual(cues.map(({ time }) => time).toSorted((a, b) => a - b));
+      const { steps: slides } = await planIn(language, { name: '', steps });
+      expect(slides.length).toBeGreaterThanOrEqual(2);
+      expect(slides.filter(({ isQuestion }) => isQuestion)).toHaveLength(slides.length / 2);
+      expect(slides.map(({ time }) => time)).toEqual(slides.map(({ time }) => time).toSorted((a, b) => a - b));
       for (const {
         sentence: { text: caption },
         lines = [],
-      } of cues)
+      } of slides)
         expect(`${caption}${lines.join()}`).not.toMatch(/undefined|null/);
     }
   }
@@ -202,21 +202,21 @@ const RELEASED_QUESTIONS = {
 
 test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions of %s open them', async (id, times) => {
   const step = { type: 'challenge', challenge: `server-${id}`, variant: 1 } as const;
-  const { cues } = await planIn('en', { name: '', steps: [step, step] });
+  const { steps } = await planIn('en', { name: '', steps: [step, step] });
   const opened = (cue: string, at: number) => {
-    const now = upgradeCueAddress(cues, { cue, time: at - 1 });
-    const found = cues.find((one) => one.id === now.cue);
+    const now = upgradeStepAddress(steps, { cue, time: at - 1 });
+    const found = steps.find((one) => one.id === now.cue);
     return {
       asks: found?.isQuestion === true,
-      isAtCue: found !== undefined && (now.time ?? found.time) === found.time,
+      isOnStep: found !== undefined && (now.time ?? found.time) === found.time,
     };
   };
   for (const [i, at] of times.entries()) {
     const name = i === 0 ? '2' : `2-${i + 1}`;
-    expect(opened(name, at)).toEqual({ asks: true, isAtCue: true });
+    expect(opened(name, at)).toEqual({ asks: true, isOnStep: true });
     // An answer lasts until the next question.
-    const until = times[i + 1] ?? cues[cues.length - 1].time + 1;
-    expect(opened(`${name}-answer`, until)).toEqual({ asks: false, isAtCue: true });
+    const until = times[i + 1] ?? steps[steps.length - 1].time + 1;
+    expect(opened(`${name}-answer`, until)).toEqual({ asks: false, isOnStep: true });
   }
 });
 
@@ -224,11 +224,11 @@ test('a function to write shows its start to the class, then what goes wrong', a
   for (const { id, start } of USER_FUNCTION_EXERCISES) {
     const steps = await lectureStepsOfLinkOrText(`https://raft.example/#write=${id}`);
     if (!steps.ok) throw new Error(id);
-    const { cues } = await planIn('en', { name: '', steps: steps.steps });
-    expect(cues.map(({ isQuestion = false }) => isQuestion)).toEqual([true, false]);
-    expect(cues[0].lines?.join('\n')).toBe(start.trim());
-    expect(cues[0].time).toBeLessThan(cues[1].time);
-    expect(cues[1].sentence.text).toMatch(/ is broken: S\d/);
+    const { steps: slides } = await planIn('en', { name: '', steps: steps.steps });
+    expect(slides.map(({ isQuestion = false }) => isQuestion)).toEqual([true, false]);
+    expect(slides[0].lines?.join('\n')).toBe(start.trim());
+    expect(slides[0].time).toBeLessThan(slides[1].time);
+    expect(slides[1].sentence.text).toMatch(/ is broken: S\d/);
   }
 });
 

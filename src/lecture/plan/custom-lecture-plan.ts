@@ -31,8 +31,8 @@ import { mentionsInCaption } from '../../store/texts/caption-mentions';
 import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
 import { getSavedLectureStore } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
-import { challengeCueTexts } from './challenge-cue-texts';
-import { createLectureCue, type LectureCue, type LecturePlan } from './lecture-plan';
+import { challengeStepTexts } from './challenge-step-texts';
+import { createSlideStep, type LecturePlan, type SlideStep } from './lecture-plan';
 import { loadStoryPlan, planOfStory } from './story-plan';
 
 interface PlanContext {
@@ -40,14 +40,14 @@ interface PlanContext {
   readonly links: Pick<LinkCodec, 'decodeRun'>;
 }
 
-/** Every cue has a run. That of a text is never drawn. */
+/** Every step has a run. That of a text is never drawn. */
 const NO_CLUSTER = createRaftRun(0, defaultRunConfig(3));
 
 /** The plan of a lecture in a link; null if it cannot be read or has no step. Rejects when loading fails. */
 export async function loadLinkedLecturePlan(link: string, context: PlanContext): Promise<LecturePlan | null> {
   const found = decodeLecture(link);
   const plan = found.ok ? await loadCustomLecturePlan(found.value, context) : null;
-  if (plan === null || plan.cues.length === 0) return null;
+  if (plan === null || plan.steps.length === 0) return null;
   const kept = getSavedLectureStore()
     .getState()
     .find(({ lecture }) => encodeLecture(lecture) === link);
@@ -58,18 +58,18 @@ export async function loadLinkedLecturePlan(link: string, context: PlanContext):
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
   const load = createLectureStepLoader(context);
   const all = await Promise.all(steps.map(load));
-  return { title: name, cues: all.flat().map(withoutLonePrediction) };
+  return { title: name, steps: all.flat().map(withoutLonePrediction) };
 }
 
 /** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
-function withoutLonePrediction(cue: LectureCue, i: number, cues: readonly LectureCue[]): LectureCue {
-  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = cue;
-  const isPaired = cues[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
-  return asks === undefined || cue.origin?.story === null || isPaired ? cue : plain;
+function withoutLonePrediction(step: SlideStep, i: number, steps: readonly SlideStep[]): SlideStep {
+  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = step;
+  const isPaired = steps[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
+  return asks === undefined || step.origin?.story === null || isPaired ? step : plain;
 }
 
-/** The cues of a step: one, two for each question, those of a scenario, none if it is not known here. */
-type StepLoader = (step: LectureStep, index: number) => Promise<readonly LectureCue[]>;
+/** The slides of a step in a lecture file: one, two for each question, or those of a scenario. None if it is unknown. */
+type StepLoader = (step: LectureStep, index: number) => Promise<readonly SlideStep[]>;
 
 export function createLectureStepLoader(context: PlanContext): StepLoader {
   const chapters = new Map<string, ReturnType<typeof loadStoryPlan>>();
@@ -77,60 +77,60 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   const scenarios = new Map<string, ReturnType<typeof loadScenario>>();
   return async (step, index) => {
     const id = String(index + 1);
-    const cues = await cuesOf(step, id);
+    const steps = await slidesOf(step, id);
     const sentence = (await import('../../engine/scenario-text/sentences')).parseSentence(step.caption ?? '');
     // A scenario or a part has steps of its own, which count.
     const further = step.type === 'scenario' || step.type === 'part' ? {} : ({ continues: true } as const);
-    return cues.map((cue, i) => (i === 0 ? withWords(cue, step, sentence) : { ...cue, ...further }));
+    return steps.map((slide, i) => (i === 0 ? withWords(slide, step, sentence) : { ...slide, ...further }));
   };
 
-  async function cuesOf(step: LectureStep, id: string): Promise<readonly LectureCue[]> {
+  async function slidesOf(step: LectureStep, id: string): Promise<readonly SlideStep[]> {
     switch (step.type) {
       case 'chapter':
-        return cuesOfChapter(step, id);
+        return slidesOfChapter(step, id);
       case 'part':
-        return cuesOfPart(step, id);
+        return slidesOfPart(step, id);
       case 'challenge':
-        return cuesOfChallenge(step, id, context.texts);
+        return slidesOfChallenge(step, id, context.texts);
       case 'run':
-        return cuesOfRun(step, id);
+        return slidesOfRun(step, id);
       case 'scenario':
-        return cuesOfScenario(step, id);
+        return slidesOfScenario(step, id);
       case 'text':
-        return [{ ...createLectureCue(NO_CLUSTER, { at: 0, name: step.title }, 0), id, heading: step.title }];
+        return [{ ...createSlideStep(NO_CLUSTER, { at: 0, name: step.title }, 0), id, heading: step.title }];
     }
   }
 
-  async function loadScenario(text: string): Promise<readonly LectureCue[]> {
+  async function loadScenario(text: string): Promise<readonly SlideStep[]> {
     const [{ compileLesson }, { storyOfLesson }] = await Promise.all([
       import('../../engine/scenario-text'),
       import('../../steps/lesson-story'),
     ]);
     const compiled = compileLesson(text);
-    return compiled.ok ? (await planOfStory(storyOfLesson(compiled.value), context.texts.language)).cues : [];
+    return compiled.ok ? (await planOfStory(storyOfLesson(compiled.value), context.texts.language)).steps : [];
   }
 
-  async function cuesOfScenario({ text }: LectureScenarioStep, id: string): Promise<readonly LectureCue[]> {
+  async function slidesOfScenario({ text }: LectureScenarioStep, id: string): Promise<readonly SlideStep[]> {
     const known = scenarios.get(text) ?? loadScenario(text);
     scenarios.set(text, known);
     return numbered(await known, id);
   }
 
-  async function cuesOfStory(chapter: string, cue: string): Promise<readonly LectureCue[]> {
-    // Cues of one run share it, so that the cluster plays from one to the next.
-    const key = storyKeyOf(chapter, cue);
-    const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, cue);
+  async function slidesOfStory(chapter: string, stepId: string): Promise<readonly SlideStep[]> {
+    // Steps of one run share it, so that the cluster plays from one to the next.
+    const key = storyKeyOf(chapter, stepId);
+    const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, stepId);
     chapters.set(key, known);
-    return (await known)?.cues ?? [];
+    return (await known)?.steps ?? [];
   }
 
-  async function cuesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly LectureCue[]> {
-    return (await cuesOfStory(chapter, cue)).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
+  async function slidesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly SlideStep[]> {
+    return (await slidesOfStory(chapter, cue)).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
   }
 
-  async function cuesOfPart({ chapter, cue }: LecturePartStep, id: string): Promise<readonly LectureCue[]> {
+  async function slidesOfPart({ chapter, cue }: LecturePartStep, id: string): Promise<readonly SlideStep[]> {
     // A later version may begin the part with another step.
-    const part = partsOf(await cuesOfStory(chapter, cue)).find(({ steps }) => steps.some((one) => one.id === cue));
+    const part = partsOf(await slidesOfStory(chapter, cue)).find(({ steps }) => steps.some((one) => one.id === cue));
     return numbered(part?.steps ?? [], id);
   }
 
@@ -140,46 +140,46 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     return context.links.decodeRun(link);
   }
 
-  async function cuesOfRun({ run: link, at, group = 1 }: LectureRunStep, id: string): Promise<readonly LectureCue[]> {
+  async function slidesOfRun({ run: link, at, group = 1 }: LectureRunStep, id: string): Promise<readonly SlideStep[]> {
     const known = runs.get(link) ?? loadRun(link);
     runs.set(link, known);
     const found = await known;
     if (!found.ok) return [];
     const run = found.value;
     const said = (await loadAutoCaptioner(run, context.texts.language))(at);
-    return [{ ...createLectureCue(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
+    return [{ ...createSlideStep(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
   }
 }
 
-/** The first cue of a step has its number, and the others begin with it. */
-const numbered = (cues: readonly LectureCue[], id: string): readonly LectureCue[] =>
-  cues.map((cue, i) => ({ ...cue, id: i === 0 ? id : `${id}-${cue.id}` }));
+/** The first slide of a step has the step's number as its id, and the ids of the others begin with it. */
+const numbered = (steps: readonly SlideStep[], id: string): readonly SlideStep[] =>
+  steps.map((step, i) => ({ ...step, id: i === 0 ? id : `${id}-${step.id}` }));
 
 /** The lecturer's own words replace the caption and come before the other notes. */
-function withWords(cue: LectureCue, step: LectureStep, sentence: Sentence): LectureCue {
-  const { caption = '', notes = '', minutes = step.type === 'scenario' ? cue.minutes : undefined } = step;
+function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): SlideStep {
+  const { caption = '', notes = '', minutes = step.type === 'scenario' ? slide.minutes : undefined } = step;
   // A question is about all servers, whichever it names.
-  const named = cue.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
-  const name = (step.type === 'run' && step.name) || cue.heading || sentence.text || cue.name;
+  const named = slide.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
+  const name = (step.type === 'run' && step.name) || slide.heading || sentence.text || slide.name;
   return {
-    ...cue,
+    ...slide,
     name,
     minutes,
-    notes: [notes, cue.notes].filter((text) => text !== '').join('\n\n'),
-    ...(caption !== '' && { sentence, about: { ...cue.about, ...named }, explains: false }),
+    notes: [notes, slide.notes].filter((text) => text !== '').join('\n\n'),
+    ...(caption !== '' && { sentence, about: { ...slide.about, ...named }, explains: false }),
   };
 }
 
 /** The question on a cluster that stands still, then what happened. */
-async function cuesOfChallenge(
+async function slidesOfChallenge(
   { challenge: name, variant }: LectureChallengeStep,
   id: string,
   texts: Texts,
-): Promise<readonly LectureCue[]> {
+): Promise<readonly SlideStep[]> {
   const level = await loadLevel(name);
-  if (level !== null) return (await import('./level-cues')).lectureCuesOfLevel(level, id, texts);
+  if (level !== null) return (await import('./level-steps')).slideStepsOfLevel(level, id, texts);
   const exercise = exerciseOfChallengeId(name);
-  if (exercise !== null) return (await import('./exercise-cues')).lectureCuesOfExercise(exercise, id, texts);
+  if (exercise !== null) return (await import('./exercise-steps')).slideStepsOfExercise(exercise, id, texts);
   const entry = findChallenge(name);
   if (entry === null) return [];
   const [{ challenge, words }, contents] = await Promise.all([
@@ -187,7 +187,7 @@ async function cuesOfChallenge(
     CHALLENGE_LIST_TEXTS.load(texts.language),
   ]);
   const situation = challengeInstanceOf(challenge, variant);
-  const { question, answer, parts } = challengeCueTexts(situation, words, contents, texts);
+  const { question, answer, parts } = challengeStepTexts(situation, words, contents, texts);
   const { run, instant, play, notes } = situation;
   const poll = { question: `${entry.id}.${variant}`, parts };
   const base = { poll, picture: pictureOfRun(run, challenge.logs) };

@@ -1,4 +1,4 @@
-/** The plan of a lecture: an ordered list of cues, each an instant of a run with its texts. */
+/** The plan of a lecture: an ordered list of steps, each an instant of a run with its texts. */
 
 import type { Sentence } from '../../engine/scenario-text';
 import { type AnyRun, type Microseconds, SECOND } from '../../engine/sim';
@@ -8,7 +8,7 @@ import { mentionsInCaption } from '../../store/texts/caption-mentions';
 import type { LectureAddress } from '../lecture-address';
 import type { ClassPollQuestion } from '../poll';
 
-export interface LectureCue extends Step {
+export interface SlideStep extends Step {
   /** The slide has only words: this title, which may be empty, and the caption. */
   readonly heading?: string;
   /** The presenter's notes; may be empty. */
@@ -25,47 +25,47 @@ export interface LectureCue extends Step {
   readonly lines?: readonly string[];
   /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;
-  /** The cue asks what will happen, and the next one answers. */
+  /** The step asks what will happen, and the next one answers. */
   readonly isQuestion?: true;
-  /** The cue shares a lecture step with the previous one, as an answer does with its question. */
+  /** Counts as one step with the previous slide, as an answer does with its question. */
   readonly continues?: true;
-  /** The cues of released links that now mean this one. */
-  readonly replaces?: readonly CueAddress[];
+  /** The steps of released links that now mean this one. */
+  readonly replaces?: readonly StepAddress[];
   /** The planned time. */
   readonly minutes?: number;
   /** The step of a story that an embed can show in its place. Without `story`, its run holds the text. */
   readonly origin?: { readonly story: string | null; readonly cue: string; readonly word: string };
 }
 
-type CueAddress = Pick<LectureAddress, 'cue' | 'time'>;
+type StepAddress = Pick<LectureAddress, 'cue' | 'time'>;
 
-/** On paper, a cue without a sentence has its name. */
-export const printedSentenceOf = ({ sentence, name }: LectureCue): Sentence =>
+/** On paper, a step without a sentence has its name. */
+export const printedSentenceOf = ({ sentence, name }: SlideStep): Sentence =>
   sentence.text === '' ? plainSentence(name) : sentence;
 
-/** The question that a cue answers, unless its own sentence repeats that. It stands above the answer. */
-export function answeredQuestionOf({ isQuestion, poll, asks, sentence }: LectureCue): Sentence | null {
+/** The question that a step answers, unless its own sentence repeats that. It stands above the answer. */
+export function answeredQuestionOf({ isQuestion, poll, asks, sentence }: SlideStep): Sentence | null {
   if (isQuestion || poll?.text === undefined || poll.text === sentence.text) return null;
   return asks ?? plainSentence(poll.text);
 }
 
-/** How many steps of a lecture the cues are. An answer counts with its question. */
-export const countLectureSteps = (cues: readonly LectureCue[]): number =>
-  cues.filter(({ continues }) => !continues).length;
+/** The number of steps that the audience is told. An answer counts with its question. */
+export const countLectureSteps = (steps: readonly SlideStep[]): number =>
+  steps.filter(({ continues }) => !continues).length;
 
 /** Leaves out each question's answer, and its notes, which may tell it, too. After a prediction the story goes on. */
-export const withoutSolutions = (cues: readonly LectureCue[]): readonly LectureCue[] =>
-  cues.flatMap((cue, i) => {
-    if (cue.isQuestion) return { ...cue, notes: '' };
-    if (!cues[i - 1]?.isQuestion) return cue;
-    return cue.asks === undefined ? [] : { ...cue, asks: undefined, lines: undefined, poll: undefined };
+export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideStep[] =>
+  steps.flatMap((step, i) => {
+    if (step.isQuestion) return { ...step, notes: '' };
+    if (!steps[i - 1]?.isQuestion) return step;
+    return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
 
 /** Whether its picture is too wide to have words beside it. */
-export const cueNeedsFullWidth = (cue: LectureCue): boolean => !showsStage(cue) || cue.heading !== undefined;
+export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step) || step.heading !== undefined;
 
-/** A cue's notes without the lines of the previous cue, so that a handout prints them once. */
-export function withoutRepeatedNotes({ notes, source }: LectureCue, before: LectureCue | undefined): string {
+/** A step's notes without the lines of the previous step, so that a handout prints them once. */
+export function withoutRepeatedNotes({ notes, source }: SlideStep, before: SlideStep | undefined): string {
   const known = before?.notes.split('\n') ?? [];
   const lines = notes.split('\n').filter((line) => line === source?.text || !known.includes(line));
   return lines.join('\n');
@@ -73,7 +73,7 @@ export function withoutRepeatedNotes({ notes, source }: LectureCue, before: Lect
 
 export interface LecturePlan {
   readonly title: string;
-  readonly cues: readonly LectureCue[];
+  readonly steps: readonly SlideStep[];
   /** The chapters around this one. */
   readonly before?: string;
   readonly next?: { readonly id: string; readonly title: string };
@@ -81,10 +81,10 @@ export interface LecturePlan {
   readonly home?: string;
 }
 
-/** The planned minutes for the cues before `index`; null if nothing was planned. */
-export function plannedMinutesUntil(cues: readonly LectureCue[], index: number): number | null {
-  if (cues.every(({ minutes }) => minutes === undefined)) return null;
-  return cues.slice(0, index).reduce((sum, { minutes = 0 }) => sum + minutes, 0);
+/** The planned minutes for the steps before `index`; null if nothing was planned. */
+export function plannedMinutesUntil(steps: readonly SlideStep[], index: number): number | null {
+  if (steps.every(({ minutes }) => minutes === undefined)) return null;
+  return steps.slice(0, index).reduce((sum, { minutes = 0 }) => sum + minutes, 0);
 }
 
 /** A named instant. */
@@ -96,13 +96,13 @@ export interface NamedInstant {
 }
 
 /** An instant of a run. Without a caption, the slide explains what has just happened. */
-export function createLectureCue(
+export function createSlideStep(
   run: AnyRun,
   { at, name }: NamedInstant,
   i: number,
   caption = '',
   notes = '',
-): LectureCue {
+): SlideStep {
   return {
     id: String(i + 1),
     run,
@@ -122,15 +122,15 @@ export function lecturePlanOfBookmarks(
   title: string,
   nameOf: (name: string, place: number) => string,
 ): LecturePlan {
-  const cues = (run.bookmarks ?? []).map(({ at, name, caption, notes }, i) =>
-    createLectureCue(run, { at, name: nameOf(name, i + 1) }, i, caption || name, notes),
+  const steps = (run.bookmarks ?? []).map(({ at, name, caption, notes }, i) =>
+    createSlideStep(run, { at, name: nameOf(name, i + 1) }, i, caption || name, notes),
   );
-  return { title, cues };
+  return { title, steps };
 }
 
-/** The plan of a run without bookmarks: its key moments are the cues. */
+/** The plan of a run without bookmarks: its key moments are the steps. */
 export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): LecturePlan {
-  return { title, cues: moments.map((moment, i) => createLectureCue(run, moment, i, moment.caption)) };
+  return { title, steps: moments.map((moment, i) => createSlideStep(run, moment, i, moment.caption)) };
 }
 
 /** The limit of the messages between windows. */
@@ -143,26 +143,28 @@ export function distinctNamedInstants(named: readonly NamedInstant[], from: Micr
   return moments.slice(0, MOMENTS_MOST);
 }
 
-/** Automatic cues continue this long after the last action and the start of the lecture, in virtual time. */
+/** Automatic steps continue this long after the last action and the start of the lecture, in virtual time. */
 const AFTER: Microseconds = SECOND;
 
-/** The end of the automatic cues. */
-export function automaticCuesEndTime(run: AnyRun, begun: Microseconds | null): Microseconds {
+/** The end of the automatic steps. */
+export function automaticStepsEndTime(run: AnyRun, begun: Microseconds | null): Microseconds {
   return Math.max(run.actions.at(-1)?.at ?? 0, begun ?? 0) + AFTER;
 }
 
-/** What an address names today: itself, or the cue that has replaced a released one. Time null: at that cue. */
-export function upgradeCueAddress(cues: readonly LectureCue[], address: CueAddress): CueAddress {
+/** What an address names today: itself, or the step that has replaced a released one. Time null: at that step. */
+export function upgradeStepAddress(steps: readonly SlideStep[], address: StepAddress): StepAddress {
   const { cue, time } = address;
-  for (const { id, replaces = [] } of cues) {
+  for (const { id, replaces = [] } of steps) {
     const former = replaces.find((one) => one.cue === cue);
     if (former !== undefined) return { cue: id, time: time === former.time ? null : time };
   }
   return address;
 }
 
-/** The latest cue at or before an instant, else the first one. */
-export function cueIndexAt(cues: readonly LectureCue[], time: Microseconds): number {
-  const reached = cues.filter((cue) => cue.run === cues[0].run && cue.time <= time);
-  return reached.length === 0 ? 0 : cues.indexOf(reached.reduce((last, cue) => (cue.time > last.time ? cue : last)));
+/** The latest step at or before an instant, else the first one. */
+export function slideIndexAt(steps: readonly SlideStep[], time: Microseconds): number {
+  const reached = steps.filter((step) => step.run === steps[0].run && step.time <= time);
+  return reached.length === 0
+    ? 0
+    : steps.indexOf(reached.reduce((last, step) => (step.time > last.time ? step : last)));
 }

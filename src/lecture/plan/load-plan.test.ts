@@ -14,9 +14,9 @@ test.each([
   const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
-  const cues = found?.plan.cues ?? [];
-  expect(cues.map(({ sentence }) => sentence.text)).toContainEqual(expect.stringContaining(says));
-  expect(cues.map(({ time }) => time)).toEqual(cues.map(({ time }) => time).sort((a, b) => a - b));
+  const steps = found?.plan.steps ?? [];
+  expect(steps.map(({ sentence }) => sentence.text)).toContainEqual(expect.stringContaining(says));
+  expect(steps.map(({ time }) => time)).toEqual(steps.map(({ time }) => time).sort((a, b) => a - b));
 });
 
 async function captionsOf(id: string, of: string) {
@@ -25,7 +25,7 @@ async function captionsOf(id: string, of: string) {
   const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
-  return found?.plan.cues.map(({ sentence }) => sentence.text).filter((caption) => caption !== '');
+  return found?.plan.steps.map(({ sentence }) => sentence.text).filter((caption) => caption !== '');
 }
 
 test('the lecture of a scenario stops at what it is about, and at what comes of that', async () => {

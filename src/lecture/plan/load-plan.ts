@@ -7,9 +7,9 @@ import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adap
 import { plainSentence } from '../../steps/step';
 import type { LinkCodec } from '../../store';
 import type { LectureAddress } from '../lecture-address';
-import { loadAutoCaptioner, loadKeyMomentCues } from './auto-captions';
+import { loadAutoCaptioner, loadKeyMomentSteps } from './auto-captions';
 import {
-  automaticCuesEndTime,
+  automaticStepsEndTime,
   type LecturePlan,
   lecturePlanOfBookmarks,
   lecturePlanOfKeyMoments,
@@ -18,7 +18,7 @@ import { loadStoryPlan, planOfStory } from './story-plan';
 
 interface LoadedPlan {
   readonly plan: LecturePlan;
-  /** The end of the automatic cues, or null if there are none. */
+  /** The end of the automatic steps, or null if there are none. */
   readonly until: Microseconds | null;
 }
 
@@ -31,7 +31,7 @@ export async function loadLecturePlan(
   links: Pick<LinkCodec, 'decodeRun'>,
 ): Promise<LoadedPlan | null> {
   const found = await findPlan(place, texts, links);
-  const protocols = new Set(found?.plan.cues.map(({ run }) => protocolIdOf(run)));
+  const protocols = new Set(found?.plan.steps.map(({ run }) => protocolIdOf(run)));
   await Promise.all([...protocols].map((protocol) => preloadProtocolPageTexts(texts.language, protocol)));
   return found;
 }
@@ -56,8 +56,8 @@ async function findPlan(
   if (run.value.text !== undefined) {
     const typed = (await import('../../learn/chapter/load-lesson')).storyOfRun(run.value);
     if (typed !== null) {
-      const { cues } = await planOfStory(typed, texts.language);
-      return { plan: { title: typed.title || words.own, cues, home: `#example&run=${source.run}` }, until: null };
+      const { steps } = await planOfStory(typed, texts.language);
+      return { plan: { title: typed.title || words.own, steps, home: `#example&run=${source.run}` }, until: null };
     }
   }
   const { name } = await BOOKMARK_TEXTS.load(texts.language);
@@ -65,10 +65,12 @@ async function findPlan(
     const plan = lecturePlanOfBookmarks(run.value, words.own, name);
     const happened = await loadAutoCaptioner(run.value, texts.language);
     // Slides generate missing captions live; a handout needs them in advance.
-    const cues = plan.cues.map((cue) => (cue.explains ? { ...cue, sentence: plainSentence(happened(cue.time)) } : cue));
-    return { plan: { ...plan, cues }, until: null };
+    const steps = plan.steps.map((step) =>
+      step.explains ? { ...step, sentence: plainSentence(happened(step.time)) } : step,
+    );
+    return { plan: { ...plan, steps }, until: null };
   }
-  const end = until ?? automaticCuesEndTime(run.value, time);
+  const end = until ?? automaticStepsEndTime(run.value, time);
   const trace = createTrace(run.value);
   extendTrace(trace, end);
   const scenario =
@@ -80,6 +82,6 @@ async function findPlan(
           end,
           texts.language,
         );
-  const moments = await loadKeyMomentCues(run.value, trace.marks, [0, end], texts.language, scenario ?? {});
+  const moments = await loadKeyMomentSteps(run.value, trace.marks, [0, end], texts.language, scenario ?? {});
   return { plan: lecturePlanOfKeyMoments(run.value, scenario?.title ?? words.own, moments), until: end };
 }

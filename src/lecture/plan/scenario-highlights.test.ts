@@ -6,7 +6,7 @@ import { listedScenariosOf } from '../../lessons/scenario-registry';
 import { protocolRoundNarrator } from '../../views/explain/protocol-round-narrator';
 import { loadLectureScenarioHighlights } from './scenario-highlights';
 
-test.each(NON_RAFT_PROTOCOL_IDS)('%s: no step is told as the start, and no cue is about routine', async (protocol) => {
+test.each(NON_RAFT_PROTOCOL_IDS)('%s: no step is told as the start, and no step is about routine', async (protocol) => {
   for (const { id, open } of listedScenariosOf(protocol)) {
     const { run, until } = open();
     const trace = createTrace(run);

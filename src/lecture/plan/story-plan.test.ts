@@ -33,24 +33,24 @@ async function planOf(presented: Run) {
   return (await loadLecturePlan({ source, cue: null, time: null, until: null }, texts, links))?.plan;
 }
 
-test('a scenario is a lecture, and each question has a cue that answers it', async () => {
-  const { title = '', cues = [] } = (await planOf(run)) ?? {};
+test('a scenario is a lecture, and each question has a step that answers it', async () => {
+  const { title = '', steps = [] } = (await planOf(run)) ?? {};
   expect(title).toBe('Mine');
-  expect(cues.map(({ id, sentence, lines, isQuestion }) => [id, sentence.text, lines, isQuestion])).toEqual([
+  expect(steps.map(({ id, sentence, lines, isQuestion }) => [id, sentence.text, lines, isQuestion])).toEqual([
     ['1', 'Can S1 <b>win</b>?', ['A. Yes', 'B. No'], true],
     ['2', 'Both refuse.', ['Right answer: B. No'], undefined],
     ['3', 'Did you like it?', ['A. Yes', 'B. No'], true],
     ['3-answer', 'Did you like it?', [], undefined],
   ]);
-  expect(cues[1].poll).toEqual(cues[0].poll);
-  expect(cues[2].poll?.question).not.toBe(cues[0].poll?.question);
-  expect(withoutSolutions(cues).map(({ id, notes }) => id + notes)).toEqual(['1', '3']);
-  expect(revealDeckHtml({ title, cues }, 'en', false)).toContain('Can S1 &lt;b&gt;win&lt;/b&gt;?');
+  expect(steps[1].poll).toEqual(steps[0].poll);
+  expect(steps[2].poll?.question).not.toBe(steps[0].poll?.question);
+  expect(withoutSolutions(steps).map(({ id, notes }) => id + notes)).toEqual(['1', '3']);
+  expect(revealDeckHtml({ title, steps }, 'en', false)).toContain('Can S1 &lt;b&gt;win&lt;/b&gt;?');
 });
 
 test('a scenario that somebody went on with is presented by its key moments', async () => {
   const plan = await planOf(withRecordedAction(run, end + 1, { type: 'crash', server: 2 }));
-  expect(plan?.cues.some(({ poll }) => poll !== undefined)).toBe(false);
+  expect(plan?.steps.some(({ poll }) => poll !== undefined)).toBe(false);
 });
 
 test('a file, a text and both links of a scenario are one step', async () => {
@@ -71,19 +71,19 @@ test('texts and scenarios make a lecture of version 3, which skips a faulty scen
   };
   expect(JSON.parse(lectureToJson(lecture)).version).toBe(3);
   expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
-  const { cues } = await loadCustomLecturePlan(lecture, { texts, links });
-  expect(cues.map(({ id }) => id)).toEqual(['1', '3', '3-2', '3-3', '3-3-answer']);
-  expect(countLectureSteps(cues)).toBe(4);
-  expect(cues[0]).toMatchObject({ heading: 'Elections', name: 'Elections', sentence: { text: 'Who may lead?' } });
+  const { steps } = await loadCustomLecturePlan(lecture, { texts, links });
+  expect(steps.map(({ id }) => id)).toEqual(['1', '3', '3-2', '3-3', '3-3-answer']);
+  expect(countLectureSteps(steps)).toBe(4);
+  expect(steps[0]).toMatchObject({ heading: 'Elections', name: 'Elections', sentence: { text: 'Who may lead?' } });
 });
 
 test('a wrong option of a turn is named above its harm, and the second case has a poll of its own', async () => {
-  const cue = (await loadStoryPlan('tour', 'en'))?.cues.find(({ id }) => id === 'lacks');
-  const { detours, secondCase } = cue?.question?.turn ?? {};
-  expect(detours).toMatchObject({ 0: { lines: ['✕ A. Yes'], poll: cue?.poll } });
+  const step = (await loadStoryPlan('tour', 'en'))?.steps.find(({ id }) => id === 'lacks');
+  const { detours, secondCase } = step?.question?.turn ?? {};
+  expect(detours).toMatchObject({ 0: { lines: ['✕ A. Yes'], poll: step?.poll } });
   expect(secondCase).toMatchObject([
     { isQuestion: true, poll: { parts: [{ answer: [0] }] } },
     { lines: ['Right answer: A. Yes'] },
   ]);
-  expect(secondCase?.[0]).not.toMatchObject({ poll: { question: cue?.poll?.question } });
+  expect(secondCase?.[0]).not.toMatchObject({ poll: { question: step?.poll?.question } });
 });

@@ -1,26 +1,26 @@
-/** A story as a lecture: its steps are the cues, and each question is a poll. */
+/** A story as a lecture: each step is a slide, and each question a poll. */
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
 import { loadStory } from '../../learn/chapter/load-story';
 import { plainSentence, rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
 import { storedWord } from '../../store/stored-keys';
 import { adjacentChapters } from '../../store/texts/syllabus';
 import type { ClassPollQuestion } from '../poll';
-import type { LectureCue, LecturePlan } from './lecture-plan';
+import type { LecturePlan, SlideStep } from './lecture-plan';
 
 /** The plan of a tour or chapter, or null if it does not exist. Rejects when loading fails. */
 export async function loadStoryPlan(
   id: string,
   language: Language,
-  cue: string | null = null,
+  stepId: string | null = null,
 ): Promise<LecturePlan | null> {
-  const [story, contents] = await Promise.all([loadStory(language, id, cue), CHAPTER_LIST_TEXTS.load(language)]);
+  const [story, contents] = await Promise.all([loadStory(language, id, stepId), CHAPTER_LIST_TEXTS.load(language)]);
   return story && { ...(await planOfStory(story, language)), ...adjacentChapters(id, contents) };
 }
 
 /** Rejects when loading the texts fails. */
 export async function planOfStory(story: Story, language: Language, word = storedWord()): Promise<LecturePlan> {
   const words = await STEP_QUESTION_TEXTS.load(language);
-  const cueOf = (step: Step, answer: readonly string[] = []): LectureCue => {
+  const slideOf = (step: Step, answer: readonly string[] = []): SlideStep => {
     const isUnsaid = step.sentence.text === '' && !step.voice?.isForeign;
     const sentence = isUnsaid && step.id === '0' ? plainSentence(words.start) : step.sentence;
     const section = step.teaching?.section;
@@ -44,31 +44,33 @@ export async function planOfStory(story: Story, language: Language, word = store
     const told = step.voice?.isForeign ? `✓ ${right.join('; ')}` : words.answerIs(right);
     return { poll, lines: right.length === 0 ? [] : [told], asks: step.question.sentence };
   };
-  /** What a choice brings on stage are cues, too. A second case has a poll of its own. */
+  /** What a choice brings on stage are steps, too. A second case has a poll of its own. */
   const turnOf = (asking: Step, { detours, secondCase, goesOn }: StepTurn): StepTurn => {
-    const [again, answer] = secondCase ? cuesOf([{ ...secondCase[0], id: `${asking.id}-again` }, secondCase[1]]) : [];
+    const [again, answer] = secondCase ? slidesOf([{ ...secondCase[0], id: `${asking.id}-again` }, secondCase[1]]) : [];
     const asked = answerTo(asking);
     const outcomes = Object.entries(detours).map(([option, step]) => {
       const lines = [`✕ ${asked?.poll.parts[0].choices[Number(option)]}`];
-      return [option, { ...cueOf(step), ...asked, lines }];
+      return [option, { ...slideOf(step), ...asked, lines }];
     });
     return { detours: Object.fromEntries(outcomes), secondCase: again && [again, answer], goesOn };
   };
-  const cuesOf = (steps: readonly Step[]) =>
-    steps.flatMap((step, i): LectureCue[] => {
+  const slidesOf = (steps: readonly Step[]) =>
+    steps.flatMap((step, i): SlideStep[] => {
       const answer = answerTo(step);
-      if (answer === null) return [{ ...cueOf(step), ...answerTo(steps[i - 1]) }];
-      const asking: LectureCue = {
-        ...cueOf(step, answer.lines),
+      if (answer === null) return [{ ...slideOf(step), ...answerTo(steps[i - 1]) }];
+      const asking: SlideStep = {
+        ...slideOf(step, answer.lines),
         ...answer,
         lines: answer.poll.parts[0].choices,
         isQuestion: true,
         ...(step.question?.turn && { question: { ...step.question, turn: turnOf(step, step.question.turn) } }),
       };
       const runDecides = answer.asks !== undefined || (i + 1 < steps.length && steps[i + 1].question === undefined);
-      return runDecides ? [asking] : [asking, { ...cueOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
+      return runDecides
+        ? [asking]
+        : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
     });
-  return { title: story.title, cues: cuesOf(stepsWithWord(story, word)) };
+  return { title: story.title, steps: slidesOf(stepsWithWord(story, word)) };
 }
 
 /** So that a hall can call them out. Options that are letters themselves, such as servers A and B, get no others. */

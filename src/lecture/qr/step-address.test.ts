@@ -6,10 +6,10 @@ import { storyOfLesson } from '../../steps/lesson-story';
 import { planOfStory } from '../plan/story-plan';
 import { readerAddressOf } from './step-address';
 
-async function cuesOf(text: string) {
+async function slidesOf(text: string) {
   const lesson = compileLesson(text);
   if (!lesson.ok) throw new Error(JSON.stringify(lesson.error));
-  return (await planOfStory(storyOfLesson(lesson.value), 'en', '')).cues;
+  return (await planOfStory(storyOfLesson(lesson.value), 'en', '')).steps;
 }
 
 function opened(address: string | null) {
@@ -20,13 +20,13 @@ function opened(address: string | null) {
 }
 
 test('a step of a tour is named by its tour', async () => {
-  const { cues } = await planOfStory(await loadTour('en', 'tour-2'), 'en', '');
-  expect(readerAddressOf(cues[1], 100)).toBe('#story=tour-2&cue=index');
+  const { steps } = await planOfStory(await loadTour('en', 'tour-2'), 'en', '');
+  expect(readerAddressOf(steps[1], 100)).toBe('#story=tour-2&cue=index');
 });
 
 test('a short lesson is whole, without its notes', async () => {
-  const cues = await cuesOf('servers 3\n> One\nnote secret\nscene\nservers 5\n> Two');
-  const { text, step } = opened(readerAddressOf(cues[1], 1400));
+  const steps = await slidesOf('servers 3\n> One\nnote secret\nscene\nservers 5\n> Two');
+  const { text, step } = opened(readerAddressOf(steps[1], 1400));
   expect([step?.sentence.text, text?.includes('One'), text?.includes('secret')]).toEqual(['Two', true, false]);
 });
 
@@ -36,8 +36,8 @@ test.each([
   ['zh-CN', 'tour', 'calm'],
   ['en', 'tour', 'end'],
 ])('of an edited tour, the scene of the step is enough: %s %s %s', async (language, tour, id) => {
-  const cues = await cuesOf((await loadTour(language, tour)).lesson?.text ?? '');
-  const cue = cues[cues.findIndex((one) => one.id === id)];
-  const { step } = opened(readerAddressOf(cue, 1440));
-  expect([step?.sentence, step?.time]).toEqual([cue.sentence, cue.time]);
+  const steps = await slidesOf((await loadTour(language, tour)).lesson?.text ?? '');
+  const slide = steps[steps.findIndex((one) => one.id === id)];
+  const { step } = opened(readerAddressOf(slide, 1440));
+  expect([step?.sentence, step?.time]).toEqual([slide.sentence, slide.time]);
 });

@@ -5,7 +5,7 @@ import { joinExcerpts } from '../../engine/scenario-text/excerpt';
 import { forAudience } from '../../engine/share/for-audience';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { chapterAddress } from '../../store/route';
-import type { LectureCue } from '../plan/lecture-plan';
+import type { SlideStep } from '../plan/lecture-plan';
 
 /**
  * Opens the step in the reader. Of a lesson that is too long, it has only the step's scene. Null if no story has the
@@ -13,14 +13,14 @@ import type { LectureCue } from '../plan/lecture-plan';
  *
  * @param most its length
  */
-export function readerAddressOf({ origin, run }: Pick<LectureCue, 'origin' | 'run'>, most: number): string | null {
+export function readerAddressOf({ origin, run }: Pick<SlideStep, 'origin' | 'run'>, most: number): string | null {
   if (origin === undefined) return null;
   if (origin.story !== null) return chapterAddress({ chapter: origin.story, cue: origin.cue });
   const whole = compileLesson(forAudience(run).text ?? '');
   if (!whole.ok) return null;
   const { text, title, scenes } = whole.value;
-  const address = (first: (typeof scenes)[0], cue: string) => {
-    const written = chapterAddress({ chapter: 'own', run: encodeAnyRun(first.run), cue: encodeURIComponent(cue) });
+  const address = (first: (typeof scenes)[0], stepId: string) => {
+    const written = chapterAddress({ chapter: 'own', run: encodeAnyRun(first.run), cue: encodeURIComponent(stepId) });
     return written.length <= most ? written : null;
   };
   const steps = stepsOfLesson(whole.value);

@@ -10,8 +10,8 @@ import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
 import { Button, Checkbox, Icon } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { parseLectureAddress } from '../lecture-address';
-import { type CueStill, stillOfCue } from '../PrintedCuePicture';
-import { cueNeedsFullWidth, type LectureCue, type LecturePlan } from '../plan/lecture-plan';
+import { type StepStill, stillOfSlide } from '../PrintedStepPicture';
+import { type LecturePlan, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
 import { loadLecturePlan } from '../plan/load-plan';
 import { pngOfElement } from './element-to-png';
 import { lectureVideoClipsOf } from './lecture-video-clips';
@@ -22,8 +22,8 @@ import { zipRevealDeck, zipSlideImages } from './zip-slides';
 type Download = 'slides' | 'pictures' | 'film';
 
 interface Shot {
-  readonly cue: LectureCue;
-  readonly still: CueStill;
+  readonly step: SlideStep;
+  readonly still: StepStill;
   readonly done: () => void;
 }
 
@@ -47,12 +47,12 @@ export function LectureDownloads({ address }: { readonly address: string }) {
   const isBusy = running !== null;
   const draw = async (parts: Omit<Shot, 'done'>, scale = SLIDE_PIXEL_RATIO) => {
     await new Promise<void>((done) => setShot({ ...parts, done }));
-    if (cueNeedsFullWidth(parts.cue)) await new Promise((done) => setTimeout(done, SETTLED));
+    if (stepNeedsFullWidth(parts.step)) await new Promise((done) => setTimeout(done, SETTLED));
     if (studio.current === null) throw new Error('The page was left.');
     return pngOfElement(studio.current, scale);
   };
-  const film = async ({ title, cues }: LecturePlan, progress: VideoJob['progress']) => {
-    const shots = lectureVideoClipsOf(cues);
+  const film = async ({ title, steps }: LecturePlan, progress: VideoJob['progress']) => {
+    const shots = lectureVideoClipsOf(steps);
     const frames = shots.flatMap(({ frames }, i) => Array<number>(frames).fill(i));
     let drawn: { readonly shot: number; readonly picture: Uint8Array } | null = null;
     const made = await renderVideo({
@@ -61,8 +61,8 @@ export function LectureDownloads({ address }: { readonly address: string }) {
       frame: async (n) => {
         const shot = frames[n];
         if (drawn?.shot !== shot) {
-          const { cue, motion } = shots[shot];
-          drawn = { shot, picture: await draw({ cue, still: stillOfCue(cue, cues, motion) }, FILM_SCALE) };
+          const { step, motion } = shots[shot];
+          drawn = { shot, picture: await draw({ step, still: stillOfSlide(step, steps, motion) }, FILM_SCALE) };
         }
         return drawn.picture;
       },
@@ -79,9 +79,9 @@ export function LectureDownloads({ address }: { readonly address: string }) {
     const { plan } = loaded;
     if (what === 'film') return film(plan, progress);
     const pictures: Uint8Array[] = [];
-    for (const [i, cue] of plan.cues.entries()) {
-      say(texts.making(i + 1, plan.cues.length));
-      pictures.push(await draw({ cue, still: stillOfCue(cue, plan.cues) }));
+    for (const [i, step] of plan.steps.entries()) {
+      say(texts.making(i + 1, plan.steps.length));
+      pictures.push(await draw({ step, still: stillOfSlide(step, plan.steps) }));
     }
     const deck =
       what === 'slides' ? await zipRevealDeck(withNotes ? plan : withoutAnyNotes(plan), pictures, all.language) : null;
@@ -123,7 +123,7 @@ export function LectureDownloads({ address }: { readonly address: string }) {
       {canEncodeVideo() ? null : <p className="take-away">{texts.cannotRecord}</p>}
       {shot === null ? null : (
         <div aria-hidden="true" inert>
-          <SlidePicture ref={studio} cue={shot.cue} still={shot.still} onDrawn={shot.done} />
+          <SlidePicture ref={studio} step={shot.step} still={shot.still} onDrawn={shot.done} />
         </div>
       )}
     </>

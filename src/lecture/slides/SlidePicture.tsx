@@ -2,9 +2,9 @@ import '../../learn/chapter/chapter.css';
 import '../handout.css';
 import './slides.css';
 import { type ReactNode, type Ref, Suspense, useLayoutEffect, useRef } from 'react';
-import { CueWords } from '../CueWords';
-import { type CueStill, PrintedCuePicture } from '../PrintedCuePicture';
-import { cueNeedsFullWidth, type LectureCue } from '../plan/lecture-plan';
+import { PrintedStepPicture, type StepStill } from '../PrintedStepPicture';
+import { type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+import { SlideWords } from '../SlideWords';
 import { TextSlide } from '../TextSlide';
 import { isLongCaption } from './reveal-deck';
 
@@ -16,31 +16,31 @@ const WIDTH = 588;
 
 interface SlidePictureProps {
   readonly ref?: Ref<HTMLDivElement>;
-  readonly cue: LectureCue;
-  readonly still: CueStill;
+  readonly step: SlideStep;
+  readonly still: StepStill;
   /** Called when all parts are there. */
   readonly onDrawn?: () => void;
 }
 
 /** A step as it stands on a slide: the cluster beside what there is to say. */
-export function SlidePicture({ ref, cue, still, onDrawn }: SlidePictureProps) {
-  if (cue.heading !== undefined) {
+export function SlidePicture({ ref, step, still, onDrawn }: SlidePictureProps) {
+  if (step.heading !== undefined) {
     return (
       <div ref={ref} className="slide-picture">
-        <TextSlide cue={cue} />
+        <TextSlide step={step} />
         {onDrawn === undefined ? null : <OnRendered onDrawn={onDrawn} />}
       </div>
     );
   }
   return (
-    <div ref={ref} className={`slide-picture${cueNeedsFullWidth(cue) ? ' slide-picture--figure' : ''}`}>
+    <div ref={ref} className={`slide-picture${stepNeedsFullWidth(step) ? ' slide-picture--figure' : ''}`}>
       <Suspense fallback={null}>
         <ScaledToFit>
-          <PrintedCuePicture cue={cue} still={still} width={WIDTH} />
+          <PrintedStepPicture step={step} still={still} width={WIDTH} />
         </ScaledToFit>
-        <div className={`slide-picture__words${isLongCaption(cue) ? ' is-long' : ''}`} lang={cue.voice?.language}>
-          <CueWords cue={cue} />
-          <small>{cue.source?.text}</small>
+        <div className={`slide-picture__words${isLongCaption(step) ? ' is-long' : ''}`} lang={step.voice?.language}>
+          <SlideWords step={step} />
+          <small>{step.source?.text}</small>
         </div>
         {onDrawn === undefined ? null : <OnRendered onDrawn={onDrawn} />}
       </Suspense>

@@ -9,14 +9,14 @@ test('a film shows each step in order, and plays what lies between', async () =>
   const address = parseLectureAddress('#lecture=leader-election');
   if (address === null) throw new Error('There is no such chapter.');
   const found = await loadLecturePlan(address, await loadTexts('en'), await importLinkCodec());
-  const cues = found?.plan.cues ?? [];
-  const shots = lectureVideoClipsOf(cues);
+  const steps = found?.plan.steps ?? [];
+  const shots = lectureVideoClipsOf(steps);
   const standing = shots.filter(({ frames }) => frames > 1);
-  expect(standing.map(({ cue }) => cue)).toEqual(cues);
-  const moving = shots.filter(({ frames }) => frames === 1).map(({ cue }) => cue);
+  expect(standing.map(({ step }) => step)).toEqual(steps);
+  const moving = shots.filter(({ frames }) => frames === 1).map(({ step }) => step);
   expect(moving.length).toBeGreaterThan(100);
-  for (const [i, cue] of moving.slice(1).entries()) {
-    if (cue.run === moving[i].run) expect(cue.time).toBeGreaterThanOrEqual(moving[i].time);
+  for (const [i, step] of moving.slice(1).entries()) {
+    if (step.run === moving[i].run) expect(step.time).toBeGreaterThanOrEqual(moving[i].time);
   }
   // A caption without motion is read for a few seconds.
   expect(Math.min(...standing.map(({ frames }) => frames))).toBeGreaterThan(30);

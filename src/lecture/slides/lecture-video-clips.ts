@@ -4,34 +4,34 @@ import { planMove, sampleMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
 import type { StepMotion } from '../../steps/step';
 import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
-import type { LectureCue } from '../plan/lecture-plan';
+import type { SlideStep } from '../plan/lecture-plan';
 
 export interface LectureVideoClip {
-  readonly cue: LectureCue;
+  readonly step: SlideStep;
   /** The number of video frames for which it is shown. */
   readonly frames: number;
-  /** How far the move to the cue has come; undefined while it holds. */
-  readonly motion?: StepMotion<LectureCue> | null;
+  /** How far the move to the step has come; undefined while it holds. */
+  readonly motion?: StepMotion<SlideStep> | null;
 }
 
-const readingTime = ({ sentence, name, asks, lines = [] }: LectureCue): number =>
+const readingTime = ({ sentence, name, asks, lines = [] }: SlideStep): number =>
   readingTimeOf([sentence.text || name, asks?.text ?? [], lines].flat().join(' '));
 
-export function lectureVideoClipsOf(cues: readonly LectureCue[]): readonly LectureVideoClip[] {
-  return cues.flatMap((cue, i) => {
-    const next = cues[i + 1];
-    const stands = { cue, frames: Math.ceil(readingTime(cue) / VIDEO_FRAME_MS) };
-    return next === undefined ? [stands] : [stands, ...wayTo(next, cue)];
+export function lectureVideoClipsOf(steps: readonly SlideStep[]): readonly LectureVideoClip[] {
+  return steps.flatMap((step, i) => {
+    const next = steps[i + 1];
+    const stands = { step, frames: Math.ceil(readingTime(step) / VIDEO_FRAME_MS) };
+    return next === undefined ? [stands] : [stands, ...wayTo(next, step)];
   });
 }
 
 /** One frame each. */
-function wayTo(next: LectureCue, cue: LectureCue): readonly LectureVideoClip[] {
-  const move = planMove(cue, next);
+function wayTo(next: SlideStep, step: SlideStep): readonly LectureVideoClip[] {
+  const move = planMove(step, next);
   // An answer waits until the run has given it.
-  const said = cue.isQuestion && move.segments.length > 0 ? cue : next;
+  const said = step.isQuestion && move.segments.length > 0 ? step : next;
   return Array.from({ length: Math.ceil(move.duration / VIDEO_FRAME_MS) }, (_, frame) => {
     const { time, motion } = sampleMove(move, frame * VIDEO_FRAME_MS);
-    return { cue: time === next.time ? next : { ...said, time }, frames: 1, motion };
+    return { step: time === next.time ? next : { ...said, time }, frames: 1, motion };
   });
 }

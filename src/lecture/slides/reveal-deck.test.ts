@@ -3,15 +3,15 @@ import { compileLesson } from '../../engine/scenario-text';
 import { decodeRun } from '../../engine/share/run-link';
 import { createRaftRun } from '../../engine/sim';
 import { storyOfLesson } from '../../steps/lesson-story';
-import { createLectureCue } from '../plan/lecture-plan';
+import { createSlideStep } from '../plan/lecture-plan';
 import { planOfStory } from '../plan/story-plan';
 import { revealDeckHtml, withoutAnyNotes } from './reveal-deck';
 
 const run = createRaftRun(7);
-const cue = createLectureCue(run, { at: 260_500, name: 'One' }, 0, 'Is 1 < 2 & "so"?', 'Ask <b>first</b>.\nThen wait.');
+const step = createSlideStep(run, { at: 260_500, name: 'One' }, 0, 'Is 1 < 2 & "so"?', 'Ask <b>first</b>.\nThen wait.');
 
 test('a slide has its words as text, the notes for the speaker, and the run at its instant', () => {
-  const text = revealDeckHtml({ title: 'Raft </title>', cues: [cue, { ...cue, notes: '' }] }, 'zh-CN', true);
+  const text = revealDeckHtml({ title: 'Raft </title>', steps: [step, { ...step, notes: '' }] }, 'zh-CN', true);
   expect(text).toContain('<html lang="zh-CN">');
   expect(text).toContain('<title>Raft &lt;/title&gt;</title>');
   expect(text).toContain('<h2>Is 1 &lt; 2 &amp; &quot;so&quot;?</h2>');
@@ -29,25 +29,27 @@ test('a slide has its words as text, the notes for the speaker, and the run at i
 
 test('slides without notes have none, not even in the runs of their clusters', () => {
   const marked = { ...run, bookmarks: [{ at: 0, name: '', caption: '', notes: 'Private' }] };
-  const text = revealDeckHtml(withoutAnyNotes({ title: '', cues: [{ ...cue, run: marked }] }), 'en', true);
+  const text = revealDeckHtml(withoutAnyNotes({ title: '', steps: [{ ...step, run: marked }] }), 'en', true);
   expect(text).not.toContain('Then wait');
   const shown = decodeRun(/[#;]run=([\w-]+)/.exec(text)?.[1] ?? '');
   expect(shown).toEqual({ ok: true, value: run });
 });
 
 test('without the program of the clusters, slides keep their pictures', () => {
-  const text = revealDeckHtml({ title: '', cues: [cue] }, 'en', false);
+  const text = revealDeckHtml({ title: '', steps: [step] }, 'en', false);
   expect(text).not.toContain('data-live="');
   expect(text).toContain('src="pictures/01.png"');
 });
 
 test('a question keeps its picture, which has the times that it asks about', () => {
-  const text = revealDeckHtml({ title: '', cues: [{ ...cue, isQuestion: true }, cue] }, 'en', true);
+  const text = revealDeckHtml({ title: '', steps: [{ ...step, isQuestion: true }, step] }, 'en', true);
   expect(text.match(/class="picture"( data-live)?/g)).toEqual(['class="picture"', 'class="picture" data-live']);
 });
 
 test('no question has a live cluster, which could play the answer', () => {
-  expect(revealDeckHtml({ title: '', cues: [{ ...cue, isQuestion: true }] }, 'en', true)).not.toContain('data-live="');
+  expect(revealDeckHtml({ title: '', steps: [{ ...step, isQuestion: true }] }, 'en', true)).not.toContain(
+    'data-live="',
+  );
 });
 
 test.each(['? Who wins?', '> Look.\npredict Who wins?'])(

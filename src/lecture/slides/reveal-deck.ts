@@ -9,10 +9,10 @@ import { runOfRaftGroup, withBookmarks } from '../../engine/sim';
 import type { Language } from '../../i18n';
 import {
   answeredQuestionOf,
-  cueNeedsFullWidth,
-  type LectureCue,
   type LecturePlan,
   printedSentenceOf,
+  type SlideStep,
+  stepNeedsFullWidth,
 } from '../plan/lecture-plan';
 import template from './deck.html?raw';
 
@@ -20,41 +20,41 @@ import template from './deck.html?raw';
 export const slideImageName = (place: number): string => `pictures/${String(place + 1).padStart(2, '0')}.png`;
 
 /** Longer captions get smaller letters. A CJK character counts as two. */
-export const isLongCaption = ({ sentence, asks }: LectureCue): boolean =>
+export const isLongCaption = ({ sentence, asks }: SlideStep): boolean =>
   [...sentence.text, ...(asks?.text ?? '')].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0) > 130;
 
 /** Also without the notes in bookmarks and texts, which live clusters would carry in their addresses. */
 export const withoutAnyNotes = (plan: LecturePlan): LecturePlan => ({
   ...plan,
-  cues: plan.cues.map((cue) => ({
-    ...cue,
+  steps: plan.steps.map((step) => ({
+    ...step,
     notes: '',
-    run: forAudience(withBookmarks(cue.run, [])),
+    run: forAudience(withBookmarks(step.run, [])),
   })),
 });
 
 /** @param isLive whether the folder has what live clusters need */
 export function revealDeckHtml(
-  { title, cues }: Pick<LecturePlan, 'title' | 'cues'>,
+  { title, steps }: Pick<LecturePlan, 'title' | 'steps'>,
   language: Language,
   isLive: boolean,
 ): string {
-  const slides = cues.map((cue, i) => slideOf(cue, i, language, isLive)).join('\n');
+  const slides = steps.map((step, i) => slideOf(step, i, language, isLive)).join('\n');
   const parts: Readonly<Record<string, string>> = { title: escapeHtml(title), slides };
-  const page = template.replace('lang="en"', `lang="${cues[0]?.voice?.language ?? language}"`);
+  const page = template.replace('lang="en"', `lang="${steps[0]?.voice?.language ?? language}"`);
   return page.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => parts[name]);
 }
 
-function slideOf(cue: LectureCue, place: number, language: Language, isLive: boolean): string {
-  const { lines = [], notes, source } = cue;
-  const answered = answeredQuestionOf(cue);
-  const asks = answered ?? cue.asks;
-  const said = printedSentenceOf(cue);
-  const isWhole = cueNeedsFullWidth(cue);
+function slideOf(step: SlideStep, place: number, language: Language, isLive: boolean): string {
+  const { lines = [], notes, source } = step;
+  const answered = answeredQuestionOf(step);
+  const asks = answered ?? step.asks;
+  const said = printedSentenceOf(step);
+  const isWhole = stepNeedsFullWidth(step);
   // A live cluster would give an answer away.
-  const canRun = !isWhole && !cue.isQuestion;
-  const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
-  const sentence = `            <h2${isLongCaption(cue) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`;
+  const canRun = !isWhole && !step.isQuestion;
+  const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(step, language))}"` : '';
+  const sentence = `            <h2${isLongCaption(step) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`;
   return [
     '        <section>',
     `          <div class="picture${isWhole ? ' is-whole' : ''}"${live}><img src="${slideImageName(place)}" alt="${escapeHtml(said.text)}" /></div>`,
@@ -82,7 +82,7 @@ const htmlOf = ({ spans }: Sentence): string =>
     .join('');
 
 /** The embed address for a slide. It is scaled by two, so that no text is below 24 pixels. */
-function liveAddress({ run, group = 1, time, picture, origin }: LectureCue, language: Language): string {
+function liveAddress({ run, group = 1, time, picture, origin }: SlideStep, language: Language): string {
   const address = embedRelativeUrl({
     ...(origin?.story ? { story: origin.story } : { run: encodeAnyRun(runOfRaftGroup(run, group)) }),
     t: origin ? { type: 'cue', id: origin.cue } : { type: 'time', at: time },

@@ -7,7 +7,7 @@ import type { LogIndex, ServerId, Term } from '../../engine/cluster-model';
 import type { RuleId } from '../../engine/raft';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { seededRandom } from '../../engine/utils';
-import type { CueCaptionValues } from '../chapters';
+import type { StepCaptionValues } from '../chapters';
 import { SeededRandom } from './seeded-random';
 
 export { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
@@ -35,7 +35,7 @@ interface PosedSituation {
   /** Selects a variant of the question's text; omitted if there is only one. */
   readonly ask?: string;
   /** Values for the placeholders in all texts. */
-  readonly facts: CueCaptionValues;
+  readonly facts: StepCaptionValues;
   /** Selects the sentence that explains the outcome. */
   readonly outcome: string;
   readonly run: AnyRun;

@@ -5,8 +5,8 @@ import { withRulesDisabled } from '../../engine/protocols/default-config';
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { type AnyAction, type AnyRun, type Microseconds, withRecordedAction } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
-import type { ClusterAtCue } from '../chapters';
-import { raftGroupClusterAt } from '../chapters/locate-cues';
+import type { ClusterAtStep } from '../chapters';
+import { raftGroupClusterAt } from '../chapters/locate-steps';
 import {
   initialRunOfPlan,
   nextMatchingTransition,
@@ -42,7 +42,7 @@ export const challengeRunFromTrace = (
   until: Microseconds,
 ): Pick<ChallengeInstance, 'run' | 'instant' | 'play'> => ({ run, instant, play: { run, from: instant, until } });
 
-export const traceStateAt = ({ run }: Trace, time: Microseconds): ClusterAtCue => raftGroupClusterAt(run, 1, time);
+export const traceStateAt = ({ run }: Trace, time: Microseconds): ClusterAtStep => raftGroupClusterAt(run, 1, time);
 
 /** The time `later` milliseconds after a rule first fires after `time`; counted from `time` if it never fires. */
 export const timeAfterRuleFires = (trace: Trace, time: Microseconds, id: string, later: number): Microseconds =>

@@ -9,13 +9,13 @@ import {
   type Transition,
   withRecordedAction,
 } from '../../engine/sim';
-import type { ClusterAtCue, CueMatcher } from '../chapters';
-import { raftGroupClusterAt } from '../chapters/locate-cues';
+import type { ClusterAtStep, StepMatcher } from '../chapters';
+import { raftGroupClusterAt } from '../chapters/locate-steps';
 import { ms } from '../vocabulary';
 import type { RunInstant } from './challenge-builders';
 
 /** The state of a run at a time. */
-export const runStateAt = (run: Run, time: Microseconds): ClusterAtCue => raftGroupClusterAt(run, 1, time);
+export const runStateAt = (run: Run, time: Microseconds): ClusterAtStep => raftGroupClusterAt(run, 1, time);
 
 /** The transitions with after < at <= until. */
 export function runTransitionsBetween(run: Run, after: Microseconds, until: Microseconds): Transition[] {
@@ -31,7 +31,7 @@ export function firstMatchingTransition(
   run: Run,
   after: Microseconds,
   until: Microseconds,
-  finder: CueMatcher,
+  finder: StepMatcher,
 ): Transition | null {
   let found: Transition | null = null;
   simulateRaftRun(run, until, (transition, cluster) => {
@@ -71,7 +71,7 @@ export function serversExcept(count: number, ...without: readonly ServerId[]): S
 }
 
 /** The running election timers, earliest first. */
-export function runningElectionTimers(instant: ClusterAtCue): { readonly id: ServerId; readonly at: Microseconds }[] {
+export function runningElectionTimers(instant: ClusterAtStep): { readonly id: ServerId; readonly at: Microseconds }[] {
   return instant.cluster.hosts
     .filter(({ status, electionAt }) => status === 'up' && electionAt < Number.POSITIVE_INFINITY)
     .map(({ id, electionAt }) => ({ id, at: electionAt }))
@@ -79,7 +79,7 @@ export function runningElectionTimers(instant: ClusterAtCue): { readonly id: Ser
 }
 
 /** Whether the timers of those who can win tell who does: the winner's runs out first, as they are shown. */
-export function timersDecide(instant: ClusterAtCue, able: readonly ServerId[], winner: ServerId | null): boolean {
+export function timersDecide(instant: ClusterAtStep, able: readonly ServerId[], winner: ServerId | null): boolean {
   const [first, second] = runningElectionTimers(instant).filter(({ id }) => able.includes(id));
   return first?.id === winner && (second === undefined || second.at - first.at >= ms(1));
 }

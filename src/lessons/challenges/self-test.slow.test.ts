@@ -1,7 +1,7 @@
 /** A student who knows the tours, and sees only the frozen picture and the question, answers every test rightly. */
 import { expect, test } from 'vitest';
 import type { Run } from '../../engine/sim';
-import type { ClusterAtCue } from '../chapters';
+import type { ClusterAtStep } from '../chapters';
 import { type AnswerChoice, challengeInstanceOf, findChallenge, MAX_CHALLENGE_VARIANTS } from '.';
 import { runningElectionTimers, runStateAt } from './run-queries';
 import { selfTest } from './self-test';
@@ -9,18 +9,18 @@ import { SELF_TESTS } from './variant-numbers';
 
 type Answers = Readonly<Record<string, number | string>>;
 /** @param told a number or a server that the question names */
-type Student = (seen: ClusterAtCue, told: (name: string) => number, run: Run) => Answers;
+type Student = (seen: ClusterAtStep, told: (name: string) => number, run: Run) => Answers;
 
 const yesOrNo = (is: boolean) => (is ? 'yes' : 'no');
 
-function votesFor(seen: ClusterAtCue, candidate: number): number {
+function votesFor(seen: ClusterAtStep, candidate: number): number {
   const own = seen.server(candidate).log;
   return runningElectionTimers(seen)
     .map(({ id }) => seen.server(id).log)
     .filter(({ term, index }) => own.term > term || (own.term === term && own.index >= index)).length;
 }
 
-const firstWhoCanWin = (seen: ClusterAtCue) =>
+const firstWhoCanWin = (seen: ClusterAtStep) =>
   runningElectionTimers(seen).filter(({ id }) => votesFor(seen, id) >= seen.majority)[0].id;
 
 const STUDENTS: Readonly<Record<string, Student>> = {

@@ -19,8 +19,8 @@ export interface ChapterCatalogueEntry {
 }
 
 interface ReleasedChapter {
-  /** The ids of its cues, separated by spaces. */
-  readonly cues: string;
+  /** The ids of its steps, separated by spaces. */
+  readonly steps: string;
   load(): Promise<{ readonly chapter: Chapter }>;
 }
 
@@ -32,7 +32,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
     load: () => import('./scripts/one-server'),
     captions: 'one-server',
     released: {
-      cues: 'alone asks log send safe follow order same crash lead read answer',
+      steps: 'alone asks log send safe follow order same crash lead read answer',
       load: () => import('./scripts/replicated-state'),
     },
   },
@@ -43,7 +43,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
     load: () => import('./scripts/two-sides'),
     captions: 'two-sides',
     released: {
-      cues: 'votes stored cut two shared few many crash stuck restart on odd',
+      steps: 'votes stored cut two shared few many crash stuck restart on odd',
       load: () => import('./scripts/majorities'),
     },
   },
@@ -162,8 +162,8 @@ export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogueEntry
   captions;
 
 /** The chapter with this id; as it was released, if `cue` is a step that it had then. */
-export function findChapter(id: string, cue: string | null = null): ChapterCatalogueEntry | null {
+export function findChapter(id: string, stepId: string | null = null): ChapterCatalogueEntry | null {
   const entry = CHAPTERS.find((chapter) => chapter.id === id) ?? null;
-  const isReleased = cue !== null && entry?.released?.cues.split(' ').includes(cue);
+  const isReleased = stepId !== null && entry?.released?.steps.split(' ').includes(stepId);
   return isReleased ? findChapterByTextsId(id) : entry;
 }

@@ -5,10 +5,10 @@
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
 import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
-import type { ClusterAtCue } from './cluster-at-cue';
+import type { ClusterAtStep } from './cluster-at-step';
 import type { ProtocolDiagram } from './protocol-diagram';
 
-/** Symbols of the picture that chapters introduce, each at the cue that needs it. */
+/** Symbols of the picture that chapters introduce, each at the step that needs it. */
 export const TEACHABLE_PICTURE_SYMBOLS = ['role', 'message', 'vote', 'timer', 'term'] as const;
 export type TeachablePictureSymbol = (typeof TEACHABLE_PICTURE_SYMBOLS)[number];
 
@@ -24,7 +24,7 @@ export interface Chapter {
   readonly captions?: string;
   /** Each server shows the word that it remembers. */
   readonly words?: boolean;
-  /** The symbols that readers know from earlier chapters; all by default. Others are not drawn before their cue. */
+  /** The symbols that readers know from earlier chapters; all by default. Others are not drawn before their step. */
   readonly knows?: readonly TeachablePictureSymbol[];
   /** The runs of the chapter in order; most chapters have one. */
   readonly acts: readonly ChapterAct[];
@@ -35,7 +35,7 @@ export interface ChapterAct {
   readonly scenario: ActRun;
   /** Runs of other protocols with the same failure, shown side by side. */
   readonly sideBySide?: readonly SideBySideRun[];
-  readonly cues: readonly ChapterCue[];
+  readonly steps: readonly ChapterStep[];
 }
 
 interface ActRun {
@@ -53,16 +53,16 @@ export interface SideBySideRun {
 }
 
 /** A moment at which the chapter stops. */
-export interface ChapterCue {
-  /** Identifies the cue in links and texts; unique within the chapter. */
+export interface ChapterStep {
+  /** Identifies the step in links and texts; unique within the chapter. */
   readonly id: string;
   /** Starts a part of the chapter with this id, which is a segment of the timeline. */
   readonly part?: string;
   /**
-   * Matches the first suitable transition after the previous cue. If several protocols are shown, give a matcher for
-   * each relevant one by its id; the cue stops at the latest match.
+   * Matches the first suitable transition after the previous step. If several protocols are shown, give a matcher for
+   * each relevant one by its id; the step stops at the latest match.
    */
-  readonly when: CueMatcher | Readonly<Record<string, CueMatcher>>;
+  readonly when: StepMatcher | Readonly<Record<string, StepMatcher>>;
   /** The Raft group to show and to search, from 1; the first one if omitted. */
   readonly group?: number;
   /** How long after that transition to stop; immediately if omitted. */
@@ -72,12 +72,12 @@ export interface ChapterCue {
   /** The id of a question whose page has the details, and the documentation that the caption relies on. */
   readonly question?: string;
   /** Values for the caption's own placeholders. */
-  readonly facts?: (at: ClusterAtCue) => CueCaptionValues;
+  readonly facts?: (at: ClusterAtStep) => StepCaptionValues;
   /** Checks everything the caption claims, besides its placeholders. */
-  readonly holds?: (at: ClusterAtCue) => boolean;
+  readonly holds?: (at: ClusterAtStep) => boolean;
   /**
-   * The id of the cue whose state the sandbox opens with for this cue's task; this cue if omitted. On the last cue it
-   * applies to the chapter's task, which otherwise must work from every cue.
+   * The id of the step whose state the sandbox opens with for this step's task; this step if omitted. On the last step it
+   * applies to the chapter's task, which otherwise must work from every step.
    */
   readonly tryAt?: string;
   /** The symbols that it introduces. */
@@ -88,18 +88,18 @@ export interface ChapterCue {
   readonly focus?: StepFocus;
   /** The marks that this step leaves out. */
   readonly without?: readonly StagePart[];
-  /** Shows the outcome for each protocol at this cue. */
+  /** Shows the outcome for each protocol at this step. */
   readonly verdict?: true;
   /** What the caption is about, in any language; the whole cluster if omitted. */
   readonly about?: StepSubject;
   /** What to select. */
-  readonly point?: (at: ClusterAtCue) => CueHighlightTarget | null;
+  readonly point?: (at: ClusterAtStep) => StepHighlightTarget | null;
   /** Shown instead of the cluster. */
-  readonly figure?: CueFigure;
+  readonly figure?: ChapterFigure;
 }
 
-export type CueFigure =
-  /** A diagram of another protocol, with a check of what the caption claims. Comes shortly after the previous cue. */
+export type ChapterFigure =
+  /** A diagram of another protocol, with a check of what the caption claims. Comes shortly after the previous step. */
   | {
       readonly type: 'diagram';
       readonly diagram: ProtocolDiagram;
@@ -111,7 +111,7 @@ export type CueFigure =
   | { readonly type: 'verdicts' };
 
 /** Whether a transition is the one to find, given the cluster right after it. */
-export type CueMatcher = (transition: Transition, cluster: SimulatedCluster) => boolean;
+export type StepMatcher = (transition: Transition, cluster: SimulatedCluster) => boolean;
 
 type Pause =
   /** When the first message sent by the transition is halfway. */
@@ -119,13 +119,13 @@ type Pause =
   /** Microseconds later; negative: earlier. */
   | Microseconds;
 
-export type CueHighlightTarget =
+export type StepHighlightTarget =
   | { readonly type: 'server'; readonly id: ServerId }
   /** A message in transit, by its flight key. */
   | { readonly type: 'message'; readonly key: number };
 
 /** The value of a placeholder. */
-export type CueCaptionValue =
+export type StepCaptionValue =
   | { readonly servers: readonly ServerId[] }
   /** A number in digits: terms, indexes. */
   | { readonly number: number }
@@ -134,4 +134,4 @@ export type CueCaptionValue =
   /** A command or a value. */
   | { readonly text: string };
 
-export type CueCaptionValues = Readonly<Record<string, CueCaptionValue>>;
+export type StepCaptionValues = Readonly<Record<string, StepCaptionValue>>;

@@ -1,4 +1,4 @@
-/** Checks every cue of every chapter: its moment exists, its text is true there, and it has a text in all languages. */
+/** Checks every step of every chapter: its moment exists, its text is true there, and it has a text in all languages. */
 import { describe, expect, test } from 'vitest';
 import { clientRequestUpdate } from '../../engine/trace/explain/detect-server-changes';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
@@ -7,7 +7,7 @@ import {
   fillCaptionPlaceholders,
   LANGUAGES,
   loadChapterCaptions,
-  tryItTextAtCue,
+  tryItTextAtStep,
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { CORE_CHAPTERS } from '../../store/texts/syllabus';
@@ -18,20 +18,20 @@ import { TOURS } from '../tours/catalogue';
 import {
   CHAPTERS,
   type Chapter,
-  type ClusterAtCue,
-  type CuePosition,
+  type ClusterAtStep,
   captionValuesAt,
   chapterTextsId,
-  clusterAtCue,
-  cueToOpenInSandbox,
+  clusterAtStep,
   diagramTextKeys,
   findChapter,
-  findCuePositions,
+  type LocatedStep,
+  locateSteps,
   runOfChapterAct,
+  stepToOpenInSandbox,
   tryItValuesAt,
 } from '.';
 
-const CUES_MAX = 30;
+const STEPS_MAX = 30;
 /** A Han character is twice as wide as a letter. */
 const isWide = (text: string) => /\p{sc=Han}/u.test(text);
 const captionMax = (text: string) => (isWide(text) ? 72 : 160);
@@ -48,8 +48,8 @@ const contents = await Promise.all(
   LANGUAGES.map(async (language) => [language, await CHAPTER_LIST_TEXTS.load(language)] as const),
 );
 
-const positionsOf = (chapter: Chapter): readonly CuePosition[] => {
-  const positions = findCuePositions(chapter);
+const positionsOf = (chapter: Chapter): readonly LocatedStep[] => {
+  const positions = locateSteps(chapter);
   if (!positions.ok) throw new Error(`${positions.error} is not found`);
   return positions.value;
 };
@@ -63,39 +63,41 @@ const HARMLESS =
 for (const chapter of chapters) {
   describe(chapterTextsId(chapter), async () => {
     const positions = positionsOf(chapter);
-    const cues = positions.map((position) => ({ position, at: clusterAtCue(chapter, position) }));
+    const steps = positions.map((position) => ({ position, at: clusterAtStep(chapter, position) }));
     const toTryValues = positions.map((position) => tryItValuesAt(chapter, positions, position));
 
-    test('all cues are found in order, and there are not too many', () => {
-      expect(positions.map(({ cue }) => cue.id)).toEqual(chapter.acts.flatMap((act) => act.cues.map(({ id }) => id)));
-      expect(new Set(positions.map(({ cue }) => cue.id)).size).toBe(positions.length);
-      expect(positions.length).toBeLessThanOrEqual(CUES_MAX);
+    test('all steps are found in order, and there are not too many', () => {
+      expect(positions.map(({ step }) => step.id)).toEqual(
+        chapter.acts.flatMap((act) => act.steps.map(({ id }) => id)),
+      );
+      expect(new Set(positions.map(({ step }) => step.id)).size).toBe(positions.length);
+      expect(positions.length).toBeLessThanOrEqual(STEPS_MAX);
       for (const [i, position] of positions.entries()) {
         const before = positions[i - 1];
         if (before?.act === position.act) expect(position.time).toBeGreaterThan(before.time);
         expect(
-          position.cue.part !== undefined || (i > 0 && before.act === position.act),
-          `${position.cue.id} begins a part`,
+          position.step.part !== undefined || (i > 0 && before.act === position.act),
+          `${position.step.id} begins a part`,
         ).toBe(true);
       }
     });
 
-    for (const { position } of cues.filter(({ position: { cue } }) => cue.figure?.type === 'diagram')) {
-      test(`${position.cue.id}: its claim is true of its diagram and of no other`, async () => {
-        const { figure } = position.cue;
+    for (const { position } of steps.filter(({ position: { step } }) => step.figure?.type === 'diagram')) {
+      test(`${position.step.id}: its claim is true of its diagram and of no other`, async () => {
+        const { figure } = position.step;
         if (figure?.type !== 'diagram') throw new Error('it has no drawing');
         expect(figure.holds(figure.diagram)).toBe(true);
-        const drawings = cues.flatMap(({ position: { cue } }) =>
-          cue.figure?.type === 'diagram' ? cue.figure.diagram : [],
+        const drawings = steps.flatMap(({ position: { step } }) =>
+          step.figure?.type === 'diagram' ? step.figure.diagram : [],
         );
         for (const other of drawings) if (other !== figure.diagram) expect(figure.holds(other), other.id).toBe(false);
       });
     }
 
-    for (const { position, at } of cues.filter(({ position: { cue } }) => cue.figure?.type !== 'diagram')) {
-      test(`${position.cue.id}: its claim is true, but not always`, () => {
-        expect(position.cue.holds?.(at)).toBe(true);
-        const others = cues.filter((other) => other.position !== position);
+    for (const { position, at } of steps.filter(({ position: { step } }) => step.figure?.type !== 'diagram')) {
+      test(`${position.step.id}: its claim is true, but not always`, () => {
+        expect(position.step.holds?.(at)).toBe(true);
+        const others = steps.filter((other) => other.position !== position);
         const isTold = others.some((other) => !holdsAt(position, other.at));
         expect(isTold, 'a claim that is always true says nothing').toBe(true);
       });
@@ -103,15 +105,15 @@ for (const chapter of chapters) {
 
     test('the servers and cells that a step names are in its picture', () => {
       for (const {
-        position: { cue },
+        position: { step },
         at,
-      } of cues) {
-        expect(at.ids, cue.id).toEqual(expect.arrayContaining([...(cue.about?.servers ?? [])]));
-        for (const { servers, to } of cue.about?.cells ?? []) {
-          expect(chapter.logs || chapter.words, cue.id).toBe(true);
+      } of steps) {
+        expect(at.ids, step.id).toEqual(expect.arrayContaining([...(step.about?.servers ?? [])]));
+        for (const { servers, to } of step.about?.cells ?? []) {
+          expect(chapter.logs || chapter.words, step.id).toBe(true);
           expect(
             servers.filter((id) => at.view(id).log.index < to),
-            cue.id,
+            step.id,
           ).toEqual([]);
         }
       }
@@ -122,38 +124,40 @@ for (const chapter of chapters) {
       const { common, citation } = loadAllTextsSync(language);
 
       test(`${language}: it has all its texts, and no others`, () => {
-        expect(Object.keys(words.cues)).toEqual(positions.map(({ cue }) => cue.id));
-        const parts = positions.flatMap(({ cue }) => cue.part ?? []);
+        expect(Object.keys(words.steps)).toEqual(positions.map(({ step }) => step.id));
+        const parts = positions.flatMap(({ step }) => step.part ?? []);
         expect(Object.keys(words.parts)).toEqual(parts);
         expect(words.tryIt.trim()).not.toBe('');
-        const verdicts = positions.filter(({ cue }) => cue.verdict).map(({ cue }) => cue.id);
+        const verdicts = positions.filter(({ step }) => step.verdict).map(({ step }) => step.id);
         expect(Object.keys(words.each ?? {})).toEqual(verdicts);
-        const asked = positions.flatMap(({ cue }) => words.cues[cue.id].ask ?? []);
+        const asked = positions.flatMap(({ step }) => words.steps[step.id].ask ?? []);
         expect([0, parts.length]).toContain(asked.length);
         for (const ask of asked) expect(ask.length, ask).toBeLessThanOrEqual(tryMax(ask));
       });
 
       test(`${language}: what it says to try can be done where it says so, and not on many steps in a row`, () => {
-        const tasks = cues.map(({ position }) =>
-          tryItTextAtCue(words, position.cue.id, position.index + 1 === positions.length),
+        const tasks = steps.map(({ position }) =>
+          tryItTextAtStep(words, position.step.id, position.index + 1 === positions.length),
         );
         expect(tasks.filter((task, i) => task !== null && task === tasks[i - 1])).toEqual([]);
-        for (const [i, { position }] of cues.entries()) {
-          const taken = cueToOpenInSandbox(positions, position);
-          const { at } = cues[taken.index];
+        for (const [i, { position }] of steps.entries()) {
+          const taken = stepToOpenInSandbox(positions, position);
+          const { at } = steps[taken.index];
           const text = fillCaptionPlaceholders(tasks[i] ?? '', toTryValues[i], common);
           const { off } = runOfChapterAct(chapter, taken.act).run.config.options;
           if (text !== '' && off.length > 0)
-            expect(text, `${position.cue.id}: without ${off}`).toMatch(/\brules?\b|规则/i);
+            expect(text, `${position.step.id}: without ${off}`).toMatch(/\brules?\b|规则/i);
           for (const [name, id] of text.matchAll(/S(\d)/g))
-            expect(at.host(Number(id)).status, `${position.cue.id}: ${name} in “${text}”`).toBe('up');
+            expect(at.host(Number(id)).status, `${position.step.id}: ${name} in “${text}”`).toBe('up');
           if (/\bthe leader\b|领导者/.test(text))
-            expect(at.leaders, `${position.cue.id}: the leader in “${text}”`).not.toEqual([]);
+            expect(at.leaders, `${position.step.id}: the leader in “${text}”`).not.toEqual([]);
         }
       });
 
       test(`${language}: its diagrams have all their texts, and no others`, () => {
-        const drawings = positions.flatMap(({ cue: { figure } }) => (figure?.type === 'diagram' ? figure.diagram : []));
+        const drawings = positions.flatMap(({ step: { figure } }) =>
+          figure?.type === 'diagram' ? figure.diagram : [],
+        );
         expect(Object.keys(words.figures?.titles ?? {})).toEqual(drawings.map(({ id }) => id));
         const used = new Set(drawings.flatMap(diagramTextKeys));
         expect(Object.keys(words.figures?.words ?? {}).sort()).toEqual([...used].sort());
@@ -162,61 +166,61 @@ for (const chapter of chapters) {
       });
 
       test(`${language}: no server that a caption names is dimmed`, () => {
-        const dimmed = cues.flatMap(({ position: { cue, act }, at }) => {
-          if (cue.figure !== undefined || chapter.acts[act].sideBySide !== undefined) return [];
-          const said = fillCaptionPlaceholders(words.cues[cue.id].say, captionValuesAt(cue, at), common);
-          const missing = at.ids.filter((id) => said.includes(`S${id}`) && !cue.about?.servers?.includes(id));
-          return missing.map((id) => `${cue.id}: S${id}`);
+        const dimmed = steps.flatMap(({ position: { step, act }, at }) => {
+          if (step.figure !== undefined || chapter.acts[act].sideBySide !== undefined) return [];
+          const said = fillCaptionPlaceholders(words.steps[step.id].say, captionValuesAt(step, at), common);
+          const missing = at.ids.filter((id) => said.includes(`S${id}`) && !step.about?.servers?.includes(id));
+          return missing.map((id) => `${step.id}: S${id}`);
         });
         expect(dimmed).toEqual([]);
       });
 
       test(`${language}: what it counts is what one sees`, () => {
-        const wrong = cues.flatMap(({ position, at }) => {
-          if (position.cue.figure !== undefined) return [];
+        const wrong = steps.flatMap(({ position, at }) => {
+          if (position.step.figure !== undefined) return [];
           const said = fillCaptionPlaceholders(
-            words.cues[position.cue.id].say,
-            captionValuesAt(position.cue, at),
+            words.steps[position.step.id].say,
+            captionValuesAt(position.step, at),
             common,
           );
-          return findContradictedClaims(language, said, at).map((part) => `${position.cue.id}: ${part}`);
+          return findContradictedClaims(language, said, at).map((part) => `${position.step.id}: ${part}`);
         });
         expect(wrong).toEqual([]);
       });
 
       test(`${language}: the reader guesses once or twice in the core, with the same answer in each language`, async () => {
         const english = await loadChapterCaptions('en', chapterTextsId(chapter));
-        const asking = cues.filter(
+        const asking = steps.filter(
           ({ position }) =>
-            (words.cues[position.cue.id].predict ?? english.cues[position.cue.id].predict) !== undefined,
+            (words.steps[position.step.id].predict ?? english.steps[position.step.id].predict) !== undefined,
         );
         const isCore = newest.includes(chapter) && CORE_CHAPTERS.some(({ id }) => id === chapter.id);
         expect(isCore ? [1, 2] : [0]).toContain(asking.length);
         for (const { position, at } of asking) {
-          const { question = '', options = [], right = -1 } = words.cues[position.cue.id].predict ?? {};
-          expect(right).toBe(english.cues[position.cue.id].predict?.right);
+          const { question = '', options = [], right = -1 } = words.steps[position.step.id].predict ?? {};
+          expect(right).toBe(english.steps[position.step.id].predict?.right);
           expect(options[right]).toBeDefined();
           expect(positions[position.index + 1].act, 'the same run answers').toBe(position.act);
           const asked = [question, ...options].join(' ');
-          expect(fillCaptionPlaceholders(asked, captionValuesAt(position.cue, at), common)).not.toMatch(/[{}]/);
+          expect(fillCaptionPlaceholders(asked, captionValuesAt(position.step, at), common)).not.toMatch(/[{}]/);
         }
       });
 
-      for (const { position, at } of cues) {
-        test(`${language}: ${position.cue.id} takes its facts from the state, and is short`, () => {
-          const { say, tryIt } = words.cues[position.cue.id];
-          const facts = captionValuesAt(position.cue, at);
+      for (const { position, at } of steps) {
+        test(`${language}: ${position.step.id} takes its facts from the state, and is short`, () => {
+          const { say, tryIt } = words.steps[position.step.id];
+          const facts = captionValuesAt(position.step, at);
           const said = fillCaptionPlaceholders(say, facts, common);
           expect(said).not.toMatch(/[{}]|[一二三四五六七八九] /);
           expect(said.length, said).toBeLessThanOrEqual(captionMax(said));
           // The plan of a run says who does what, so its sentences may say it, too.
           const isPlanned = chapter.acts[position.act].scenario.id === null;
           if (!isPlanned) expect(say.replace(/\{\w+\}/g, '').replace(HARMLESS, '')).not.toMatch(BARE_FACT);
-          expect(citation(position.cue.section)).toMatch(/§|Figure|图|\(\d{4}\)/);
+          expect(citation(position.step.section)).toMatch(/§|Figure|图|\(\d{4}\)/);
           const toTry = fillCaptionPlaceholders(tryIt ?? words.tryIt, toTryValues[position.index], common);
           expect(toTry).not.toMatch(/[{}]/);
           expect(toTry.length).toBeLessThanOrEqual(tryMax(toTry));
-          const own = Object.keys(position.cue.facts?.(at) ?? {});
+          const own = Object.keys(position.step.facts?.(at) ?? {});
           const unused = own.filter((name) => !`${say} ${tryIt ?? ''}`.includes(`{${name}}`));
           expect(unused, 'facts that nobody reads').toEqual([]);
         });
@@ -225,17 +229,17 @@ for (const chapter of chapters) {
 
     test('where the closing task is to write, no write that was lost comes back by itself', async () => {
       if (!/\bwrite\b/i.test((await loadChapterCaptions('en', chapterTextsId(chapter))).tryIt)) return;
-      const taken = cueToOpenInSandbox(positions, positions[positions.length - 1]);
+      const taken = stepToOpenInSandbox(positions, positions[positions.length - 1]);
       const { run } = runOfChapterAct(chapter, taken.act);
       const trace = createTrace({ ...run, actions: run.actions.filter(({ at }) => at <= taken.time) } as typeof run);
       const again = transitionsBetween(trace, taken.time, taken.time + 2 * run.config.clients.timeout)
         .flatMap((step) => clientRequestUpdate(step) ?? [])
         .flatMap(({ status, operation }) => (status === 'again' && operation.type === 'put' ? operation : []))
         .map(({ key, value }) => `${key}=${value}`);
-      const shown = cues.filter(({ position }) => position.act === taken.act && position.time <= taken.time);
+      const shown = steps.filter(({ position }) => position.act === taken.act && position.time <= taken.time);
       const isLost = (text: string) =>
         shown.some(({ at }) => at.serversStoring(text).length > 0) &&
-        clusterAtCue(chapter, taken).serversStoring(text).length === 0;
+        clusterAtStep(chapter, taken).serversStoring(text).length === 0;
       expect(again.filter(isLost)).toEqual([]);
     });
 
@@ -252,9 +256,9 @@ for (const chapter of chapters) {
 }
 
 /** A claim that cannot be evaluated at another moment is not true there. */
-function holdsAt({ cue }: CuePosition, at: ClusterAtCue): boolean {
+function holdsAt({ step }: LocatedStep, at: ClusterAtStep): boolean {
   try {
-    return cue.holds?.(at) === true;
+    return step.holds?.(at) === true;
   } catch {
     return false;
   }
@@ -263,7 +267,7 @@ function holdsAt({ cue }: CuePosition, at: ClusterAtCue): boolean {
 test('the list of chapters matches the chapters, with a title for each in all languages', () => {
   expect(newest.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
   for (const [i, { thumbnail }] of CHAPTERS.entries())
-    expect(positionsOf(newest[i]).map(({ cue }) => cue.id)).toContain(thumbnail);
+    expect(positionsOf(newest[i]).map(({ step }) => step.id)).toContain(thumbnail);
   for (const [language, titles] of contents) {
     expect(Object.keys(titles), language).toEqual([...TOURS, ...CHAPTERS].map(({ id }) => id));
   }
@@ -273,11 +277,13 @@ test('addresses that name a released step open the chapter as it was released', 
   for (const { id, released: old } of CHAPTERS) {
     if (old === undefined) continue;
     const { chapter } = await old.load();
-    const cues = chapter.acts.flatMap((act) => act.cues.map((cue) => cue.id));
-    expect(old.cues.split(' ')).toEqual(cues);
+    const steps = chapter.acts.flatMap((act) => act.steps.map((step) => step.id));
+    expect(old.steps.split(' ')).toEqual(steps);
     const { chapter: newer } = await (findChapter(id)?.load() ?? old.load());
-    expect(newer.acts.flatMap((act) => act.cues.map((cue) => cue.id)).filter((cue) => cues.includes(cue))).toEqual([]);
-    for (const cue of cues) expect(chapterTextsId(findChapter(id, cue) ?? { id: '' })).toBe(id);
+    expect(
+      newer.acts.flatMap((act) => act.steps.map((step) => step.id)).filter((stepId) => steps.includes(stepId)),
+    ).toEqual([]);
+    for (const stepId of steps) expect(chapterTextsId(findChapter(id, stepId) ?? { id: '' })).toBe(id);
     expect(chapterTextsId(findChapter(id) ?? { id: '' })).toBe(newer.captions);
   }
 });
@@ -285,7 +291,7 @@ test('addresses that name a released step open the chapter as it was released', 
 test('the checks detect a false claim, a placeholder without a fact, and a bare number', () => {
   const [chapter] = chapters;
   const [first, second] = positionsOf(chapter);
-  expect(second.cue.holds?.(clusterAtCue(chapter, first))).toBe(false);
+  expect(second.step.holds?.(clusterAtStep(chapter, first))).toBe(false);
   const { common } = loadAllTextsSync('en');
   expect(fillCaptionPlaceholders('{nobody} leads', {}, common)).toMatch(/[{}]/);
   for (const text of ['S3 leads', 'three votes', 'term 4', '{a} 得到三票']) {

@@ -1,25 +1,25 @@
 export { CHAPTERS, chapterTextsId, findChapter } from './catalogue';
 export {
   type Chapter,
-  type CueCaptionValues,
-  type CueFigure,
-  type CueMatcher,
+  type ChapterFigure,
   type SideBySideRun,
+  type StepCaptionValues,
+  type StepMatcher,
   TEACHABLE_PICTURE_SYMBOLS,
   type TeachablePictureSymbol,
 } from './chapter-types';
-export { ClusterAtCue } from './cluster-at-cue';
+export { ClusterAtStep } from './cluster-at-step';
 export {
-  type CuePosition,
   captionValuesAt,
-  clusterAtCue,
-  cueToOpenInSandbox,
-  findCuePositions,
-  raftGroupOfCue,
+  clusterAtStep,
+  type LocatedStep,
+  locateSteps,
+  raftGroupOfStep,
   runOfChapterAct,
   sideBySideRunsOfAct,
+  stepToOpenInSandbox,
   tryItValuesAt,
-} from './locate-cues';
+} from './locate-steps';
 export {
   type DiagramLanePeriod,
   type DiagramLaneState,

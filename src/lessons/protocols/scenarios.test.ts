@@ -8,7 +8,7 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
 import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
-import { raftGroupClusterAt } from '../chapters/locate-cues';
+import { raftGroupClusterAt } from '../chapters/locate-steps';
 import { nonRaftScenarioById, SCENARIO_PLANS } from '.';
 
 const ids = Object.keys(SCENARIO_PLANS) as NonRaftProtocolId[];

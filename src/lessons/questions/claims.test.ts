@@ -3,28 +3,28 @@ import { entriesBetween } from '../../engine/cluster-model';
 import { type Run, SECOND } from '../../engine/sim';
 import { loadAnswerStep } from '../../site/questions/load-answer-step';
 import { runStateAt } from '../challenges/run-queries';
-import { type ClusterAtCue, clusterAtCue, findChapter } from '../chapters';
+import { type ClusterAtStep, clusterAtStep, findChapter } from '../chapters';
 import { isTour } from '../tours/catalogue';
 import { ms } from '../vocabulary';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '.';
 import type { FaqIllustration } from './faq-types';
 import { loadFaqIllustration } from './load-faq-illustration';
 
-const termOf = (at: ClusterAtCue, id: number) => at.server(id).currentTerm;
-const votes = (at: ClusterAtCue, id: number) => at.voters(id).length;
-const running = (at: ClusterAtCue) => at.ids.filter((id) => at.host(id).status === 'up');
-const votersOf = (at: ClusterAtCue, id: number) => at.server(id).configuration.voters.join();
-const commandsOf = (at: ClusterAtCue, id: number) => {
+const termOf = (at: ClusterAtStep, id: number) => at.server(id).currentTerm;
+const votes = (at: ClusterAtStep, id: number) => at.voters(id).length;
+const running = (at: ClusterAtStep) => at.ids.filter((id) => at.host(id).status === 'up');
+const votersOf = (at: ClusterAtStep, id: number) => at.server(id).configuration.voters.join();
+const commandsOf = (at: ClusterAtStep, id: number) => {
   const { log } = at.server(id);
   return entriesBetween(log, 1, log.index).flatMap(({ command }) => (command.type === 'client' ? [command] : []));
 };
-const isTwoSided = (at: ClusterAtCue) =>
+const isTwoSided = (at: ClusterAtStep) =>
   at.leaders.length === 2 && termOf(at, at.leaders[0]) > termOf(at, at.leaders[1]);
 /** The first of a leader's entries that is not committed. */
-const open = (at: ClusterAtCue, id: number) => at.server(id).commitIndex + 1;
+const open = (at: ClusterAtStep, id: number) => at.server(id).commitIndex + 1;
 
 /** What the answer to each question says about its run. */
-const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
+const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   // A majority has stored the change, in one order.
   'what-is-raft': (at) => at.holders(1, 1).length >= at.majority && at.server(1).commitIndex === 1,
   // One server that votes twice is enough for two leaders in a term.
@@ -152,13 +152,13 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
 /** An answer about a name, which no run can show. */
 const NOT_IN_A_RUN = ['name'];
 
-async function clusterAt(at: FaqIllustration): Promise<ClusterAtCue> {
+async function clusterAt(at: FaqIllustration): Promise<ClusterAtStep> {
   if ('chapter' in at && isTour(at.chapter)) {
     const { step } = await loadAnswerStep('en', at);
     return runStateAt(step.run as Run, step.time);
   }
   const { chapter, position } = await loadFaqIllustration(at);
-  return clusterAtCue(chapter, position);
+  return clusterAtStep(chapter, position);
 }
 
 test('no answer shows a retired chapter', () => {

@@ -1,48 +1,48 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 export const clientFaq: FaqTopic = {
   id: 'clients',
   questions: [
     {
       id: 'read-from-leader',
-      at: chapterCueRef('reads', 'off-broken'),
+      at: chapterStepRef('reads', 'off-broken'),
       next: ['story=reads', 'question=read-index', 'question=two-leaders', 'challenge=stale-read'],
     },
     {
       id: 'read-index',
-      at: chapterCueRef('reads', 'index-yes'),
+      at: chapterStepRef('reads', 'index-yes'),
       next: ['story=reads', 'question=lease-clocks', 'lab=read-rate', 'question=no-op'],
     },
     {
       id: 'follower-reads',
-      at: chapterCueRef('reads', 'follower-answers'),
+      at: chapterStepRef('reads', 'follower-answers'),
       next: ['story=reads', 'question=read-index', 'lab=read-rate', 'question=read-from-leader'],
       sources: [{ title: 'etcd: API guarantees', url: 'https://etcd.io/docs/latest/learning/api_guarantees/' }],
     },
     {
       id: 'lease-clocks',
-      at: chapterCueRef('reads', 'leased'),
+      at: chapterStepRef('reads', 'leased'),
       next: ['story=reads', 'scenario=break-leaseDrift', 'question=read-index'],
     },
     {
       id: 'charged-once',
-      at: chapterCueRef('what-clients-do', 'numbered'),
+      at: chapterStepRef('what-clients-do', 'numbered'),
       next: ['story=what-clients-do', 'scenario=break-noDedup', 'question=client-retries', 'challenge=twice'],
       sources: [{ title: 'Kafka: Design', url: 'https://github.com/apache/kafka/blob/trunk/docs/design/design.md' }],
     },
     {
       id: 'request-lost',
-      at: chapterCueRef('leader-crashes', 'before-retry'),
+      at: chapterStepRef('leader-crashes', 'before-retry'),
       next: ['story=leader-crashes', 'question=client-retries', 'question=charged-once'],
     },
     {
       id: 'ask-any-server',
-      at: chapterCueRef('log-replication', 'redirect'),
+      at: chapterStepRef('log-replication', 'redirect'),
       next: ['story=log-replication', 'question=read-from-leader'],
     },
     {
       id: 'requests-without-leader',
-      at: chapterCueRef('leader-crashes', 'before-lead'),
+      at: chapterStepRef('leader-crashes', 'before-lead'),
       next: ['question=election-pause', 'question=client-retries', 'story=leader-crashes'],
     },
   ],

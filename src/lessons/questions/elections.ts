@@ -1,46 +1,46 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 export const electionFaq: FaqTopic = {
   id: 'elections',
   questions: [
     {
       id: 'voted-for-null',
-      at: chapterCueRef('staying-calm', 'deposed'),
+      at: chapterStepRef('staying-calm', 'deposed'),
       next: ['story=terms-and-roles', 'question=why-voted-for', 'story=leader-election'],
     },
     {
       id: 'why-voted-for',
-      at: chapterCueRef('leader-election', 'second'),
+      at: chapterStepRef('leader-election', 'second'),
       next: ['question=voted-for-null', 'scenario=break-voteTwice', 'story=split-votes'],
     },
     {
       id: 'candidate-hears-leader',
-      at: chapterCueRef('leader-election', 'yields'),
+      at: chapterStepRef('leader-election', 'yields'),
       next: ['story=leader-election', 'question=leader-steps-down', 'scenario=candidate-yields'],
     },
     {
       id: 'win-early',
-      at: chapterCueRef('leader-election', 'wins'),
+      at: chapterStepRef('leader-election', 'wins'),
       next: ['story=leader-election', 'question=wait-for-all'],
     },
     {
       id: 'leader-steps-down',
-      at: chapterCueRef('partition', 'down'),
+      at: chapterStepRef('partition', 'down'),
       next: ['story=staying-calm', 'question=returning-server', 'scenario=check-quorum'],
     },
     {
       id: 'random-timeouts',
-      at: chapterCueRef('split-votes', 'tie'),
+      at: chapterStepRef('split-votes', 'tie'),
       next: ['story=split-votes', 'lab=figure-16', 'question=endless-elections', 'challenge=near-tie'],
     },
     {
       id: 'endless-elections',
-      at: chapterCueRef('split-votes', 'tie-again'),
+      at: chapterStepRef('split-votes', 'tie-again'),
       next: ['question=random-timeouts', 'lab=split-votes', 'question=many-elections'],
     },
     {
       id: 'short-timeouts',
-      at: chapterCueRef('election-timeouts', 'impatient'),
+      at: chapterStepRef('election-timeouts', 'impatient'),
       next: [
         'story=election-timeouts',
         'lab=churn-latency',
@@ -50,22 +50,22 @@ export const electionFaq: FaqTopic = {
     },
     {
       id: 'election-pause',
-      at: chapterCueRef('leader-election', 'silence'),
+      at: chapterStepRef('leader-election', 'silence'),
       next: ['lab=figure-16', 'question=requests-without-leader', 'scenario=transfer'],
     },
     {
       id: 'terms-differ',
-      at: chapterCueRef('terms-and-roles', 'two'),
+      at: chapterStepRef('terms-and-roles', 'two'),
       next: ['story=terms-and-roles', 'question=voted-for-null'],
     },
     {
       id: 'returning-server',
-      at: chapterCueRef('staying-calm', 'back'),
+      at: chapterStepRef('staying-calm', 'back'),
       next: ['story=staying-calm', 'scenario=prevote', 'question=leader-steps-down', 'challenge=rocket-term'],
     },
     {
       id: 'sticky-voters',
-      at: chapterCueRef('reads', 'lease-over'),
+      at: chapterStepRef('reads', 'lease-over'),
       next: ['story=staying-calm', 'question=removed-disturbs', 'question=lease-clocks'],
     },
   ],

@@ -11,13 +11,13 @@ export interface FaqQuestion {
 }
 
 /** A step of a tour or a chapter. Its sentence explains the picture. */
-export interface ChapterCueRef {
+export interface ChapterStepRef {
   readonly chapter: string;
   readonly cue: string;
 }
 
 export type FaqIllustration =
-  | ChapterCueRef
+  | ChapterStepRef
   /** The moment that a scenario is about. */
   | { readonly scenario: string };
 
@@ -33,4 +33,4 @@ export interface FaqTopic {
   readonly questions: readonly FaqQuestion[];
 }
 
-export const chapterCueRef = (chapter: string, cue: string): ChapterCueRef => ({ chapter, cue });
+export const chapterStepRef = (chapter: string, cue: string): ChapterStepRef => ({ chapter, cue });

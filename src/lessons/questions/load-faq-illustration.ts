@@ -1,12 +1,12 @@
 /** Opens the run of a question at its instant. */
 import { assert } from '../../engine/utils';
-import { type Chapter, type CuePosition, findChapter, findCuePositions } from '../chapters';
+import { type Chapter, findChapter, type LocatedStep, locateSteps } from '../chapters';
 import type { FaqIllustration } from './faq-types';
 
 /** A chapter of a single run, and its stop. */
 export interface LoadedFaqIllustration {
   readonly chapter: Chapter;
-  readonly position: CuePosition;
+  readonly position: LocatedStep;
 }
 
 /** Rejects if the chapter or the scenarios cannot be fetched. */
@@ -19,21 +19,21 @@ export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFa
     const scenario = findScenario(at.scenario);
     const found = scenario === null ? null : findScenarioClimaxTransition(scenario);
     assert(scenario !== null && found !== null, `the scenario ${at.scenario} has a climax`);
-    const cue = { id: at.scenario, when: () => true, section: '', holds: () => true };
-    const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, cues: [cue] }] };
-    return { chapter, position: { cue, index: 0, act: 0, time: found.at, since: found.at, seq: found.seq } };
+    const step = { id: at.scenario, when: () => true, section: '', holds: () => true };
+    const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, steps: [step] }] };
+    return { chapter, position: { step, index: 0, act: 0, time: found.at, since: found.at, seq: found.seq } };
   }
   const entry = findChapter(at.chapter, at.cue);
   assert(entry !== null, `there is a chapter ${at.chapter}`);
   const { chapter } = await entry.load();
-  const acts = chapter.acts.filter(({ cues }) => cues.some(({ id }) => id === at.cue));
-  // Cues depend only on those before them in the same run.
+  const acts = chapter.acts.filter(({ steps }) => steps.some(({ id }) => id === at.cue));
+  // Steps depend only on those before them in the same run.
   const before = acts.map((act) => ({
     ...act,
-    cues: act.cues.slice(0, 1 + act.cues.findIndex(({ id }) => id === at.cue)),
+    steps: act.steps.slice(0, 1 + act.steps.findIndex(({ id }) => id === at.cue)),
   }));
-  const positions = findCuePositions({ ...chapter, acts: before });
-  const position = positions.ok ? positions.value.find(({ cue }) => cue.id === at.cue) : undefined;
+  const positions = locateSteps({ ...chapter, acts: before });
+  const position = positions.ok ? positions.value.find(({ step }) => step.id === at.cue) : undefined;
   assert(position !== undefined, `the chapter ${at.chapter} has a moment for ${at.cue}`);
   return { chapter: { ...chapter, acts }, position: { ...position, index: 0 } };
 }

@@ -1,41 +1,41 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 export const logFaq: FaqTopic = {
   id: 'logs',
   questions: [
     {
       id: 'figure-8',
-      at: chapterCueRef('earlier-terms', 'e-refuse'),
+      at: chapterStepRef('earlier-terms', 'e-refuse'),
       next: ['story=earlier-terms', 'question=figure-8-lost', 'question=no-op', 'challenge=figure-8'],
     },
     {
       id: 'figure-8-lost',
-      at: chapterCueRef('earlier-terms', 'd-all'),
+      at: chapterStepRef('earlier-terms', 'd-all'),
       next: ['question=figure-8', 'scenario=figure-8-unsafe', 'story=earlier-terms'],
     },
     {
       id: 'no-op',
-      at: chapterCueRef('reads', 'new-own'),
+      at: chapterStepRef('reads', 'new-own'),
       next: ['story=earlier-terms', 'question=figure-8', 'question=read-index', 'challenge=silent-leader'],
     },
     {
       id: 'committed-then-crash',
-      at: chapterCueRef('leader-crashes', 'committed-lead'),
+      at: chapterStepRef('leader-crashes', 'committed-lead'),
       next: ['story=leader-crashes', 'story=election-restriction', 'question=survives-or-not'],
     },
     {
       id: 'survives-or-not',
-      at: chapterCueRef('leader-crashes', 'some-crash'),
+      at: chapterStepRef('leader-crashes', 'some-crash'),
       next: ['story=leader-crashes', 'question=committed-then-crash', 'challenge=lost-tail'],
     },
     {
       id: 'volatile-commit-index',
-      at: chapterCueRef('consistency-check', 'restart'),
+      at: chapterStepRef('consistency-check', 'restart'),
       next: ['question=committed-or-applied', 'question=saved-vote', 'story=snapshots'],
     },
     {
       id: 'committed-or-applied',
-      at: chapterCueRef('log-replication', 'tell'),
+      at: chapterStepRef('log-replication', 'tell'),
       next: ['story=log-replication', 'question=volatile-commit-index', 'challenge=safe-to-apply'],
     },
     {
@@ -50,17 +50,17 @@ export const logFaq: FaqTopic = {
     },
     {
       id: 'wait-for-all',
-      at: chapterCueRef('log-replication', 'commit'),
+      at: chapterStepRef('log-replication', 'commit'),
       next: ['story=log-replication', 'lab=write-latency', 'question=cluster-size'],
     },
     {
       id: 'different-logs',
-      at: chapterCueRef('repairing-logs', 'logs'),
+      at: chapterStepRef('repairing-logs', 'logs'),
       next: ['story=repairing-logs', 'question=faster-back-up', 'challenge=possible-followers'],
     },
     {
       id: 'deposed-tail',
-      at: chapterCueRef('partition', 'gone'),
+      at: chapterStepRef('partition', 'gone'),
       next: ['story=repairing-logs', 'question=minority-writes', 'question=late-append'],
     },
     {
@@ -75,12 +75,12 @@ export const logFaq: FaqTopic = {
     },
     {
       id: 'two-checks',
-      at: chapterCueRef('election-restriction', 'asks'),
+      at: chapterStepRef('election-restriction', 'asks'),
       next: ['story=election-restriction', 'story=consistency-check'],
     },
     {
       id: 'saved-vote',
-      at: chapterCueRef('leader-election', 'disk'),
+      at: chapterStepRef('leader-election', 'disk'),
       next: ['scenario=break-noPersistVote', 'scenario=break-ackBeforeFsync', 'question=lying-disk'],
     },
   ],

@@ -1,46 +1,46 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 export const majorityFaq: FaqTopic = {
   id: 'majorities',
   questions: [
     {
       id: 'two-leaders',
-      at: chapterCueRef('partition', 'two'),
+      at: chapterStepRef('partition', 'two'),
       next: ['story=partition', 'question=old-leader-stops', 'question=read-from-leader', 'challenge=minority-leader'],
     },
     {
       id: 'odd-number',
-      at: chapterCueRef('majorities', 'odds'),
+      at: chapterStepRef('majorities', 'odds'),
       next: ['story=majorities', 'question=cluster-size', 'lab=availability', 'challenge=four-or-five'],
     },
     {
       id: 'one-of-five-down',
-      at: chapterCueRef('consistency-check', 'without'),
+      at: chapterStepRef('consistency-check', 'without'),
       next: ['question=majority-of-all', 'question=odd-number', 'lab=availability'],
     },
     {
       id: 'majority-of-all',
-      at: chapterCueRef('split-votes', 'crash'),
+      at: chapterStepRef('split-votes', 'crash'),
       next: ['question=half-down', 'question=dead-members', 'story=majorities'],
     },
     {
       id: 'half-down',
-      at: chapterCueRef('majorities', 'silent'),
+      at: chapterStepRef('majorities', 'silent'),
       next: ['question=quorum-lost', 'question=majority-of-all', 'story=majorities'],
     },
     {
       id: 'minority-writes',
-      at: chapterCueRef('partition', 'gone'),
+      at: chapterStepRef('partition', 'gone'),
       next: ['story=partition', 'question=client-retries', 'question=deposed-tail', 'challenge=healing'],
     },
     {
       id: 'old-leader-stops',
-      at: chapterCueRef('partition', 'few'),
+      at: chapterStepRef('partition', 'few'),
       next: ['question=two-leaders', 'question=leader-steps-down', 'story=partition'],
     },
     {
       id: 'two-sites',
-      at: chapterCueRef('tour', 'apart'),
+      at: chapterStepRef('tour', 'apart'),
       next: ['question=witness', 'question=timeouts-across-sites', 'lab=continents', 'question=half-down'],
     },
     {

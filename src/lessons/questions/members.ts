@@ -1,26 +1,26 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 export const membershipFaq: FaqTopic = {
   id: 'members',
   questions: [
     {
       id: 'joint-consensus',
-      at: chapterCueRef('members', 'joint-half'),
+      at: chapterStepRef('members', 'joint-half'),
       next: ['story=members', 'question=why-not-restart', 'challenge=joint-majority'],
     },
     {
       id: 'why-not-restart',
-      at: chapterCueRef('members', 'jump-both'),
+      at: chapterStepRef('members', 'jump-both'),
       next: ['question=joint-consensus', 'story=members', 'question=replace-member'],
     },
     {
       id: 'leader-leaves',
-      at: chapterCueRef('members', 'joint-leave'),
+      at: chapterStepRef('members', 'joint-leave'),
       next: ['scenario=remove-leader', 'question=removed-disturbs', 'challenge=leaving-early'],
     },
     {
       id: 'removed-disturbs',
-      at: chapterCueRef('staying-calm', 'ignore'),
+      at: chapterStepRef('staying-calm', 'ignore'),
       next: ['story=staying-calm', 'question=sticky-voters', 'question=leave-or-fail'],
     },
     {
@@ -30,22 +30,22 @@ export const membershipFaq: FaqTopic = {
     },
     {
       id: 'learners',
-      at: chapterCueRef('members', 'one-learn'),
+      at: chapterStepRef('members', 'one-learn'),
       next: ['story=members', 'scenario=slow-newcomer', 'question=replace-member'],
     },
     {
       id: 'snapshot-contents',
-      at: chapterCueRef('snapshots', 'take'),
+      at: chapterStepRef('snapshots', 'take'),
       next: ['story=snapshots', 'question=who-needs-snapshot'],
     },
     {
       id: 'who-needs-snapshot',
-      at: chapterCueRef('snapshots', 'send'),
+      at: chapterStepRef('snapshots', 'send'),
       next: ['story=snapshots', 'question=old-snapshot', 'lab=recovery', 'challenge=snapshot-gap'],
     },
     {
       id: 'old-snapshot',
-      at: chapterCueRef('snapshots', 'stays'),
+      at: chapterStepRef('snapshots', 'stays'),
       next: ['story=snapshots', 'scenario=snapshot-keeps-tail', 'question=who-needs-snapshot'],
     },
   ],

@@ -1,4 +1,4 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 /** The properties of the paper's Figure 3, and the messages of its Figure 2. */
 export const raftPaperFaq: FaqTopic = {
@@ -6,47 +6,47 @@ export const raftPaperFaq: FaqTopic = {
   questions: [
     {
       id: 'election-safety',
-      at: chapterCueRef('terms-and-roles', 'leader'),
+      at: chapterStepRef('terms-and-roles', 'leader'),
       next: ['question=two-leaders', 'scenario=break-voteTwice', 'story=leader-election'],
     },
     {
       id: 'leader-append-only',
-      at: chapterCueRef('repairing-logs', 'met'),
+      at: chapterStepRef('repairing-logs', 'met'),
       next: ['story=repairing-logs', 'question=log-matching'],
     },
     {
       id: 'log-matching',
-      at: chapterCueRef('consistency-check', 'meet'),
+      at: chapterStepRef('consistency-check', 'meet'),
       next: ['story=consistency-check', 'scenario=break-noConsistencyCheck', 'question=append-entries'],
     },
     {
       id: 'leader-completeness',
-      at: chapterCueRef('election-restriction', 'wins'),
+      at: chapterStepRef('election-restriction', 'wins'),
       next: ['story=election-restriction', 'scenario=break-noElectionRestriction', 'question=figure-8'],
     },
     {
       id: 'state-machine-safety',
-      at: chapterCueRef('log-replication', 'same'),
+      at: chapterStepRef('log-replication', 'same'),
       next: ['story=log-replication', 'question=leader-completeness', 'question=log-matching'],
     },
     {
       id: 'request-vote',
-      at: chapterCueRef('election-restriction', 'asks'),
+      at: chapterStepRef('election-restriction', 'asks'),
       next: ['story=leader-election', 'question=why-voted-for', 'question=election-safety'],
     },
     {
       id: 'append-entries',
-      at: chapterCueRef('log-replication', 'send'),
+      at: chapterStepRef('log-replication', 'send'),
       next: ['story=log-replication', 'question=late-append', 'question=log-matching'],
     },
     {
       id: 'liveness',
-      at: chapterCueRef('split-votes', 'wins'),
+      at: chapterStepRef('split-votes', 'wins'),
       next: ['question=endless-elections', 'question=cap', 'story=split-votes'],
     },
     {
       id: 'cap',
-      at: chapterCueRef('partition', 'told'),
+      at: chapterStepRef('partition', 'told'),
       next: ['story=partition', 'question=two-leaders', 'question=read-from-leader'],
     },
   ],

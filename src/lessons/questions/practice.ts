@@ -1,4 +1,4 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 const ETCD = 'https://etcd.io/docs/latest/';
 
@@ -34,19 +34,19 @@ export const operatorFaq: FaqTopic = {
   questions: [
     {
       id: 'etcd-slow-disk',
-      at: chapterCueRef('slow-disks', 'replaced'),
+      at: chapterStepRef('slow-disks', 'replaced'),
       next: ['story=slow-disks', 'lab=slow-disk', 'question=late-heartbeat', 'question=many-elections'],
       sources: [ETCD_FAQ, ETCD_TUNING, ZOOKEEPER_ADMIN],
     },
     {
       id: 'late-heartbeat',
-      at: chapterCueRef('slow-disks', 'waits'),
+      at: chapterStepRef('slow-disks', 'waits'),
       next: ['story=slow-disks', 'question=etcd-slow-disk', 'lab=slow-disk', 'challenge=slow-heartbeats'],
       sources: [ETCD_FAQ],
     },
     {
       id: 'many-elections',
-      at: chapterCueRef('election-timeouts', 'churn'),
+      at: chapterStepRef('election-timeouts', 'churn'),
       next: ['story=election-timeouts', 'question=etcd-slow-disk', 'lab=churn-loss', 'question=timeouts-across-sites'],
       sources: [
         { title: 'etcd: alerts', url: 'https://github.com/etcd-io/etcd/blob/main/contrib/mixin/mixin.libsonnet' },
@@ -55,25 +55,25 @@ export const operatorFaq: FaqTopic = {
     },
     {
       id: 'leader-changed',
-      at: chapterCueRef('reads', 'cut-down'),
+      at: chapterStepRef('reads', 'cut-down'),
       next: ['question=client-retries', 'question=many-elections', 'story=reads'],
       sources: [ETCD_GUARANTEES],
     },
     {
       id: 'slow-apply',
-      at: chapterCueRef('log-replication', 'learn'),
+      at: chapterStepRef('log-replication', 'learn'),
       next: ['question=committed-or-applied', 'question=etcd-slow-disk', 'story=slow-disks'],
       sources: [ETCD_FAQ],
     },
     {
       id: 'timeouts-across-sites',
-      at: chapterCueRef('election-timeouts', 'matched'),
+      at: chapterStepRef('election-timeouts', 'matched'),
       next: ['story=election-timeouts', 'lab=churn-latency', 'question=two-sites', 'challenge=go-worldwide'],
       sources: [ETCD_TUNING, CONSUL_PERFORMANCE, KAFKA_SETTINGS, ZOOKEEPER_ADMIN],
     },
     {
       id: 'quorum-lost',
-      at: chapterCueRef('lost-quorum', 'alone'),
+      at: chapterStepRef('lost-quorum', 'alone'),
       next: ['story=lost-quorum', 'question=half-down', 'question=replace-member', 'question=survives-or-not'],
       sources: [
         { title: 'etcd: Disaster recovery', url: `${ETCD}op-guide/recovery/` },
@@ -85,25 +85,25 @@ export const operatorFaq: FaqTopic = {
     },
     {
       id: 'replace-member',
-      at: chapterCueRef('replacing-servers', 'stuck'),
+      at: chapterStepRef('replacing-servers', 'stuck'),
       next: ['story=replacing-servers', 'question=dead-members', 'question=learners', 'story=members'],
       sources: [ETCD_FAQ, { title: 'etcd: raft library', url: 'https://github.com/etcd-io/raft#readme' }, KRAFT],
     },
     {
       id: 'dead-members',
-      at: chapterCueRef('replacing-servers', 'fails'),
+      at: chapterStepRef('replacing-servers', 'fails'),
       next: ['question=quorum-lost', 'story=replacing-servers', 'question=leave-or-fail', 'question=majority-of-all'],
       sources: [{ title: 'Consul: force-leave', url: 'https://developer.hashicorp.com/consul/commands/force-leave' }],
     },
     {
       id: 'leave-or-fail',
-      at: chapterCueRef('replacing-servers', 'strangers'),
+      at: chapterStepRef('replacing-servers', 'strangers'),
       next: ['story=replacing-servers', 'question=dead-members', 'scenario=transfer', 'question=removed-disturbs'],
       sources: [CONSUL_LEAVE, KRAFT],
     },
     {
       id: 'one-of-two',
-      at: chapterCueRef('cluster-size', 'worse'),
+      at: chapterStepRef('cluster-size', 'worse'),
       next: ['story=cluster-size', 'question=odd-number', 'question=lonely-server', 'question=half-down'],
       sources: [ETCD_FAQ],
     },
@@ -120,19 +120,19 @@ export const operatorFaq: FaqTopic = {
     },
     {
       id: 'cluster-size',
-      at: chapterCueRef('cluster-size', 'many'),
+      at: chapterStepRef('cluster-size', 'many'),
       next: ['story=cluster-size', 'question=odd-number', 'lab=availability', 'lab=write-latency'],
       sources: [ETCD_FAQ, KRAFT, ZOOKEEPER_ADMIN],
     },
     {
       id: 'client-retries',
-      at: chapterCueRef('what-clients-do', 'unknown'),
+      at: chapterStepRef('what-clients-do', 'unknown'),
       next: ['story=what-clients-do', 'question=charged-once', 'question=request-lost', 'story=leader-crashes'],
       sources: [ETCD_GUARANTEES, ZOOKEEPER_FAQ, ZOOKEEPER_SESSIONS],
     },
     {
       id: 'lying-disk',
-      at: chapterCueRef('cluster-size', 'forgotten'),
+      at: chapterStepRef('cluster-size', 'forgotten'),
       next: ['story=cluster-size', 'scenario=break-ackBeforeFsync', 'question=saved-vote', 'question=malice'],
       sources: [{ title: 'etcd: Data corruption', url: `${ETCD}op-guide/data_corruption/` }, KRAFT, ZOOKEEPER_ADMIN],
     },

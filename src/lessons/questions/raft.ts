@@ -1,4 +1,4 @@
-import { chapterCueRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic } from './faq-types';
 
 const RAFT_SITE = { title: 'The Raft site', url: 'https://raft.github.io/' };
 
@@ -7,13 +7,13 @@ export const generalRaftFaq: FaqTopic = {
   questions: [
     {
       id: 'what-is-raft',
-      at: chapterCueRef('tour', 'committed'),
+      at: chapterStepRef('tour', 'committed'),
       next: ['story=tour', 'story=leader-election', 'story=log-replication'],
       sources: [RAFT_SITE],
     },
     {
       id: 'paxos',
-      at: chapterCueRef('paxos', 'propose'),
+      at: chapterStepRef('paxos', 'propose'),
       next: ['story=paxos', 'story=same-trouble', 'question=what-is-raft'],
     },
     {
@@ -23,7 +23,7 @@ export const generalRaftFaq: FaqTopic = {
     },
     {
       id: 'name',
-      at: chapterCueRef('tour', 'log'),
+      at: chapterStepRef('tour', 'log'),
       next: ['question=paxos', 'story=replicated-state'],
       sources: [{ title: 'Why the “Raft” name?', url: 'https://groups.google.com/g/raft-dev/c/95rZqptGpmU' }],
     },

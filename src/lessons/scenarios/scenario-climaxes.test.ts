@@ -5,7 +5,7 @@ import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { scenarioClimaxTexts as en } from '../../i18n/en/core/scenarios';
 import { scenarioClimaxTexts as zh } from '../../i18n/zh/core/scenarios';
 import { findContradictedClaims } from '../../testing/find-false-caption-claims';
-import { raftGroupClusterAt } from '../chapters/locate-cues';
+import { raftGroupClusterAt } from '../chapters/locate-steps';
 import { SCENARIOS } from '.';
 import { findScenarioClimaxTransition, scenarioClimaxOf } from './scenario-climaxes';
 

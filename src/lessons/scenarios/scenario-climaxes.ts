@@ -4,25 +4,25 @@
  */
 import { findViolations } from '../../engine/invariants/safety-monitor';
 import { type Microseconds, runOfRaftGroup, simulateRaftRun, type Transition } from '../../engine/sim';
-import type { CueMatcher } from '../chapters/chapter-types';
-import type { ClusterAtCue } from '../chapters/cluster-at-cue';
+import type { StepMatcher } from '../chapters/chapter-types';
+import type { ClusterAtStep } from '../chapters/cluster-at-step';
 import { on } from '../vocabulary';
 import type { Scenario } from './scenario-builders';
 
 interface Climax {
   /** Matchers applied in sequence, each searching after the previous match. Empty: the first violation. */
-  readonly when: readonly CueMatcher[];
-  readonly holds: (at: ClusterAtCue) => boolean;
+  readonly when: readonly StepMatcher[];
+  readonly holds: (at: ClusterAtStep) => boolean;
 }
 
 type Claim = Climax['holds'];
 
-const climax = (when: CueMatcher | readonly CueMatcher[], holds: Claim): Climax => ({
+const climax = (when: StepMatcher | readonly StepMatcher[], holds: Claim): Climax => ({
   when: typeof when === 'function' ? [when] : when,
   holds,
 });
 
-const AT_FIRST_VIOLATION: readonly CueMatcher[] = [];
+const AT_FIRST_VIOLATION: readonly StepMatcher[] = [];
 
 /** Claims that exactly these running servers believe that they lead. */
 const led =
@@ -31,9 +31,9 @@ const led =
     at.leaders.join() === leaders.join();
 
 /** What a server's log ends with, by term. */
-const logOf = (at: ClusterAtCue, id: number): string => at.log(id).join();
+const logOf = (at: ClusterAtStep, id: number): string => at.log(id).join();
 
-const asksToRead: CueMatcher = ({ kind, flight }) =>
+const asksToRead: StepMatcher = ({ kind, flight }) =>
   kind === 'deliver' && flight?.packet.type === 'ClientRequest' && flight.packet.command.operation.type === 'read';
 
 const CLIMAXES: Readonly<Record<string, Climax>> = {

@@ -1,7 +1,7 @@
-import { type ChapterCueRef, chapterCueRef as step } from '../questions/faq-types';
+import { type ChapterStepRef, chapterStepRef as step } from '../questions/faq-types';
 
 /** The step of a tour that introduces each word of the glossary. The few others are told only in chapters. */
-export const TERMS_IN_TOURS: Readonly<Record<string, ChapterCueRef>> = {
+export const TERMS_IN_TOURS: Readonly<Record<string, ChapterStepRef>> = {
   consensus: step('tour', 'consensus'),
   'figure-8': step('tour-2', 'figure-8'),
   leader: step('tour', 'raft'),

@@ -150,8 +150,8 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
     .filter(({ isSecondCase }) => !isSecondCase)
     .flatMap(({ run, steps }) => steps.map((step) => ({ ...step, run })));
 
-  test.each(Object.entries(CLAIMS[id]))('%s', (cue, claim) => {
-    const [{ run, at }] = steps.filter(({ name }) => name === cue);
+  test.each(Object.entries(CLAIMS[id]))('%s', (stepId, claim) => {
+    const [{ run, at }] = steps.filter(({ name }) => name === stepId);
     expect(factsAt(run, at)).toMatchObject(claim);
   });
 

@@ -6,16 +6,16 @@ import type { ViewstampedMessage } from '../../engine/protocols/viewstamped-repl
 import type { ZabMessage } from '../../engine/protocols/zab/server';
 import type { MessageType } from '../../engine/raft';
 import type { AnyAction, AnyTransition } from '../../engine/sim';
-import type { CueMatcher } from '../chapters/chapter-types';
+import type { StepMatcher } from '../chapters/chapter-types';
 
-/** Fits a run of any protocol. A `CueMatcher` may also look at Raft's state. */
+/** Fits a run of any protocol. A `StepMatcher` may also look at Raft's state. */
 export type TransitionMatcher = (transition: AnyTransition) => boolean;
 
 type PacketType = MessageType | 'ClientRequest' | 'ClientResponse';
 
 const fits = (wanted: number | undefined, actual: number | null) => wanted === undefined || wanted === actual;
 
-/** The start of the run; only for the first cue of an act. */
+/** The start of the run; only for the first step of an act. */
 export const start: TransitionMatcher = () => false;
 
 /** An action from outside: a crash, a cut, a write. */
@@ -63,7 +63,7 @@ export const send =
     type: PacketType | (TwoPhaseMessage | ViewstampedMessage | ZabMessage)['type'],
     from?: number,
     to?: number,
-  ): CueMatcher =>
+  ): StepMatcher =>
   ({ events }) =>
     events.some(
       (event) =>
@@ -75,29 +75,29 @@ export const send =
 
 /** A server handles a message of this type. */
 export const receive =
-  (type: PacketType, to?: number, from?: number): CueMatcher =>
+  (type: PacketType, to?: number, from?: number): StepMatcher =>
   ({ kind, flight }) =>
     kind === 'deliver' && flight?.packet.type === type && fits(to, flight.packet.to) && fits(from, flight.packet.from);
 
 /** A server's log reaches an index. */
 export const append =
-  (index: LogIndex, server?: ServerId): CueMatcher =>
+  (index: LogIndex, server?: ServerId): StepMatcher =>
   ({ server: own, before, after }) =>
     before !== null && after !== null && before.log.index < index && after.log.index >= index && fits(server, own);
 
 /** A server's commitIndex reaches an index. */
 export const commit =
-  (index: LogIndex, server?: ServerId): CueMatcher =>
+  (index: LogIndex, server?: ServerId): StepMatcher =>
   ({ server: own, before, after }) =>
     before !== null && after !== null && before.commitIndex < index && after.commitIndex >= index && fits(server, own);
 
 /** The first transition after which this is true of the cluster: "when all servers store entry 2". */
 export const condition =
-  (holds: (cluster: Parameters<CueMatcher>[1]) => boolean): CueMatcher =>
+  (holds: (cluster: Parameters<StepMatcher>[1]) => boolean): StepMatcher =>
   (_, cluster) =>
     holds(cluster);
 
 export const allOf =
-  (...matchers: readonly CueMatcher[]): CueMatcher =>
+  (...matchers: readonly StepMatcher[]): StepMatcher =>
   (transition, cluster) =>
     matchers.every((matches) => matches(transition, cluster));

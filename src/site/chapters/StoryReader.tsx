@@ -132,7 +132,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
           picture={isChapter ? <ChapterPicture player={player} onOpen={takeOver} /> : undefined}
           Words={isChapter ? ChapterWords : step.voice?.isForeign ? undefined : TourWords}
         >
-          {isChapter && isLost && index === 0 && <p role="status">{pages.story.noCue}</p>}
+          {isChapter && isLost && index === 0 && <p role="status">{pages.story.noSuchStep}</p>}
           {isChapter && <ChapterTask id={link.chapter} step={step} isLast={isLast} />}
           {isNarrow && source}
           {wayBack && (

@@ -52,7 +52,7 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
     .slice(1, -1)
     .map((line) => line.split(','));
   const names = [...new Set(rows.map(([name]) => name))];
-  const cues = await Promise.all(
+  const steps = await Promise.all(
     names.map(async (name) => {
       if (Object.hasOwn(wordings, name)) {
         const { text, choices, answer = [] } = wordings[name];
@@ -64,17 +64,17 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
   );
   const { columns } = words;
   const table = rows.flatMap(([name, round, phone, answer]) => {
-    const cue = cues[names.indexOf(name)];
+    const step = steps[names.indexOf(name)];
     return answer.split('|').map((chosen, i) => {
-      const part = cue?.poll?.parts[i];
-      if (cue === undefined || part === undefined)
+      const part = step?.poll?.parts[i];
+      if (step === undefined || part === undefined)
         return [words.groups.title, round, phone, ...groupRow(name, chosen, all), ''];
       const places = chosen === '' ? [] : chosen.split(' ').map((place) => Number(place) - 1);
       const isRight = places.length === part.answer.length && places.every((place) => part.answer.includes(place));
       const said = places.map((place) => part.choices[place]).join(' · ');
       // An own question may have no right answer, or one that was never told.
       const isOpen = Object.hasOwn(wordings, name) && part.answer.length === 0;
-      return [cue.sentence.text, round, phone, part.label, said, isOpen ? '' : isRight ? columns.yes : columns.no];
+      return [step.sentence.text, round, phone, part.label, said, isOpen ? '' : isRight ? columns.yes : columns.no];
     });
   });
   const head = [columns.question, columns.vote, columns.phone, columns.part, columns.answer, columns.isRight];

@@ -327,8 +327,8 @@ export function draftFieldsFromPastedRunLink(link: string): Partial<EmbedDraft> 
 
 /** Where a link begins. With `to`, it names the steps from `cue` to that one. */
 function placeIn(fields: URLSearchParams): Pick<EmbedDraft, 'instant' | 'from' | 'to'> {
-  const [cue, to] = ['cue', 'to'].map((name) => (fields.has(name) ? `cue:${fields.get(name)}` : ''));
-  return { instant: cue || (fields.get('t') ?? ''), from: to && cue, to };
+  const [stepId, to] = ['cue', 'to'].map((name) => (fields.has(name) ? `cue:${fields.get(name)}` : ''));
+  return { instant: stepId || (fields.get('t') ?? ''), from: to && stepId, to };
 }
 
 /** The draft for the link that its preview gives. Another step of the same lesson keeps the chosen part. */

@@ -18,7 +18,7 @@ import {
 } from '../../lecture/lecture-hooks';
 import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
 import { usePhoneMirroring } from '../../lecture/phone-mirroring';
-import type { LectureCue, LecturePlan } from '../../lecture/plan/lecture-plan';
+import type { LecturePlan, SlideStep } from '../../lecture/plan/lecture-plan';
 import { loadLecturePlan } from '../../lecture/plan/load-plan';
 import { useLecturerState } from '../../lecture/sync/lecturer-client';
 import { findChapter } from '../../lessons/chapters/catalogue';
@@ -210,7 +210,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
 }
 
 const isPossible = (id: string, { plan, state }: LectureSession): boolean =>
-  plan.cues[state().place.index].together === undefined || !SINGLE_CLUSTER_ONLY_COMMAND_IDS.has(id);
+  plan.steps[state().place.index].together === undefined || !SINGLE_CLUSTER_ONLY_COMMAND_IDS.has(id);
 
 /** Except on phones, visible only while the pointer moves or a control has the focus: the audience is not distracted. */
 function LeaveLink({ address }: { readonly address: LectureAddress }) {
@@ -218,7 +218,7 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
   const leave = useLeaveProps(useLectureSession());
-  const href = wayBack(address.source, plan, plan.cues[place.index]);
+  const href = wayBack(address.source, plan, plan.steps[place.index]);
   const { source } = address;
   const keep = async (steps: string) => {
     const id = (await import('../../lecture/saved-lectures')).saveLectureFromLink(steps);
@@ -236,7 +236,7 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
   );
 }
 
-function wayBack(source: LectureAddress['source'], { home }: LecturePlan, { id, time }: LectureCue): string {
+function wayBack(source: LectureAddress['source'], { home }: LecturePlan, { id, time }: SlideStep): string {
   if (source.type === 'named' || home !== undefined) return home ?? '#teach';
   if (source.type === 'own') return `#run=${source.run}&t=${formatLinkTime(time)}`;
   return chapterAddress({ chapter: source.id, cue: id });

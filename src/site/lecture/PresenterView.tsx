@@ -2,13 +2,13 @@ import { useEffect, useRef, useState } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { AskClassButtons } from '../../lecture/ClassPoll';
 import { LectureSlide } from '../../lecture/LectureSlide';
-import { useCurrentCue, useLecturePermissions, useLectureSession, useLectureState } from '../../lecture/lecture-hooks';
+import { useCurrentStep, useLecturePermissions, useLectureSession, useLectureState } from '../../lecture/lecture-hooks';
 import { formatElapsed } from '../../lecture/overlay-state';
 import { countLectureSteps, plannedMinutesUntil } from '../../lecture/plan/lecture-plan';
 import { Button, Icon } from '../../ui';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 
-/** The presenter view: the current slide, the next cue, notes, timer and explanations. */
+/** The presenter view: the current slide, the next step, notes, timer and explanations. */
 export function PresenterView() {
   return (
     <main className="presenter">
@@ -17,7 +17,7 @@ export function PresenterView() {
         <Tools />
         <Question />
         <AudienceSyncStatus />
-        <AllCues />
+        <AllSteps />
       </div>
       <div className="presenter__right">
         <Time />
@@ -34,7 +34,7 @@ function Explanation() {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
   const words = useTexts(LECTURE_TEXTS).presenter;
-  if (plan.cues[place.index].together !== undefined) return null;
+  if (plan.steps[place.index].together !== undefined) return null;
   return (
     <div className="presenter__why">
       <h2>{words.why}</h2>
@@ -58,7 +58,7 @@ function Time() {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS).presenter;
   const { timer } = useLectureState();
-  const planned = plannedMinutesUntil(session.plan.cues, useCurrentCue().reached);
+  const planned = plannedMinutesUntil(session.plan.steps, useCurrentStep().reached);
   const now = useNow();
   const { language } = useTexts();
   const clock = new Date(now).toLocaleTimeString(language, { hour: '2-digit', minute: '2-digit' });
@@ -86,7 +86,7 @@ function Time() {
 function Next() {
   const { plan } = useLectureSession();
   const words = useTexts(LECTURE_TEXTS).presenter;
-  const next = plan.cues[useCurrentCue().reached];
+  const next = plan.steps[useCurrentStep().reached];
   const end = plan.next === undefined ? words.end : words.nextChapter(plan.next.title);
   return (
     <section className="presenter__next" aria-label={words.next}>
@@ -98,7 +98,7 @@ function Next() {
 
 function Notes() {
   const words = useTexts(LECTURE_TEXTS).presenter;
-  const notes = useCurrentCue().cue?.notes ?? '';
+  const notes = useCurrentStep().step?.notes ?? '';
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
     <section className="presenter__notes" aria-label={words.notes} tabIndex={0}>
@@ -110,8 +110,8 @@ function Notes() {
 
 /** Starts a class poll without switching to the audience window. */
 function Question() {
-  const { cue } = useCurrentCue();
-  return cue?.poll === undefined || !cue.isQuestion ? null : <AskClassButtons key={cue.id} poll={cue.poll} />;
+  const { step } = useCurrentStep();
+  return step?.poll === undefined || !step.isQuestion ? null : <AskClassButtons key={step.id} poll={step.poll} />;
 }
 
 function Tools() {
@@ -123,13 +123,13 @@ function Tools() {
   return (
     <fieldset className="wrap" aria-label={words.presenter.tools}>
       <Button icon={<Icon name="previous" />} onClick={controls.back}>
-        {actions.cueBack.label}
+        {actions.slideBack.label}
       </Button>
       <Button variant="primary" icon={<Icon name="next" />} onClick={controls.next}>
-        {actions.cueNext.label}
+        {actions.slideNext.label}
       </Button>
       <Button icon={<Icon name="again" />} onClick={controls.again}>
-        {actions.cueAgain.label}
+        {actions.slideAgain.label}
       </Button>
       <Button aria-pressed={show.black} onClick={controls.black}>
         {actions.black.label}
@@ -167,7 +167,7 @@ function AudienceSyncStatus() {
   );
 }
 
-function AllCues() {
+function AllSteps() {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS);
   const { place } = useLectureState();
@@ -176,13 +176,13 @@ function AllCues() {
     list.current?.children[place.index]?.scrollIntoView({ block: 'nearest' });
   }, [place.index]);
   return (
-    <nav className="presenter__cues" aria-label={words.presenter.cues}>
-      <h2>{words.presenter.cues}</h2>
+    <nav className="presenter__steps" aria-label={words.presenter.steps}>
+      <h2>{words.presenter.steps}</h2>
       <ol ref={list}>
-        {session.plan.cues.map((cue, i) => (
-          <li key={cue.id}>
+        {session.plan.steps.map((step, i) => (
+          <li key={step.id}>
             <button type="button" aria-current={i === place.index ? 'step' : undefined} onClick={() => session.goTo(i)}>
-              <span>{cue.continues ? '' : countLectureSteps(session.plan.cues.slice(0, i + 1))}</span> {cue.name}
+              <span>{step.continues ? '' : countLectureSteps(session.plan.steps.slice(0, i + 1))}</span> {step.name}
             </button>
           </li>
         ))}

@@ -7,9 +7,9 @@ import {
   loadTexts,
   SCENARIO_CLIMAX_TEXTS,
 } from '../../i18n';
-import { stepOfCue } from '../../learn/chapter/chapter-steps';
-import { captionValuesAt, chapterTextsId, clusterAtCue, findChapter } from '../../lessons/chapters';
-import type { ChapterCueRef, FaqIllustration } from '../../lessons/questions/faq-types';
+import { stepOfLocated } from '../../learn/chapter/chapter-steps';
+import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../lessons/chapters';
+import type { ChapterStepRef, FaqIllustration } from '../../lessons/questions/faq-types';
 import { loadFaqIllustration } from '../../lessons/questions/load-faq-illustration';
 import { isTour } from '../../lessons/tours/catalogue';
 import { plainSentence, type Step } from '../../steps/step';
@@ -24,7 +24,7 @@ export interface AnswerStep {
 export const loadAnswerStep = (language: Language, at: FaqIllustration): Promise<AnswerStep> =>
   'chapter' in at && isTour(at.chapter) ? loadStepOfTour(language, at) : loadSingleStep(language, at);
 
-async function loadStepOfTour(language: Language, { chapter, cue }: ChapterCueRef): Promise<AnswerStep> {
+async function loadStepOfTour(language: Language, { chapter, cue }: ChapterStepRef): Promise<AnswerStep> {
   const { steps, lesson } = await (await import('../../learn/chapter/load-lesson')).loadTour(language, chapter);
   const step = steps.find(({ id }) => id === cue);
   assert(step !== undefined && lesson !== undefined, `the tour ${chapter} has the step ${cue}`);
@@ -38,8 +38,8 @@ async function loadSingleStep(language: Language, at: FaqIllustration): Promise<
     captionOf(language, at),
     loadTexts(language),
   ]);
-  const facts = captionValuesAt(position.cue, clusterAtCue(chapter, position));
-  const { picture, ...rest } = stepOfCue(chapter, position);
+  const facts = captionValuesAt(position.step, clusterAtStep(chapter, position));
+  const { picture, ...rest } = stepOfLocated(chapter, position);
   const step: Step = {
     ...rest,
     sentence: plainSentence(fillCaptionPlaceholders(template, facts, common)),
@@ -59,6 +59,6 @@ async function captionOf(language: Language, at: FaqIllustration): Promise<strin
     return moments[at.scenario]?.sees ?? '';
   }
   const entry = findChapter(at.chapter, at.cue);
-  const { cues } = await loadChapterCaptions(language, entry === null ? at.chapter : chapterTextsId(entry));
-  return cues[at.cue].say;
+  const { steps } = await loadChapterCaptions(language, entry === null ? at.chapter : chapterTextsId(entry));
+  return steps[at.cue].say;
 }

@@ -41,7 +41,7 @@ import { SandboxMain, TimeBar } from './SandboxMain';
 import { ToolsProvider, useTools } from './tools';
 import { useCommandShortcuts } from './useCommandShortcuts';
 
-/** The sandbox. `back`: the cue, challenge or task from which it was opened. */
+/** The sandbox. `back`: the step, challenge or task from which it was opened. */
 export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
   const store = useAppStore();
   useEffect(() => {

@@ -1,16 +1,16 @@
 import './opening-picture.css';
 import type { ReactNode } from 'react';
 import { useTexts } from '../../i18n';
-import type { ChapterCueRef } from '../../lessons/questions/faq-types';
+import type { ChapterStepRef } from '../../lessons/questions/faq-types';
 import { chapterAddress } from '../../store/route';
-import { CueStill } from './CueStill';
+import { StepStill } from './StepStill';
 
 /** The step of a chapter that each page opens with. */
 const OPENING_STEPS = {
   lab: { chapter: 'split-votes', cue: 'tie' },
   questions: { chapter: 'terms-and-roles', cue: 'two' },
   levels: { chapter: 'leader-election', cue: 'counted' },
-} as const satisfies Record<string, ChapterCueRef>;
+} as const satisfies Record<string, ChapterStepRef>;
 
 interface OpeningPictureProps {
   readonly page: keyof typeof OPENING_STEPS;
@@ -26,7 +26,7 @@ export function OpeningPicture({ page, children }: OpeningPictureProps) {
       {children}
       <figure>
         <div className="opening__stage" inert>
-          <CueStill {...step} />
+          <StepStill {...step} />
         </div>
         <figcaption>
           <a href={chapterAddress(step)}>{useTexts().pages.openings[page]}</a>

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { lectureStepsOfLinkOrText } from '../../lecture/plan/create-lecture-steps';
-import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import type { SlideStep } from '../../lecture/plan/lecture-plan';
 import { loadStoryPlan } from '../../lecture/plan/story-plan';
 import { CHALLENGES } from '../../lessons/challenges/catalogue';
 import { TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
@@ -69,13 +69,13 @@ function FromChapter({ onAdd }: PartProps) {
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const all = useTexts();
   const [id, setId] = useState('leader-election');
-  const [cues, setCues] = useState<readonly LectureCue[]>([]);
+  const [slides, setSteps] = useState<readonly SlideStep[]>([]);
   const [chosen, setChosen] = useState<readonly string[]>([]);
   useEffect(() => {
     let wanted = true;
     loadStoryPlan(id, all.language).then(
       (plan) => {
-        if (wanted) setCues(plan?.cues ?? []);
+        if (wanted) setSteps(plan?.steps ?? []);
       },
       () => undefined,
     );
@@ -83,9 +83,9 @@ function FromChapter({ onAdd }: PartProps) {
       wanted = false;
     };
   }, [id, all]);
-  const toggle = (cue: string) =>
-    setChosen(chosen.includes(cue) ? chosen.filter((one) => one !== cue) : [...chosen, cue]);
-  const isWhole = cues.length > 0 && chosen.length === cues.length;
+  const toggle = (stepId: string) =>
+    setChosen(chosen.includes(stepId) ? chosen.filter((one) => one !== stepId) : [...chosen, stepId]);
+  const isWhole = slides.length > 0 && chosen.length === slides.length;
   return (
     <div className="editor__chapter">
       <SelectField
@@ -94,20 +94,24 @@ function FromChapter({ onAdd }: PartProps) {
         choices={TOUR_AND_CHAPTERS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
         onChange={(next) => {
           setId(next);
-          setCues([]);
+          setSteps([]);
           setChosen([]);
         }}
       />
-      <label className="editor__cue">
-        <input type="checkbox" checked={isWhole} onChange={() => setChosen(isWhole ? [] : cues.map((cue) => cue.id))} />
+      <label className="editor__choice">
+        <input
+          type="checkbox"
+          checked={isWhole}
+          onChange={() => setChosen(isWhole ? [] : slides.map((step) => step.id))}
+        />
         <strong>{texts.whole}</strong>
       </label>
       <ul>
-        {cues.map((cue) => (
-          <li key={cue.id}>
-            <label className="editor__cue">
-              <input type="checkbox" checked={chosen.includes(cue.id)} onChange={() => toggle(cue.id)} />
-              <span>{cue.sentence.text}</span>
+        {slides.map((step) => (
+          <li key={step.id}>
+            <label className="editor__choice">
+              <input type="checkbox" checked={chosen.includes(step.id)} onChange={() => toggle(step.id)} />
+              <span>{step.sentence.text}</span>
             </label>
           </li>
         ))}
@@ -117,8 +121,8 @@ function FromChapter({ onAdd }: PartProps) {
         disabled={chosen.length === 0}
         onClick={() => {
           // In chapter order, not in the order in which they were chosen.
-          const steps = cues.filter((cue) => chosen.includes(cue.id));
-          if (onAdd(steps.map((cue) => ({ type: 'chapter', chapter: id, cue: cue.id })))) setChosen([]);
+          const steps = slides.filter((step) => chosen.includes(step.id));
+          if (onAdd(steps.map((step) => ({ type: 'chapter', chapter: id, cue: step.id })))) setChosen([]);
         }}
       >
         {texts.addMarked(chosen.length)}

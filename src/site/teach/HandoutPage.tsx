@@ -11,18 +11,18 @@ import {
   type TeachPageTexts,
   useLocalizedResource,
 } from '../../i18n';
-import { CueWords } from '../../lecture/CueWords';
 import { type LectureAddress, parseLectureAddress } from '../../lecture/lecture-address';
-import { PrintedCuePicture, stillOfCue } from '../../lecture/PrintedCuePicture';
+import { PrintedStepPicture, stillOfSlide } from '../../lecture/PrintedStepPicture';
 import {
   countLectureSteps,
-  cueNeedsFullWidth,
-  type LectureCue,
   type LecturePlan,
+  type SlideStep,
+  stepNeedsFullWidth,
   withoutRepeatedNotes,
   withoutSolutions,
 } from '../../lecture/plan/lecture-plan';
 import { loadLecturePlan } from '../../lecture/plan/load-plan';
+import { SlideWords } from '../../lecture/SlideWords';
 import { SlidePicture } from '../../lecture/slides/SlidePicture';
 import { importLinkCodec } from '../../store';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
@@ -77,34 +77,37 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
   useEffect(() => {
     document.title = `${title} · Raftarium`;
   }, [title]);
-  const cues = useMemo(() => (solutions ? (plan?.cues ?? []) : withoutSolutions(plan?.cues ?? [])), [plan, solutions]);
+  const steps = useMemo(
+    () => (solutions ? (plan?.steps ?? []) : withoutSolutions(plan?.steps ?? [])),
+    [plan, solutions],
+  );
   // A user protocol has to run first, and the sandbox asks for consent to that.
-  const isKnown = cues.every(({ run, time }) => (protocolKitOf(run).knownUntil?.(run) ?? time) >= time);
+  const isKnown = steps.every(({ run, time }) => (protocolKitOf(run).knownUntil?.(run) ?? time) >= time);
   useEffect(() => {
     if (!isKnown && source?.type === 'own') window.location.replace(`#run=${source.run}`);
   }, [isKnown, source]);
-  const stills = useMemo(() => cues.map((cue) => stillOfCue(cue, cues)), [cues]);
-  const voice = cues[0]?.voice;
+  const stills = useMemo(() => steps.map((step) => stillOfSlide(step, steps)), [steps]);
+  const voice = steps[0]?.voice;
   // An answer begins a new page.
-  const firsts = cues.flatMap((_, i) =>
-    i === 0 || (cues[i - 1].isQuestion && (solutions || cues[i - 1].asks)) ? i : [],
+  const firsts = steps.flatMap((_, i) =>
+    i === 0 || (steps[i - 1].isQuestion && (solutions || steps[i - 1].asks)) ? i : [],
   );
   const page = `${window.location.origin}${window.location.pathname}`;
   const partOf = (first: number, end?: number) => {
-    const part = cues.slice(first, end);
+    const part = steps.slice(first, end);
     // A step that would be alone on its page joins the row before it.
-    const hasStray = part.length > 1 && part.length % 6 === 1 && !notes && !part.some(cueNeedsFullWidth);
-    return part.map((cue, i) => stepOf(cue, first + i, isSmall || (hasStray && i >= part.length - 3)));
+    const hasStray = part.length > 1 && part.length % 6 === 1 && !notes && !part.some(stepNeedsFullWidth);
+    return part.map((step, i) => stepOf(step, first + i, isSmall || (hasStray && i >= part.length - 3)));
   };
-  const stepOf = (cue: LectureCue, i: number, isThird: boolean) => (
+  const stepOf = (step: SlideStep, i: number, isThird: boolean) => (
     <li
-      key={cue.id}
-      className={cueNeedsFullWidth(cue) ? 'is-wide' : isThird ? 'is-small' : undefined}
-      lang={cue.voice?.language}
+      key={step.id}
+      className={stepNeedsFullWidth(step) ? 'is-wide' : isThird ? 'is-small' : undefined}
+      lang={step.voice?.language}
     >
-      <PrintedCuePicture cue={cue} still={stills[i]} width={isThird ? 216 : 284} />
-      <CueWords cue={cue} number={!cue.continues && <b>{countLectureSteps(cues.slice(0, i + 1))} </b>} />
-      <small>{notes ? withoutRepeatedNotes(cue, cues[i - 1]) : cue.source?.text}</small>
+      <PrintedStepPicture step={step} still={stills[i]} width={isThird ? 216 : 284} />
+      <SlideWords step={step} number={!step.continues && <b>{countLectureSteps(steps.slice(0, i + 1))} </b>} />
+      <small>{notes ? withoutRepeatedNotes(step, steps[i - 1]) : step.source?.text}</small>
     </li>
   );
   return (
@@ -126,7 +129,7 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
                 />
               </>
             )}
-            {plan.cues.some(({ isQuestion }) => isQuestion) ? (
+            {plan.steps.some(({ isQuestion }) => isQuestion) ? (
               <Checkbox
                 label={texts.withSolutions}
                 checked={solutions}
@@ -151,8 +154,8 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
           <div className="handout__slides">
             {/* The browser takes one size for all pages. */}
             <style>{'@page { size: 640px 360px; margin: 0 }'}</style>
-            {cues.map((cue, i) => (
-              <SlidePicture key={cue.id} cue={cue} still={stills[i]} />
+            {steps.map((step, i) => (
+              <SlidePicture key={step.id} step={step} still={stills[i]} />
             ))}
           </div>
         ) : (

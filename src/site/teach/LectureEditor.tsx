@@ -18,7 +18,7 @@ import {
 } from '../../i18n';
 import { LazyClassDialog, LazyLectureDownloads } from '../../lecture/lazy-lecture-components';
 import { createLectureStepLoader } from '../../lecture/plan/custom-lecture-plan';
-import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import type { SlideStep } from '../../lecture/plan/lecture-plan';
 import { getSavedLectureStore } from '../../lecture/saved-lectures';
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -71,7 +71,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const [place, setPlace] = useState<number | null>(null);
   const [dragged, setDragged] = useState<Drag | null>(null);
   const rows = useRef<HTMLOListElement>(null);
-  const cues = useCues(lecture.steps);
+  const slides = useSteps(lecture.steps);
   const change = (change: (lecture: Lecture) => Lecture) => getSavedLectureStore().change(id, change);
   const sourceOf = useSources();
   const push = useRef<LectureStepMove>(null);
@@ -101,8 +101,8 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     rows.current?.children[to].querySelector<HTMLElement>('.editor__what')?.focus();
   };
   const changeCluster = async (at: number) => {
-    const cue = cues?.get(keyOf(lecture.steps[at]));
-    const step = cue && (await import('./scenario-step-of-cue')).scenarioStepOfCue(lecture.steps[at], cue);
+    const slide = slides?.get(keyOf(lecture.steps[at]));
+    const step = slide && (await import('./scenario-step-of-slide')).scenarioStepOfSlide(lecture.steps[at], slide);
     tools.say(step ? texts.clusterChanged : texts.noTable);
     if (!step) return;
     setBefore(lecture);
@@ -110,13 +110,13 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   };
   const parts = useLocalizedResource(TOUR_PARTS).data;
   const split = (at: number, part: LecturePartStep) => {
-    const cues = parts?.find(({ key }) => key === `${part.chapter}/${part.cue}`)?.steps.map(({ id }) => id) ?? [
+    const slides = parts?.find(({ key }) => key === `${part.chapter}/${part.cue}`)?.steps.map(({ id }) => id) ?? [
       part.cue,
     ];
-    if (lecture.steps.length + cues.length > LECTURE_LIMITS.steps + 1)
+    if (lecture.steps.length + slides.length > LECTURE_LIMITS.steps + 1)
       return tools.say(texts.faults.full(LECTURE_LIMITS.steps));
     setBefore(lecture);
-    const steps = cues.map(
+    const steps = slides.map(
       (cue, i): LectureStep => ({ ...(i === 0 && part), type: 'chapter', chapter: part.chapter, cue }),
     );
     change((one) => ({ ...one, steps: one.steps.toSpliced(at, 1, ...steps) }));
@@ -170,7 +170,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               place={i}
               count={lecture.steps.length}
               where={sourceOf(step)}
-              cue={cues?.get(keyOf(step))}
+              slide={slides?.get(keyOf(step))}
               address={lectureAddress(lecture, i)}
               isOpen={i === open}
               onOpen={() => show(i)}
@@ -200,7 +200,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
                 </MoveTo>
                 <Words
                   step={step}
-                  cue={cues?.get(keyOf(step))}
+                  slide={slides?.get(keyOf(step))}
                   onChange={(words) => change((one) => withEditedLectureStep(one, i, words))}
                 />
               </>
@@ -376,12 +376,12 @@ function MoveTo({ place, count, onMove, children }: MoveToProps) {
 /** Equal for steps that show the same, wherever they stand and whatever is noted. */
 const keyOf = ({ minutes: _, notes: __, ...shown }: LectureStep) => JSON.stringify(shown);
 
-type Cues = ReadonlyMap<string, LectureCue | null>;
+type Slides = ReadonlyMap<string, SlideStep | null>;
 
 /** What each step shows; null for one that is not known here, nothing while it loads. */
-function useCues(steps: readonly LectureStep[]): Cues | undefined {
+function useSteps(steps: readonly LectureStep[]): Slides | undefined {
   const texts = useTexts();
-  const [cues, setCues] = useState<Cues>();
+  const [slides, setSteps] = useState<Slides>();
   const loader = useRef<ReturnType<typeof createLectureStepLoader>>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the loader keeps what it has read in this language.
   useEffect(() => {
@@ -390,20 +390,20 @@ function useCues(steps: readonly LectureStep[]): Cues | undefined {
   const load = useCallback(async () => {
     loader.current ??= createLectureStepLoader({ texts, links: await importLinkCodec() });
     const read = loader.current;
-    const cueOf = async (step: LectureStep, i: number) => [keyOf(step), (await read(step, i))[0] ?? null] as const;
-    return new Map(await Promise.all(steps.map(cueOf)));
+    const slideOf = async (step: LectureStep, i: number) => [keyOf(step), (await read(step, i))[0] ?? null] as const;
+    return new Map(await Promise.all(steps.map(slideOf)));
   }, [steps, texts]);
   useEffect(() => {
     let isWanted = true;
-    const show = (cues: Cues) => {
-      if (isWanted) setCues(cues);
+    const show = (steps: Slides) => {
+      if (isWanted) setSteps(steps);
     };
     load().then(show, () => undefined);
     return () => {
       isWanted = false;
     };
   }, [load]);
-  return cues;
+  return slides;
 }
 
 interface StepRowProps {
@@ -412,7 +412,7 @@ interface StepRowProps {
   readonly place: number;
   readonly count: number;
   readonly where: string;
-  readonly cue: LectureCue | null | undefined;
+  readonly slide: SlideStep | null | undefined;
   /** The lecture from this step on. */
   readonly address: string;
   readonly isOpen: boolean;
@@ -429,7 +429,7 @@ function StepRow({
   place,
   count,
   where,
-  cue,
+  slide,
   address,
   isOpen,
   onOpen,
@@ -463,11 +463,15 @@ function StepRow({
       </a>
       <button type="button" className="editor__what" aria-expanded={isOpen} onClick={onOpen}>
         <small>{where}</small>
-        <StepThumbnail cue={cue} />
+        <StepThumbnail step={slide} />
         <span>
-          {cue === null
+          {slide === null
             ? missing
-            : (step.type === 'part' && cue?.part) || cue?.heading || cue?.sentence.text || step.caption || cue?.name}
+            : (step.type === 'part' && slide?.part) ||
+              slide?.heading ||
+              slide?.sentence.text ||
+              step.caption ||
+              slide?.name}
         </span>
         {step.notes === undefined ? null : <em>{step.notes}</em>}
       </button>
@@ -521,12 +525,12 @@ const LazyScenarioStepEditor = lazyComponent<ScenarioStepEditorProps>(
 );
 
 interface WordsProps {
-  readonly cue: LectureCue | null | undefined;
+  readonly slide: SlideStep | null | undefined;
   readonly step: LectureStep;
   readonly onChange: (words: StepWords) => void;
 }
 
-function Words({ step, cue, onChange }: WordsProps) {
+function Words({ step, slide, onChange }: WordsProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const isText = step.type === 'text';
   // The field starts with the step's sentence, but may be emptied for a new one.
@@ -560,7 +564,7 @@ function Words({ step, cue, onChange }: WordsProps) {
             hint={isText ? undefined : texts.captionHint}
             rows={3}
             maxLength={LECTURE_LIMITS.caption}
-            value={step.caption ?? (cue && !isEmptied ? markdownOf(cue.sentence) : '')}
+            value={step.caption ?? (slide && !isEmptied ? markdownOf(slide.sentence) : '')}
             onChange={(text) => {
               setEmptied(text === '');
               onChange({ caption: text });

@@ -1,7 +1,7 @@
 /** Exports a worksheet's questions for learning management systems. */
 import { useRef, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
-import { challengeCueTexts } from '../../lecture/plan/challenge-cue-texts';
+import { challengeStepTexts } from '../../lecture/plan/challenge-step-texts';
 import { pngOfElement } from '../../lecture/slides/element-to-png';
 import { OnRendered } from '../../lecture/slides/SlidePicture';
 import { Button, Icon } from '../../ui';
@@ -34,7 +34,7 @@ export function LmsQuizDownloads({ texts, questions }: LmsQuizDownloadsProps) {
     await new Promise<void>((done) => setShot({ question, done }));
     const box = studio.current;
     const picture = box === null || box.offsetHeight === 0 ? null : await pngOfElement(box, SCALE);
-    const { question: asked, answer, parts } = challengeCueTexts(posed.a.situation, words, contents, all);
+    const { question: asked, answer, parts } = challengeStepTexts(posed.a.situation, words, contents, all);
     return {
       title: contents.titles[challenge.id as keyof typeof contents.titles],
       question: asked.sentence.text,

@@ -1,20 +1,20 @@
 import { useInView } from 'framer-motion';
 import { useRef } from 'react';
-import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import type { SlideStep } from '../../lecture/plan/lecture-plan';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { ThumbnailPicture } from './ThumbnailPicture';
 
 /** A small picture of a step. It is drawn when it first comes into sight, because a lecture may have 200. */
-export function StepThumbnail({ cue }: { readonly cue: LectureCue | null | undefined }) {
+export function StepThumbnail({ step }: { readonly step: SlideStep | null | undefined }) {
   const box = useRef<HTMLDivElement>(null);
   const isSeen = useInView(box, { once: true, margin: '300px' });
   return (
     <div ref={box} className="editor__thumbnail" aria-hidden="true" inert>
-      {cue?.heading !== undefined ? (
-        <b>{cue.name}</b>
-      ) : cue && isSeen ? (
+      {step?.heading !== undefined ? (
+        <b>{step.name}</b>
+      ) : step && isSeen ? (
         <LoadBoundary>
-          <ThumbnailPicture cue={cue} />
+          <ThumbnailPicture step={step} />
         </LoadBoundary>
       ) : null}
     </div>

@@ -41,12 +41,12 @@ test.each(['en', 'zh-CN'])('in %s, the text of any parts has their steps and no 
 test('a lecture of parts has all their steps, and their minutes', async () => {
   const parts = (await TOUR_PARTS.load('en')).filter((_, i) => i % 5 === 2);
   const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
-  const { cues } = await loadCustomLecturePlan(lectureOfParts('Mine', parts), context);
-  expect(cues.map(({ sentence }) => sentence)).toEqual(
+  const { steps: slides } = await loadCustomLecturePlan(lectureOfParts('Mine', parts), context);
+  expect(slides.map(({ sentence }) => sentence)).toEqual(
     parts.flatMap(({ steps }) => steps.map(({ sentence }) => sentence)),
   );
-  expect(new Set(cues.map(({ id }) => id)).size).toBe(cues.length);
-  expect(plannedMinutesUntil(cues, cues.length)).toBe(parts.reduce((sum, { minutes }) => sum + minutes, 0));
+  expect(new Set(slides.map(({ id }) => id)).size).toBe(slides.length);
+  expect(plannedMinutesUntil(slides, slides.length)).toBe(parts.reduce((sum, { minutes }) => sum + minutes, 0));
 });
 
 test('neighbours are embedded as a range of their tour, others as a lesson', async () => {

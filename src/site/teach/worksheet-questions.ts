@@ -75,8 +75,8 @@ export async function loadWrittenQuestions(language: Language, address: string):
   ]);
   const plan = (await loadLecturePlan(place, texts, links))?.plan;
   if (plan === undefined) return null;
-  const questions = plan.cues.flatMap(({ id, part, teaching, continues }) =>
+  const questions = plan.steps.flatMap(({ id, part, teaching, continues }) =>
     teaching?.exercise === undefined || continues ? [] : { ...teaching, id, part },
   );
-  return { title: plan.title, language: plan.cues[0]?.voice?.language, questions };
+  return { title: plan.title, language: plan.steps[0]?.voice?.language, questions };
 }

@@ -26,5 +26,5 @@ test.each([
 
 test('the lecture keeps its own keys, and those of a remote work without shortcuts', () => {
   for (const { id, keys } of LECTURE_COMMANDS) for (const key of keys) expect(idOf(key)).toBe(id);
-  expect(['PageDown', 'x', 'Shift+d'].map((key) => idOf(key, false))).toEqual(['cueNext', undefined, undefined]);
+  expect(['PageDown', 'x', 'Shift+d'].map((key) => idOf(key, false))).toEqual(['slideNext', undefined, undefined]);
 });

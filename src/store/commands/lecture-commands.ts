@@ -17,11 +17,11 @@ function lecture<Id extends string>(id: Id, keys: readonly string[], what: keyof
 }
 
 export const LECTURE_COMMANDS = [
-  lecture('cueNext', ['PageDown', 'ArrowRight', 'ArrowDown', 'Enter'], 'next'),
-  lecture('cueBack', ['PageUp', 'ArrowLeft', 'ArrowUp', 'Backspace'], 'back'),
-  lecture('cueAgain', ['Shift+Enter'], 'again'),
-  lecture('cueFirst', ['Home'], 'first'),
-  lecture('cueLast', ['End'], 'last'),
+  lecture('slideNext', ['PageDown', 'ArrowRight', 'ArrowDown', 'Enter'], 'next'),
+  lecture('slideBack', ['PageUp', 'ArrowLeft', 'ArrowUp', 'Backspace'], 'back'),
+  lecture('slideAgain', ['Shift+Enter'], 'again'),
+  lecture('slideFirst', ['Home'], 'first'),
+  lecture('slideLast', ['End'], 'last'),
   lecture('black', ['b', '.'], 'black'),
   lecture('presenter', ['s'], 'presenter'),
   lecture('focusServer', ['o'], 'focus'),

@@ -36,7 +36,11 @@ test('every key of the registry finds its entry', () => {
 
 test('in a lecture a remote works without single-key shortcuts, and only panels about the cluster open', () => {
   const inLecture = (name: string, shortcuts: boolean) => lectureCommandForKey(press(name), shortcuts)?.entry.id;
-  expect(['PageDown', 'PageUp', 'Escape'].map((key) => inLecture(key, false))).toEqual(['cueNext', 'cueBack', 'close']);
+  expect(['PageDown', 'PageUp', 'Escape'].map((key) => inLecture(key, false))).toEqual([
+    'slideNext',
+    'slideBack',
+    'close',
+  ]);
   expect(inLecture('.', false)).toBeUndefined();
   expect(inLecture('.', true)).toBe('black');
   expect(inLecture('F5', true)).toBeUndefined();

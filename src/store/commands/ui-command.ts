@@ -27,7 +27,7 @@ export interface UiCommandContext {
 export interface LectureControls {
   next(): void;
   back(): void;
-  /** Plays the way to the current cue once more. */
+  /** Plays the way to the current step once more. */
   again(): void;
   first(): void;
   last(): void;

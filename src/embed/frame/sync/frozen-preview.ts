@@ -25,7 +25,7 @@ export function freezeEmbedAsPreview(embed: EmbedModel, inbox: HostMessageQueue)
     openRun: nothing,
     act: () => errorResult('A preview stands still.'),
   });
-  Object.assign(embed, { play: nothing, toggle: nothing, show: nothing, step: () => false, goToCue: () => false });
+  Object.assign(embed, { play: nothing, toggle: nothing, show: nothing, step: () => false, goToStep: () => false });
   return refuseHostCommands(inbox, (command) =>
     commandChangesRun(command) || MOVING.includes(command.type) ? 'A preview stands still.' : null,
   );

@@ -99,7 +99,7 @@ export const pageTexts = {
     progressValue: (number: number, count: number, part: string) => `${number} of ${count}, ${part}`,
     details: 'Details and sources',
     noChapter: 'This link names a chapter that does not exist. Here are all of them.',
-    noCue: 'This chapter has no such step, so it starts from the beginning.',
+    noSuchStep: 'This chapter has no such step, so it starts from the beginning.',
   },
 };
 

@@ -70,7 +70,7 @@ export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
   lightFuture: 'Highlight everything the selected event could have influenced.',
   foldQuiet: 'Hide stretches of the diagram with nothing but heartbeats.',
   theme: 'System, light, dark, projector.',
-  lecture: 'Present this run to an audience, cue by cue with a remote.',
+  lecture: 'Present this run to an audience, step by step with a remote.',
   fullScreen: 'Enter or leave full screen.',
   settings: 'Theme, language, motion, shortcuts.',
   help: 'Show all keys.',

@@ -6,7 +6,7 @@ export const chapterCaptions = {
     lies: 'Lies',
     disk: 'A disk that forgets',
   },
-  cues: {
+  steps: {
     pair: {
       say: 'A second server, in case one fails? {dead} has crashed, and {left} is left.',
       ask: 'Ask whether a second server makes things safer. It holds a copy, but it also has to be there.',

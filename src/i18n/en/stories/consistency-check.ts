@@ -6,7 +6,7 @@ export const chapterCaptions = {
     back: 'Back, one by one',
     forward: 'Forward, all at once',
   },
-  cues: {
+  steps: {
     crash: {
       say: '{dead} crashes. Its log, safe on disk, ends at entry {last}. How will it ever get what it misses now?',
     },

@@ -9,7 +9,7 @@ export const chapterCaptions = {
     committed: '(e) Or committed',
     unsafe: 'Without the rule',
   },
-  cues: {
+  steps: {
     a: {
       say: '(a) Can an entry reach a majority and still get lost? Watch entry {entry} of {leader}, which leads term {leaderTerm}. After a cut, only {holders} have it.',
       ask: 'Say that you are going to lose an entry that is on a majority. Ask who believes it.',

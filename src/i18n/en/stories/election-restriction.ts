@@ -7,7 +7,7 @@ export const chapterCaptions = {
     elected: 'Elected',
     compare: 'Which is newer?',
   },
-  cues: {
+  steps: {
     away: {
       say: '{dead} crashes. Its log ends at entry {last}, and it will miss what comes next.',
     },

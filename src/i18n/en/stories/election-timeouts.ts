@@ -5,7 +5,7 @@ export const chapterCaptions = {
     short: 'Too short',
     long: 'Long enough',
   },
-  cues: {
+  steps: {
     far: {
       say: '{all} servers, far apart: a message takes {trip} ms or more, and nobody waits longer than {wait} ms for a heartbeat. {leader} has just won.',
     },

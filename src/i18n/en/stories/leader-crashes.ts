@@ -8,7 +8,7 @@ export const chapterCaptions = {
     committed: '5. Committed, only the leader knows',
     answer: '6. Committed, the client not told',
   },
-  cues: {
+  steps: {
     'before-crash': {
       say: 'The leader crashes mid-write. Is the write lost? That depends. First: {command}, “append a to x”, is still on its way when {dead} crashes.',
       ask: 'Ask the same two questions at each of the six moments: is the write lost, and what does the client know?',

@@ -1,7 +1,7 @@
 export const chapterCaptions = {
   tryIt: 'Crash the leader and watch the rims. Who will be the next candidate? Guess before one is empty.',
   parts: { timeout: 'A timer runs out', votes: 'Asking for votes', leader: 'A leader', crash: 'The leader fails' },
-  cues: {
+  steps: {
     timers: {
       say: 'Nobody leads. Who will try first? Each rim is a timer set to a random time, and {first} has the least left: {left}\u00a0ms.',
       tryIt: 'Pause {first}, or let another timer run out first.',

@@ -8,7 +8,7 @@ export const chapterCaptions = {
     round: 'One round trip',
     order: 'Order matters',
   },
-  cues: {
+  steps: {
     quiet: {
       say: '{leader} leads term {leaderTerm}. So far every log holds one empty entry, which opened the term. How does a write get into all {all} logs?',
       ask: 'Ask: who should a client write to if it knows nobody? Anybody: a follower names the leader.',

@@ -5,7 +5,7 @@ export const chapterCaptions = {
     gone: 'One is left',
     survivor: 'A new cluster',
   },
-  cues: {
+  steps: {
     stored: {
       say: '{holders} have stored the write, and that is a majority: x is {value}, and the client knows it. {away} was down at the time.',
       ask: 'Ask: what should this one server do? Waiting is right, although it helps nobody.',

@@ -6,7 +6,7 @@ export const chapterCaptions = {
     sides: 'Two sides',
     stop: 'No majority',
   },
-  cues: {
+  steps: {
     votes: {
       say: '{voters} voted for {leader}. That is {majority} of {all}, a majority, so {leader} leads term {leaderTerm}.',
     },

@@ -6,7 +6,7 @@ export const chapterCaptions = {
     crash: 'A crash',
     back: 'Back in all',
   },
-  cues: {
+  steps: {
     split: {
       say: 'Every write goes through the leader. Too much for one server? Then split the data into {groups} groups, α, β and γ, on the same {all} servers.',
       ask: 'Ask what limits a single group. One leader, and one log in one order.',

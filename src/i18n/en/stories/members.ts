@@ -8,7 +8,7 @@ export const chapterCaptions = {
     wait: 'What must wait',
     early: 'The bug of 2015',
   },
-  cues: {
+  steps: {
     'jump-ask': {
       say: '{old} vote; {fresh} are to join, both at once. With this rule off, one entry may do that. Is it safe?',
     },

@@ -2,7 +2,7 @@ export const chapterCaptions = {
   tryIt: 'Crash the leader and wait. Does anybody still know the last word?',
   words: { tea: 'tea', bread: 'bread', plums: 'plums', milk: 'milk' },
   parts: { one: 'One server', three: 'Three servers', leader: 'One in charge', list: 'One list' },
-  cues: {
+  steps: {
     one: {
       say: 'One server remembers one word: tea.',
       next: 'Crash it',

@@ -6,7 +6,7 @@ export const chapterCaptions = {
     heal: 'Healed',
     again: 'Asked again',
   },
-  cues: {
+  steps: {
     cut: {
       say: 'The network splits: {few} here, {many} there. The leader, {leader}, is on the smaller side and can’t know it. Split brain?',
       ask: 'Ask: can the leader find out on which side it is? No. It only notices that replies are missing.',

@@ -10,7 +10,7 @@ export const chapterCaptions = {
     patience: 'A little patience',
     leader: 'One leader',
   },
-  cues: {
+  steps: {
     'one-value': {
       say: 'These servers have to agree on one value, for good. Anybody may suggest one, and anybody may crash. How would you begin?',
     },

@@ -13,7 +13,7 @@ export const chapterCaptions = {
     follower: 'At a follower',
     off: 'Without asking',
   },
-  cues: {
+  steps: {
     'log-ask': {
       say: 'Client {client} asks {leader}: what is x? Answering is easy; being sure that it isn’t out of date is hard. The plain way: log it like a write.',
       ask: 'Ask: what can go wrong if the leader simply answers? It may not be the leader any more.',

@@ -5,7 +5,7 @@ export const chapterCaptions = {
     repair: 'Repaired',
     commit: 'Committed',
   },
-  cues: {
+  steps: {
     logs: {
       say: 'Figure 7 of the paper, and what a mess. Next to {first}’s log, {short} lack entries, {long} have extra ones, and {other} have wrong ones.',
       ask: 'Give the audience a minute with the logs: who lacks entries, who has too many, who has others? Then ask how that can happen.',

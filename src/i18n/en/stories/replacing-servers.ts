@@ -6,7 +6,7 @@ export const chapterCaptions = {
     remove: 'Remove first',
     leave: 'Leaving politely',
   },
-  cues: {
+  steps: {
     dead: {
       say: '{dead} has died for good. {need} of {count} members are enough, so all is well. What now: remove it first, or add a new server first?',
       ask: 'Ask for a vote: add first, or remove first? Most people want to add.',

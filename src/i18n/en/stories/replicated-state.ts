@@ -6,7 +6,7 @@ export const chapterCaptions = {
     order: 'One order',
     crash: 'A crash',
   },
-  cues: {
+  steps: {
     alone: {
       say: 'A value on one server is gone when that server is. Here {all} servers are to hold the same, so that one may crash.',
     },

@@ -9,7 +9,7 @@ export const chapterCaptions = {
     slow: 'One disk is slow',
     beside: 'Side by side',
   },
-  cues: {
+  steps: {
     dies: {
       say: 'Everybody has stored x=2. The one in charge dies before it can say so. Who will finish the job?',
       ask: 'Ask which of the four will still be waiting tomorrow, and for whom.',

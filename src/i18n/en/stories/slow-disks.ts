@@ -6,7 +6,7 @@ export const chapterCaptions = {
     follower: 'On a follower',
     cure: 'What helps',
   },
-  cues: {
+  steps: {
     slow: {
       say: '{leader} leads, and all is well. But now something else keeps its disk busy, and each write takes {ms} ms.',
     },

@@ -8,7 +8,7 @@ export const chapterCaptions = {
     behind: 'Too far behind',
     tail: 'What stays',
   },
-  cues: {
+  steps: {
     grow: {
       say: 'A client writes x again and again. {leader}’s log has {length} entries now, and all they amount to is: x is {value}.',
       ask: 'Ask how long the log gets in a day, at a thousand writes a second. 86 million entries.',

@@ -1,7 +1,7 @@
 export const chapterCaptions = {
   tryIt: 'Under “Timing”, make all timeouts almost equal, then crash the leader. How many terms pass without a winner?',
   parts: { tie: 'A tie', again: 'And another', settled: 'Settled' },
-  cues: {
+  steps: {
     crash: {
       say: 'The leader {dead} crashes. {left} servers are left, an even number. And a majority is still {majority} of {all}: crashed servers still count.',
     },

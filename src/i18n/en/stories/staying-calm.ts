@@ -10,7 +10,7 @@ export const chapterCaptions = {
     fails: 'A handover that fails',
     wanted: 'Priorities',
   },
-  cues: {
+  steps: {
     cut: {
       say: '{away} is cut off. {leader} still reaches {others} of {all}, itself included, so all is well. What harm can one lost server do?',
     },

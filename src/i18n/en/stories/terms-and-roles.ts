@@ -1,7 +1,7 @@
 export const chapterCaptions = {
   tryIt: 'Cut the leader off, let the others elect a new one, then heal. Which message makes the old one step down?',
   parts: { roles: 'Three roles', clock: 'Terms go on', yield: 'The old term yields' },
-  cues: {
+  steps: {
     quiet: {
       say: 'Whom to believe, if several claim to lead? Back to the start: {all} followers, who only answer. Each rim shows how long it waits.',
     },

@@ -8,7 +8,7 @@ export const chapterCaptions = {
     stuck: 'The coordinator crashes',
     impatient: 'Tired of waiting',
   },
-  cues: {
+  steps: {
     'all-or-none': {
       say: 'Money leaves one bank and arrives at another: both, or neither. So all of these servers store x=5, or none does. But how?',
       ask: 'Ask who knows this from work: an order, a payment and a parcel, and either all three happen or none.',

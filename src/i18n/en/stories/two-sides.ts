@@ -2,7 +2,7 @@ export const chapterCaptions = {
   tryIt: 'Crash servers one by one. After which crash can the leader no longer keep a new word?',
   words: { tea: 'tea', bread: 'bread', plums: 'plums', milk: 'milk' },
   parts: { majority: 'More than half', cut: 'Cut or crash?', sides: 'Two sides', stop: 'Nobody has enough' },
-  cues: {
+  steps: {
     asking: {
       say: 'Nobody is in charge yet. Who decides? All of them: {actor} asks the others for their votes.',
       ask: 'Ask for a number: how many of these servers must agree?',

@@ -8,7 +8,7 @@ export const chapterCaptions = {
     memory: 'An empty memory',
     power: 'A power cut',
   },
-  cues: {
+  steps: {
     'next-in-line': {
       say: '{primary} leads; here that’s called the primary. It puts x=5 next in line and sends it to its backups.',
     },

@@ -6,7 +6,7 @@ export const chapterCaptions = {
     number: 'Numbers',
     condition: 'A condition',
   },
-  cues: {
+  steps: {
     lost: {
       say: 'A customer pays: add one to x. That is committed, and x is {value}. But the answer gets lost.',
       ask: 'Ask: was the payment made? The audience sees it, the customer doesn’t.',

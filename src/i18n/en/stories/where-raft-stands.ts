@@ -8,7 +8,7 @@ export const chapterCaptions = {
     'raft-cut': 'Raft in a cut',
     beside: 'Side by side',
   },
-  cues: {
+  steps: {
     asked: {
       say: 'Client {client} asks {leader} to write. And if the one in charge crashes right now? Every protocol needs an answer to that.',
       ask: 'Ask what the others may do while the one in charge is away. Here the protocols differ most.',

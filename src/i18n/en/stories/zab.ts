@@ -7,7 +7,7 @@ export const chapterCaptions = {
     elect: 'A new leader',
     alone: 'The old leader',
   },
-  cues: {
+  steps: {
     'passed-on': {
       say: 'ZooKeeper keeps the same data on several servers. Ask any of them to write: {asked} passes it on to {leader}, which leads.',
       ask: 'Ask who will answer the client: S5, which leads, or S2, which was asked. It is S2.',

@@ -8,7 +8,7 @@ export const chapterCaptions: typeof en = {
     lies: '说谎',
     disk: '忘事的磁盘',
   },
-  cues: {
+  steps: {
     pair: {
       say: '多加一个节点，坏一个也不怕？{dead} 宕机了，只剩 {left}。',
       ask: '问听众：多一个节点更安全吗？多了一份数据，但它也必须在场。',

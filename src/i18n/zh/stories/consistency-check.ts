@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     back: '逐个后退',
     forward: '一次补齐',
   },
-  cues: {
+  steps: {
     crash: { say: '{dead} 宕机，磁盘上的日志停在条目 {last}。接下来错过的条目，以后怎么补？' },
     without: {
       say: '其他节点不用等 {away}，有多数派就能继续。现在已经提交到条目 {commit}。',

@@ -10,7 +10,7 @@ export const chapterCaptions: typeof en = {
     committed: '(e) 或被提交',
     unsafe: '没有这条规则',
   },
-  cues: {
+  steps: {
     a: {
       say: '(a) 条目到了多数派，还会丢吗？{leader} 是任期 {leaderTerm} 的领导者，盯住它的条目 {entry}：网络分区，只有 {holders} 有它。',
       ask: '先宣布：你要弄丢一个到了多数派的条目。问谁相信。',

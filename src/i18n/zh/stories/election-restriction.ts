@@ -8,7 +8,7 @@ export const chapterCaptions: typeof en = {
     elected: '当选',
     compare: '哪份较新？',
   },
-  cues: {
+  steps: {
     away: { say: '{dead} 宕机，日志停在条目 {last}。接下来的写入，它都会错过。' },
     commit: { say: '{holders} 都存了条目 {commit}：它已提交。{away} 却从没听说过它。' },
     crash: {

@@ -6,7 +6,7 @@ export const chapterCaptions: typeof en = {
     short: '超时太短',
     long: '超时够长',
   },
-  cues: {
+  steps: {
     far: {
       say: '{all}个节点相距很远：一条消息至少要走 {trip} 毫秒，而谁也不会等心跳超过 {wait} 毫秒。{leader} 刚刚当选。',
     },

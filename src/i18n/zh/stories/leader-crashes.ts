@@ -10,7 +10,7 @@ export const chapterCaptions: typeof en = {
     committed: '5. 已提交，只有领导者知道',
     answer: '6. 已提交，客户端没收到回复',
   },
-  cues: {
+  steps: {
     'before-crash': {
       say: '写入途中领导者宕机，数据会丢吗？要看是哪一刻。第一种：{command}（给 x 追加 a）还在路上，{dead} 就宕机了。',
       ask: '六个时刻都问同样的问题：写入丢了吗？客户端知道什么？',

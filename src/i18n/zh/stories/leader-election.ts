@@ -3,7 +3,7 @@ import type { chapterCaptions as en } from '../../en/stories/leader-election';
 export const chapterCaptions: typeof en = {
   tryIt: '让领导者宕机，看着各节点的外圈：下一个候选人会是谁？在某一个走完之前猜一猜。',
   parts: { timeout: '定时器到期', votes: '拉票', leader: '新的领导者', crash: '领导者失效' },
-  cues: {
+  steps: {
     timers: {
       say: '还没有领导者，谁会先参选？每个外圈是一个随机时长的定时器，{first} 剩得最少：{left} 毫秒。',
       tryIt: '暂停 {first}，或者让另一个定时器先到期。',

@@ -3,7 +3,7 @@ import type { chapterCaptions as en } from '../../en/stories/log-replication';
 export const chapterCaptions: typeof en = {
   tryIt: '让两个跟随者宕机，再写入：照样成功。第三个也宕机，客户端就只能等。为什么？',
   parts: { ask: '请求', copy: '复制', commit: '提交', follow: '跟随者得知', round: '一次往返', order: '顺序要紧' },
-  cues: {
+  steps: {
     quiet: {
       say: '{leader} 是任期 {leaderTerm} 的领导者，每份日志里只有一个空条目。客户端的一次写入，怎样到达全部{all}个节点？',
       ask: '问听众：客户端谁也不认识，该写给谁？随便找一个节点就行，跟随者会告诉它领导者是谁。',

@@ -6,7 +6,7 @@ export const chapterCaptions: typeof en = {
     gone: '只剩一个',
     survivor: '重建集群',
   },
-  cues: {
+  steps: {
     stored: {
       say: '{holders} 存下了写入，这就是多数派：x 是 {value}，客户端也已得知。当时 {away} 不在。',
       ask: '问听众：剩下的这个节点该怎么办？等待是对的，虽然帮不了谁。',

@@ -8,7 +8,7 @@ export const chapterCaptions: typeof en = {
     sides: '两边',
     stop: '没有多数派',
   },
-  cues: {
+  steps: {
     votes: { say: '{voters} 投给了 {leader}。{all}个节点中的{majority}个就是多数派，于是它领导任期 {leaderTerm}。' },
     stored: { say: '{holders} 存下了 {command}，又是多数派，于是提交。在 Raft 中一切由多数派决定。' },
     cut: { say: '网络分区：一边是 {few}，一边是 {many}。后者再也听不到 {leader}，与它宕机无异。' },

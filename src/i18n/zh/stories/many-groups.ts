@@ -8,7 +8,7 @@ export const chapterCaptions: typeof en = {
     crash: '一次宕机',
     back: '各组归队',
   },
-  cues: {
+  steps: {
     split: {
       say: '所有写入都要经过领导者，一个节点忙不过来怎么办？把数据分给{groups}个组 α、β、γ，都在这{all}个节点上。',
       ask: '问听众：一个组的极限在哪里？只有一个领导者，只有一份按顺序的日志。',

@@ -10,7 +10,7 @@ export const chapterCaptions: typeof en = {
     wait: '什么必须等',
     early: '2015 年的漏洞',
   },
-  cues: {
+  steps: {
     'jump-ask': {
       say: '现在由 {old} 投票，要让 {fresh} 同时加入。关闭这条规则，一个条目就能办到。这样安全吗？',
     },

@@ -4,7 +4,7 @@ export const chapterCaptions: typeof english = {
   tryIt: '让领导者宕机，等一会儿。还有谁记得最后那个词？',
   words: { tea: '茶', bread: '面包', plums: '李子', milk: '牛奶' },
   parts: { one: '一个节点', three: '三个节点', leader: '谁说了算', list: '同一份日志' },
-  cues: {
+  steps: {
     one: { say: '一个节点记住了一个词：茶。', next: '让它宕机', ask: '问听众：谁把重要的东西只存在一台机器上？' },
     lost: { say: '它宕机了。它一天不恢复，就一天没人读得到茶。', next: '给它找几个同伴' },
     three: {

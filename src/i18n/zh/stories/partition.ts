@@ -8,7 +8,7 @@ export const chapterCaptions: typeof en = {
     heal: '恢复',
     again: '重试',
   },
-  cues: {
+  steps: {
     cut: {
       say: '网络分区：一侧是 {few}，另一侧是 {many}。领导者 {leader} 落在少数一侧，自己却不知道。这就是脑裂吗？',
       ask: '问听众：领导者能知道自己在哪一侧吗？不能，它只能发现收不到回复。',

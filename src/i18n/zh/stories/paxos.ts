@@ -9,7 +9,7 @@ export const chapterCaptions: typeof en = {
     patience: '等一等',
     leader: '一个领导者',
   },
-  cues: {
+  steps: {
     'one-value': {
       say: '几个节点要选定同一个值，选定了就不能改。谁都可以提议，谁都可能宕机。换作是你，第一步做什么？',
     },

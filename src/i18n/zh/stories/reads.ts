@@ -14,7 +14,7 @@ export const chapterCaptions: typeof en = {
     follower: '从跟随者读',
     off: '谁也不问',
   },
-  cues: {
+  steps: {
     'log-ask': {
       say: '客户端 {client} 问 {leader}：x 是多少？难的是保证读到的不是旧值。最直接的办法：读请求也像写入一样，走一遍日志。',
       ask: '问听众：领导者直接回复，会出什么错？它可能已经不是领导者了。',

@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     repair: '逐一修复',
     commit: '提交',
   },
-  cues: {
+  steps: {
     logs: {
       say: '论文图 7 的日志，真是一团乱。与 {first} 相比，{short} 缺条目，{long} 多条目，{other} 的条目有冲突。',
       ask: '给听众一分钟看日志：谁缺条目，谁多条目，谁的有冲突？再问怎么会变成这样。',

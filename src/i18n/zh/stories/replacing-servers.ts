@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     remove: '先移除',
     leave: '主动退出',
   },
-  cues: {
+  steps: {
     dead: {
       say: '{dead} 彻底坏了。{count}个成员有{need}个在就够，集群照常工作。接下来先移除它，还是先加入新节点？',
       ask: '请听众表决：先加入还是先移除？多数人想先加入。',

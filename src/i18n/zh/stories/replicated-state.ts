@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     order: '同一顺序',
     crash: '宕机',
   },
-  cues: {
+  steps: {
     alone: { say: '值只放在一个节点上，它一坏值就没了。这里{all}个要保有相同的值，坏一个也无妨。' },
     asks: { say: '客户端要写 {command}，去找领导者 {leader}。一切改动都经由同一个节点，于是只有一种顺序。' },
     log: { say: '{leader} 还不去改 x。它先把命令写进自己的日志，成为条目 {last}。' },

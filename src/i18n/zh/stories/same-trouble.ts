@@ -9,7 +9,7 @@ export const chapterCaptions: typeof en = {
     slow: '一块慢盘',
     beside: '对比',
   },
-  cues: {
+  steps: {
     dies: {
       say: '每个节点都存好了 x=2，领导者（或协调者）却在这时宕机，没来得及宣布结果。谁能把这件事办完？',
       ask: '问听众：这四个协议里，哪个到明天还在等？等谁？',

@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     follower: '换到跟随者',
     cure: '怎么解决',
   },
-  cues: {
+  steps: {
     slow: { say: '{leader} 一直在正常领导。但现在别的程序占住了它的磁盘，每次写盘要 {ms} 毫秒。' },
     waits: { say: '该发心跳了。但在 etcd 里，领导者可能要先写完磁盘才能发送，所以 {actor} 什么也没发出去。' },
     stands: { say: '{actor} 太久没有收到心跳。它不知道 {old} 为什么没有动静，于是参选。' },

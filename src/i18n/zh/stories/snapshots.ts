@@ -9,7 +9,7 @@ export const chapterCaptions: typeof en = {
     behind: '落后太多',
     tail: '什么会留下',
   },
-  cues: {
+  steps: {
     grow: {
       say: '客户端反复写 x。{leader} 的日志已有{length}个条目，说来说去只是一件事：x 是 {value}。',
       ask: '问听众：每秒一千次写入，一天的日志有多长？八千六百万个条目。',

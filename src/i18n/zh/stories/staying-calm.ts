@@ -11,7 +11,7 @@ export const chapterCaptions: typeof en = {
     fails: '移交失败',
     wanted: '优先级',
   },
-  cues: {
+  steps: {
     cut: {
       say: '{away} 被隔离。{leader} 连自己在内还能联系{all}个节点中的{others}个，一切照常。一个失联的节点，能有什么危害？',
     },

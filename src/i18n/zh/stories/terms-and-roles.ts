@@ -3,7 +3,7 @@ import type { chapterCaptions as en } from '../../en/stories/terms-and-roles';
 export const chapterCaptions: typeof en = {
   tryIt: '隔离领导者，等其余节点选出新的，再恢复网络。是哪条消息让旧领导者退位？',
   parts: { roles: '三种角色', clock: '任期递增', yield: '旧任期让位' },
-  cues: {
+  steps: {
     quiet: { say: '两个领导者不能都算数。从头看起：{all}个节点都是跟随者，只回复消息。外圈表示它还能等多久。' },
     candidate: { say: '{actor} 等不下去了。它发起一次选举，编号是任期 {actorTerm}，自己成为候选人，投自己一票。' },
     requests: {

@@ -8,7 +8,7 @@ export const chapterCaptions: typeof en = {
     stuck: '协调者宕机',
     impatient: '等得不耐烦',
   },
-  cues: {
+  steps: {
     'all-or-none': {
       say: '转账时，要么两家银行都记账，要么都不记。同样，x=5 要么每个节点都写入，要么谁都不写。怎么保证？',
       ask: '问听众：工作中有没有这样的事？下单、付款、发货，要么都成，要么都不成。',

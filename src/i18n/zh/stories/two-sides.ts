@@ -4,7 +4,7 @@ export const chapterCaptions: typeof english = {
   tryIt: '让节点一个接一个宕机。到第几个，领导者就再也存不下新的词？',
   words: { tea: '茶', bread: '面包', plums: '李子', milk: '牛奶' },
   parts: { majority: '多数派', cut: '宕机还是分区', sides: '网络分区', stop: '都不够多数' },
-  cues: {
+  steps: {
     asking: {
       say: '现在还没有领导者。由谁来定？由大家来定：{actor} 请其他节点投票给它。',
       ask: '请听众报一个数：这些节点中要有几个同意？',

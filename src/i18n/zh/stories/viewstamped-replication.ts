@@ -8,7 +8,7 @@ export const chapterCaptions: typeof en = {
     memory: '记忆空白',
     power: '停电',
   },
-  cues: {
+  steps: {
     'next-in-line': { say: '{primary} 是领导者，这里叫主节点。它给 x=5 排上号，发给各个备份节点。' },
     'in-memory': { say: '{backup} 把它记在内存里，马上确认。换成 Raft，得先写进磁盘。' },
     done: {

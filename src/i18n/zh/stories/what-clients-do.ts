@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     number: '编号',
     condition: '加上条件',
   },
-  cues: {
+  steps: {
     lost: {
       say: '顾客付款：给 x 加一。命令已提交，x 是 {value}，但回复在途中丢了。',
       ask: '问听众：付成了吗？台下看得见，顾客看不见。',

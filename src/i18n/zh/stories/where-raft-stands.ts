@@ -9,7 +9,7 @@ export const chapterCaptions: typeof en = {
     'raft-cut': '分区时的 Raft',
     beside: '对比',
   },
-  cues: {
+  steps: {
     asked: {
       say: '客户端 {client} 请 {leader} 写入。如果它偏偏这时宕机，怎么办？每种协议都得给出答案。',
       ask: '问听众：领导者（或协调者）不在时，其他节点能做什么？各种协议在这里差别最大。',

@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     elect: '新的领导者',
     alone: '旧领导者',
   },
-  cues: {
+  steps: {
     'passed-on': {
       say: 'ZooKeeper 把同样的数据存在几个节点上，找哪个写都行：{asked} 会把请求转交给领导者 {leader}。',
       ask: '问听众：谁来回复客户端？是领导者 S5，还是接到请求的 S2？答案是 S2。',

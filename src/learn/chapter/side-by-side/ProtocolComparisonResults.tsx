@@ -4,13 +4,13 @@ import { useMemo } from 'react';
 import { protocolIdOf } from '../../../engine/protocols/kit-registry';
 import { simulateRun } from '../../../engine/trace/trace-operations';
 import { type ChapterCaptions, PROTOCOL_TEXTS, useTexts } from '../../../i18n';
-import { type Chapter, type CuePosition, sideBySideRunsOfAct } from '../../../lessons/chapters';
+import { type Chapter, type LocatedStep, sideBySideRunsOfAct } from '../../../lessons/chapters';
 import { lastClientRequestAt } from '../../../lessons/protocols/chapter-helpers';
 import { ComparedProtocolName, formatMilliseconds, type ProtocolComparisonProps } from './ProtocolComparison';
 
 export interface ProtocolComparisonResultsProps extends Pick<ProtocolComparisonProps, 'onOpen'> {
   readonly chapter: Chapter;
-  readonly positions: readonly CuePosition[];
+  readonly positions: readonly LocatedStep[];
   readonly captions: ChapterCaptions;
 }
 
@@ -55,13 +55,13 @@ export function ProtocolComparisonResults({ chapter, positions, captions, onOpen
   );
 }
 
-function verdictsOf(chapter: Chapter, positions: readonly CuePosition[]) {
-  return positions.flatMap(({ cue, act, time }) => {
-    if (cue.verdict === undefined) return [];
+function verdictsOf(chapter: Chapter, positions: readonly LocatedStep[]) {
+  return positions.flatMap(({ step, act, time }) => {
+    if (step.verdict === undefined) return [];
     const cells = sideBySideRunsOfAct(chapter.acts[act]).flatMap(({ run, shift }) => {
       const request = lastClientRequestAt(simulateRun(run, time + shift).clients, time + shift);
       return request === null ? [] : [{ protocol: protocolIdOf(run), ...request }];
     });
-    return [{ part: chapter.acts[act].cues[0].part ?? '', cells }];
+    return [{ part: chapter.acts[act].steps[0].part ?? '', cells }];
   });
 }

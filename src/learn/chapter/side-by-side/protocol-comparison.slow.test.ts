@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createTrace } from '../../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
-import { findCuePositions, sideBySideRunsOfAct } from '../../../lessons/chapters';
+import { locateSteps, sideBySideRunsOfAct } from '../../../lessons/chapters';
 import { chapter } from '../../../lessons/chapters/scripts/same-trouble';
 import { stagePicture } from '../../../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
@@ -18,14 +18,14 @@ test.each([
   { width: 365, height: 215 },
   { width: 171, height: 135 },
 ])('at $width × $height, each protocol can be read at each step, and followed between', (size) => {
-  const positions = findCuePositions(chapter);
-  const cues = positions.ok ? positions.value.filter(({ cue }) => cue.figure === undefined) : [];
-  expect(cues).toHaveLength(14);
-  const faults = cues.flatMap(({ cue, act, time }, i) =>
+  const positions = locateSteps(chapter);
+  const steps = positions.ok ? positions.value.filter(({ step }) => step.figure === undefined) : [];
+  expect(steps).toHaveLength(14);
+  const faults = steps.flatMap(({ step, act, time }, i) =>
     sideBySideRunsOfAct(chapter.acts[act]).flatMap(({ run, shift }) => {
       const moment = { trace: createTrace(run), time: time + shift, view: comparedViewOf(run) };
       const options = { size, texts: inProtocol(english, moment.trace.kit.id).stage };
-      const from = { ...moment, time: (cues[i - 1]?.act === act ? cues[i - 1].time : time) + shift };
+      const from = { ...moment, time: (steps[i - 1]?.act === act ? steps[i - 1].time : time) + shift };
       const film = (elapsed: number) => {
         const now = { ...moment, time: Math.min(moment.time, from.time + Math.round(elapsed * RATE)) };
         return stagePicture(now, { from, lead: 1, settle: 0 }, options).marks;
@@ -33,7 +33,7 @@ test.each([
       return [
         ...findCoveredMarks(stagePicture(moment, null, options)),
         ...findMotionFaults(film, (moment.time - from.time) / RATE, size),
-      ].map((fault) => `${cue.id}, ${moment.trace.kit.id}: ${fault}`);
+      ].map((fault) => `${step.id}, ${moment.trace.kit.id}: ${fault}`);
     }),
   );
   expect(faults).toEqual([]);

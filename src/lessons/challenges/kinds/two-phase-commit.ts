@@ -1,6 +1,6 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
 import { PROTOCOL_KIT as TWO_PHASE_COMMIT } from '../../../engine/protocols/two-phase-commit';
-import type { ClusterAtCue } from '../../chapters';
+import type { ClusterAtStep } from '../../chapters';
 import { CONSTANT_LATENCY_CONFIG, type ScenarioPlan } from '../../protocols/scenario-plan';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
@@ -30,7 +30,7 @@ const MOHAN = 'Mohan et al. (1986)';
 type Steps = ScenarioPlan['steps'];
 
 /** The outcome of a write as the coordinator has it: committed (`stored`), aborted (`dropped`) or undecided. */
-function fateOf(cluster: ClusterAtCue, text: string): string {
+function fateOf(cluster: ClusterAtStep, text: string): string {
   if (cluster.kept(1).some((cell) => cell.text === text && cell.look === 'sure')) return 'stored';
   return cluster.kept(1).some((cell) => cell.text === text && cell.look === 'void') ? 'dropped' : 'open';
 }

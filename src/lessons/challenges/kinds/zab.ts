@@ -1,7 +1,7 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
 import { decideEventsOf } from '../../../engine/protocols/protocol-definition';
 import { PROTOCOL_KIT as ZAB } from '../../../engine/protocols/zab';
-import type { ClusterAtCue } from '../../chapters';
+import type { ClusterAtStep } from '../../chapters';
 import { CONSTANT_LATENCY_CONFIG, nextMatchingTransition, type ScenarioPlan } from '../../protocols/scenario-plan';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
@@ -79,7 +79,7 @@ export const zabElectionChallenge: Challenge = {
 };
 
 /** Keeps variant numbers stable: released links name variants that were chosen by this count of transitions. */
-const quartersOf = ({ cluster }: ClusterAtCue): number => Math.floor(cluster.transitions / 400);
+const quartersOf = ({ cluster }: ClusterAtStep): number => Math.floor(cluster.transitions / 400);
 
 /** An old leader comes back with writes of its own. */
 export const zabTruncationChallenge: Challenge = {

@@ -4,15 +4,15 @@ import { type Scenario, sevenServersScenario, twoServersScenario } from '../../s
 import { electionCounterexamples } from '../../scenarios/shortest/elections';
 import { fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, serverHighlightTarget } from '../step-builders';
 
 const without = (rule: RuleSwitch): Scenario => {
   const found = electionCounterexamples.find(({ breaking }) => breaking?.rule === rule);
   assert(found !== undefined, `a scenario breaks ${rule}`);
   return found;
 };
-const isOff = (at: ClusterAtCue, rule: string) => at.server(1).options.off.join() === rule;
+const isOff = (at: ClusterAtStep, rule: string) => at.server(1).options.off.join() === rule;
 
 export const chapter: Chapter = {
   id: 'cluster-size',
@@ -21,15 +21,15 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: twoServersScenario,
-      cues: [
-        defineCue('pair', on.action('crash', 1), '§5.2', {
+      steps: [
+        defineStep('pair', on.action('crash', 1), '§5.2', {
           part: 'few',
           facts: () => ({ dead: fact.servers(1), left: fact.servers(2) }),
           about: { servers: [1, 2], claim: { type: 'members', of: [2], count: 'running' } },
           holds: (at) => at.ids.length === 2 && at.crashed.join() === '1',
           point: serverHighlightTarget(2),
         }),
-        defineCue('worse', on.rule('electAgain', 2), '§5.2', {
+        defineStep('worse', on.rule('electAgain', 2), '§5.2', {
           question: 'one-of-two',
           about: { servers: [2] },
           holds: (at) => at.ids.length === 2 && at.majority === 2 && at.candidates.join() === '2',
@@ -39,8 +39,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: sevenServersScenario,
-      cues: [
-        defineCue(
+      steps: [
+        defineStep(
           'many',
           on.allOf(
             on.send('AppendEntries', 1),
@@ -57,7 +57,7 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(1),
           },
         ),
-        defineCue('withstands', on.commit(3, 1), '§5.3', {
+        defineStep('withstands', on.commit(3, 1), '§5.3', {
           question: 'cluster-size',
           facts: (at) => ({
             dead: fact.count(at.crashed.length),
@@ -74,15 +74,15 @@ export const chapter: Chapter = {
     },
     {
       scenario: without('voteTwice'),
-      cues: [
-        defineCue('first', on.elected(1), '§5.2', {
+      steps: [
+        defineStep('first', on.elected(1), '§5.2', {
           part: 'lies',
           facts: () => ({ liar: fact.servers(2) }),
           about: { servers: [2, 1] },
           holds: (at) => isOff(at, 'voteTwice') && at.leaders.join() === '1' && at.server(2).role === 'candidate',
           point: serverHighlightTarget(1),
         }),
-        defineCue('liar', on.elected(2), '§5.2; Figure 3', {
+        defineStep('liar', on.elected(2), '§5.2; Figure 3', {
           question: 'malice',
           facts: (at) => ({
             both: fact.servers(...at.leaders.toSorted()),
@@ -96,22 +96,22 @@ export const chapter: Chapter = {
     },
     {
       scenario: without('ackBeforeFsync'),
-      cues: [
-        defineCue('promised', on.commit(1, 1), '§5.6', {
+      steps: [
+        defineStep('promised', on.commit(1, 1), '§5.6', {
           part: 'disk',
           facts: () => ({ other: fact.servers(3) }),
           about: { servers: [3, 1], disk: true },
           holds: (at) => isOff(at, 'ackBeforeFsync') && at.host(3).writeDoneAt > at.time && at.log(3).length === 1,
           point: serverHighlightTarget(3),
         }),
-        defineCue('forgotten', on.action('crash', 3), '§5.6', {
+        defineStep('forgotten', on.action('crash', 3), '§5.6', {
           question: 'lying-disk',
           facts: () => ({ dead: fact.servers(3) }),
           about: { servers: [3], disk: true },
           holds: (at) => at.log(3).length === 0 && at.server(1).commitIndex === 1,
           point: serverHighlightTarget(3),
         }),
-        defineCue('gone', on.elected(2), '§5.4; Figure 3', {
+        defineStep('gone', on.elected(2), '§5.4; Figure 3', {
           tryAt: 'many',
           question: 'lying-disk',
           facts: () => ({ other: fact.servers(3) }),

@@ -2,14 +2,14 @@ import type { ServerId } from '../../../engine/cluster-model';
 import { multiRaftScenario } from '../../scenarios';
 import { fact, ms, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, serverHighlightTarget } from '../step-builders';
 
-const x = (at: ClusterAtCue, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
+const x = (at: ClusterAtStep, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
 /** The groups α, β and γ. */
 const [ALPHA, BETA, GAMMA] = [1, 2, 3];
-const leads = (at: ClusterAtCue, group: number) => at.group(group).leaders.join();
-const running = (at: ClusterAtCue) => at.ids.filter((id) => at.host(id).status === 'up');
+const leads = (at: ClusterAtStep, group: number) => at.group(group).leaders.join();
+const running = (at: ClusterAtStep) => at.ids.filter((id) => at.host(id).status === 'up');
 
 export const chapter: Chapter = {
   id: 'many-groups',
@@ -18,29 +18,29 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: multiRaftScenario,
-      cues: [
-        defineCue('split', on.action('clientRequest'), 'D§2.2', {
+      steps: [
+        defineStep('split', on.action('clientRequest'), 'D§2.2', {
           part: 'split',
           group: ALPHA,
           pause: ms(-8),
           facts: (at) => ({ groups: fact.count(at.groupCount) }),
           holds: (at) => leads(at, ALPHA) === '1' && leads(at, BETA) === '2' && leads(at, GAMMA) === '2',
         }),
-        defineCue('alpha', on.commit(2, 1), 'D§2.2', {
+        defineStep('alpha', on.commit(2, 1), 'D§2.2', {
           group: ALPHA,
           facts: (at) => ({ value: x(at, 1) }),
           about: { servers: [1] },
           holds: (at) => at.value(1, 'x') === '1' && [BETA, GAMMA].every((g) => at.group(g).log(1).length === 1),
           point: serverHighlightTarget(1),
         }),
-        defineCue('beta', on.commit(2, 2), 'D§2.2', {
+        defineStep('beta', on.commit(2, 2), 'D§2.2', {
           group: BETA,
           facts: (at) => ({ value: x(at, 2), other: x(at.group(ALPHA), 1) }),
           about: { servers: [2] },
           holds: (at) => at.value(2, 'x') === '7' && at.group(ALPHA).value(1, 'x') === '1' && at.leaders.join() === '2',
           point: serverHighlightTarget(2),
         }),
-        defineCue('load', on.action('transfer'), 'D§3.10', {
+        defineStep('load', on.action('transfer'), 'D§3.10', {
           part: 'spread',
           group: GAMMA,
           pause: 'midway',
@@ -50,7 +50,7 @@ export const chapter: Chapter = {
             at.server(2).transfer?.to === 4 && leads(at, BETA) === '2' && at.flights('TimeoutNow').length === 1,
           point: (at) => ({ type: 'message', key: at.flights('TimeoutNow')[0].key }),
         }),
-        defineCue('spread', on.elected(4), '§5.2; D§3.10', {
+        defineStep('spread', on.elected(4), '§5.2; D§3.10', {
           group: GAMMA,
           facts: (at) => ({
             alpha: fact.servers(...at.group(ALPHA).leaders),
@@ -62,7 +62,7 @@ export const chapter: Chapter = {
             leads(at, ALPHA) === '1' && leads(at, BETA) === '2' && at.leaders.join() === '4' && at.term === 2,
           point: serverHighlightTarget(4),
         }),
-        defineCue('crash', on.action('crash', 2), '§5.2', {
+        defineStep('crash', on.action('crash', 2), '§5.2', {
           part: 'crash',
           group: BETA,
           facts: () => ({ dead: fact.servers(2) }),
@@ -71,14 +71,14 @@ export const chapter: Chapter = {
             [ALPHA, BETA, GAMMA].every((g) => at.group(g).crashed.join() === '2') && at.leaders.length === 0,
           point: serverHighlightTarget(2),
         }),
-        defineCue('on', on.commit(3, 1), '§5.3', {
+        defineStep('on', on.commit(3, 1), '§5.3', {
           group: ALPHA,
           facts: (at) => ({ count: fact.count(running(at).length) }),
           about: { servers: [1] },
           holds: (at) => at.crashed.join() === '2' && at.leaders.join() === '1' && at.server(1).commitIndex === 3,
           point: serverHighlightTarget(1),
         }),
-        defineCue('wait', on.electionStart(3), '§5.2', {
+        defineStep('wait', on.electionStart(3), '§5.2', {
           group: BETA,
           facts: (at) => ({
             gamma: fact.servers(...at.group(GAMMA).leaders),
@@ -92,7 +92,7 @@ export const chapter: Chapter = {
             leads(at, ALPHA) === '1',
           point: serverHighlightTarget(3),
         }),
-        defineCue('won', on.elected(3), '§5.2', {
+        defineStep('won', on.elected(3), '§5.2', {
           group: BETA,
           facts: () => ({ alpha: fact.servers(1), gamma: fact.servers(4) }),
           about: { servers: [3, 1, 4] },
@@ -102,7 +102,7 @@ export const chapter: Chapter = {
             [ALPHA, GAMMA].every((g) => at.group(g).candidates.length === 0),
           point: serverHighlightTarget(3),
         }),
-        defineCue('back', on.action('restart', 2), '§5.3', {
+        defineStep('back', on.action('restart', 2), '§5.3', {
           part: 'back',
           group: BETA,
           facts: (at) => ({ back: fact.servers(2), has: fact.number(at.server(2).log.index) }),
@@ -113,7 +113,7 @@ export const chapter: Chapter = {
             at.server(2).log.index < at.server(3).log.index,
           point: serverHighlightTarget(2),
         }),
-        defineCue('same', on.commit(3, 2), 'D§2.2', {
+        defineStep('same', on.commit(3, 2), 'D§2.2', {
           group: BETA,
           facts: () => ({ back: fact.servers(2) }),
           about: { servers: [2] },

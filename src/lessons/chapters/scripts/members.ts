@@ -8,23 +8,23 @@ import {
   slowNewcomerScenario,
 } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, CueCaptionValues } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
+import type { Chapter, StepCaptionValues } from '../chapter-types';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
 
-const voters = (at: ClusterAtCue, id: ServerId) => at.server(id).configuration.voters;
-const next = (at: ClusterAtCue, id: ServerId) => at.server(id).configuration.next ?? [];
+const voters = (at: ClusterAtStep, id: ServerId) => at.server(id).configuration.voters;
+const next = (at: ClusterAtStep, id: ServerId) => at.server(id).configuration.next ?? [];
 /** Servers that this leader knows to store an entry, including itself. */
-const known = (at: ClusterAtCue, id: ServerId, index: LogIndex) =>
+const known = (at: ClusterAtStep, id: ServerId, index: LogIndex) =>
   at.ids.filter((other) => (at.server(id).matchIndex[other] ?? 0) >= index);
-const votes = (at: ClusterAtCue, id: ServerId) => at.server(id).votesGranted.toSorted();
+const votes = (at: ClusterAtStep, id: ServerId) => at.server(id).votesGranted.toSorted();
 /** The servers that voted for a new leader, their number and the total, by its own configuration. */
-const election = (at: ClusterAtCue, id: ServerId): CueCaptionValues => ({
+const election = (at: ClusterAtStep, id: ServerId): StepCaptionValues => ({
   voters: fact.servers(...votes(at, id)),
   count: fact.count(votes(at, id).length),
   of: fact.count(voters(at, id).length),
 });
-const isOff = (at: ClusterAtCue, rule: string) => at.server(1).options.off.join() === rule;
+const isOff = (at: ClusterAtStep, rule: string) => at.server(1).options.off.join() === rule;
 
 export const chapter: Chapter = {
   id: 'members',
@@ -33,29 +33,29 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: abruptMembershipChangeScenario,
-      cues: [
-        defineCue('jump-ask', on.action('changeMembers'), '§6, Figure 10', {
+      steps: [
+        defineStep('jump-ask', on.action('changeMembers'), '§6, Figure 10', {
           part: 'jump',
           facts: (at) => ({ old: fact.servers(...voters(at, 3)), fresh: fact.servers(4, 5) }),
           about: { servers: [1, 2, 3, 4, 5], claim: { type: 'members', of: [3] } },
           holds: (at) => isOff(at, 'configJump') && voters(at, 3).join() === '1,2,3' && at.leaders.join() === '3',
           point: serverHighlightTarget(3),
         }),
-        defineCue('jump-entry', on.rule('changeMember', 3), '§6, Figure 10', {
+        defineStep('jump-entry', on.rule('changeMember', 3), '§6, Figure 10', {
           facts: () => ({ rest: fact.servers(1, 2) }),
           about: { servers: [3, 1, 2], claim: { type: 'members', of: [1, 3] } },
           holds: (at) =>
             voters(at, 3).length === 5 && [1, 2].every((id) => voters(at, id).length === 3 && at.isPartitioned(3, id)),
           point: serverHighlightTarget(3),
         }),
-        defineCue('jump-old', on.elected(1), '§6, Figure 10', {
+        defineStep('jump-old', on.elected(1), '§6, Figure 10', {
           facts: (at) => election(at, 1),
           about: { servers: [1, 2], claim: { type: 'members', of: [1], count: 'votes' } },
           without: ['verdicts'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && votes(at, 1).join() === '1,2',
           point: serverHighlightTarget(1),
         }),
-        defineCue('jump-both', on.elected(4), '§6, Figure 10', {
+        defineStep('jump-both', on.elected(4), '§6, Figure 10', {
           facts: (at) => election(at, 4),
           about: { servers: [4, 3, 5], claim: { type: 'overlap', of: [{ candidate: 1 }, { candidate: 4 }] } },
           holds: (at) =>
@@ -64,7 +64,7 @@ export const chapter: Chapter = {
             [1, 4].every((id) => at.server(id).role === 'leader' && at.server(id).currentTerm === 2),
           point: serverHighlightTarget(4),
         }),
-        defineCue(
+        defineStep(
           'jump-told',
           on.condition(({ clients }) => clients.every(({ recent }) => recent.length === 1)),
           '§6, Figure 3',
@@ -84,8 +84,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: jointConsensusScenario,
-      cues: [
-        defineCue('joint-learn', on.action('changeMembers'), '§6', {
+      steps: [
+        defineStep('joint-learn', on.action('changeMembers'), '§6', {
           part: 'joint',
           pause: 'midway',
           facts: (at) => ({
@@ -97,14 +97,14 @@ export const chapter: Chapter = {
           holds: (at) => voters(at, 1).join() === '1,2,3' && at.server(1).catchUp?.newcomers.join() === '4,5',
           point: serverHighlightTarget(1),
         }),
-        defineCue('joint-begin', on.rule('beginJoint', 1), '§6', {
+        defineStep('joint-begin', on.rule('beginJoint', 1), '§6', {
           facts: (at) => ({ old: fact.servers(...voters(at, 1)), fresh: fact.servers(...next(at, 1)) }),
           about: { servers: [1, 2, 3, 4, 5], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
           without: ['values', 'client'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && next(at, 1).join() === '3,4,5' && at.log(1).length === 3,
           point: serverHighlightTarget(1),
         }),
-        defineCue(
+        defineStep(
           'joint-half',
           on.condition(({ hosts }) => hosts[0].server.matchIndex[5] >= 3),
           '§6',
@@ -128,7 +128,7 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(1),
           },
         ),
-        defineCue('joint-commit', on.rule('leaveJoint', 1), '§6', {
+        defineStep('joint-commit', on.rule('leaveJoint', 1), '§6', {
           facts: (at) => ({
             known: fact.servers(...known(at, 1, 3)),
             fresh: fact.servers(...voters(at, 1)),
@@ -147,7 +147,7 @@ export const chapter: Chapter = {
             at.log(1).length === 4,
           point: serverHighlightTarget(1),
         }),
-        defineCue('joint-leave', on.rule('leaveCluster', 1), '§6', {
+        defineStep('joint-leave', on.rule('leaveCluster', 1), '§6', {
           facts: (at) => ({
             fresh: fact.servers(...voters(at, 1)),
             entry: fact.number(at.server(1).commitIndex),
@@ -158,7 +158,7 @@ export const chapter: Chapter = {
             at.server(1).commitIndex === 4 && at.server(1).role === 'follower' && !voters(at, 1).includes(1),
           point: serverHighlightTarget(1),
         }),
-        defineCue('joint-lead', on.elected(3), '§6', {
+        defineStep('joint-lead', on.elected(3), '§6', {
           facts: (at) => ({ fresh: fact.servers(...voters(at, 3)) }),
           about: { servers: [3, 4, 5], claim: { type: 'members', of: [3], count: 'votes' } },
           without: ['values', 'client', 'verdicts'],
@@ -169,8 +169,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: addAServerScenario,
-      cues: [
-        defineCue('one-learn', on.action('changeMembers'), 'D§4.1, D§4.2.1', {
+      steps: [
+        defineStep('one-learn', on.action('changeMembers'), 'D§4.1, D§4.2.1', {
           part: 'one',
           pause: 'midway',
           facts: () => ({ fresh: fact.servers(4) }),
@@ -179,7 +179,7 @@ export const chapter: Chapter = {
           holds: (at) => at.server(4).log.index === 0 && voters(at, 1).length === 3 && at.server(1).catchUp !== null,
           point: serverHighlightTarget(4),
         }),
-        defineCue('one-entry', on.rule('changeMember', 1), 'D§4.1, D§4.2.1', {
+        defineStep('one-entry', on.rule('changeMember', 1), 'D§4.1, D§4.2.1', {
           facts: (at) => ({
             fresh: fact.servers(4),
             before: fact.count(at.server(1).initial.voters.length),
@@ -190,7 +190,7 @@ export const chapter: Chapter = {
           holds: (at) => at.server(1).matchIndex[4] === 3 && voters(at, 1).length === 4 && at.log(1).length === 4,
           point: serverHighlightTarget(1),
         }),
-        defineCue('one-commit', on.commit(4, 1), 'D§4.1', {
+        defineStep('one-commit', on.commit(4, 1), 'D§4.1', {
           facts: (at) => ({
             count: fact.count(at.majority),
             after: fact.count(voters(at, 1).length),
@@ -207,8 +207,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: slowNewcomerScenario,
-      cues: [
-        defineCue(
+      steps: [
+        defineStep(
           'slow-round',
           on.condition(({ hosts }) => hosts[0].server.catchUp?.round === 10),
           'D§4.2.1',
@@ -227,7 +227,7 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(4),
           },
         ),
-        defineCue('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
+        defineStep('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
           facts: () => ({ slow: fact.servers(4) }),
           about: { servers: [1, 4] },
           without: ['values', 'client'],
@@ -238,14 +238,14 @@ export const chapter: Chapter = {
     },
     {
       scenario: deferredMembershipChangesScenario,
-      cues: [
-        defineCue('wait-early', on.rule('refuseEarlyChange', 1), 'D§4.1', {
+      steps: [
+        defineStep('wait-early', on.rule('refuseEarlyChange', 1), 'D§4.1', {
           part: 'wait',
           about: { servers: [1] },
           holds: (at) => at.server(1).commitIndex === 0 && at.log(1).join() === '1' && voters(at, 1).length === 4,
           point: serverHighlightTarget(1),
         }),
-        defineCue('wait-second', on.rule('refuseSecondChange', 1), 'D§4.1', {
+        defineStep('wait-second', on.rule('refuseSecondChange', 1), 'D§4.1', {
           facts: () => ({ gone: fact.servers(4), fresh: fact.servers(5) }),
           about: { servers: [1, 4, 5], cells: [logCells([1], 2)] },
           holds: (at) => at.server(1).configurationIndex > at.server(1).commitIndex && voters(at, 1).join() === '1,2,3',
@@ -255,8 +255,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: earlyMembershipChangeScenario,
-      cues: [
-        defineCue('early-add', on.append(2, 5), 'D§4.1', {
+      steps: [
+        defineStep('early-add', on.append(2, 5), 'D§4.1', {
           part: 'early',
           facts: (at) => ({ holders: fact.servers(...at.holders(2, 1)), fresh: fact.servers(5) }),
           about: { servers: [1, 5], cells: [logCells([1, 5], 2)] },
@@ -264,20 +264,20 @@ export const chapter: Chapter = {
             isOff(at, 'configBeforeNoop') && voters(at, 1).length === 5 && at.holders(2, 1).join() === '1,5',
           point: serverHighlightTarget(1),
         }),
-        defineCue('early-next', on.elected(2), 'D§4.1', {
+        defineStep('early-next', on.elected(2), 'D§4.1', {
           facts: (at) => election(at, 2),
           about: { servers: [2, 3, 4], claim: { type: 'members', of: [2], count: 'votes' } },
           holds: (at) => voters(at, 2).length === 4 && votes(at, 2).join() === '2,3,4' && at.log(2).join() === '1,2',
           point: serverHighlightTarget(2),
         }),
-        defineCue('early-remove', on.rule('changeMember', 2), 'D§4.1', {
+        defineStep('early-remove', on.rule('changeMember', 2), 'D§4.1', {
           facts: () => ({ gone: fact.servers(1) }),
           about: { servers: [2, 1], cells: [logCells([2], 3)] },
           holds: (at) =>
             at.server(2).commitIndex < 2 && voters(at, 2).join() === '2,3,4' && isOff(at, 'configBeforeNoop'),
           point: serverHighlightTarget(2),
         }),
-        defineCue('early-commit', on.commit(3, 2), 'D§4.1', {
+        defineStep('early-commit', on.commit(3, 2), 'D§4.1', {
           facts: (at) => ({
             known: fact.servers(...known(at, 2, 3)),
             count: fact.count(known(at, 2, 3).length),
@@ -287,19 +287,19 @@ export const chapter: Chapter = {
           holds: (at) => known(at, 2, 3).join() === '2,3' && at.server(2).commitIndex === 3,
           point: serverHighlightTarget(2),
         }),
-        defineCue('early-back', on.elected(1), 'D§4.1', {
+        defineStep('early-back', on.elected(1), 'D§4.1', {
           facts: (at) => election(at, 1),
           about: { servers: [1, 4, 5], claim: { type: 'members', of: [1], count: 'votes' } },
           holds: (at) => votes(at, 1).join() === '1,4,5' && voters(at, 1).length === 5 && at.log(1).join() === '1,1,3',
           point: serverHighlightTarget(1),
         }),
-        defineCue('early-lost', on.rule('truncateConflict', 3), 'D§4.1', {
+        defineStep('early-lost', on.rule('truncateConflict', 3), 'D§4.1', {
           facts: () => ({ entry: fact.number(3), was: fact.servers(2) }),
           about: { servers: [3, 1, 2] },
           holds: (at) => at.log(3).join() === '1,1,3' && (at.transition.before?.commitIndex ?? 0) === 3,
           point: serverHighlightTarget(3),
         }),
-        defineCue(
+        defineStep(
           'early-rule',
           on.condition(({ hosts }) => hosts.every(({ server }) => server.log.term === 3)),
           'D§4.1',

@@ -5,7 +5,7 @@ import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import { CONSTANT_LATENCY_CONFIG } from '../../protocols/scenario-plan';
 import { act, fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
+import type { ClusterAtStep } from '../cluster-at-step';
 
 registerProtocolKit(PAXOS);
 
@@ -18,7 +18,7 @@ const one = (off: readonly string[] = []) => ({
 });
 
 /** The proposal number that a server uses. */
-const numberOf = (at: ClusterAtCue, id: number) => fact.number(Number(at.stateLabel(id).numbers[0]));
+const numberOf = (at: ClusterAtStep, id: number) => fact.number(Number(at.stateLabel(id).numbers[0]));
 
 const RIVALS = [
   { when: 30, act: act.put('x', '5', { to: 1 }) },
@@ -35,7 +35,7 @@ export const chapter: Chapter = {
         config: one(),
         steps: [{ when: 30, act: act.put('x', '5', { to: 1 }) }],
       }),
-      cues: [
+      steps: [
         {
           id: 'one-value',
           part: 'choose',
@@ -88,7 +88,7 @@ export const chapter: Chapter = {
           { when: on.rule('accept'), after: 30, act: act.put('x', '7', { client: 2, to: 5 }) },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'crash',
           part: 'late',
@@ -139,7 +139,7 @@ export const chapter: Chapter = {
     },
     {
       scenario: chapterActRunOfPlan('paxos', { config: one(['randomWait']), steps: RIVALS }),
-      cues: [
+      steps: [
         {
           id: 'rivals',
           part: 'duel',
@@ -162,7 +162,7 @@ export const chapter: Chapter = {
     },
     {
       scenario: chapterActRunOfPlan('paxos', { config: one(), steps: RIVALS }),
-      cues: [
+      steps: [
         {
           id: 'patience',
           part: 'patience',
@@ -183,7 +183,7 @@ export const chapter: Chapter = {
           { when: on.rule('choose'), after: 5, act: act.put('x', '3') },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'leader',
           part: 'leader',

@@ -11,23 +11,23 @@ import {
   unconfirmedLeaderReadScenario,
 } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, CueMatcher } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
+import type { Chapter, StepMatcher } from '../chapter-types';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
 
-const x = (at: ClusterAtCue, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
-const waiting = (at: ClusterAtCue, client = 1): Operation | undefined =>
+const x = (at: ClusterAtStep, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
+const waiting = (at: ClusterAtStep, client = 1): Operation | undefined =>
   at.cluster.clients[client - 1].pending[0]?.operation;
-const isLeased = (at: ClusterAtCue, id: ServerId) => hasLease(at.server(id), hostClockTime(at.host(id), at.time));
+const isLeased = (at: ClusterAtStep, id: ServerId) => hasLease(at.server(id), hostClockTime(at.host(id), at.time));
 /** The majority that last confirmed this leader, including itself. */
-const confirmed = (at: ClusterAtCue, id: ServerId) => {
+const confirmed = (at: ClusterAtStep, id: ServerId) => {
   const since = lastQuorumConfirmedStamp(at.server(id));
   return at.ids.filter((other) => other === id || at.server(id).ackedStamp[other] >= since);
 };
 
 /** A client starts a read of this kind at a server and keeps to it. */
 const asks =
-  (mode: ReadMode, to: ServerId): CueMatcher =>
+  (mode: ReadMode, to: ServerId): StepMatcher =>
   ({ action }) =>
     action?.type === 'clientRequest' &&
     action.operation.type === 'read' &&
@@ -35,7 +35,7 @@ const asks =
     action.to === to;
 
 const isCut = on.condition(({ network: { groups } }) => groups[0] !== groups[2]);
-const isTwoSided = (at: ClusterAtCue) =>
+const isTwoSided = (at: ClusterAtStep) =>
   at.leaders.join() === '3,1' && at.isPartitioned(1, 3) && !at.isPartitioned(1, 2);
 
 export const chapter: Chapter = {
@@ -45,8 +45,8 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: readsComparedScenario,
-      cues: [
-        defineCue(
+      steps: [
+        defineStep(
           'log-ask',
           on.allOf(
             on.action('clientRequest'),
@@ -61,18 +61,18 @@ export const chapter: Chapter = {
             holds: (at) => waiting(at)?.type === 'get' && at.client.pending[0].target === 1 && at.value(1, 'x') === '1',
           },
         ),
-        defineCue('log-append', on.append(3, 1), '§8; D§6.4', {
+        defineStep('log-append', on.append(3, 1), '§8; D§6.4', {
           about: { servers: [1], cells: [logCells([1], 3)] },
           holds: (at) => at.log(1).length === 3 && [2, 3, 4, 5].every((id) => at.log(id).length === 2),
           point: serverHighlightTarget(1),
         }),
-        defineCue('log-done', on.commit(3, 1), '§8; D§6.4', {
+        defineStep('log-done', on.commit(3, 1), '§8; D§6.4', {
           facts: (at) => ({ value: x(at, 1) }),
           about: { servers: [1], client: true },
           holds: (at) => at.server(1).commitIndex === 3 && at.holders(3, 1).length === 5 && at.leaders.join() === '1',
           point: serverHighlightTarget(1),
         }),
-        defineCue('index-note', on.rule('beginRead', 1), '§8; D§6.4', {
+        defineStep('index-note', on.rule('beginRead', 1), '§8; D§6.4', {
           part: 'index',
           pause: 'midway',
           about: { servers: [1] },
@@ -82,7 +82,7 @@ export const chapter: Chapter = {
             at.flights('AppendEntries', { from: 1 }).length === 4,
           point: serverHighlightTarget(1),
         }),
-        defineCue('index-yes', on.rule('serveRead', 1), '§8; D§6.4', {
+        defineStep('index-yes', on.rule('serveRead', 1), '§8; D§6.4', {
           facts: (at) => ({
             other: fact.servers(at.transition.flight?.packet.from ?? 0),
             count: fact.count(confirmed(at, 1).length),
@@ -93,7 +93,7 @@ export const chapter: Chapter = {
             confirmed(at, 1).length === at.majority && at.server(1).reads.length === 0 && at.log(1).length === 3,
           point: serverHighlightTarget(1),
         }),
-        defineCue('lease', on.rule('readByLease', 1), 'D§6.4.1', {
+        defineStep('lease', on.rule('readByLease', 1), 'D§6.4.1', {
           part: 'lease',
           facts: (at) => ({ value: x(at, 1) }),
           about: { servers: [1], client: true },
@@ -101,7 +101,7 @@ export const chapter: Chapter = {
             isLeased(at, 1) && at.server(2).options.stickyLeader && at.flights('AppendEntries').length === 0,
           point: serverHighlightTarget(1),
         }),
-        defineCue('stale', on.rule('readStale', 4), 'D§6.4', {
+        defineStep('stale', on.rule('readStale', 4), 'D§6.4', {
           part: 'stale',
           facts: (at) => ({ own: fact.number(at.server(4).lastApplied), value: x(at, 4), newer: x(at, 1) }),
           about: { servers: [4, 1], client: true },
@@ -112,8 +112,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: readIndexScenario,
-      cues: [
-        defineCue('cut-asks', asks('readIndex', 1), 'D§6.4', {
+      steps: [
+        defineStep('cut-asks', asks('readIndex', 1), 'D§6.4', {
           part: 'cut',
           pause: 'midway',
           facts: (at) => ({
@@ -125,14 +125,14 @@ export const chapter: Chapter = {
           about: { servers: [3, 1], client: true },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
         }),
-        defineCue('cut-waits', on.allOf(on.rule('beginRead', 1), isCut), 'D§6.4', {
+        defineStep('cut-waits', on.allOf(on.rule('beginRead', 1), isCut), 'D§6.4', {
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [1], client: true },
           holds: (at) =>
             isTwoSided(at) && at.server(1).reads.length === 1 && at.isPartitioned(1, 4) && at.isPartitioned(1, 5),
           point: serverHighlightTarget(1),
         }),
-        defineCue(
+        defineStep(
           'cut-few',
           on.condition(({ hosts: [{ server }] }) => server.ackedStamp[2] >= server.reads[0]?.stamp),
           'D§6.4',
@@ -143,13 +143,13 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(1),
           },
         ),
-        defineCue('cut-down', on.rule('leaderStepsDown', 1), '§5.1; D§6.4', {
+        defineStep('cut-down', on.rule('leaderStepsDown', 1), '§5.1; D§6.4', {
           facts: () => ({ client: fact.number(1) }),
           about: { servers: [1], client: true },
           holds: (at) => at.server(1).reads.length === 0 && !at.isPartitioned(1, 3) && waiting(at)?.type === 'read',
           point: serverHighlightTarget(1),
         }),
-        defineCue('cut-done', on.clientResponse(), 'D§6.4', {
+        defineStep('cut-done', on.clientResponse(), 'D§6.4', {
           facts: (at) => ({ client: fact.number(1), value: fact.text(at.lastReply()) }),
           about: { servers: [3], client: true },
           holds: (at) => at.leaders.join() === '3' && at.client.recent.at(-1)?.value === at.value(3, 'x'),
@@ -158,15 +158,15 @@ export const chapter: Chapter = {
     },
     {
       scenario: staleReadScenario,
-      cues: [
-        defineCue('old', on.rule('readStale', 1), 'D§6.4', {
+      steps: [
+        defineStep('old', on.rule('readStale', 1), 'D§6.4', {
           part: 'old',
           facts: (at) => ({ value: x(at, 1), newer: x(at, 3) }),
           about: { client: true, servers: [1, 3] },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
           point: serverHighlightTarget(1),
         }),
-        defineCue('old-told', on.clientResponse(), 'D§6.4', {
+        defineStep('old-told', on.clientResponse(), 'D§6.4', {
           facts: (at) => ({ client: fact.number(1), value: fact.text(at.lastReply()) }),
           about: { client: true },
           holds: (at) => isTwoSided(at) && at.client.recent.at(-1)?.value === '1',
@@ -175,21 +175,21 @@ export const chapter: Chapter = {
     },
     {
       scenario: leaseReadScenario,
-      cues: [
-        defineCue('leased', on.allOf(on.rule('readByLease', 1), isCut), 'D§6.4.1', {
+      steps: [
+        defineStep('leased', on.allOf(on.rule('readByLease', 1), isCut), 'D§6.4.1', {
           part: 'leased',
           facts: (at) => ({ value: x(at, 1) }),
           about: { client: true, servers: [1] },
           holds: (at) => isLeased(at, 1) && at.isPartitioned(1, 3) && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(1),
         }),
-        defineCue('lease-over', on.elected(3), 'D§6.4.1', {
+        defineStep('lease-over', on.elected(3), 'D§6.4.1', {
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [3, 1] },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(3).options.stickyLeader,
           point: serverHighlightTarget(3),
         }),
-        defineCue('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
+        defineStep('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [1], client: true },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,
@@ -199,20 +199,20 @@ export const chapter: Chapter = {
     },
     {
       scenario: newLeaderReadScenario,
-      cues: [
-        defineCue('new-waits', on.rule('readAwaitsOwnTerm', 2), '§8; D§6.4', {
+      steps: [
+        defineStep('new-waits', on.rule('readAwaitsOwnTerm', 2), '§8; D§6.4', {
           part: 'new',
           facts: () => ({ old: fact.servers(1), entry: fact.number(2) }),
           about: { servers: [2, 1], cells: [logCells([1, 2], 2)] },
           holds: (at) => at.server(2).commitIndex === 1 && at.server(1).commitIndex === 2 && at.log(2).length === 3,
           point: serverHighlightTarget(2),
         }),
-        defineCue('new-own', on.commit(3, 2), '§8; D§6.4', {
+        defineStep('new-own', on.commit(3, 2), '§8; D§6.4', {
           about: { servers: [2], cells: [logCells([2], 3)] },
           holds: (at) => at.log(2)[2] === 2 && at.server(2).commitIndex === 3 && at.server(2).lastApplied === 3,
           point: serverHighlightTarget(2),
         }),
-        defineCue('new-done', on.rule('serveRead', 2), '§8; D§6.4', {
+        defineStep('new-done', on.rule('serveRead', 2), '§8; D§6.4', {
           facts: (at) => ({ other: fact.servers(at.transition.flight?.packet.from ?? 0), value: x(at, 2) }),
           about: { servers: [1, 2], client: true },
           holds: (at) => confirmed(at, 2).length >= at.majority && at.value(2, 'x') === '1',
@@ -222,8 +222,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: followerReadScenario,
-      cues: [
-        defineCue('follower-asks', on.rule('askReadIndex', 4), 'D§6.4', {
+      steps: [
+        defineStep('follower-asks', on.rule('askReadIndex', 4), 'D§6.4', {
           part: 'follower',
           pause: 'midway',
           facts: () => ({ client: fact.number(2) }),
@@ -235,18 +235,18 @@ export const chapter: Chapter = {
             at.value(1, 'x') === '2',
           point: serverHighlightTarget(4),
         }),
-        defineCue('follower-index', on.rule('sendReadIndex', 1), 'D§6.4', {
+        defineStep('follower-index', on.rule('sendReadIndex', 1), 'D§6.4', {
           about: { servers: [1, 4], messages: false },
           holds: (at) => at.server(1).commitIndex === 3 && confirmed(at, 1).length >= at.majority,
           point: serverHighlightTarget(1),
         }),
-        defineCue('follower-told', on.receive('AppendEntriesResponse', 1), 'D§6.4', {
+        defineStep('follower-told', on.receive('AppendEntriesResponse', 1), 'D§6.4', {
           pause: 4 * MILLISECOND,
           facts: () => ({ reader: fact.servers(4) }),
           about: { servers: [1, 4], messages: true },
           holds: (at) => at.flights('ReadIndexResponse', { from: 1, to: 4 }).length === 1,
         }),
-        defineCue('follower-answers', on.rule('followerRead', 4), 'D§6.4', {
+        defineStep('follower-answers', on.rule('followerRead', 4), 'D§6.4', {
           question: 'follower-reads',
           facts: (at) => ({ value: x(at, 4), entry: fact.number(at.server(4).lastApplied) }),
           about: { servers: [4], client: true },
@@ -257,8 +257,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: unconfirmedLeaderReadScenario,
-      cues: [
-        defineCue('off', on.allOf(on.receive('ClientRequest', 1), isCut), 'D§6.4', {
+      steps: [
+        defineStep('off', on.allOf(on.receive('ClientRequest', 1), isCut), 'D§6.4', {
           part: 'off',
           facts: (at) => ({ old: fact.servers(1), value: x(at, 1) }),
           about: { servers: [1, 3], client: true },
@@ -266,7 +266,7 @@ export const chapter: Chapter = {
             isTwoSided(at) && at.server(1).options.off.join() === 'readLocal' && at.server(1).reads.length === 0,
           point: serverHighlightTarget(1),
         }),
-        defineCue(
+        defineStep(
           'off-broken',
           on.allOf(on.clientResponse(), ({ events }) =>
             events.some((event) => event.type === 'return' && event.client === 1),
@@ -285,7 +285,7 @@ export const chapter: Chapter = {
               (at.cluster.clients[1].recent.at(-1)?.finishedAt ?? 0) < (at.client.recent.at(-1)?.invokedAt ?? 0),
           },
         ),
-        defineCue('off-consul', on.action('heal'), 'D§6.4.1', {
+        defineStep('off-consul', on.action('heal'), 'D§6.4.1', {
           tryAt: 'stale',
           holds: (at) =>
             at.leaders.join() === '3,1' && !at.isPartitioned(1, 3) && at.server(1).options.off.length === 1,

@@ -1,16 +1,16 @@
 import { addBeforeRemoveScenario, allMembersLeaveScenario, removeBeforeAddScenario } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, CueCaptionValues } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
+import type { Chapter, StepCaptionValues } from '../chapter-types';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
 
-const members = (at: ClusterAtCue, id = 1) => at.server(id).configuration.voters;
+const members = (at: ClusterAtStep, id = 1) => at.server(id).configuration.voters;
 /** How many members the leader counts, and how many it needs. */
-const count = (at: ClusterAtCue): CueCaptionValues => ({
+const count = (at: ClusterAtStep): StepCaptionValues => ({
   count: fact.count(members(at).length),
   need: fact.count(Math.floor(members(at).length / 2) + 1),
 });
-const running = (at: ClusterAtCue) => members(at).filter((id) => at.host(id).status === 'up').length;
+const running = (at: ClusterAtStep) => members(at).filter((id) => at.host(id).status === 'up').length;
 
 export const chapter: Chapter = {
   id: 'replacing-servers',
@@ -19,21 +19,21 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: addBeforeRemoveScenario,
-      cues: [
-        defineCue('dead', on.action('crash', 3), 'D§4.1', {
+      steps: [
+        defineStep('dead', on.action('crash', 3), 'D§4.1', {
           part: 'add',
           facts: (at) => ({ ...count(at), dead: fact.servers(3) }),
           about: { servers: [3], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3' && running(at) === 2,
           point: serverHighlightTarget(3),
         }),
-        defineCue('added', on.commit(3, 1), 'D§4.1', {
+        defineStep('added', on.commit(3, 1), 'D§4.1', {
           facts: (at) => ({ ...count(at), dead: fact.servers(3), fresh: fact.servers(4) }),
           about: { servers: [4, 3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3,4' && at.crashed.join() === '3',
           point: serverHighlightTarget(4),
         }),
-        defineCue('fails', on.action('crash', 4), 'D§4.1', {
+        defineStep('fails', on.action('crash', 4), 'D§4.1', {
           facts: (at) => ({
             fresh: fact.servers(4),
             left: fact.count(running(at)),
@@ -43,7 +43,7 @@ export const chapter: Chapter = {
           holds: (at) => members(at).join() === '1,2,3,4' && running(at) === 2,
           point: serverHighlightTarget(4),
         }),
-        defineCue('stuck', on.rule('acceptCommand', 1), 'D§4.1', {
+        defineStep('stuck', on.rule('acceptCommand', 1), 'D§4.1', {
           question: 'replace-member',
           about: { servers: [1] },
           holds: (at) => at.server(1).commitIndex < at.server(1).log.index && running(at) < at.majority,
@@ -53,22 +53,22 @@ export const chapter: Chapter = {
     },
     {
       scenario: removeBeforeAddScenario,
-      cues: [
-        defineCue('removed', on.commit(3, 1), 'D§4.1', {
+      steps: [
+        defineStep('removed', on.commit(3, 1), 'D§4.1', {
           part: 'remove',
           facts: (at) => ({ ...count(at), dead: fact.servers(3) }),
           about: { servers: [3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2' && at.crashed.join() === '3',
           point: serverHighlightTarget(1),
         }),
-        defineCue('joined', on.commit(4, 1), 'D§4.1', {
+        defineStep('joined', on.commit(4, 1), 'D§4.1', {
           question: 'dead-members',
           facts: (at) => ({ ...count(at), fresh: fact.servers(4) }),
           about: { servers: [4], cells: [logCells([1], 4)], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,4' && at.majority === 2,
           point: serverHighlightTarget(4),
         }),
-        defineCue('goes-on', on.commit(5, 1), 'D§4.1', {
+        defineStep('goes-on', on.commit(5, 1), 'D§4.1', {
           question: 'replace-member',
           facts: (at) => ({ fresh: fact.servers(4), value: fact.text(at.value(1, 'x') ?? '') }),
           about: { servers: [4], claim: { type: 'members', of: [1], count: 'running' } },
@@ -79,8 +79,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: allMembersLeaveScenario,
-      cues: [
-        defineCue('leaves', on.commit(3, 1), 'D§4.1', {
+      steps: [
+        defineStep('leaves', on.commit(3, 1), 'D§4.1', {
           part: 'leave',
           question: 'leave-or-fail',
           facts: (at) => ({ ...count(at), gone: fact.servers(3) }),
@@ -88,19 +88,19 @@ export const chapter: Chapter = {
           holds: (at) => members(at).join() === '1,2' && at.crashed.length === 0,
           point: serverHighlightTarget(3),
         }),
-        defineCue('alone', on.commit(5, 1), 'D§4.1', {
+        defineStep('alone', on.commit(5, 1), 'D§4.1', {
           facts: (at) => ({ gone: fact.servers(2), value: fact.text(at.value(1, 'x') ?? '') }),
           about: { servers: [2, 1], claim: { type: 'members', of: [1] } },
           holds: (at) => members(at).join() === '1' && at.value(1, 'x') === '2' && at.holders(5, 1).join() === '1',
           point: serverHighlightTarget(1),
         }),
-        defineCue('last', on.action('crash', 1), 'D§4.1', {
+        defineStep('last', on.action('crash', 1), 'D§4.1', {
           facts: () => ({ last: fact.servers(1) }),
           about: { servers: [1] },
           holds: (at) => at.crashed.join() === '1,2,3',
           point: serverHighlightTarget(1),
         }),
-        defineCue(
+        defineStep(
           'strangers',
           on.allOf(
             on.electionStart(),

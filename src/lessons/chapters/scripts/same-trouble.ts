@@ -7,10 +7,10 @@ import {
   protocolComparisonRun,
 } from '../../protocols/comparison-runs';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, ChapterAct, CueCaptionValues } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
+import type { Chapter, ChapterAct, StepCaptionValues } from '../chapter-types';
+import type { ClusterAtStep } from '../cluster-at-step';
 
-/** The maximum time from the start of the failure to the last cue. */
+/** The maximum time from the start of the failure to the last step. */
 const ACT_LENGTH = 3_000_000;
 
 /** The runs of all compared protocols with the same failure. */
@@ -39,17 +39,17 @@ const TAKEN_OVER = {
   raft: on.rule('winElection'),
 };
 
-const askedOf = (at: ClusterAtCue, id: ComparedProtocol): LastClientRequest | null => {
+const askedOf = (at: ClusterAtStep, id: ComparedProtocol): LastClientRequest | null => {
   const { cluster, time } = at.of(id);
   return lastClientRequestAt(cluster.clients, time);
 };
-const statuses = (at: ClusterAtCue) => COMPARED_PROTOCOLS.map((id) => askedOf(at, id)?.status).join(' ');
-const waitedIn = (at: ClusterAtCue, id: ComparedProtocol): number => Math.round((askedOf(at, id)?.waited ?? 0) / 1000);
+const statuses = (at: ClusterAtStep) => COMPARED_PROTOCOLS.map((id) => askedOf(at, id)?.status).join(' ');
+const waitedIn = (at: ClusterAtStep, id: ComparedProtocol): number => Math.round((askedOf(at, id)?.waited ?? 0) / 1000);
 /** The longest wait of a client among the majority-based protocols. */
-const longest = (at: ClusterAtCue) => fact.number(Math.max(...MAJORITIES.map((id) => waitedIn(at, id))));
+const longest = (at: ClusterAtStep) => fact.number(Math.max(...MAJORITIES.map((id) => waitedIn(at, id))));
 
 /** Whether all five servers of every protocol still have the first write. */
-const keepsAll = (at: ClusterAtCue): boolean =>
+const keepsAll = (at: ClusterAtStep): boolean =>
   COMPARED_PROTOCOLS.every((id) => at.of(id).serversStoring('x=1').length === 5);
 
 const SOURCE = 'Gray & Lamport (2006)';
@@ -61,7 +61,7 @@ export const chapter: Chapter = {
   acts: [
     {
       ...together('leader-dies'),
-      cues: [
+      steps: [
         {
           id: 'dies',
           part: 'dies',
@@ -86,7 +86,7 @@ export const chapter: Chapter = {
           when: all(MAJORITIES, answered),
           pause: 20_000,
           section: SOURCE,
-          facts: (at): CueCaptionValues => ({ wait: longest(at) }),
+          facts: (at): StepCaptionValues => ({ wait: longest(at) }),
           holds: (at) =>
             statuses(at) === 'waits done done done' && at.of('two-phase-commit').who('inDoubt').length === 4,
         },
@@ -104,7 +104,7 @@ export const chapter: Chapter = {
     },
     {
       ...together('split'),
-      cues: [
+      steps: [
         {
           id: 'splits',
           part: 'splits',
@@ -143,7 +143,7 @@ export const chapter: Chapter = {
     },
     {
       ...together('majority-gone'),
-      cues: [
+      steps: [
         {
           id: 'gone',
           part: 'gone',
@@ -171,7 +171,7 @@ export const chapter: Chapter = {
     },
     {
       ...together('slow-disk'),
-      cues: [
+      steps: [
         {
           id: 'slow',
           part: 'slow',
@@ -211,7 +211,7 @@ export const chapter: Chapter = {
 };
 
 /** How many servers are on each side of the cut, the leader's first. */
-const sides = (at: ClusterAtCue): readonly number[] => {
+const sides = (at: ClusterAtStep): readonly number[] => {
   const { groups } = at.of('raft').cluster.network;
   return [...new Set(groups)].map((side) => groups.filter((each) => each === side).length).sort();
 };

@@ -1,17 +1,17 @@
 import { MILLISECOND } from '../../../engine/sim';
 import { slowDiskLongTimeoutsScenario, slowDiskScenario, slowFollowerScenario } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, CueCaptionValue } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import type { Chapter, StepCaptionValue } from '../chapter-types';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, serverHighlightTarget } from '../step-builders';
 
-const diskOf = (at: ClusterAtCue, id: number): number => Math.round(at.host(id).disk.max / MILLISECOND);
-const isSlow = (at: ClusterAtCue, id: number): boolean => diskOf(at, id) === 400;
+const diskOf = (at: ClusterAtStep, id: number): number => Math.round(at.host(id).disk.max / MILLISECOND);
+const isSlow = (at: ClusterAtStep, id: number): boolean => diskOf(at, id) === 400;
 /** For how long the client has been waiting, in milliseconds. */
-const waited = (at: ClusterAtCue): CueCaptionValue =>
+const waited = (at: ClusterAtStep): StepCaptionValue =>
   fact.number(Math.round((at.time - at.cluster.clients[0].pending[0].invokedAt) / MILLISECOND));
 /** Servers that this leader knows to store an entry, including itself. */
-const known = (at: ClusterAtCue, id: number, index: number) =>
+const known = (at: ClusterAtStep, id: number, index: number) =>
   at.ids.filter((other) => at.server(id).matchIndex[other] >= index);
 
 export const chapter: Chapter = {
@@ -21,15 +21,15 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: slowDiskScenario,
-      cues: [
-        defineCue('slow', on.action('setDisk', 1), '§5.6', {
+      steps: [
+        defineStep('slow', on.action('setDisk', 1), '§5.6', {
           part: 'leader',
           facts: (at) => ({ ms: fact.number(diskOf(at, 1)) }),
           about: { servers: [1], disk: true },
           holds: (at) => at.leaders.join() === '1' && isSlow(at, 1) && at.term === 1,
           point: serverHighlightTarget(1),
         }),
-        defineCue(
+        defineStep(
           'waits',
           on.allOf(
             on.rule('heartbeatsWait', 1),
@@ -43,27 +43,27 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(1),
           },
         ),
-        defineCue('stands', on.electionStart(4), '§5.2', {
+        defineStep('stands', on.electionStart(4), '§5.2', {
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [4, 1] },
           holds: (at) => at.leaders.join() === '1' && at.candidates.join() === '4' && at.host(1).writeDoneAt > at.time,
           point: serverHighlightTarget(4),
         }),
-        defineCue('replaced', on.elected(4), '§5.2', {
+        defineStep('replaced', on.elected(4), '§5.2', {
           question: 'etcd-slow-disk',
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [4, 1], messages: false },
           holds: (at) => at.leaders.join() === '4,1' && at.crashed.length === 0,
           point: serverHighlightTarget(4),
         }),
-        defineCue('late', on.rule('refuseOlderTerm', 4), '§5.1', {
+        defineStep('late', on.rule('refuseOlderTerm', 4), '§5.1', {
           question: 'late-heartbeat',
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [1, 4], heartbeats: true },
           holds: (at) => at.transition.flight?.packet.from === 1 && at.leaders.join() === '4,1',
           point: serverHighlightTarget(4),
         }),
-        defineCue('down', on.rule('leaderStepsDown', 1), '§5.1', {
+        defineStep('down', on.rule('leaderStepsDown', 1), '§5.1', {
           about: { servers: [1], disk: true, messages: false },
           holds: (at) => at.leaders.join() === '4' && isSlow(at, 1),
           point: serverHighlightTarget(1),
@@ -72,15 +72,15 @@ export const chapter: Chapter = {
     },
     {
       scenario: slowFollowerScenario,
-      cues: [
-        defineCue('follower', on.commit(2, 1), '§5.3', {
+      steps: [
+        defineStep('follower', on.commit(2, 1), '§5.3', {
           part: 'follower',
           facts: (at) => ({ slow: fact.servers(5), known: fact.servers(...known(at, 1, 2)) }),
           about: { servers: [5, 1, 3, 4], disk: true, client: true },
           holds: (at) => isSlow(at, 5) && known(at, 1, 2).length >= at.majority && at.host(5).writeDoneAt > at.time,
           point: serverHighlightTarget(5),
         }),
-        defineCue('blame', on.commit(3, 1), '§5.3', {
+        defineStep('blame', on.commit(3, 1), '§5.3', {
           question: 'late-heartbeat',
           facts: () => ({ slow: fact.servers(5) }),
           about: { servers: [5, 1], disk: true, heartbeats: true },
@@ -91,8 +91,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: slowDiskLongTimeoutsScenario,
-      cues: [
-        defineCue('patient', on.commit(2, 1), '§5.6', {
+      steps: [
+        defineStep('patient', on.commit(2, 1), '§5.6', {
           part: 'cure',
           facts: (at) => ({ ms: waited(at) }),
           about: { servers: [1], disk: true, client: true },
@@ -100,13 +100,13 @@ export const chapter: Chapter = {
             isSlow(at, 1) && at.leaders.join() === '1' && at.cluster.timing.electionMin > 5 * at.host(1).disk.max,
           point: serverHighlightTarget(1),
         }),
-        defineCue('hand-over', on.elected(3), 'D§3.10', {
+        defineStep('hand-over', on.elected(3), 'D§3.10', {
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [3, 1], disk: true },
           holds: (at) => at.leaders.join() === '3' && isSlow(at, 1) && !isSlow(at, 3),
           point: serverHighlightTarget(3),
         }),
-        defineCue('quick', on.commit(4, 3), '§5.6', {
+        defineStep('quick', on.commit(4, 3), '§5.6', {
           tryAt: 'follower',
           question: 'etcd-slow-disk',
           facts: (at) => ({ ms: waited(at) }),

@@ -3,19 +3,19 @@ import { snapshotLastIndex } from '../../../engine/raft';
 import { entryAfterSnapshotKeptScenario, installSnapshotScenario, logsGrowScenario } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
 
-const x = (at: ClusterAtCue, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
+const x = (at: ClusterAtStep, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
 /** The index of the last entry that a server has discarded. */
-const base = (at: ClusterAtCue, id: ServerId) => snapshotLastIndex(at.server(id));
+const base = (at: ClusterAtStep, id: ServerId) => snapshotLastIndex(at.server(id));
 /** Number of entries still in a server's log. */
-const held = (at: ClusterAtCue, id: ServerId) => {
+const held = (at: ClusterAtStep, id: ServerId) => {
   const { log } = at.server(id);
   return entriesBetween(log, base(at, id) + 1, log.index).length;
 };
-const snapshotFlight = (at: ClusterAtCue) => at.flights('InstallSnapshot')[0];
-const sent = (at: ClusterAtCue) => {
+const snapshotFlight = (at: ClusterAtStep) => at.flights('InstallSnapshot')[0];
+const sent = (at: ClusterAtStep) => {
   const packet = snapshotFlight(at)?.packet;
   return packet?.type === 'InstallSnapshot' ? packet.lastIncludedIndex : 0;
 };
@@ -27,27 +27,27 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: logsGrowScenario,
-      cues: [
-        defineCue('grow', on.commit(4, 1), '§7', {
+      steps: [
+        defineStep('grow', on.commit(4, 1), '§7', {
           part: 'grow',
           facts: (at) => ({ value: x(at, 1), length: fact.count(held(at, 1)) }),
           about: { servers: [1], cells: [logCells([1], 1, 4)], client: true },
           holds: (at) => held(at, 1) === 4 && at.value(1, 'x') === '3' && at.host(1).store.values.size === 1,
           point: serverHighlightTarget(1),
         }),
-        defineCue('full', on.append(6, 2), '§7', {
+        defineStep('full', on.append(6, 2), '§7', {
           facts: (at) => ({ length: fact.count(held(at, 1)) }),
           without: ['verdicts'],
           holds: (at) => held(at, 1) === 6 && held(at, 2) === 6 && at.host(1).store.values.size === 1,
         }),
-        defineCue('take', on.rule('takeSnapshot', 1), '§7', {
+        defineStep('take', on.rule('takeSnapshot', 1), '§7', {
           part: 'take',
           facts: (at) => ({ value: x(at, 1), dropped: fact.count(base(at, 1)) }),
           about: { servers: [1], cells: [logCells([1], 6)] },
           holds: (at) => base(at, 1) === 6 && held(at, 1) === 0 && at.host(1).durable.snapshot === null,
           point: serverHighlightTarget(1),
         }),
-        defineCue(
+        defineStep(
           'last',
           on.condition(({ hosts }) => hosts[0].durable.snapshot !== null),
           '§7',
@@ -61,12 +61,12 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(1),
           },
         ),
-        defineCue('own', on.rule('takeSnapshot', 3), '§7', {
+        defineStep('own', on.rule('takeSnapshot', 3), '§7', {
           facts: () => ({ others: fact.servers(2, 3) }),
           about: { servers: [2, 3] },
           holds: (at) => at.ids.every((id) => base(at, id) === 6) && at.flights('InstallSnapshot').length === 0,
         }),
-        defineCue('on', on.append(7, 2), '§7, §5.3', {
+        defineStep('on', on.append(7, 2), '§7, §5.3', {
           facts: (at) => ({
             index: fact.number(base(at, 2)),
             entry: fact.number(at.server(2).log.index),
@@ -75,14 +75,14 @@ export const chapter: Chapter = {
           holds: (at) => base(at, 2) === 6 && held(at, 2) === 1,
           point: serverHighlightTarget(2),
         }),
-        defineCue('down', on.action('crash', 2), '§7', {
+        defineStep('down', on.action('crash', 2), '§7', {
           part: 'restart',
           facts: () => ({ dead: fact.servers(2) }),
           about: { servers: [2], cells: [logCells([2], 6, 7)] },
           holds: (at) =>
             at.crashed.join() === '2' && at.host(2).durable.snapshot?.last.index === 6 && held(at, 2) === 1,
         }),
-        defineCue('restart', on.action('restart', 2), '§7', {
+        defineStep('restart', on.action('restart', 2), '§7', {
           facts: (at) => ({
             back: fact.servers(2),
             value: x(at, 2),
@@ -92,7 +92,7 @@ export const chapter: Chapter = {
           holds: (at) => at.server(2).lastApplied === 6 && at.value(2, 'x') === '5' && held(at, 2) === 1,
           point: serverHighlightTarget(2),
         }),
-        defineCue('applied', on.commit(7, 2), '§7, §5.3', {
+        defineStep('applied', on.commit(7, 2), '§7, §5.3', {
           facts: (at) => ({ value: x(at, 2) }),
           about: { servers: [2], cells: [logCells([2], 7)] },
           holds: (at) => at.ids.every((id) => at.value(id, 'x') === '6') && at.server(2).lastApplied === 7,
@@ -102,8 +102,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: installSnapshotScenario,
-      cues: [
-        defineCue('behind', on.action('compact'), '§7', {
+      steps: [
+        defineStep('behind', on.action('compact'), '§7', {
           part: 'behind',
           facts: (at) => ({
             late: fact.servers(3),
@@ -114,7 +114,7 @@ export const chapter: Chapter = {
           holds: (at) => at.crashed.join() === '3' && at.server(3).log.index === 1 && base(at, 1) === 6,
           point: serverHighlightTarget(3),
         }),
-        defineCue('send', on.allOf(on.send('InstallSnapshot', 1, 3), on.rule('sendSnapshot', 1)), '§7, Figure 13', {
+        defineStep('send', on.allOf(on.send('InstallSnapshot', 1, 3), on.rule('sendSnapshot', 1)), '§7, Figure 13', {
           pause: 'midway',
           facts: (at) => ({
             late: fact.servers(3),
@@ -126,14 +126,14 @@ export const chapter: Chapter = {
           holds: (at) => at.server(1).nextIndex[3] <= base(at, 1) && sent(at) === 6 && at.crashed.length === 0,
           point: (at) => ({ type: 'message', key: snapshotFlight(at).key }),
         }),
-        defineCue('install', on.rule('installSnapshot', 3), '§7, Figure 13', {
+        defineStep('install', on.rule('installSnapshot', 3), '§7, Figure 13', {
           facts: (at) => ({ index: fact.number(base(at, 3)) }),
           about: { servers: [3], cells: [logCells([3], 6)] },
           stage: 'next',
           holds: (at) => base(at, 3) === 6 && held(at, 3) === 0 && at.value(3, 'x') === at.value(1, 'x'),
           point: serverHighlightTarget(3),
         }),
-        defineCue('known', on.receive('InstallSnapshotResponse', 1), '§7, Figure 13', {
+        defineStep('known', on.receive('InstallSnapshotResponse', 1), '§7, Figure 13', {
           facts: (at) => ({
             late: fact.servers(3),
             index: fact.number(at.server(1).matchIndex[3]),
@@ -144,7 +144,7 @@ export const chapter: Chapter = {
           holds: (at) => at.server(1).matchIndex[3] === 6 && at.server(1).nextIndex[3] === 7,
           point: serverHighlightTarget(1),
         }),
-        defineCue('usual', on.append(7, 3), '§7, §5.3', {
+        defineStep('usual', on.append(7, 3), '§7, §5.3', {
           about: { servers: [3], cells: [logCells([3], 7)] },
           holds: (at) => base(at, 3) === 6 && held(at, 3) === 1 && base(at, 2) === 0,
           point: serverHighlightTarget(3),
@@ -153,8 +153,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: entryAfterSnapshotKeptScenario,
-      cues: [
-        defineCue('tail', on.send('InstallSnapshot', 1, 3), '§7, Figure 13', {
+      steps: [
+        defineStep('tail', on.send('InstallSnapshot', 1, 3), '§7, Figure 13', {
           part: 'tail',
           pause: 'midway',
           facts: (at) => ({
@@ -166,13 +166,13 @@ export const chapter: Chapter = {
           holds: (at) => at.server(3).log.index === 5 && sent(at) === 4 && at.server(1).matchIndex[3] < 4,
           point: (at) => ({ type: 'message', key: snapshotFlight(at).key }),
         }),
-        defineCue('stays', on.rule('keepAfterSnapshot', 3), '§7, Figure 13', {
+        defineStep('stays', on.rule('keepAfterSnapshot', 3), '§7, Figure 13', {
           facts: (at) => ({ index: fact.number(base(at, 3)), kept: fact.number(at.server(3).log.index) }),
           about: { servers: [3], cells: [logCells([3], 4, 5)] },
           holds: (at) => base(at, 3) === 4 && held(at, 3) === 1 && at.server(3).log.index === 5,
           point: serverHighlightTarget(3),
         }),
-        defineCue('late', on.rule('ignoreOldSnapshot', 3), '§7, Figure 13', {
+        defineStep('late', on.rule('ignoreOldSnapshot', 3), '§7, Figure 13', {
           tryAt: 'applied',
           facts: (at) => ({ known: fact.number(at.server(3).commitIndex) }),
           about: { servers: [3], cells: [logCells([3], 4)] },

@@ -9,7 +9,7 @@ import {
 } from '../../scenarios';
 import { fact, ms, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import { defineStep, serverHighlightTarget } from '../step-builders';
 
 export const chapter: Chapter = {
   id: 'staying-calm',
@@ -18,8 +18,8 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: noPreVoteScenario,
-      cues: [
-        defineCue('cut', on.action('isolate'), '§5.2; D§9.6', {
+      steps: [
+        defineStep('cut', on.action('isolate'), '§5.2; D§9.6', {
           part: 'returns',
           facts: (at) => ({
             away: fact.servers(5),
@@ -29,7 +29,7 @@ export const chapter: Chapter = {
           holds: (at) => at.isPartitioned(5, 1) && at.leaders.join() === '1' && !at.isPartitioned(1, 4),
           point: serverHighlightTarget(5),
         }),
-        defineCue(
+        defineStep(
           'grows',
           on.allOf(
             on.rule('electAgain', 5),
@@ -43,7 +43,7 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(5),
           },
         ),
-        defineCue(
+        defineStep(
           'back',
           on.allOf(
             on.send('RequestVote', 5),
@@ -63,12 +63,12 @@ export const chapter: Chapter = {
             point: serverHighlightTarget(5),
           },
         ),
-        defineCue('deposed', on.rule('leaderStepsDown', 1), '§5.1; D§9.6', {
+        defineStep('deposed', on.rule('leaderStepsDown', 1), '§5.1; D§9.6', {
           about: { servers: [1, 5] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 6 && at.server(1).role === 'follower',
           point: serverHighlightTarget(1),
         }),
-        defineCue('again', on.elected(3), '§5.2; D§9.6', {
+        defineStep('again', on.elected(3), '§5.2; D§9.6', {
           tryAt: 'cut',
           about: { servers: [3] },
           without: ['verdicts'],
@@ -79,15 +79,15 @@ export const chapter: Chapter = {
     },
     {
       scenario: preVoteScenario,
-      cues: [
-        defineCue('ask', on.rule('askPreVote', 5), 'D§9.6', {
+      steps: [
+        defineStep('ask', on.rule('askPreVote', 5), 'D§9.6', {
           part: 'prevote',
           about: { servers: [5] },
           holds: (at) =>
             at.server(5).role === 'precandidate' && at.server(5).currentTerm === 1 && at.server(5).options.preVote,
           point: serverHighlightTarget(5),
         }),
-        defineCue(
+        defineStep(
           'would',
           on.allOf(
             on.send('PreVote', 5),
@@ -101,13 +101,13 @@ export const chapter: Chapter = {
             holds: (at) => at.flights('PreVote').length === 4 && !at.isPartitioned(5, 1) && at.term === 1,
           },
         ),
-        defineCue('refuse', on.rule('refusePreVote', 3), 'D§9.6', {
+        defineStep('refuse', on.rule('refusePreVote', 3), 'D§9.6', {
           facts: () => ({ away: fact.servers(5) }),
           about: { servers: [5, 3] },
           holds: (at) => at.term === 1 && at.server(3).leader === 1 && at.server(3).log.index > at.server(5).log.index,
           point: serverHighlightTarget(3),
         }),
-        defineCue('calm', on.rule('yieldToLeader', 5), 'D§9.6', {
+        defineStep('calm', on.rule('yieldToLeader', 5), 'D§9.6', {
           about: { servers: [5, 1] },
           holds: (at) => at.server(5).role === 'follower' && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(5),
@@ -116,8 +116,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: removedServerScenario,
-      cues: [
-        defineCue('removed', on.commit(2, 1), 'D§4.2.3', {
+      steps: [
+        defineStep('removed', on.commit(2, 1), 'D§4.2.3', {
           part: 'removed',
           facts: () => ({ gone: fact.servers(4) }),
           stage: 'logs',
@@ -126,12 +126,12 @@ export const chapter: Chapter = {
             at.server(1).configuration.voters.length === 3 && at.server(4).configuration.voters.length === 4,
           point: serverHighlightTarget(4),
         }),
-        defineCue('stray', on.send('RequestVote', 4), 'D§4.2.3', {
+        defineStep('stray', on.send('RequestVote', 4), 'D§4.2.3', {
           pause: 'midway',
           about: { servers: [4] },
           holds: (at) => at.flights('RequestVote').length === 3 && at.leaders.join() === '1',
         }),
-        defineCue('ignore', on.rule('ignoreWhileLed', 1), '§6; D§4.2.3', {
+        defineStep('ignore', on.rule('ignoreWhileLed', 1), '§6; D§4.2.3', {
           facts: (at) => ({ gone: fact.servers(4), raised: fact.number(at.server(4).currentTerm) }),
           about: { servers: [4, 1] },
           holds: (at) =>
@@ -142,26 +142,26 @@ export const chapter: Chapter = {
     },
     {
       scenario: checkQuorumScenario,
-      cues: [
-        defineCue('deaf', ({ action }) => action?.type === 'cut' && action.from === 3, 'D§6.2', {
+      steps: [
+        defineStep('deaf', ({ action }) => action?.type === 'cut' && action.from === 3, 'D§6.2', {
           part: 'quorum',
           facts: () => ({ others: fact.servers(2, 3) }),
           about: { servers: [2, 3, 1] },
           holds: (at) => at.cluster.network.cuts.filter((cut) => cut).length === 2 && at.leaders.join() === '1',
           point: serverHighlightTarget(1),
         }),
-        defineCue('unheard', on.send('AppendEntries', 1), 'D§6.2', {
+        defineStep('unheard', on.send('AppendEntries', 1), 'D§6.2', {
           pause: 'midway',
           facts: () => ({ others: fact.servers(2, 3) }),
           about: { servers: [1, 2, 3], heartbeats: true },
           holds: (at) => at.flights('AppendEntries').length === 2 && at.leaders.join() === '1',
         }),
-        defineCue('lost', on.rule('quorumLost', 1), 'D§6.2', {
+        defineStep('lost', on.rule('quorumLost', 1), 'D§6.2', {
           about: { servers: [1] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 1 && at.server(1).options.checkQuorum,
           point: serverHighlightTarget(1),
         }),
-        defineCue('heard', on.elected(3), 'D§6.2', {
+        defineStep('heard', on.elected(3), 'D§6.2', {
           facts: () => ({ other: fact.servers(2), old: fact.servers(1) }),
           about: { servers: [3, 2, 1], heartbeats: true },
           holds: (at) => at.leaders.join() === '3' && at.server(3).votesGranted.toSorted().join() === '2,3',
@@ -171,8 +171,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: leadershipTransferScenario,
-      cues: [
-        defineCue('begin', on.rule('beginTransfer', 1), 'D§3.10', {
+      steps: [
+        defineStep('begin', on.rule('beginTransfer', 1), 'D§3.10', {
           part: 'transfer',
           pause: 'midway',
           facts: () => ({ heir: fact.servers(3) }),
@@ -180,19 +180,19 @@ export const chapter: Chapter = {
           holds: (at) => at.server(1).transfer?.to === 3 && at.server(1).matchIndex[3] === at.server(1).log.index,
           point: (at) => ({ type: 'message', key: at.flights('TimeoutNow')[0].key }),
         }),
-        defineCue('hold', on.rule('holdForTransfer', 1), 'D§3.10', {
+        defineStep('hold', on.rule('holdForTransfer', 1), 'D§3.10', {
           facts: () => ({ heir: fact.servers(3) }),
           about: { servers: [1, 3], client: true },
           holds: (at) =>
             at.server(1).transfer?.sent === true && at.server(1).log.index === 2 && at.client.pending.length > 0,
           point: serverHighlightTarget(1),
         }),
-        defineCue('stand', on.rule('electAtOnce', 3), 'D§3.10', {
+        defineStep('stand', on.rule('electAtOnce', 3), 'D§3.10', {
           about: { servers: [3] },
           holds: (at) => at.server(3).role === 'candidate' && at.server(1).role === 'leader' && at.term === 2,
           point: serverHighlightTarget(3),
         }),
-        defineCue('handed', on.elected(3), 'D§3.10', {
+        defineStep('handed', on.elected(3), 'D§3.10', {
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [3, 1] },
           holds: (at) => at.leaders.join() === '3' && at.server(1).votedFor === 3,
@@ -202,8 +202,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: failedTransferScenario,
-      cues: [
-        defineCue('lose', on.rule('holdForTransfer', 1), 'D§3.10', {
+      steps: [
+        defineStep('lose', on.rule('holdForTransfer', 1), 'D§3.10', {
           part: 'fails',
           pause: ms(18),
           facts: () => ({ heir: fact.servers(3) }),
@@ -212,7 +212,7 @@ export const chapter: Chapter = {
             at.server(1).transfer?.to === 3 && at.isPartitioned(1, 3) && at.flights('TimeoutNow').length === 0,
           point: serverHighlightTarget(1),
         }),
-        defineCue('abandon', on.rule('abandonTransfer', 1), 'D§3.10', {
+        defineStep('abandon', on.rule('abandonTransfer', 1), 'D§3.10', {
           about: { servers: [1] },
           holds: (at) => at.server(1).transfer === null && at.server(1).role === 'leader' && at.isPartitioned(1, 3),
           point: serverHighlightTarget(1),
@@ -221,8 +221,8 @@ export const chapter: Chapter = {
     },
     {
       scenario: prioritiesScenario,
-      cues: [
-        defineCue('wanted', on.rule('yieldToPriority', 1), 'D§3.10', {
+      steps: [
+        defineStep('wanted', on.rule('yieldToPriority', 1), 'D§3.10', {
           part: 'wanted',
           facts: () => ({ heir: fact.servers(3) }),
           about: { servers: [3, 1], messages: true },
@@ -232,7 +232,7 @@ export const chapter: Chapter = {
           },
           point: serverHighlightTarget(3),
         }),
-        defineCue('never', on.rule('stayQuiet', 5), 'D§3.10', {
+        defineStep('never', on.rule('stayQuiet', 5), 'D§3.10', {
           tryAt: 'again',
           about: { servers: [5] },
           holds: (at) =>

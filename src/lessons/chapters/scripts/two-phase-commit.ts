@@ -18,7 +18,7 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: chapterActRunOfPlan('two-phase-commit', { steps: [{ when: 30, act: act.put('x', '5') }] }),
-      cues: [
+      steps: [
         {
           id: 'all-or-none',
           part: 'agree',
@@ -75,7 +75,7 @@ export const chapter: Chapter = {
           { when: 30, act: act.put('x', '5') },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'no',
           part: 'no',
@@ -102,7 +102,7 @@ export const chapter: Chapter = {
           { when: 'then', after: 600, act: act.restart(1) },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'crash',
           part: 'stuck',
@@ -157,7 +157,7 @@ export const chapter: Chapter = {
           { when: on.decision(2), act: act.crash(1) },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'impatient',
           part: 'impatient',

@@ -1,10 +1,10 @@
 import { twoWayPartitionScenario } from '../../scenarios';
 import { fact, ms, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, serverHighlightTarget } from '../step-builders';
 
-const voters = (at: ClusterAtCue, id: number) => [...at.server(id).votesGranted].sort();
+const voters = (at: ClusterAtStep, id: number) => [...at.server(id).votesGranted].sort();
 
 export const chapter: Chapter = {
   id: 'majorities',
@@ -16,40 +16,40 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: twoWayPartitionScenario,
-      cues: [
-        defineCue('asking', on.send('RequestVote', 1), '§5.2', {
+      steps: [
+        defineStep('asking', on.send('RequestVote', 1), '§5.2', {
           part: 'majority',
           pause: 'midway',
           introduces: ['vote'],
           about: { servers: [1] },
           holds: (at) => at.candidates.join() === '1' && at.leaders.length === 0,
         }),
-        defineCue('elected', on.elected(1), '§5.2', {
+        defineStep('elected', on.elected(1), '§5.2', {
           facts: (at) => ({ votes: fact.count(voters(at, 1).length) }),
           about: { servers: [1] },
           holds: (at) => at.leaders.join() === '1' && voters(at, 1).length === at.majority,
           point: serverHighlightTarget(1),
         }),
-        defineCue('kept', on.commit(2, 1), '§5.3', {
+        defineStep('kept', on.commit(2, 1), '§5.3', {
           facts: (at) => ({
             copies: fact.count(at.ids.filter((id) => at.server(1).matchIndex[id] >= 2).length),
           }),
           holds: (at) =>
             at.value(1, 'x') === 'tea' && at.ids.filter((id) => at.server(1).matchIndex[id] >= 2).length === 3,
         }),
-        defineCue('apart', on.action('partition'), '§5.2', {
+        defineStep('apart', on.action('partition'), '§5.2', {
           part: 'cut',
           facts: () => ({ many: fact.servers(3, 4, 5) }),
           about: { servers: [3, 4, 5, 1] },
           holds: (at) => at.isPartitioned(1, 3) && !at.isPartitioned(1, 2) && at.crashed.length === 0,
         }),
-        defineCue('both-lead', on.elected(3), '§5.2', {
+        defineStep('both-lead', on.elected(3), '§5.2', {
           facts: (at) => ({ old: fact.servers(at.leaders[1]) }),
           about: { servers: [3, 1] },
           holds: (at) => at.leaders.join() === '3,1',
           point: serverHighlightTarget(3),
         }),
-        defineCue('one-vote', on.send('AppendEntries', 3), '§5.2', {
+        defineStep('one-vote', on.send('AppendEntries', 3), '§5.2', {
           pause: ms(3),
           facts: (at) => ({ both: fact.servers(...voters(at, 1).filter((id) => voters(at, 3).includes(id))) }),
           about: {
@@ -60,7 +60,7 @@ export const chapter: Chapter = {
           introduces: ['term'],
           holds: (at) => [1, 3].every((id) => voters(at, id).length === at.majority),
         }),
-        defineCue('bread', on.append(3, 2), '§5.3', {
+        defineStep('bread', on.append(3, 2), '§5.3', {
           part: 'sides',
           // By now the client waits for the plums of the next step.
           without: ['client'],
@@ -72,13 +72,13 @@ export const chapter: Chapter = {
           about: { servers: [1, 2], claim: { type: 'copies', server: 1, index: 3 } },
           holds: (at) => at.holders(3, 1).join() === '1,2' && at.server(1).commitIndex === 2,
         }),
-        defineCue('plums', on.commit(4, 3), '§5.3', {
+        defineStep('plums', on.commit(4, 3), '§5.3', {
           facts: (at) => ({ copies: fact.count(at.holders(4, 2).length) }),
           about: { servers: [3] },
           holds: (at) => at.value(3, 'x') === 'plums' && at.server(1).commitIndex === 2,
           point: serverHighlightTarget(3),
         }),
-        defineCue('neither', on.action('crash', 4), '§5.2', {
+        defineStep('neither', on.action('crash', 4), '§5.2', {
           part: 'stop',
           facts: () => ({ dead: fact.servers(4) }),
           about: { servers: [4] },
@@ -87,17 +87,17 @@ export const chapter: Chapter = {
             at.ids.filter((id) => !at.isPartitioned(3, id) && !at.crashed.includes(id)).length === 2,
           point: serverHighlightTarget(4),
         }),
-        defineCue('silent', on.append(5, 5), '§5.3', {
+        defineStep('silent', on.append(5, 5), '§5.3', {
           about: { servers: [3] },
           holds: (at) => at.holders(5, 2).join() === '3,5' && at.server(3).commitIndex === 4,
         }),
-        defineCue('milk', on.commit(5, 3), '§5.3', {
+        defineStep('milk', on.commit(5, 3), '§5.3', {
           facts: (at) => ({ back: fact.servers(4), copies: fact.count(at.holders(5, 2).length) }),
           about: { servers: [4, 3], disk: true },
           holds: (at) => at.value(3, 'x') === 'milk' && at.crashed.length === 0,
           point: serverHighlightTarget(3),
         }),
-        defineCue('odds', on.clientResponse(), '§2, §5.2', {
+        defineStep('odds', on.clientResponse(), '§2, §5.2', {
           facts: (at) => ({
             down: fact.count((at.ids.length - 1) / 2),
             more: fact.count(at.ids.length + 1),
@@ -105,7 +105,7 @@ export const chapter: Chapter = {
           }),
           holds: (at) => at.majority === 3 && at.client.recent.at(-1)?.operation.type === 'put',
         }),
-        defineCue('meet', on.receive('AppendEntries', 4, 3), '§5.1', {
+        defineStep('meet', on.receive('AppendEntries', 4, 3), '§5.1', {
           facts: (at) => ({ one: fact.servers(at.leaders[1]), other: fact.servers(at.leaders[0]) }),
           about: { servers: [1, 3] },
           holds: (at) => at.leaders.join() === '3,1' && at.value(4, 'x') === 'milk',

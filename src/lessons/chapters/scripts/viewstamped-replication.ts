@@ -3,7 +3,7 @@ import { PROTOCOL_KIT as VIEWSTAMPED_REPLICATION } from '../../../engine/protoco
 import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import { act, fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import { logCells } from '../cue-builders';
+import { logCells } from '../step-builders';
 
 registerProtocolKit(VIEWSTAMPED_REPLICATION);
 
@@ -30,7 +30,7 @@ export const chapter: Chapter = {
           },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'next-in-line',
           part: 'write',
@@ -144,7 +144,7 @@ export const chapter: Chapter = {
           { when: 'then', after: 60, act: EVERYBODY.map(act.restart) },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'power-cut',
           part: 'power',

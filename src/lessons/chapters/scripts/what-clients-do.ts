@@ -1,20 +1,20 @@
 import { conditionalPaymentScenario, duplicatePaymentScenario, exactlyOnceScenario } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, CueMatcher } from '../chapter-types';
-import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, logCells } from '../cue-builders';
+import type { Chapter, StepMatcher } from '../chapter-types';
+import type { ClusterAtStep } from '../cluster-at-step';
+import { defineStep, logCells } from '../step-builders';
 
-const x = (at: ClusterAtCue, id = 1) => fact.text(at.value(id, 'x') ?? '');
-const everywhere = (at: ClusterAtCue, value: string) => at.ids.every((id) => at.value(id, 'x') === value);
-const status = (at: ClusterAtCue) => at.client.recent.at(-1)?.status;
+const x = (at: ClusterAtStep, id = 1) => fact.text(at.value(id, 'x') ?? '');
+const everywhere = (at: ClusterAtStep, value: string) => at.ids.every((id) => at.value(id, 'x') === value);
+const status = (at: ClusterAtStep) => at.client.recent.at(-1)?.status;
 /** How often the leader's log has a command of the client. */
-const times = (at: ClusterAtCue) => {
+const times = (at: ClusterAtStep) => {
   let count = 0;
   for (let entry = at.server(1).log; entry.previous !== null; entry = entry.previous)
     if (entry.command.type === 'client') count++;
   return count;
 };
-const hasRefused: CueMatcher = ({ events }) =>
+const hasRefused: StepMatcher = ({ events }) =>
   events.some((event) => event.type === 'return' && event.status === 'fail');
 
 export const chapter: Chapter = {
@@ -24,15 +24,15 @@ export const chapter: Chapter = {
   acts: [
     {
       scenario: duplicatePaymentScenario,
-      cues: [
-        defineCue('lost', on.action('drop'), '§8', {
+      steps: [
+        defineStep('lost', on.action('drop'), '§8', {
           part: 'again',
           facts: (at) => ({ value: x(at) }),
 
           about: { servers: [1], client: true },
           holds: (at) => at.value(1, 'x') === '1' && at.client.pending.length === 1 && at.value(2, 'x') === null,
         }),
-        defineCue(
+        defineStep(
           'each',
           on.condition(({ hosts }) => hosts.every(({ store }) => store.values.get('x') === '1')),
           '§2',
@@ -42,12 +42,12 @@ export const chapter: Chapter = {
             holds: (at) => everywhere(at, '1') && at.client.pending.length === 1,
           },
         ),
-        defineCue('unknown', on.clientResponse('unknown'), '§8', {
+        defineStep('unknown', on.clientResponse('unknown'), '§8', {
           question: 'client-retries',
           about: { client: true },
           holds: (at) => status(at) === 'unknown' && everywhere(at, '1'),
         }),
-        defineCue('twice', on.clientResponse(), '§8', {
+        defineStep('twice', on.clientResponse(), '§8', {
           facts: (at) => ({ value: x(at) }),
 
           about: { servers: [1], cells: [logCells([1], 2, 3)], client: true },
@@ -57,14 +57,14 @@ export const chapter: Chapter = {
     },
     {
       scenario: exactlyOnceScenario,
-      cues: [
-        defineCue('numbered', on.append(3, 1), '§8; D§6.3', {
+      steps: [
+        defineStep('numbered', on.append(3, 1), '§8; D§6.3', {
           part: 'number',
           facts: (at) => ({ client: fact.number(1), times: fact.count(times(at)) }),
           about: { cells: [logCells([1], 2, 3)], client: true, serials: true },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && at.client.serial === 1,
         }),
-        defineCue('once', on.clientResponse(), '§8; D§6.3', {
+        defineStep('once', on.clientResponse(), '§8; D§6.3', {
           question: 'charged-once',
           facts: (at) => ({ value: x(at) }),
 
@@ -75,18 +75,18 @@ export const chapter: Chapter = {
     },
     {
       scenario: conditionalPaymentScenario,
-      cues: [
-        defineCue('if', on.clientResponse('unknown'), '§8', {
+      steps: [
+        defineStep('if', on.clientResponse('unknown'), '§8', {
           part: 'condition',
           about: { client: true },
           holds: (at) => at.client.recent[0].operation.type === 'cas' && everywhere(at, '1'),
         }),
-        defineCue('refused', hasRefused, '§8', {
+        defineStep('refused', hasRefused, '§8', {
           question: 'client-retries',
           facts: (at) => ({ value: x(at) }),
           holds: (at) => status(at) === 'fail' && at.value(1, 'x') === '1' && times(at) === 2,
         }),
-        defineCue('outside', on.commit(3, 3), '§8', {
+        defineStep('outside', on.commit(3, 3), '§8', {
           tryAt: 'unknown',
           question: 'charged-once',
           facts: () => ({ servers: fact.servers(1, 2, 3) }),

@@ -4,7 +4,7 @@ import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import { CONSTANT_LATENCY_CONFIG } from '../../protocols/scenario-plan';
 import { act, fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import { logCells } from '../cue-builders';
+import { logCells } from '../step-builders';
 
 registerProtocolKit(ZAB);
 
@@ -27,7 +27,7 @@ export const chapter: Chapter = {
           { when: on.rule('leaderSilent'), after: 1, act: act.restart(4) },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'passed-on',
           part: 'write',
@@ -137,7 +137,7 @@ export const chapter: Chapter = {
           { when: on.rule('deliver', 3), after: 40, act: act.rejoin(5) },
         ],
       }),
-      cues: [
+      steps: [
         {
           id: 'alone',
           part: 'alone',

@@ -44,8 +44,8 @@ test('a term keeps the marks beside it on its line', () => {
   expect(bound('已有多数派，所以条目已提交。', zh)).toEqual(['多数派，', '条目', '已提交。']);
 });
 
-test('every term has a sentence and a cue that shows it', async () => {
+test('every term has a sentence and a step that shows it', async () => {
   expect(Object.keys(GLOSSARY_TERMS).sort()).toEqual(Object.keys(en).sort());
-  for (const cue of Object.values(GLOSSARY_TERMS))
-    expect((await loadFaqIllustration(cue)).position.cue.id).toBe(cue.cue);
+  for (const step of Object.values(GLOSSARY_TERMS))
+    expect((await loadFaqIllustration(step)).position.step.id).toBe(step.cue);
 });

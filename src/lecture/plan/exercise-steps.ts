@@ -8,18 +8,18 @@ import { plainSentence } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 import { violationSentence } from '../../store/texts/violation-text';
 import type { UserFunctionExercise } from '../../user-code/rules/exercises';
-import type { LectureCue } from './lecture-plan';
+import type { SlideStep } from './lecture-plan';
 
 /** At least so long before something breaks, in virtual time. */
 const BEFORE = 0.05 * SECOND;
 /** All of these runs have gone wrong by then. */
 const END = 6 * SECOND;
 
-export async function lectureCuesOfExercise(
+export async function slideStepsOfExercise(
   exercise: UserFunctionExercise,
   id: string,
   texts: Texts,
-): Promise<readonly LectureCue[]> {
+): Promise<readonly SlideStep[]> {
   const [written, notes] = await Promise.all([
     USER_FUNCTION_TEXTS.load(texts.language),
     NOTICE_TEXTS.load(texts.language),

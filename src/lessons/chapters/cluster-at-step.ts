@@ -1,4 +1,4 @@
-/** The state at a cue, with the queries that captions need. */
+/** The state at a step, with the queries that captions need. */
 
 import type { Command } from '../../engine/cluster-model';
 import { entriesBetween, type ServerId, type Term } from '../../engine/cluster-model';
@@ -21,9 +21,9 @@ import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 interface SiblingClusters {
   /** The number of Raft groups in the run. */
   readonly groups: number;
-  group(group: number): ClusterAtCue;
+  group(group: number): ClusterAtStep;
   /** The run of another protocol beside this one. */
-  of(protocol: string): ClusterAtCue;
+  of(protocol: string): ClusterAtStep;
 }
 
 /** A value that a server has stored. */
@@ -31,9 +31,9 @@ interface KeptValue extends StoredStateView {
   readonly text: string;
 }
 
-export class ClusterAtCue {
+export class ClusterAtStep {
   readonly time: Microseconds;
-  /** The transition that the cue matched; before the first one, `EMPTY_TRANSITION`. */
+  /** The transition that the step matched; before the first one, `EMPTY_TRANSITION`. */
   readonly transition: Transition;
   readonly cluster: SimulatedCluster;
   private readonly kit: ProtocolKit;
@@ -58,12 +58,12 @@ export class ClusterAtCue {
   }
 
   /** Another group of the run at the same time, from 1. */
-  group(group: number): ClusterAtCue {
+  group(group: number): ClusterAtStep {
     return this.around.group(group);
   }
 
   /** The state of another protocol's run with the same failure. */
-  of(protocol: string): ClusterAtCue {
+  of(protocol: string): ClusterAtStep {
     return this.around.of(protocol);
   }
 

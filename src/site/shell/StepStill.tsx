@@ -1,18 +1,18 @@
 import { createLazyCache, useLocalizedResource, useTexts } from '../../i18n';
 import { loadStory } from '../../learn/chapter/load-story';
-import type { ChapterCueRef } from '../../lessons/questions/faq-types';
+import type { ChapterStepRef } from '../../lessons/questions/faq-types';
 import { Stage } from '../../picture/stage/Stage';
 import { stillOfStep } from '../../steps/step-stage';
 
 const STILLS = createLazyCache(async (language, key = '') => {
-  const [id, cue] = key.split(' ');
-  const step = (await loadStory(language, id))?.steps.find((one) => one.id === cue);
+  const [id, stepId] = key.split(' ');
+  const step = (await loadStory(language, id))?.steps.find((one) => one.id === stepId);
   if (step === undefined) throw new Error(`there is no step ${key}`);
   return stillOfStep(step, [step]);
 });
 
 /** A step of a tour or chapter, standing still. It fills its parent, which stays empty if the chapter cannot be loaded. */
-export function CueStill({ chapter, cue }: ChapterCueRef) {
+export function StepStill({ chapter, cue }: ChapterStepRef) {
   const { stage } = useTexts();
   const still = useLocalizedResource(STILLS, `${chapter} ${cue}`).data;
   return still === undefined ? null : <Stage {...still} texts={stage} />;

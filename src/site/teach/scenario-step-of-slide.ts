@@ -4,15 +4,15 @@ import { markdownOf } from '../../engine/scenario-text/sentences';
 import type { LectureScenarioStep, LectureStep } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
 import { withoutUsualTerms } from '../../learn/example/table-edits';
-import type { LectureCue } from '../../lecture/plan/lecture-plan';
+import type { SlideStep } from '../../lecture/plan/lecture-plan';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 
 /** The step with its cluster as a table that can be edited, and the same words. Null if no table can hold the cluster. */
-export function scenarioStepOfCue({ minutes, notes }: LectureStep, cue: LectureCue): LectureScenarioStep | null {
-  const table = showsStage(cue) ? tableOfFrame(frameAt(traceOfStep(cue), cue.time)) : '';
+export function scenarioStepOfSlide({ minutes, notes }: LectureStep, step: SlideStep): LectureScenarioStep | null {
+  const table = showsStage(step) ? tableOfFrame(frameAt(traceOfStep(step), step.time)) : '';
   if (typeof table === 'string') return null;
-  const sentence = cue.sentence.text === '' ? '' : `\n> ${markdownOf(cue.sentence).replaceAll(/\s*\n\s*/g, ' ')}\n`;
+  const sentence = step.sentence.text === '' ? '' : `\n> ${markdownOf(step.sentence).replaceAll(/\s*\n\s*/g, ' ')}\n`;
   return {
     type: 'scenario',
     text: `${printTable(withoutUsualTerms(table))}\n${sentence}`,

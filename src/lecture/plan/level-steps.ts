@@ -5,13 +5,13 @@ import { allLevelDecisions, ruleBehindDecision } from '../../lessons/levels/judg
 import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from '../../lessons/levels/level-types';
 import { plainSentence } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
-import type { LectureCue } from './lecture-plan';
+import type { SlideStep } from './lecture-plan';
 
-export async function lectureCuesOfLevel(
+export async function slideStepsOfLevel(
   level: BeAServerLevel,
   id: string,
   texts: Texts,
-): Promise<readonly LectureCue[]> {
+): Promise<readonly SlideStep[]> {
   const [words, why] = await Promise.all([LEVEL_TEXTS.load(texts.language), EXPLANATION_TEXTS.load(texts.language)]);
   const { run, until } = level;
   const base = { run, notes: '' };
@@ -19,7 +19,7 @@ export async function lectureCuesOfLevel(
     i + 1 === USER_PLAYED_SERVER_ID ? words.you : null,
   );
   const all = allLevelDecisions(level);
-  const cues = all.flatMap((due, i): LectureCue[] => {
+  const steps = all.flatMap((due, i): SlideStep[] => {
     const asked = decisionPromptContent(due, words, texts);
     const { question } = asked;
     const choices = due.choices.map((choice) => decisionAnswerText(due, choice, words));
@@ -50,12 +50,12 @@ export async function lectureCuesOfLevel(
       },
     ];
   });
-  const told = [...cues.slice(0, -1), { ...cues[cues.length - 1], sentence: plainSentence(words.learnt[level.id]) }];
+  const told = [...steps.slice(0, -1), { ...steps[steps.length - 1], sentence: plainSentence(words.learnt[level.id]) }];
   return level.formerQuestionAt === undefined ? told : replacingTwoQuestions(told, level.formerQuestionAt);
 }
 
-/** The cues of a level's only question, which also stand for those of the two that it had. */
-function replacingTwoQuestions([question, answer]: readonly LectureCue[], firstAt: number): readonly LectureCue[] {
+/** The steps of a level's only question, which also stand for those of the two that it had. */
+function replacingTwoQuestions([question, answer]: readonly SlideStep[], firstAt: number): readonly SlideStep[] {
   const { id, time } = question;
   return [
     {

@@ -8,7 +8,7 @@ import { type StepMotion, showsStage } from '../steps/step';
 import { ruleOffNoteOf, stageMoveOf, stillOfStep } from '../steps/step-stage';
 import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
-import type { LectureCue } from './plan/lecture-plan';
+import type { SlideStep } from './plan/lecture-plan';
 
 // These suspend the whole picture, unlike those of a chapter: a slide is photographed when nothing is pending.
 const Runs = lazy(async () => ({
@@ -19,11 +19,11 @@ const Results = lazy(async () => ({
 }));
 
 /** A still of the stage, or a frame of a film. */
-export type CueStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'move' | 'groups'>;
+export type StepStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'move' | 'groups'>;
 
-interface PrintedCuePictureProps {
-  readonly cue: LectureCue;
-  readonly still: CueStill;
+interface PrintedStepPictureProps {
+  readonly step: SlideStep;
+  readonly still: StepStill;
   /** In pixels. */
   readonly width?: number;
 }
@@ -33,24 +33,24 @@ const WIDTH = 330;
 const LEAST_WIDTH = 500;
 const HEIGHT_BY_WIDTH = 0.82;
 
-export const PrintedCuePicture = (props: PrintedCuePictureProps) => (
-  <ProtocolTextsProvider protocol={protocolIdOf(props.cue.run)}>
+export const PrintedStepPicture = (props: PrintedStepPictureProps) => (
+  <ProtocolTextsProvider protocol={protocolIdOf(props.step.run)}>
     <Picture {...props} />
   </ProtocolTextsProvider>
 );
 
-function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
+function Picture({ step, still, width = WIDTH }: PrintedStepPictureProps) {
   const { stage } = useTexts();
-  if (cue.heading !== undefined) return cue.heading && cue.sentence.text ? <h2>{cue.heading}</h2> : null;
-  if (!showsStage(cue)) {
+  if (step.heading !== undefined) return step.heading && step.sentence.text ? <h2>{step.heading}</h2> : null;
+  if (!showsStage(step)) {
     return (
-      <div className="handout__figure" inert={cue.together !== undefined}>
-        <ChapterFigures step={cue} comparisons={{ Runs, Results }} singleRow at={cue.time} />
+      <div className="handout__figure" inert={step.together !== undefined}>
+        <ChapterFigures step={step} comparisons={{ Runs, Results }} singleRow at={step.time} />
       </div>
     );
   }
-  const broken = cue.showsFaults && cue.voice ? violationAt(still.trace, still.time) : null;
-  const note = cue.showsFaults && ruleOffNoteOf(cue, stage);
+  const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
+  const note = step.showsFaults && ruleOffNoteOf(step, stage);
   const scale = Math.min(1, width / LEAST_WIDTH);
   return (
     <div className="handout__picture" aria-hidden="true" inert>
@@ -70,14 +70,14 @@ function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
 const NOTE_HEIGHT = 18;
 
 /**
- * @param cues those of the whole lecture
- * @param motion how far the move to the cue has come, in a film
+ * @param steps those of the whole lecture
+ * @param motion how far the move to the step has come, in a film
  */
-export function stillOfCue(
-  cue: LectureCue,
-  cues: readonly LectureCue[],
-  motion?: StepMotion<LectureCue> | null,
-): CueStill {
-  const still = { ...stillOfStep(motion?.to ?? cue, cues), time: cue.time };
-  return { ...still, move: motion && stageMoveOf(motion, cues, still.trace) };
+export function stillOfSlide(
+  step: SlideStep,
+  steps: readonly SlideStep[],
+  motion?: StepMotion<SlideStep> | null,
+): StepStill {
+  const still = { ...stillOfStep(motion?.to ?? step, steps), time: step.time };
+  return { ...still, move: motion && stageMoveOf(motion, steps, still.trace) };
 }

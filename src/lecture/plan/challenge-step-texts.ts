@@ -4,16 +4,16 @@ import { createChallengeTextFormatter } from '../../learn/challenge/challenge-te
 import type { ChallengeInstance, ChallengeQuestionPart } from '../../lessons/challenges';
 import { plainSentence } from '../../steps/step';
 import type { ClassPollQuestion } from '../poll';
-import type { LectureCue } from './lecture-plan';
+import type { SlideStep } from './lecture-plan';
 
-type CueWords = Pick<LectureCue, 'sentence' | 'lines' | 'notes' | 'name'>;
+type SlideWords = Pick<SlideStep, 'sentence' | 'lines' | 'notes' | 'name'>;
 
-export function challengeCueTexts(
+export function challengeStepTexts(
   situation: ChallengeInstance,
   words: ChallengeTexts,
   contents: ChallengeListTexts,
   texts: Texts,
-): { readonly question: CueWords; readonly answer: CueWords; readonly parts: ClassPollQuestion['parts'] } {
+): { readonly question: SlideWords; readonly answer: SlideWords; readonly parts: ClassPollQuestion['parts'] } {
   const { parts, outcome } = situation;
   const wording = createChallengeTextFormatter(situation, words, contents, texts);
   const { asked, labelled } = texts.common;

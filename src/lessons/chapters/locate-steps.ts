@@ -1,5 +1,5 @@
 /**
- * Finds the times of a chapter's cues in its runs: the first transition after the previous cue that the matcher
+ * Finds the times of a chapter's steps in its runs: the first transition after the previous step that the matcher
  * accepts, or a little later, when its messages are half way.
  */
 
@@ -17,12 +17,12 @@ import {
 import { simulateRun } from '../../engine/trace/trace-operations';
 import { errorResult, okResult, type Result } from '../../engine/utils';
 import { fact, on } from '../vocabulary';
-import type { Chapter, ChapterAct, ChapterCue, CueCaptionValues, CueMatcher, SideBySideRun } from './chapter-types';
-import { ClusterAtCue, EMPTY_TRANSITION } from './cluster-at-cue';
+import type { Chapter, ChapterAct, ChapterStep, SideBySideRun, StepCaptionValues, StepMatcher } from './chapter-types';
+import { ClusterAtStep, EMPTY_TRANSITION } from './cluster-at-step';
 
-/** A cue with its position in the chapter and its time in the run. */
-export interface CuePosition {
-  readonly cue: ChapterCue;
+/** A step with its position in the chapter and its time in the run. */
+export interface LocatedStep {
+  readonly step: ChapterStep;
   /** Index in the chapter. */
   readonly index: number;
   /** Index of its act. */
@@ -44,40 +44,40 @@ export function sideBySideRunsOfAct({ scenario: { run }, sideBySide = [] }: Chap
   return [{ run, shift: 0 }, ...sideBySide];
 }
 
-/** The positions of all cues in order; fails with the id of the first cue that has none. */
-export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[]> {
-  const positions: CuePosition[] = [];
+/** The positions of all steps in order; fails with the id of the first step that has none. */
+export function locateSteps(chapter: Chapter): Result<readonly LocatedStep[]> {
+  const positions: LocatedStep[] = [];
   for (const [index, act] of chapter.acts.entries()) {
     let after = (act.scenario.from ?? 0) - 1;
     const search = searchIn(act.scenario.run);
     const find =
       act.sideBySide === undefined
-        ? (cue: ChapterCue) => findCue(cue, act.scenario.until, after, search)
+        ? (step: ChapterStep) => findStep(step, act.scenario.until, after, search)
         : finderIn(act);
-    for (const cue of act.cues) {
-      const found = find(cue);
-      if (found === null || found.time <= after) return errorResult(`${chapter.id}/${cue.id}`);
-      positions.push({ cue, index: positions.length, act: index, ...found });
+    for (const step of act.steps) {
+      const found = find(step);
+      if (found === null || found.time <= after) return errorResult(`${chapter.id}/${step.id}`);
+      positions.push({ step, index: positions.length, act: index, ...found });
       after = found.time;
     }
   }
   return okResult(positions);
 }
 
-/** A diagram comes this long after the previous cue. */
+/** A diagram comes this long after the previous step. */
 const DIAGRAM_DELAY = 5 * MILLISECOND;
 
-type CueMatch = Pick<CuePosition, 'time' | 'since' | 'seq'>;
+type StepMatch = Pick<LocatedStep, 'time' | 'since' | 'seq'>;
 
-function findCue(cue: ChapterCue, until: Microseconds, after: Microseconds, search: Search): CueMatch | null {
-  if (cue.figure?.type === 'diagram') return placeAt(Math.max(0, after + DIAGRAM_DELAY), 0);
-  if (cue.when === on.start) return placeAt(0, 0);
-  const found = search(raftGroupOfCue(cue), until, after, cue.when as CueMatcher);
-  return found === null ? null : cueMatchOf(found, cue);
+function findStep(step: ChapterStep, until: Microseconds, after: Microseconds, search: Search): StepMatch | null {
+  if (step.figure?.type === 'diagram') return placeAt(Math.max(0, after + DIAGRAM_DELAY), 0);
+  if (step.when === on.start) return placeAt(0, 0);
+  const found = search(raftGroupOfStep(step), until, after, step.when as StepMatcher);
+  return found === null ? null : stepMatchOf(found, step);
 }
 
 /** The first transition of a group after a time that a matcher accepts; null if there is none. */
-type Search = (group: number, until: Microseconds, after: Microseconds, when: CueMatcher) => Transition | null;
+type Search = (group: number, until: Microseconds, after: Microseconds, when: StepMatcher) => Transition | null;
 
 /** Caches the simulation of each group, so that searches in ascending order of time continue where the last ended. */
 function searchIn(run: AnyRun): Search {
@@ -91,36 +91,36 @@ function searchIn(run: AnyRun): Search {
       found = transition;
       return false;
     };
-    // A cue may stop before its transition, so the next search may start before the cached state. Then start over.
+    // A step may stop before its transition, so the next search may start before the cached state. Then start over.
     const from = known !== null && known.time > after ? null : known;
     reached.set(group, simulateRun(runOfRaftGroup(run, group), until, goOn, from));
     return found;
   };
 }
 
-/** Finds cues in an act with several runs. A cue is at the latest of its matches in these runs. */
-function finderIn(act: ChapterAct): (cue: ChapterCue) => CueMatch | null {
+/** Finds steps in an act with several runs. A step is at the latest of its matches in these runs. */
+function finderIn(act: ChapterAct): (step: ChapterStep) => StepMatch | null {
   /** The time up to which each run has been searched, by its protocol. */
   const searched = new Map<string, Microseconds>();
   const { from = 0, until } = act.scenario;
   const runs = sideBySideRunsOfAct(act).map((beside) => ({ ...beside, search: searchIn(beside.run) }));
-  return (cue) => {
+  return (step) => {
     for (const { run, shift, search } of runs) {
       const protocol = protocolIdOf(run);
-      const when = typeof cue.when === 'object' ? cue.when[protocol] : undefined;
+      const when = typeof step.when === 'object' ? step.when[protocol] : undefined;
       if (when === undefined) continue;
       const after = (searched.get(protocol) ?? from - 1) + shift;
       const found = search(1, until + shift, after, when);
       if (found === null) return null;
       searched.set(protocol, found.at - shift);
     }
-    return placeAt(Math.max(...searched.values()) + Number(cue.pause ?? 0), Number.POSITIVE_INFINITY);
+    return placeAt(Math.max(...searched.values()) + Number(step.pause ?? 0), Number.POSITIVE_INFINITY);
   };
 }
 
-const placeAt = (time: Microseconds, seq: number, since = time): CueMatch => ({ time, seq, since });
+const placeAt = (time: Microseconds, seq: number, since = time): StepMatch => ({ time, seq, since });
 
-function cueMatchOf(transition: Transition, { pause = 0 }: ChapterCue): CueMatch {
+function stepMatchOf(transition: Transition, { pause = 0 }: ChapterStep): StepMatch {
   const { at, seq, events } = transition;
   if (pause !== 'midway') return placeAt(at + pause, seq, at);
   const sent = events.find((event) => event.type === 'send');
@@ -128,20 +128,20 @@ function cueMatchOf(transition: Transition, { pause = 0 }: ChapterCue): CueMatch
   return placeAt(at + half, seq, at);
 }
 
-/** The group that a cue is about, from 1. */
-export function raftGroupOfCue({ group = 1 }: ChapterCue): number {
+/** The group that a step is about, from 1. */
+export function raftGroupOfStep({ group = 1 }: ChapterStep): number {
   return group;
 }
 
-/** The cue whose state the sandbox opens with when the reader takes over at the given cue. */
-export const cueToOpenInSandbox = (positions: readonly CuePosition[], position: CuePosition): CuePosition =>
-  positions.find(({ cue }) => cue.id === position.cue.tryAt) ?? position;
+/** The step whose state the sandbox opens with when the reader takes over at the given step. */
+export const stepToOpenInSandbox = (positions: readonly LocatedStep[], position: LocatedStep): LocatedStep =>
+  positions.find(({ step }) => step.id === position.step.tryAt) ?? position;
 
-/** The state at a cue. */
-export function clusterAtCue(chapter: Chapter, { act, cue, time, seq }: CuePosition): ClusterAtCue {
+/** The state at a step. */
+export function clusterAtStep(chapter: Chapter, { act, step, time, seq }: LocatedStep): ClusterAtStep {
   return raftGroupClusterAt(
     runOfChapterAct(chapter, act).run,
-    raftGroupOfCue(cue),
+    raftGroupOfStep(step),
     time,
     seq,
     sideBySideRunsOfAct(chapter.acts[act]),
@@ -159,38 +159,44 @@ export function raftGroupClusterAt(
   time: Microseconds,
   seq = Number.POSITIVE_INFINITY,
   runs: readonly SideBySideRun[] = [],
-): ClusterAtCue {
+): ClusterAtStep {
   let found: AnyTransition | null = null;
   const cluster = simulateRun(runOfRaftGroup(run, group), time, (transition) => {
     if (transition.seq <= seq) found = transition;
   });
-  return new ClusterAtCue(time, found ?? EMPTY_TRANSITION, cluster as unknown as SimulatedCluster, protocolKitOf(run), {
-    groups: run.config.groups ?? 1,
-    group: (other) => raftGroupClusterAt(run, other, time),
-    of: (protocol) => {
-      const other = runs.find((each) => protocolIdOf(each.run) === protocol);
-      if (other === undefined) throw new Error(`no run of ${protocol}`);
-      return raftGroupClusterAt(other.run, 1, time + other.shift);
+  return new ClusterAtStep(
+    time,
+    found ?? EMPTY_TRANSITION,
+    cluster as unknown as SimulatedCluster,
+    protocolKitOf(run),
+    {
+      groups: run.config.groups ?? 1,
+      group: (other) => raftGroupClusterAt(run, other, time),
+      of: (protocol) => {
+        const other = runs.find((each) => protocolIdOf(each.run) === protocol);
+        if (other === undefined) throw new Error(`no run of ${protocol}`);
+        return raftGroupClusterAt(other.run, 1, time + other.shift);
+      },
     },
-  });
+  );
 }
 
-/** Values for the placeholders of a caption: those that every caption may use, and the cue's own. */
-export function captionValuesAt(cue: ChapterCue, at: ClusterAtCue): CueCaptionValues {
-  return { ...commonFacts(at), ...cue.facts?.(at) };
+/** Values for the placeholders of a caption: those that every caption may use, and the step's own. */
+export function captionValuesAt(step: ChapterStep, at: ClusterAtStep): StepCaptionValues {
+  return { ...commonFacts(at), ...step.facts?.(at) };
 }
 
-/** Values for the placeholders of a cue's suggestion of what to try. */
+/** Values for the placeholders of a step's suggestion of what to try. */
 export function tryItValuesAt(
   chapter: Chapter,
-  positions: readonly CuePosition[],
-  position: CuePosition,
-): CueCaptionValues {
-  const taken = cueToOpenInSandbox(positions, position);
-  return captionValuesAt(taken.cue, clusterAtCue(chapter, taken));
+  positions: readonly LocatedStep[],
+  position: LocatedStep,
+): StepCaptionValues {
+  const taken = stepToOpenInSandbox(positions, position);
+  return captionValuesAt(taken.step, clusterAtStep(chapter, taken));
 }
 
-function commonFacts(at: ClusterAtCue): CueCaptionValues {
+function commonFacts(at: ClusterAtStep): StepCaptionValues {
   const [leader] = at.leaders;
   const { server } = at.transition;
   const led = leader === undefined ? null : at.view(leader);

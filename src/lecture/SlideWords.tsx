@@ -1,18 +1,18 @@
 import type { ReactNode } from 'react';
 import { SentenceText } from '../steps/SentenceText';
-import { answeredQuestionOf, type LectureCue, printedSentenceOf } from './plan/lecture-plan';
+import { answeredQuestionOf, printedSentenceOf, type SlideStep } from './plan/lecture-plan';
 
-export const CueLines = ({ lines = [] }: Pick<LectureCue, 'lines'>) =>
+export const SlideLines = ({ lines = [] }: Pick<SlideStep, 'lines'>) =>
   lines.length > 0 && (
-    <ul className="cue-lines">
+    <ul className="step-lines">
       {lines.map((line) => (
         <li key={line}>{line}</li>
       ))}
     </ul>
   );
 
-interface CueWordsProps {
-  readonly cue: LectureCue;
+interface SlideWordsProps {
+  readonly step: SlideStep;
   /** Before the sentence. */
   readonly number?: ReactNode;
   /** In place of the lines. */
@@ -20,20 +20,20 @@ interface CueWordsProps {
 }
 
 /** Sentence, question and choices, on the projector, on a slide and on paper. An answer comes after its question. */
-export function CueWords({ cue, number, children = <CueLines lines={cue.lines} /> }: CueWordsProps) {
-  const answered = answeredQuestionOf(cue);
-  const question = answered ?? cue.asks;
+export function SlideWords({ step, number, children = <SlideLines lines={step.lines} /> }: SlideWordsProps) {
+  const answered = answeredQuestionOf(step);
+  const question = answered ?? step.asks;
   const sentence = (
-    <p className={answered ? 'cue-outcome' : undefined}>
+    <p className={answered ? 'step-outcome' : undefined}>
       {!answered && number}
-      <SentenceText sentence={printedSentenceOf(cue)} target="_blank" />
+      <SentenceText sentence={printedSentenceOf(step)} target="_blank" />
     </p>
   );
   return (
     <>
       {!answered && sentence}
       {question && (
-        <p className="cue-question">
+        <p className="slide-question">
           {answered && number}
           <SentenceText sentence={question} target="_blank" />
         </p>
