@@ -1,7 +1,9 @@
-/** What the docs point at is there: pages, their headings, files and folders. */
+/** What the docs point at is there: pages, their headings, files and folders. Their scenarios play. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { notesOfLesson } from '../../engine/scenario-text';
+import { lessonOrThrow } from '../scenario-helpers';
 
 const PAGES = [
   'README.md',
@@ -38,6 +40,14 @@ test.each(PAGES)('%s', (page) => {
     ),
   ];
   const gone = paths.filter(([, path]) => !path.includes('ID') && !existsSync(join('src', path.replace('src/', ''))));
+  const fullPaths = [...text.matchAll(/`((?:src|e2e|docs|public|\.github)\/[\w./-]+)`/g)].filter(
+    ([, path]) => !existsSync(path),
+  );
   const names = [...text.matchAll(/`([\w.-]+\.tsx?)`/g)].filter(([, name]) => !FILE_NAMES.has(name));
-  expect([...links, ...gone, ...names].map(([found]) => found)).toEqual([]);
+  expect([...links, ...gone, ...fullPaths, ...names].map(([found]) => found)).toEqual([]);
+});
+
+test.each(PAGES)('the scenarios of %s play, and get no note about a slip', (page) => {
+  const texts = [...readFileSync(page, 'utf8').matchAll(/^```raft\n([\s\S]*?)^```/gm)].map(([, text]) => text);
+  expect(texts.flatMap((text) => notesOfLesson(lessonOrThrow(text), []))).toEqual([]);
 });
