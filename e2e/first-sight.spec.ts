@@ -81,6 +81,13 @@ test('choosing a message pauses, so that it can be dropped', async ({ page }) =>
   await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
 });
 
+test('an embed without parameters is a running cluster in which only the reader writes', async ({ page }) => {
+  await page.goto('./embed.html');
+  await expect(serversInState(page, 'leader')).toHaveCount(1);
+  await page.getByRole('button', { name: 'Write' }).click();
+  await expect(page.locator('[data-cell]', { hasText: '←' })).toHaveText(Array(5).fill(/x←1/));
+});
+
 test('after Enter on a server, the next stop crashes it', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
   for (const hasInspector of [false, true]) {

@@ -79,7 +79,7 @@ for (const [name, address, steps, step] of JOURNEYS)
       }
       expect(await wordsOn(plain)).not.toEqual(first);
       await translateNow(page);
-      expect(await page.locator('#root, .figure:has(button)').first().textContent()).toMatch(/[A-Z]{3} [A-Z]{2}/);
+      expect(await page.locator('#root, .figure:has(button)').first().textContent()).toMatch(/[A-Z]{4}/);
       await plain.close();
     });
   }

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EMBED_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useAppStore, useFrameSelector } from '../../store';
-import { useUiCommand } from '../../store/commands/command-hooks';
+import { uiCommandById, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
 import { leaderOrCandidate } from '../../views/inspector/default-inspected-server';
 import { useEmbedModel } from './embed-context';
@@ -37,9 +36,8 @@ export function WriteButton() {
   const store = useAppStore();
   const model = useEmbedModel();
   const { write } = useTexts(EMBED_TEXTS);
-  const { run } = useUiCommand('write');
   const act = () => {
-    run();
+    uiCommandById('write').run({ store });
     if (!store.isHeld()) model.play();
   };
   return (

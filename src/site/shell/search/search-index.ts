@@ -126,13 +126,12 @@ export function createSearchIndex(
       const slips = isLatin(wanted) && !isWord ? maxTyposIn(wanted) : 0;
       for (const { key, names } of named) {
         const step = names.includes(wanted) ? 2 : names.some((name) => isNear(name, wanted, slips)) ? 1 : 0;
-        // Exact names rank first, with glossary terms before all others.
-        const { kind } = entries.get(key)?.document ?? { kind: 'command' };
-        if (step > 0)
-          worth.set(
-            key,
-            step * EXACT_MATCH_SCORE * (kind === 'term' ? 2 : 1) + (worth.get(key) ?? 0) * BOOST_BY_KIND[kind],
-          );
+        const document = entries.get(key)?.document;
+        if (step === 0 || document === undefined) continue;
+        // Exact names rank first: a command that is called so, then glossary terms, then all others.
+        const { kind, title } = document;
+        const rank = kind === 'command' && spelling(title) === wanted ? 3 : kind === 'term' ? 2 : 1;
+        worth.set(key, step * EXACT_MATCH_SCORE * rank + (worth.get(key) ?? 0) * BOOST_BY_KIND[kind]);
       }
       return [...worth].sort(([, one], [, other]) => other - one).flatMap(([key]) => entries.get(key)?.document ?? []);
     },
