@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EMBED_TEXTS, useTexts } from '../../i18n';
 import { uiCommandById, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { Button } from '../../ui';
 import { leaderOrCandidate } from '../../views/inspector/default-inspected-server';
 import { useEmbedModel } from './embed-context';
@@ -37,7 +38,7 @@ export function WriteButton() {
   const model = useEmbedModel();
   const { write } = useTexts(EMBED_TEXTS);
   const act = () => {
-    uiCommandById('write').run({ store });
+    uiCommandById('write').run(uiCommandContextOf(store));
     if (!store.isHeld()) model.play();
   };
   return (

@@ -10,6 +10,7 @@ import { LazyExplanationPane, LazyHeadline } from '../../../views/why/LazyExplan
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
 import { useEmbedModel, useEmbedState } from '../embed-context';
+import { isUnnamedCluster } from '../load-content';
 import { suggestParameterName } from '../misspelt-parameters';
 import type { EmbedBookmarkCaptionProps } from './EmbedBookmarkCaption';
 import { InteractiveEmbedCluster } from './EmbedCluster';
@@ -80,6 +81,7 @@ const LESSON_HEIGHT = 580;
 /** The cluster with its caption, the other views, and the controls. */
 function RunView({ scale, className = '', ...story }: StoryParts & { readonly scale: number }) {
   const { views: chosen, controls, narration } = useEmbedState((state) => state.options);
+  const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
   const views = separateViews(chosen);
   const servers = useAppState((state) => state.session.run.config.servers);
   const fold = useViewArrangement(chosen, servers, scale, controls !== 'none');
@@ -97,7 +99,7 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
       : '';
   return (
     <main
-      className={`embed embed--${controls}${form}${isSilent ? ' embed--silent' : ''} ${className}`}
+      className={`embed embed--${controls}${form}${isSilent ? ' embed--silent' : ''}${isFreePlay ? ' embed--free' : ''} ${className}`}
       data-wanted={scene ? LESSON_HEIGHT : fold?.wanted}
       data-logs={logsOnStageHeight(chosen, servers)}
       style={folded ? ({ '--below': `${fold.below}px` } as CSSProperties) : undefined}

@@ -186,7 +186,7 @@ function Result({ document: { id, kind: type, title, text }, kind, context }: Re
 /** Without a query: all commands in the sandbox, and what people ask most elsewhere. */
 function resultsOf({ documents, index }: Library, query: string, isSandbox: boolean): readonly SearchDocument[] {
   if (query.trim() !== '') {
-    const found = index.find(query);
+    const found = index.find(query, isSandbox);
     return (isSandbox ? found : found.filter(isForAll)).slice(0, MAX_RESULTS);
   }
   if (isSandbox) return documents.filter(({ kind }) => kind === 'command');

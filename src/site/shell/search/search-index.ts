@@ -78,8 +78,12 @@ function isNear(one: string, other: string, slips: number): boolean {
 }
 
 export interface SearchIndex {
-  /** Best first. */
-  find(query: string): readonly SearchDocument[];
+  /**
+   * Best first.
+   *
+   * @param commandsFirst a command of exactly this name comes before all else
+   */
+  find(query: string, commandsFirst?: boolean): readonly SearchDocument[];
 }
 
 /** @param others the same documents in the other languages */
@@ -109,7 +113,7 @@ export function createSearchIndex(
   );
   const named = [...entries].map(([key, { names }]) => ({ key, names: names.map(spelling) }));
   return {
-    find: (query) => {
+    find: (query, commandsFirst = false) => {
       const wanted = spelling(query);
       if (wanted === '') return [];
       const worth = new Map<string, number>();
@@ -128,9 +132,9 @@ export function createSearchIndex(
         const step = names.includes(wanted) ? 2 : names.some((name) => isNear(name, wanted, slips)) ? 1 : 0;
         const document = entries.get(key)?.document;
         if (step === 0 || document === undefined) continue;
-        // Exact names rank first: a command that is called so, then glossary terms, then all others.
+        // Exact names rank first, with glossary terms before the others.
         const { kind, title } = document;
-        const rank = kind === 'command' && spelling(title) === wanted ? 3 : kind === 'term' ? 2 : 1;
+        const rank = commandsFirst && kind === 'command' && spelling(title) === wanted ? 3 : kind === 'term' ? 2 : 1;
         worth.set(key, step * EXACT_MATCH_SCORE * rank + (worth.get(key) ?? 0) * BOOST_BY_KIND[kind]);
       }
       return [...worth].sort(([, one], [, other]) => other - one).flatMap(([key]) => entries.get(key)?.document ?? []);
