@@ -125,9 +125,22 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
       {player.steps.some((one) => ruleOffNoteOf(one, texts.stage)) && (
         <p className="figure__off">{ruleOffNoteOf(step, texts.stage)}</p>
       )}
-      <FigureStage {...{ player, texts, height, isOnSlide }} {...(sandbox && { selected, onSelect: setSelected })} />
+      <FigureStage
+        player={player}
+        texts={texts}
+        height={height}
+        isOnSlide={isOnSlide}
+        {...(sandbox && { selected, onSelect: setSelected })}
+      />
       <FigureCaption steps={player.steps} step={step} isLive={!isLooping} texts={texts} />
-      <FigureButtons {...{ player, state, selected, base, texts, isSteppedByDeck }} />
+      <FigureButtons
+        player={player}
+        state={state}
+        selected={selected}
+        base={base}
+        texts={texts}
+        isSteppedByDeck={isSteppedByDeck}
+      />
       <p className={refusal === null ? 'figure__unseen' : 'figure__words'} aria-live={isLooping ? 'off' : 'polite'}>
         {refusal === null ? told : texts.errors.problem(refusal)}
       </p>

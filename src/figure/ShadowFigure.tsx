@@ -20,7 +20,7 @@ export interface ShadowFigureProps extends FigureViewProps, PortalProps {
  * makes that the shadow root while it parses, so React finds the empty element that it expects.
  */
 export function ShadowFigure({ text, texts, base, portal, ...attributes }: ShadowFigureProps) {
-  const view = <FigureView {...{ text, texts, base }} />;
+  const view = <FigureView text={text} texts={texts} base={base} />;
   if (typeof document !== 'undefined')
     return (
       <FigureBoundary text={text}>

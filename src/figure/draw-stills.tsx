@@ -157,7 +157,7 @@ export function fileOf(
   { width, height, marks, view }: Size & Pick<Panel, 'marks'> & Pick<Still, 'view'>,
   { texts, theme, title, hasBackground }: DrawingOptions,
 ): Drawing {
-  const background = <rect {...{ width, height }} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
+  const background = <rect width={width} height={height} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
   const content = [(hasBackground || theme === 'auto') && background, drawn];
   const described = marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []));
   const svg = [

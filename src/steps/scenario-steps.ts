@@ -98,7 +98,13 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
     const isTold = start > scene.tableAt || scene.table.rows.length === 1;
     const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
     const opening: TextStep = {
-      ...{ run, scene, voice, number: before, line: null, part: steps[0]?.part, teaching: steps[0]?.teaching },
+      run,
+      scene,
+      voice,
+      number: before,
+      line: null,
+      part: steps[0]?.part,
+      teaching: steps[0]?.teaching,
       hidesRules: asksFrom(scene, 0),
       id: place === 0 ? '0' : `${place + 1}-scene`,
       time: start,

@@ -59,7 +59,16 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
     <Stage
       onSelect={store.select}
       groups={store.groupTraces()}
-      {...{ trace, time, view, move, detail, texts, selection, reducedMotion, broken, ...handlers }}
+      trace={trace}
+      time={time}
+      view={view}
+      move={move}
+      detail={detail}
+      texts={texts}
+      selection={selection}
+      reducedMotion={reducedMotion}
+      broken={broken}
+      {...handlers}
     />
   );
 }

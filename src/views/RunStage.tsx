@@ -24,6 +24,14 @@ export function RunStage({ trace, at, shift = 0, view, ...handlers }: RunStagePr
   if ((!isPlaying || time < restedAt) && time !== restedAt) setRestedAt(time);
   const move = isPlaying ? { from: { trace, time: restedAt, view }, lead: 1, settle: 0 } : null;
   return (
-    <Stage {...{ trace, time, view, move, ...handlers }} texts={useTexts().stage} reducedMotion={useReducedMotion()} />
+    <Stage
+      trace={trace}
+      time={time}
+      view={view}
+      move={move}
+      {...handlers}
+      texts={useTexts().stage}
+      reducedMotion={useReducedMotion()}
+    />
   );
 }

@@ -31,7 +31,10 @@ export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0
     createStepPlayer(storePlayback(store), steps, { first, drivesPlayback });
   return {
     ...plain,
-    ...{ run, scenario, from: 0, time: plain.time || time },
+    run,
+    scenario,
+    from: 0,
+    time: plain.time || time,
     until: steps.findLast((step) => step.run === run)?.time ?? null,
     story: { ...story, key, createPlayer, pressNext },
     fault: named < 0 || range === null ? 'cue' : null,

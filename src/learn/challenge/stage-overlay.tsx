@@ -90,7 +90,7 @@ export function ChosenServer({ layout, id, label, isTrue = false }: ChosenServer
   return (
     <g className={isTrue ? 'pick is-true' : 'pick'}>
       <circle className="pick-ring" cx={place.x} cy={place.y} r={r} strokeDasharray={isTrue ? undefined : '7 5'} />
-      <rect {...{ x, y, width }} height={18} rx={9} />
+      <rect x={x} y={y} width={width} height={18} rx={9} />
       <text x={x + width / 2} y={y + 13} textAnchor="middle" fontSize={12}>
         {label}
       </text>

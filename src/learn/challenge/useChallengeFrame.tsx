@@ -38,16 +38,24 @@ export function useChallengeFrame({ player, hasLogs, vote, onLock, ...result }: 
   };
   const server = situation.parts.find(({ choices, form }) => form === 'one' && choices[0].type === 'server');
   const stage: ChallengeStageProps = {
-    ...{ hasLogs, situation, phase, prediction },
+    hasLogs,
+    situation,
+    phase,
+    prediction,
     truth: isDecided && server !== undefined ? wording.fill(words.parts[server.id]) : null,
     onPick: (part, place) => setPrediction(toggleChoice(prediction, part, place)),
   };
   const panel =
     phase === 'revealed' ? (
-      <ChallengeResult {...result} {...{ wording, prediction }} onWatch={player.watch} />
+      <ChallengeResult {...result} wording={wording} prediction={prediction} onWatch={player.watch} />
     ) : (
       <ChallengeQuestion
-        {...{ situation, words, wording, prediction, phase, vote }}
+        situation={situation}
+        words={words}
+        wording={wording}
+        prediction={prediction}
+        phase={phase}
+        vote={vote}
         onChange={setPrediction}
         onLock={lock}
         onUnlock={player.unlock}

@@ -196,7 +196,9 @@ export function LastLevelDecision({ text, hideMistake = false, ...made }: LastLe
       <p className="verdict__rule">
         {why === undefined ? null : decisionReasonText({ ...made, isRight: isRight || hideMistake }, words, why)}{' '}
         <span>
-          <PaperCitation {...{ section, rule }}>{common.capital(citation(section))}</PaperCitation>
+          <PaperCitation section={section} rule={rule}>
+            {common.capital(citation(section))}
+          </PaperCitation>
         </span>
       </p>
     </div>

@@ -166,7 +166,12 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
     const stepsOf = ({ scenes }: typeof english) =>
       scenes.flatMap(({ steps }) =>
         steps.map(({ name, at, view, subject, invites, chapter, part, next, prediction, teaching }) => ({
-          ...{ name, at, view, subject, invites, chapter },
+          name,
+          at,
+          view,
+          subject,
+          invites,
+          chapter,
           has: [part, next].map(Boolean),
           teaching: [teaching?.section, teaching?.minutes, teaching?.marking?.length],
           right: prediction?.options.map(({ correct }) => correct),

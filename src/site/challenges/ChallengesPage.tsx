@@ -52,7 +52,7 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
     <PageShell page="challenges">
       <SiteSectionLinks page="challenges" />
       {book === undefined ? (
-        <PageLoadingFallback {...{ failed, retry }} />
+        <PageLoadingFallback failed={failed} retry={retry} />
       ) : (
         <book.List
           tasks={book.tasks}

@@ -74,7 +74,7 @@ function Cluster({ trace, time, hasLogs }: Still & Pick<Scene, 'hasLogs'>) {
         without: [...LEFT_OUT, 'timers'],
       }
     : { arrangement: 'ring', without: [...LEFT_OUT, 'logs'] };
-  return <StageDrawing {...{ trace, time, view }} texts={stage} size={SIZE} />;
+  return <StageDrawing trace={trace} time={time} view={view} texts={stage} size={SIZE} />;
 }
 
 const LEFT_OUT = ['client', 'values', 'verdicts', 'tallies'] as const;

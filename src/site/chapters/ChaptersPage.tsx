@@ -33,7 +33,7 @@ export function ChaptersPage({ place }: LearnPageProps) {
   return (
     <PageShell page="learn">
       {book === undefined || book.List === null ? (
-        <PageLoadingFallback {...{ failed, retry }} />
+        <PageLoadingFallback failed={failed} retry={retry} />
       ) : (
         <book.List contents={book.contents} fault={place !== null} />
       )}

@@ -38,7 +38,7 @@ export function ClientWaitLanes({ runs, from, to }: ClientWaitLanesProps) {
     <div ref={box}>
       <svg className="story-line__svg" width={width} height={height} aria-hidden="true">
         <LanesUpToPlayhead names={own} lanes={lanes} axis={axis}>
-          <Waits {...{ runs, lanes, axis }} />
+          <Waits runs={runs} lanes={lanes} axis={axis} />
         </LanesUpToPlayhead>
         <PlayheadHandle axis={axis} top={0} y={height} r={0} />
       </svg>

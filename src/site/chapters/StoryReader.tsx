@@ -61,7 +61,7 @@ export function StoryReader(props: StoryReaderProps) {
     setWord(typed);
     storeWord(typed);
   };
-  return player && <PlayedStory {...props} {...{ player, wanted, word, onWord }} />;
+  return player && <PlayedStory {...props} player={player} wanted={wanted} word={word} onWord={onWord} />;
 }
 
 interface PlayedStoryProps extends StoryReaderProps {

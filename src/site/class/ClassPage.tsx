@@ -146,7 +146,15 @@ function PollQuestionForm({ question, look, words, undelivered, given, onAnswer 
     // Trouble is told in the phone's own language.
     const status = voice?.isForeign ? (undelivered ?? '') : message;
     return (
-      <OwnQuestion key={round} {...{ wording, isOpen, given, voice, onAnswer }} message={status}>
+      <OwnQuestion
+        key={round}
+        wording={wording}
+        isOpen={isOpen}
+        given={given}
+        voice={voice}
+        onAnswer={onAnswer}
+        message={status}
+      >
         {shown === null ? null : <PhoneStep {...shown} asked={wording.text} />}
       </OwnQuestion>
     );

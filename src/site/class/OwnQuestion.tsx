@@ -34,7 +34,9 @@ export function OwnQuestion({
       {children}
       <h1>{text}</h1>
       <QuestionOptions
-        {...{ options, isMultiple, voice }}
+        options={options}
+        isMultiple={isMultiple}
+        voice={voice}
         label={plainSentence(text)}
         chosen={given?.[0] ?? []}
         isRevealed={answer !== undefined}

@@ -39,7 +39,9 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
   const lectureOf = (run: string) => `#lecture=own&${run}`;
   usePageShortcuts({ lecture: go(lectureOf) });
   const item = (id: keyof typeof words, onSelect: () => void): MenuItem => ({
-    ...{ type: 'item', id, onSelect },
+    type: 'item',
+    id,
+    onSelect,
     label: words[id],
     disabled: whole === null,
   });

@@ -92,7 +92,10 @@ export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUnd
   if (player === null) return <div className="example__picture" />;
   return (
     <Steps
-      {...{ player, preview, detour, fault }}
+      player={player}
+      preview={preview}
+      detour={detour}
+      fault={fault}
       onTable={detour === null ? onTable : null}
       onSkip={detour === null ? onSkip : null}
       onLeave={detour === null ? onUndo : () => setDetour(null)}

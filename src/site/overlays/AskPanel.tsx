@@ -44,12 +44,13 @@ function PausedCluster({ time }: { readonly time: number }) {
   return (
     <div className="sections">
       <div style={{ height: ROW_HEIGHT * table.rows.length + 20 }} inert>
-        <Stage {...{ trace, time }} texts={stage} view={{ arrangement: 'rows', subject, entries, without }} />
+        <Stage trace={trace} time={time} texts={stage} view={{ arrangement: 'rows', subject, entries, without }} />
       </div>
       {hasCutLink(frame) ? <p>{words.cutsIgnored}</p> : null}
       {search === null ? null : (
         <LogQuestions
-          {...{ table, search }}
+          table={table}
+          search={search}
           onPoint={setPointed}
           onPlay={(text) => window.location.assign(exampleAddress(text))}
         />

@@ -16,7 +16,7 @@ export function FaqPage({ id }: { readonly id: string | null }) {
   return (
     <PageShell className="questions" page="questions">
       {book === undefined ? (
-        <PageLoadingFallback {...{ failed, retry }} />
+        <PageLoadingFallback failed={failed} retry={retry} />
       ) : book.current === null ? (
         <FaqList contents={book.contents} words={book.words} fault={id !== null} />
       ) : (

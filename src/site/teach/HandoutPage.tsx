@@ -63,7 +63,7 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
   const fields = new URLSearchParams(lecture);
   const options = { notes, slides, solutions: fields.get('solutions') !== '0', isSmall: fields.get('small') === '1' };
   if (book !== undefined) return <Handout {...book} {...options} />;
-  return <PageLoadingFallback {...{ failed, retry }} />;
+  return <PageLoadingFallback failed={failed} retry={retry} />;
 }
 
 interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {

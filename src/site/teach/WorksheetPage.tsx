@@ -88,7 +88,7 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
   const hasFailed = failed || asked.failed;
   // Written questions are the same for neighbours.
   const versions = questions.length === 0 ? (['a'] as const) : (['a', 'b'] as const);
-  const chooser = <Chooser {...{ chosen, shown, onChoose }} />;
+  const chooser = <Chooser chosen={chosen} shown={shown} onChoose={onChoose} />;
   return (
     <main className="handout sheets">
       <div className="handout__tools">
@@ -112,7 +112,7 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
             {chooser}
           </details>
         )}
-        <PrintedSheets {...{ chosen, shown, onChoose }} />
+        <PrintedSheets chosen={chosen} shown={shown} onChoose={onChoose} />
         {site === null && chosen.length > 0 ? (
           <Suspense fallback={null}>
             <PublicUrlPrompt onKnown={() => setSite(publicPageUrl())} />
@@ -127,12 +127,21 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
       {questions.length === 0 && written === null ? null : (
         <Suspense fallback={null}>
           {versions.map((sheet) =>
-            shown.includes(sheet) ? <QuestionWorksheet key={sheet} {...{ texts, questions, written, sheet }} /> : null,
+            shown.includes(sheet) ? (
+              <QuestionWorksheet key={sheet} texts={texts} questions={questions} written={written} sheet={sheet} />
+            ) : null,
           )}
           {shown.includes('s')
             ? versions.map((sheet) =>
                 shown.includes(sheet) || shown.length === 1 || versions.length === 1 ? (
-                  <SolutionWorksheet key={sheet} {...{ texts, questions, written, sheet, site }} />
+                  <SolutionWorksheet
+                    key={sheet}
+                    texts={texts}
+                    questions={questions}
+                    written={written}
+                    sheet={sheet}
+                    site={site}
+                  />
                 ) : null,
               )
             : null}

@@ -76,7 +76,11 @@ function NoMistakes() {
 
 function LoadedQuiz({ items }: { readonly items: string }) {
   const { data: questions, failed, retry } = useLocalizedResource(loadQuestions, items);
-  return questions === undefined ? <PageLoadingFallback {...{ failed, retry }} /> : <Quiz questions={questions} />;
+  return questions === undefined ? (
+    <PageLoadingFallback failed={failed} retry={retry} />
+  ) : (
+    <Quiz questions={questions} />
+  );
 }
 
 interface QuizProps {

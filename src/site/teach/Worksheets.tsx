@@ -42,7 +42,7 @@ export function QuestionWorksheet({ texts, questions, written, sheet }: SheetPro
       </p>
       <ol>
         {questions.map((question, i) => (
-          <Exercise key={question.challenge.id} {...{ texts, question, sheet }} number={i + 1} />
+          <Exercise key={question.challenge.id} texts={texts} question={question} sheet={sheet} number={i + 1} />
         ))}
         {written?.questions.map(({ id, exercise }, i) => (
           <li key={id} className="exercise" lang={written.language}>
@@ -88,7 +88,7 @@ function Exercise({ texts, question, sheet, number }: ExerciseProps) {
   const answers = (
     <>
       {situation.parts.map((part) => (
-        <Part key={part.id} part={part} label={wording.fill(words.parts[part.id])} {...{ wording, texts }} />
+        <Part key={part.id} part={part} label={wording.fill(words.parts[part.id])} wording={wording} texts={texts} />
       ))}
       <div className="exercise__lines">
         <span>{texts.because}</span>
@@ -163,7 +163,14 @@ export function SolutionWorksheet({ texts, questions, written, sheet, site }: So
       {written !== null && <p>{texts.marking}</p>}
       <ol>
         {questions.map((question, i) => (
-          <Solution key={question.challenge.id} {...{ texts, question, sheet, site }} number={i + 1} />
+          <Solution
+            key={question.challenge.id}
+            texts={texts}
+            question={question}
+            sheet={sheet}
+            site={site}
+            number={i + 1}
+          />
         ))}
         {written?.questions.map(({ id, exercise, marking = [], part, section }, i) => (
           <li key={id} className="solution solution--written" lang={written.language}>

@@ -11,7 +11,14 @@ export function storePlayback(store: AppStore, isSame = (a: AnyRun, b: AnyRun) =
   const { time, subscribeTime, playTo, play, pause, animate, isMotionReduced } = store;
   const isOnStage = (run: AnyRun) => isSame(store.getState().session.run, run);
   return {
-    ...{ time, subscribeTime, playTo, play, pause, animate, isMotionReduced, isOnStage },
+    time,
+    subscribeTime,
+    playTo,
+    play,
+    pause,
+    animate,
+    isMotionReduced,
+    isOnStage,
     show: (step) => {
       store.pause();
       if (!isOnStage(step.run)) store.openRun(step.run, step.time, step.scenario);

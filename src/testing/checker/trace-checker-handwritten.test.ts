@@ -2,12 +2,19 @@ import { describe, expect, test } from 'vitest';
 import { violatedRulesOf } from './trace-editing-helpers';
 
 const header = (fields: object = {}) => ({
-  ...{ v: 'raft-trace/1', kind: 'header', t: 0, nodes: ['S1', 'S2', 'S3'] },
-  ...{ electionTimeout: { min: 150, max: 300 }, ...fields },
+  v: 'raft-trace/1',
+  kind: 'header',
+  t: 0,
+  nodes: ['S1', 'S2', 'S3'],
+  electionTimeout: { min: 150, max: 300 },
+  ...fields,
 });
 const rules = (fields: object, ...lines: object[]) => violatedRulesOf([header(fields), ...lines]);
 const send = (t: number, id: number, type: string, from: string, to: string, fields: object) => ({
-  ...{ t, node: from, kind: 'send', msg: { id, type, from, to, ...fields } },
+  t,
+  node: from,
+  kind: 'send',
+  msg: { id, type, from, to, ...fields },
 });
 const hear = (t: number, node: string, id: number, state: object = {}) => ({ t, node, kind: 'recv', id, state });
 const persist = (t: number, node: string, durable?: object) => ({ t, node, kind: 'persist', durable });

@@ -314,10 +314,22 @@ describe('the independent checker detects a changed line:', () => {
 describe('the independent checker combines several lines:', () => {
   const header = { v: 'raft-trace/1', kind: 'header', t: 0, nodes: ['S1', 'S2', 'S3'] };
   const ask = (id: number, from: string, to: string, term: number) => ({
-    ...{ id, type: 'RequestVote', from, to, term, lastLogIndex: 0, lastLogTerm: 0 },
+    id,
+    type: 'RequestVote',
+    from,
+    to,
+    term,
+    lastLogIndex: 0,
+    lastLogTerm: 0,
   });
   const grant = (id: number, from: string, to: string, term: number, re: number) => ({
-    ...{ id, type: 'RequestVoteResponse', from, to, term, voteGranted: true, re },
+    id,
+    type: 'RequestVoteResponse',
+    from,
+    to,
+    term,
+    voteGranted: true,
+    re,
   });
   const stand = (t: number, node: string, term: number) => [
     { t, node, kind: 'timeout', state: { currentTerm: term, votedFor: node, role: 'candidate', votesGranted: [node] } },
@@ -364,11 +376,20 @@ describe('the independent checker combines several lines:', () => {
 
   describe('clients', () => {
     const invoke = (client: string, op: number, f: string, value?: string) => ({
-      ...{ t: 0, kind: 'clientInvoke', client, op, f, key: 'x' },
+      t: 0,
+      kind: 'clientInvoke',
+      client,
+      op,
+      f,
+      key: 'x',
       ...(value === undefined ? {} : { value }),
     });
     const done = (client: string, op: number, status: string, value?: string | null) => ({
-      ...{ t: 0, kind: 'clientReturn', client, op, status },
+      t: 0,
+      kind: 'clientReturn',
+      client,
+      op,
+      status,
       ...(value === undefined ? {} : { value }),
     });
     const put = (client: string, op: number, value: string) => [

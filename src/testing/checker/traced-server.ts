@@ -84,7 +84,12 @@ export function resetPerTermMemory(memory: ServerMemory): void {
 export function newTracedServer(id: string, log: TracedLog): TracedServer {
   const state = emptyTracedState(log);
   return {
-    ...{ id, alive: true, state, durable: durableStateOf(state), input: null, applied: 0 },
+    id,
+    alive: true,
+    state,
+    durable: durableStateOf(state),
+    input: null,
+    applied: 0,
     promised: new Map(),
     memory: freshVolatileState(Number.NEGATIVE_INFINITY),
   };

@@ -97,7 +97,11 @@ function SituationDetails() {
 
 function Citation({ section, rule }: NarratedEvent) {
   const { citation } = useTexts();
-  return section === null ? null : <PaperCitation {...{ section, rule }}>{citation(section)}</PaperCitation>;
+  return section === null ? null : (
+    <PaperCitation section={section} rule={rule}>
+      {citation(section)}
+    </PaperCitation>
+  );
 }
 
 /** The reference to the paper, and the chain of causes with links to their instants. */

@@ -95,7 +95,10 @@ function ChallengeLayout({ embed, challenge, exercisePlayer, words }: AskingProp
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { controls } = embed.state().options;
   const { title, phase, prediction, wording, stage, panel } = useChallengeFrame({
-    ...{ id, variant, situation, words },
+    id,
+    variant,
+    situation,
+    words,
     player: exercisePlayer,
     hasLogs: challenge.logs,
     embedded: { urlOf: fullPageUrl, another: <AnotherVariant embed={embed} challenge={challenge} /> },

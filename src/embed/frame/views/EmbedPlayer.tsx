@@ -58,7 +58,7 @@ export function EmbedPlayer() {
   const player = useEmbedState((state) => state.player);
   useDocumentSettings(language, story?.title || (protocolOverrides?.name ?? texts.title), scale);
   if (story && player)
-    return <LazyEmbedStory {...{ story, player }} layOut={(parts) => <RunView scale={scale} {...parts} />} />;
+    return <LazyEmbedStory story={story} player={player} layOut={(parts) => <RunView scale={scale} {...parts} />} />;
   if (challenge === null) return <RunView scale={scale} />;
   return (
     <ChallengeView controls={controls}>
