@@ -312,7 +312,7 @@ export class LectureSession {
   private openOther(): void {
     const { address, environment } = this;
     // The other window opens at an instant, and cannot join a move.
-    if (this.current.place.goal !== null) this.store.finishCourse();
+    if (this.current.place.goal !== null) this.store.finishPlayRequest();
     if (this.sync === null) {
       this.channel ??= environment.token();
       this.connect().catch(() => undefined);

@@ -5,7 +5,7 @@ import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
 import { createTrace, extendTrace } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import { type ClockEnvironment, createAnimationClock } from './animation-clock';
-import { type Course, hasArrived } from './course';
+import { hasArrived, type PlayRequest } from './play-request';
 import type { Step, StepPlayback } from './step';
 
 export interface StandalonePlayback extends StepPlayback {
@@ -32,7 +32,7 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
   let stage = open(first);
   let time = first.time;
   let frame: Frame | null = null;
-  let course: Course | null = null;
+  let playRequest: PlayRequest | null = null;
   let playing = false;
   let rate = DEFAULT_PLAYBACK_RATE;
 
@@ -54,10 +54,10 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
     moveTo(place.time);
   };
   const clock = createAnimationClock(environment, (elapsed) => {
-    const next = time + Math.round(course?.pace?.(elapsed) ?? elapsed * rate * MILLISECOND);
-    if (course !== null && hasArrived(course, next)) {
-      const { until, onArrive } = course;
-      course = null;
+    const next = time + Math.round(playRequest?.pace?.(elapsed) ?? elapsed * rate * MILLISECOND);
+    if (playRequest !== null && hasArrived(playRequest, next)) {
+      const { until, onArrive } = playRequest;
+      playRequest = null;
       setPlaying(false);
       moveTo(until);
       onArrive?.();
@@ -87,11 +87,11 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
     },
     turnTo: (step) => put({ ...step, time }),
     playTo: (next) => {
-      course = next;
+      playRequest = next;
       rate = next.rate ?? rate;
       if (!next.waits) setPlaying(true);
       return () => {
-        if (course === next) course = null;
+        if (playRequest === next) playRequest = null;
       };
     },
     play: () => setPlaying(true),

@@ -218,7 +218,7 @@ it('shows what sampling the move gives', () => {
   }
 });
 
-it('goes on after a pause, and forgets its course on arrival', () => {
+it('goes on after a pause, and forgets its request on arrival', () => {
   player.next();
   pass(800);
   store.pause();

@@ -83,7 +83,7 @@ export function createStepPlayer<S extends Step>(
   /** Real milliseconds since the move began. */
   let elapsed = 0;
   let stopAnimation = () => {};
-  let withdrawCourse = () => {};
+  let withdrawPlayRequest = () => {};
 
   const setTurn = (next: TurnState | undefined) => {
     if (!isSameTurn(next, turn)) steps = stepsInTurn(written, next);
@@ -102,7 +102,7 @@ export function createStepPlayer<S extends Step>(
   /** Enters a move at this many milliseconds, or leaves it. Lead and settle need no playback: time stands in them. */
   const enter = (next: Move<S> | null, at = 0) => {
     stopAnimation();
-    withdrawCourse();
+    withdrawPlayRequest();
     // With reduced motion only cuts are made, in which the stage fades.
     move = playback.isMotionReduced() && next?.segments.length ? null : next;
     elapsed = at;
@@ -117,17 +117,17 @@ export function createStepPlayer<S extends Step>(
     });
   };
   const arrive = (index: number, next: Move<S> | null = null, at = 0) => {
-    withdrawCourse();
+    withdrawPlayRequest();
     playback.show(steps[index]);
     enter(next, at);
     set({ index, goal: null });
   };
-  const setCourse = (next: Move<S>, goal: number, choosesRate: boolean) => {
+  const setPlayRequest = (next: Move<S>, goal: number, choosesRate: boolean) => {
     const { start, to, departure, arrival } = next;
     const backwards = to.time < start;
     const rate = (to.time - start) / MILLISECOND / (arrival - departure);
     enter(next);
-    withdrawCourse = playback.playTo({
+    withdrawPlayRequest = playback.playTo({
       until: to.time,
       backwards,
       rate: choosesRate && !backwards ? rate : undefined,
@@ -158,7 +158,7 @@ export function createStepPlayer<S extends Step>(
     const next = playback.isMotionReduced() ? planCut(steps[position.index], steps[goal]) : planTo(goal, plan);
     if (next.segments.length === 0) return arrive(goal, next);
     playback.turnTo?.(next.to);
-    setCourse(next, goal, true);
+    setPlayRequest(next, goal, true);
     set({ ...position, goal });
     playback.play();
   };
@@ -280,7 +280,7 @@ export function createStepPlayer<S extends Step>(
       } else if (next.goal !== goal) {
         position = next;
         const planned = planTo(next.goal, steps[next.goal].time < playback.time() ? planRewind : planMove);
-        if (planned.segments.length > 0) setCourse(planned, next.goal, false);
+        if (planned.segments.length > 0) setPlayRequest(planned, next.goal, false);
         else enter(null);
       }
       set(next, false);

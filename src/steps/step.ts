@@ -7,7 +7,7 @@ import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../less
 import type { StageSelectionTarget } from '../picture/stage/decision-to-show';
 import type { StageView } from '../picture/stage/stage-view';
 import type { AnimationClock } from './animation-clock';
-import type { Course } from './course';
+import type { PlayRequest } from './play-request';
 
 export interface StepPicture extends Omit<StageView, 'subject' | 'entries'> {
   /** The step itself has chosen its marks, so no embed adds logs to them. */
@@ -172,8 +172,8 @@ export interface StepPlayback {
   show(step: Step): void;
   /** Points the picture at a step that is about to be played to. */
   turnTo?(step: Step): void;
-  /** Returns a function that withdraws the course. */
-  playTo(course: Course): () => void;
+  /** Returns a function that withdraws the request. */
+  playTo(playRequest: PlayRequest): () => void;
   play(): void;
   pause(): void;
   readonly animate: AnimationClock['animate'];

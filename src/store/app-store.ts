@@ -70,7 +70,7 @@ const COMMANDS = {
   /** Moves to an instant, and simulates up to it if necessary. */
   seek: playback.seek,
   playTo: playback.playTo,
-  finishCourse: playback.finishCourse,
+  finishPlayRequest: playback.finishPlayRequest,
   stopIfArrived: playback.stopIfArrived,
   playIntoClimax: playback.playIntoClimax,
   animate: ({ clock }: StoreInternals, draw: (elapsed: number) => boolean) => clock.animate(draw),

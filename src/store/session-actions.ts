@@ -88,7 +88,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   extendTrace(trace, time);
   if (!continued) core.past = undoStackWithCurrent(core);
   replaceSession(core, { ...kept, run, trace }, time);
-  if (core.hasRateOfCourse) setAutoSpeed(core, true);
+  if (core.hasRateOfPlayRequest) setAutoSpeed(core, true);
   // The moment ahead belongs to the future that this action replaces.
   if (climax !== null && time < climax.from) patchAppState(core, 'playback', { climax: null });
   const branch = isWorthKeeping ? kept.branches.at(-1) : undefined;
@@ -221,7 +221,7 @@ export function openRun(
   core.opened = {};
   core.branches = 0;
   core.isHeld = false;
-  core.course = null;
+  core.playRequest = null;
   core.others.clear();
   pause(core);
   replaceSession(
@@ -237,7 +237,7 @@ export function openRun(
 
 /** Pauses at an instant of a run, which is opened unless it is on stage. */
 export function showRun(core: StoreInternals, run: AnyRun, time: Microseconds): void {
-  core.course = null;
+  core.playRequest = null;
   pause(core);
   if (core.state.getState().session.run === run) seek(core, time);
   else openRun(core, run, time);

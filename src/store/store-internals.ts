@@ -8,7 +8,7 @@ import { attachTraceObserver, createTrace, isImportedRecording } from '../engine
 import type { Trace } from '../engine/trace/trace-types';
 import { setServerNames } from '../i18n/server-display-names';
 import { type AnimationClock, createAnimationClock } from '../steps/animation-clock';
-import type { Course } from '../steps/course';
+import type { PlayRequest } from '../steps/play-request';
 import { serializeAddress } from './address/serialize-address';
 import {
   type AppState,
@@ -45,7 +45,7 @@ export interface StoreInternals {
   /** Creates the safety monitor of each protocol, once loaded. */
   readonly monitors: Map<ProtocolKit, TraceObserverFactory>;
   /** Where playback is to stop, and how it gets there; see `playTo`. */
-  course: Course | null;
+  playRequest: PlayRequest | null;
   notices: number;
   branches: number;
   /** The user moved the play head since the last frame. */
@@ -55,7 +55,7 @@ export interface StoreInternals {
   /** The reader has paused, and not the page. */
   isHeld: boolean;
   /** A step has chosen the speed for its own move, and not the reader. */
-  hasRateOfCourse: boolean;
+  hasRateOfPlayRequest: boolean;
   /** How long playback still waits, in real milliseconds, so that the reader can read first. */
   startDelayMs: number;
   /** When the address was last written, in real milliseconds, and its text. */
@@ -131,13 +131,13 @@ export function createStoreInternals(
     others: new Map(),
     links: environment.links,
     monitors: new Map(),
-    course: null,
+    playRequest: null,
     notices: 0,
     branches: 0,
     hasJumped: false,
     showsOutcomes: false,
     isHeld: false,
-    hasRateOfCourse: false,
+    hasRateOfPlayRequest: false,
     startDelayMs: 0,
     addressedAt: never,
     address: '',

@@ -204,7 +204,7 @@ function step({ store, step, state }: EmbedModel, { by, n }: Extract<EmbedComman
     else if (by === 'cue') {
       if (!step(direction)) return done;
       // A host's step back is there when it is answered.
-      if (direction < 0) store.finishCourse();
+      if (direction < 0) store.finishPlayRequest();
       continue;
     } else store.stepMark(direction);
     if (store.time() === before) return done;

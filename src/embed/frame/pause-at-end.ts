@@ -10,7 +10,7 @@ export function pauseAtEnd(embed: EmbedModel): void {
   const aim = () => {
     const { content, player } = state();
     const { until, story } = content;
-    // A player of steps sets its own course.
+    // A player of steps sets its own request.
     const isStepping = story !== null || embed.inLecture || player?.position().goal != null;
     if (until === null || isStepping || !store.getState().playback.playing) return;
     const applies = () => isBound() && embed.isUntouched();

@@ -103,7 +103,7 @@ export function createChallengePlayer(store: AppStore, situation: ChallengeInsta
     },
     run: () => {
       if (timer !== null) reveal();
-      else if (phase === 'running') store.finishCourse();
+      else if (phase === 'running') store.finishPlayRequest();
       else if (phase === 'locked') start(play);
     },
     watch: (next = play) => {

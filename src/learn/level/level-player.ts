@@ -93,7 +93,7 @@ export function createLevelPlayer(store: AppStore, level: BeAServerLevel): Level
     },
     phase: () => PHASES[turn.phase],
     stretch: () => turn.stretch,
-    run: store.finishCourse,
+    run: store.finishPlayRequest,
     watch: () => {
       if (turn.phase === 'over') play({ ...turn, phase: 'watching' });
     },

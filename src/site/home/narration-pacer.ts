@@ -35,7 +35,7 @@ interface TempoOptions {
   onEnd?(): void;
 }
 
-/** The `pace` of a `Course`. */
+/** The `pace` of a `PlayRequest`. */
 export function createNarrationPacer({
   time,
   scenes,

@@ -12,7 +12,7 @@ import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
 import { isImportedRecording, transitionAfter, transitionBefore } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
-import { type Course, hasArrived, isAtEnd } from '../../steps/course';
+import { hasArrived, isAtEnd, type PlayRequest } from '../../steps/play-request';
 import { violationBetween } from '../../steps/safety-status';
 import { type NoticeContent, PLAYBACK_RATES, type ScenarioClimaxState, type TimeDirection } from '../app-state';
 import {
@@ -63,85 +63,86 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
 const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
 
 /** How far a frame advances at automatic speed, in virtual microseconds. */
-function lengthAtAutoSpeed({ playhead: { trace, time }, course }: StoreInternals, elapsed: number): number {
+function lengthAtAutoSpeed({ playhead: { trace, time }, playRequest }: StoreInternals, elapsed: number): number {
   const lookahead = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
   lookaheads.set(trace, lookahead);
-  return virtualTimeAtAutoSpeed(trace, time, elapsed, lookahead, course?.hurries);
+  return virtualTimeAtAutoSpeed(trace, time, elapsed, lookahead, playRequest?.hurries);
 }
 
-/** Advances playback by one frame, and stops early at a breakpoint or at the end of its course. */
+/** Advances playback by one frame, and stops early at a breakpoint or at the end of its request. */
 function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const { playhead, state } = core;
   keepPlayheadInLoop(core);
   const before = playhead.time;
   const { auto, loop, breakpoints } = state.getState().playback;
-  const toClimax = courseToClimax(core);
-  const course = toClimax ?? core.course;
+  const toClimax = playRequestToClimax(core);
+  const playRequest = toClimax ?? core.playRequest;
   const isNear = toClimax !== null && before >= toClimax.until - LEAD;
   const most = isNear && auto ? elapsed * INTO_CLIMAX * MILLISECOND : Number.POSITIVE_INFINITY;
   const left = Math.max(0, (loop?.to ?? Number.POSITIVE_INFINITY) - before - playhead.carry);
-  const length = course?.pace?.(elapsed) ?? Math.min(most, left, auto ? lengthAtAutoSpeed(core, elapsed) : usual);
+  const length = playRequest?.pace?.(elapsed) ?? Math.min(most, left, auto ? lengthAtAutoSpeed(core, elapsed) : usual);
   playhead.speed = Math.abs(length) / MILLISECOND / elapsed;
   advancePlayhead(playhead, length, length >= 0 && isMotionReduced(core));
-  const arrives = course !== null && hasArrived(course, playhead.time);
-  if (arrives) movePlayheadTo(playhead, course.until);
+  const arrives = playRequest !== null && hasArrived(playRequest, playhead.time);
+  if (arrives) movePlayheadTo(playhead, playRequest.until);
   const after = Math.max(before, playhead.time);
   // Seeking does not stop at a violation: whoever seeks has named an instant.
   const isWatched = breakpoints.some(({ type }) => type === 'violation');
   const found = isWatched ? violationBetween(playhead.trace, before, after) : null;
-  if (found !== null && course?.passesViolations) showNotice(core, { type: 'broken', violation: found });
-  const violation = course?.passesViolations ? null : found;
+  if (found !== null && playRequest?.passesViolations) showNotice(core, { type: 'broken', violation: found });
+  const violation = playRequest?.passesViolations ? null : found;
   const stop = firstBreakpointHit(playhead.trace, breakpoints, before, violation?.at ?? after);
   // A violation takes precedence over other stops.
   if (stop !== null && stop.at !== violation?.at) stopAt(core, stop.at, { type: 'stopped', stop });
   else if (violation !== null) stopAt(core, violation.at, { type: 'broken', violation });
-  else if (arrives && toClimax === null) finishCourse(core);
+  else if (arrives && toClimax === null) finishPlayRequest(core);
   else if (arrives || playhead.time >= playhead.trace.source.end) pause(core);
 }
 
 /** The way to the moment that the run is about, if playback comes to that first. A loop does not stop there. */
-function courseToClimax({ state, playhead, course }: StoreInternals): Course | null {
+function playRequestToClimax({ state, playhead, playRequest }: StoreInternals): PlayRequest | null {
   const { climax, loop } = state.getState().playback;
   if (climax === null || loop?.to != null || playhead.time >= climax.at) return null;
-  if (course !== null && course.until <= climax.at && course.applies?.() !== false) return null;
+  if (playRequest !== null && playRequest.until <= climax.at && playRequest.applies?.() !== false) return null;
   // The caption of a scenario's moment explains the violation.
   return { until: climax.at, passesViolations: !climax.hasTriedSuggestion };
 }
 
 /**
- * Plays to an instant and stops there, or jumps there if motion is reduced. The course is forgotten on arrival, with the
- * next course, and with the next run that is opened. Returns a function that withdraws it.
+ * Plays to an instant and stops there, or jumps there if motion is reduced. The request is forgotten on arrival, with the
+ * next request, and with the next run that is opened. Returns a function that withdraws it.
  */
-export function playTo(core: StoreInternals, course: Course): () => void {
-  if (course.rate !== undefined) {
-    setPlaybackRate(core, course.rate);
-    core.hasRateOfCourse = true;
+export function playTo(core: StoreInternals, playRequest: PlayRequest): () => void {
+  if (playRequest.rate !== undefined) {
+    setPlaybackRate(core, playRequest.rate);
+    core.hasRateOfPlayRequest = true;
   }
-  const own = { ...course };
-  core.course = own;
-  if (!course.waits) {
-    if (isMotionReduced(core)) finishCourse(core);
+  const own = { ...playRequest };
+  core.playRequest = own;
+  if (!playRequest.waits) {
+    if (isMotionReduced(core)) finishPlayRequest(core);
     else play(core);
   }
   return () => {
-    if (core.course === own) core.course = null;
+    if (core.playRequest === own) core.playRequest = null;
   };
 }
 
-/** Jumps to the end of the course, if there is one. */
-export function finishCourse(core: StoreInternals): void {
-  const { course } = core;
-  if (course === null) return;
-  core.course = null;
+/** Jumps to the end of the request, if there is one. */
+export function finishPlayRequest(core: StoreInternals): void {
+  const { playRequest } = core;
+  if (playRequest === null) return;
+  core.playRequest = null;
   pause(core);
-  seek(core, course.until);
-  course.onArrive?.();
+  seek(core, playRequest.until);
+  playRequest.onArrive?.();
 }
 
-/** Ends the course if playback has come to its end. For a window whose time is set by one that only follows. */
+/** Ends the request if playback has come to its end. For a window whose time is set by one that only follows. */
 export function stopIfArrived(core: StoreInternals): void {
-  const { course, playhead, state } = core;
-  if (course !== null && state.getState().playback.playing && isAtEnd(course, playhead.time)) finishCourse(core);
+  const { playRequest, playhead, state } = core;
+  if (playRequest !== null && state.getState().playback.playing && isAtEnd(playRequest, playhead.time))
+    finishPlayRequest(core);
 }
 
 /** Notices that only apply to the instant on stage. */
@@ -172,9 +173,9 @@ export function pause(core: StoreInternals): void {
   core.startDelayMs = 0;
   const { playback } = core.state.getState();
   if (!playback.playing && core.playhead.goal === null) return;
-  const { course } = core;
+  const { playRequest } = core;
   // Whoever pauses may be about to show something else.
-  if (course?.endsOnPause) queueMicrotask(() => core.course === course && finishCourse(core));
+  if (playRequest?.endsOnPause) queueMicrotask(() => core.playRequest === playRequest && finishPlayRequest(core));
   core.playhead.goal = null;
   core.clock.stop();
   patchAppState(core, 'playback', { playing: false });
@@ -267,9 +268,9 @@ export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDir
 
 /** @param rate virtual time per real time, limited to the range of `PLAYBACK_RATES` */
 export function setPlaybackRate(core: StoreInternals, rate: number): void {
-  core.hasRateOfCourse = false;
-  // A speed that somebody chooses replaces the pace of the course.
-  if (core.course !== null && !core.course.backwards) core.course.pace = undefined;
+  core.hasRateOfPlayRequest = false;
+  // A speed that somebody chooses replaces the pace of the request.
+  if (core.playRequest !== null && !core.playRequest.backwards) core.playRequest.pace = undefined;
   patchAppState(core, 'playback', {
     rate: clamp(rate, PLAYBACK_RATES[0], PLAYBACK_RATES[PLAYBACK_RATES.length - 1]),
     auto: false,

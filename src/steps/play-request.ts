@@ -1,7 +1,7 @@
 /** "Play to an instant, then stop": what one call of `playTo` asks for. */
 import type { Microseconds } from '../engine/sim';
 
-export interface Course {
+export interface PlayRequest {
   readonly until: Microseconds;
   /** `until` lies before the play head. Needs a `pace`. */
   readonly backwards?: boolean;
@@ -13,9 +13,9 @@ export interface Course {
   readonly hurries?: boolean;
   /** A violation is told, but does not stop playback. */
   readonly passesViolations?: boolean;
-  /** Does not start playback; the course applies whenever somebody does. */
+  /** Does not start playback; the request applies whenever somebody does. */
   readonly waits?: boolean;
-  /** A pause jumps to the end. Otherwise the course goes on with the next Play. */
+  /** A pause jumps to the end. Otherwise the request goes on with the next Play. */
   readonly endsOnPause?: boolean;
   /** While this is false, playback goes past `until`. */
   readonly applies?: () => boolean;
@@ -25,10 +25,10 @@ export interface Course {
   readonly onArrive?: () => void;
 }
 
-/** Whether the course has come to its end at this instant. */
-export const isAtEnd = ({ until, backwards, applies }: Course, time: Microseconds): boolean =>
+/** Whether the request has come to its end at this instant. */
+export const isAtEnd = ({ until, backwards, applies }: PlayRequest, time: Microseconds): boolean =>
   (backwards ? time <= until : time >= until) && applies?.() !== false;
 
 /** Whether playback has to stop at this instant. */
-export const hasArrived = (course: Course, time: Microseconds): boolean =>
-  isAtEnd(course, time) && course.drivesPlayback?.() !== false;
+export const hasArrived = (playRequest: PlayRequest, time: Microseconds): boolean =>
+  isAtEnd(playRequest, time) && playRequest.drivesPlayback?.() !== false;
