@@ -104,7 +104,7 @@ export const drawEachStill = (stills: readonly Still[], options: DrawingOptions)
 
 /** The frames of a film, all of one size. Each is drawn when it is asked for. */
 export function drawFrames(frames: readonly Still[], options: DrawingOptions) {
-  // Every few frames are enough to find how far things fly.
+  // Every fifth frame is enough to find the box that holds all moving marks.
   const [{ box }] = panelsOf([...new Set(frames.filter((_, n) => n % 5 === 0))], options);
   const sentences = [...new Set(frames.map(({ sentence }) => sentence ?? ''))];
   const lines = Math.max(...sentences.map((sentence) => linesOf(sentence, box.width - 2 * MARGIN).length));

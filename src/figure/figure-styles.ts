@@ -11,7 +11,7 @@ function palette(): string {
     names.map((name) => `--usual${name.slice(1)}:${colourOf(name)};`).join('');
   const used = names.map((name) => `${name}:var(--usual${name.slice(1)});`);
   const terms = names.flatMap((name) => /^--term-(\d)-line$/.exec(name)?.[1] ?? []).map(termColours);
-  // `light-dark` is right before any script has run. Without it, the style of `usePageColours` tells.
+  // `light-dark` works before any script has run. Browsers without it rely on the style from `usePageColours`.
   return `.figure{${usual((name) => `light-dark(${light[name]},${dark[name]})`)}${used.join('')}${terms.join('')}}
   @supports not (color:light-dark(red,red)){
     .figure{${usual((name) => light[name])}}

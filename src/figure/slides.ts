@@ -78,7 +78,7 @@ function shareRoom(slide: HTMLElement): void {
     const used = Math.max(...boxes.map(({ bottom }) => bottom)) - Math.min(...boxes.map(({ top }) => top));
     return used / scale <= height + 0.5;
   };
-  // Columns and stretched boxes make it hard to calculate, and easy to try.
+  // Finds the height by binary search, because columns and flexible boxes make it hard to calculate.
   let room = LEAST_ROOM;
   for (let more = 512; more >= 4; more /= 2) {
     give(room + more);

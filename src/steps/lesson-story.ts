@@ -27,11 +27,11 @@ function release(story: Run, time: Microseconds) {
     { type: 'setOptions', options: { ...options, noop: true } },
     ...usualTimes(story.config, done),
   ];
-  // Timers stop only after this instant, at which one may run out, and a stop is never empty.
+  // The stop starts a microsecond later, because a timer may fire now. It needs a length of at least 1.
   const end = now + Math.max(2, changes.length);
   const actions = [...past, ...changes.map((action, i) => ({ at: now + 1 + i, action }))];
   const stops = story.config.timerStops ?? [];
-  // The end of the last stop tells the story's doing from the reader's.
+  // Actions after the last timer stop are the reader's; those before it are the story's.
   const open = stops.find(({ from, to }) => from <= now && now <= to);
   const timerStops = [...stops.filter(({ to }) => to < now), { from: open?.from ?? now + 1, to: end }];
   return { run: { ...story, config: { ...story.config, timerStops }, actions, text: undefined }, time: end };

@@ -1,4 +1,4 @@
-/** A lesson in its author's words. Grammar cannot be labelled, so its picture speaks in single words and signs. */
+/** A lesson with its author's labels. Labels cannot form sentences, so its picture uses single words and signs. */
 import { type LessonLabel, STAGE_LABELS } from '../engine/scenario-text/lesson-words';
 import type { Lesson } from '../engine/scenario-text/scenario-types';
 import {

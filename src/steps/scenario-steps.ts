@@ -94,7 +94,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
     const before = scenes.slice(0, place).flatMap((earlier) => earlier.steps).length;
     const written = steps.map((_, i) => stepOf(scene, i, before + i + 1));
     if (written[0]?.time === start || written[0]?.isSkipped) return written;
-    // After lines, the opening rests like a step. Beside a single server, the spare ones stay out of sight.
+    // The opening is drawn like a step if lines have run before it, or to hide the spares beside a single server.
     const isTold = start > scene.tableAt || scene.table.rows.length === 1;
     const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
     const opening: TextStep = {

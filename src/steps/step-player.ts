@@ -176,7 +176,7 @@ export function createStepPlayer<S extends Step>(
     if (time !== progress.time) publish();
     if (!drivesPlayback()) return;
     if (goal !== null && !isOnStage) {
-      // Somebody has changed the run: it goes on as theirs.
+      // The reader has changed the run, so the player stops driving it.
       enter(null);
       set({ index, goal: null });
     } else if (goal === null && isOnStage && tracksPlayhead) {

@@ -78,7 +78,7 @@ const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   const before = steps[steps.indexOf(step) - 1];
   if (before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
-  // A turn has a case of its own, and a new part a new subject.
+  // A turn or a new part shows a new example; it does not replay the previous one with the rule on.
   const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
   return isAgain && protocolKitOf(step.run).hasRoles ? 'byTheRules' : 'newExample';
 }

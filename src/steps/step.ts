@@ -30,7 +30,7 @@ export interface StepTurn {
   readonly detours: Readonly<Record<number, Step>>;
   /** For a reader who has missed. */
   readonly secondCase?: StepPair;
-  /** Of a second case: the scene of the first one has more steps. */
+  /** Set on a second case if more steps follow in the scene of the first case. */
   readonly goesOn?: boolean;
 }
 

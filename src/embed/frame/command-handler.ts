@@ -203,7 +203,7 @@ function step({ store, step, state }: EmbedModel, { by, n }: Extract<EmbedComman
     if (by === 'event') store.stepEvent(direction);
     else if (by === 'cue') {
       if (!step(direction)) return done;
-      // A host's step back is there when it is answered.
+      // Finishes a step back at once, so that the reply to the host has the new position.
       if (direction < 0) store.finishPlayRequest();
       continue;
     } else store.stepMark(direction);

@@ -33,7 +33,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   const { options, faults } = parseEmbedOptions(fields.length === 0 ? [['autoplay', '1']] : fields, LANGUAGES);
   warn(faults);
   const language = negotiateLanguage(options.lang, navigator.languages);
-  // Its place shows the error if this fails.
+  // Only a preload: the lazy component shows the error if loading fails.
   const loadReader = () => LazyEmbedStory.load(language).catch(() => undefined);
   if (options.story !== null) loadReader();
   const unfetched: unknown[] = [];

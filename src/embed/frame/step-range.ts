@@ -14,6 +14,6 @@ export function stepsInRange<S extends Step>(
   const first = typeof start === 'string' ? indexOf(start) : 0;
   const last = typeof to === 'string' ? indexOf(to) : steps.length - 1;
   if (first < 0 || last < first) return null;
-  // A question keeps its answer.
+  // A range that ends on a question includes the answer.
   return steps.slice(first, last + (steps[last].question ? 2 : 1));
 }

@@ -50,7 +50,7 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
 }
 
 function lessonOf(typed: string, isLegacy: boolean): Lesson {
-  // A link holds UTF-8, which has no halves of characters.
+  // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
   let events = 0;
   const scenes = lesson.scenes.map((scene) =>

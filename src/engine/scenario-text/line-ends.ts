@@ -65,7 +65,7 @@ export class LineEnds {
           const isDue = hosts.some(
             ({ status, electionAt }) => status === 'up' && electionAt <= this.recorder.cluster.time,
           );
-          // A line that only goes on first lets all arrive that was under way.
+          // A line that only lets the run go on first delivers all messages in flight.
           return !isDue && flights.some(isNew) && (id !== null || flights.every(isNew));
         };
     }

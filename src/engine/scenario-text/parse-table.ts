@@ -109,7 +109,7 @@ class TableReader {
     const rows = lines.flatMap(({ text }) => splitOutsideQuotes(text, /[/;]/)).length;
     return lines.filter(({ line, text }, i) => {
       if (VARIABLE.test(text)) refuseRow({ line, text });
-      // Without it there would be too few servers, so it is one.
+      // The line counts as a row if the table would have too few servers without it.
       if (/^\S+: /.test(text) && !this.areEnough(rows - 1)) return true;
       const neighbour = (lines[i + 1] ?? lines[i - 1])?.text ?? '';
       const isEdge = i === 0 || i === lines.length - 1;
@@ -127,7 +127,7 @@ class TableReader {
       const isLetterI = /^i:? 1 2/.test(text) && /^[a-z]\d/i.test(neighbour);
       const isBare = BARE_INDEXES.test(text) && neighbour !== '' && !NAMELESS.test(neighbour);
       if (!isSaid && !(isEdge && countsUp(numbers) && (isLabelled || isCorner || isLetterI || isBare))) return true;
-      // One number is no line of indexes, unless nothing else is said of it.
+      // A single number counts as a line of indexes only if it has just a label, or if it heads a ruled table.
       if (numbers.length === 1 && line !== ruled && !/^(?:log ?|日志)?\p{L}+:?\s?\d+$/iu.test(text))
         refuseRow({ line, text });
       if (!isSaid && !isLabelled) this.note('indexes', { line, text });

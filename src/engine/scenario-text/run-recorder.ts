@@ -18,7 +18,7 @@ import {
 } from '../sim';
 import { refuse, SCENARIO_LIMITS, withinLimit } from './scenario-errors';
 
-/** The end of the last stop, while it is not known. */
+/** Stands for the end of the last timer stop until that is known. */
 const OPEN_END = RUN_LIMITS.time;
 
 /** Things that happen at the same time take a microsecond each. Within this span they count as simultaneous. */
@@ -168,7 +168,7 @@ export class RunRecorder {
     let hasEnded = false;
     advanceCluster(this.cluster, this.run, time, (transition) => {
       const { seq, kind, cause } = transition;
-      // A timer begins something new.
+      // Deliveries and disk writes inherit the losses of their cause. Timers don't.
       const losses = new Set(kind === 'deliver' || kind === 'diskWrite' ? this.losses.get(cause) : []);
       if (loses) losses.add(loses);
       const lasts = losses.size > 0 && !this.isLegacy;

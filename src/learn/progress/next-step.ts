@@ -46,7 +46,7 @@ export function nextStepOf(reading: ReadingProgress, answers: SavedAnswers): Nex
   const core = chapterToRead(reading, CORE_CHAPTERS);
   const readsOnlyChapters = chapter !== undefined && TOURS.every(({ id }) => !(id in reading.places));
   if (readsOnlyChapters && core !== undefined) return read(core);
-  // Who has passed over a tour, and finished a later one, is not sent back.
+  // Suggests only tours after the last finished one, even if an earlier one was skipped.
   const done = TOURS.findLastIndex(({ id }) => isLastChapterStep(id, reading.places[id]));
   const tour = chapterToRead(reading, TOURS.slice(done + 1));
   if (tour !== undefined) return read(tour);

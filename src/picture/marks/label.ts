@@ -22,7 +22,7 @@ export type Words = Pick<TextMark, 'key' | 'text' | 'look' | 'term'>;
 /** One thing that a label says. */
 export interface Statement {
   readonly parts: readonly (Words | StripMark)[];
-  /** Where room is short, the lowest goes first. */
+  /** If room is short, the lowest is dropped first. */
   readonly rank?: number;
   readonly opacity?: number;
 }
@@ -59,7 +59,7 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     if (fitting !== undefined) return fitting;
     const weakest = least(kept.toReversed(), ({ rank = 0 }) => rank);
     if (kept.length > 1) return linesOf(kept.filter((statement) => statement !== weakest));
-    // A strip says no more than its words.
+    // If the line is still too wide, the tally's seats are dropped and its text is kept.
     const words = kept[0].parts.filter((part) => 'text' in part);
     if (words.length < kept[0].parts.length) return linesOf([{ ...kept[0], parts: words }]);
     return shortened(packed(ordered[0]), place.lines, (text) => fitText(`${text}…`, room, font));
@@ -79,7 +79,7 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
             ? 'end'
             : 'middle';
     let left = start;
-    // Words that are set anew are other marks, and do not jump from line to line.
+    // Text that wraps differently gets a new key, so that it fades and does not jump between lines.
     const offset = Math.round((2 * (top - place.y)) / line) + 2 * row;
     return parts.map((own, i): Mark => {
       const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset} ${i + 1}/${parts.length}`;

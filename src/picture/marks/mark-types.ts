@@ -59,7 +59,7 @@ export interface DiskMark extends MarkBase {
 export interface EntryMark extends MarkBase, Size {
   readonly type: 'entry';
   readonly look: 'stored' | 'travelling' | 'deleted' | 'lost' | 'snapshot';
-  /** It fits. */
+  /** Already shortened to fit. */
   readonly label: string;
   readonly font: number;
   /** Its term, where that has no room above it. */

@@ -21,7 +21,7 @@ const SHARE = { ring: 0.53, table: 0.4, gutter: 0.02 };
 const OVAL = { wide: 1.5, high: 1.15, flat: 1.15 };
 /** A smaller disc has no room for its term. */
 const MIN_RADIUS = 14.5;
-/** In less, the discs of five servers would touch if they had words above and below. */
+/** Below this height, the discs of five servers would touch if they had labels above and below. */
 const MIN_HEIGHT_FOR_LABELS = 150;
 /** A server has its label beside it, unless it is this near to the top or bottom of the ring. */
 const SIDEWAYS = 0.6;
@@ -118,7 +118,7 @@ function ringIn(room: Box, { seating, caption, hasNote }: LayoutNeeds, sizes: Si
   const drop = count > 2 ? lowest : 1;
   // The radius of the ring, in those of a server. The more servers, the closer they sit.
   const ratio = count === 1 ? 0 : (2.4 + 9 / count) / (2 * Math.sin(Math.PI / count));
-  // Words give way before discs get too close.
+  // The ring keeps a minimum width, even if that takes room from the labels.
   const half = Math.max(
     room.width / 2 - MARGIN - Math.max(labelWidth, logWidth) - 2,
     MIN_RADIUS * (ratio * across + 1),
@@ -234,7 +234,7 @@ function placeClients(
     const side = (i === 0) === isFirstRight ? 1 : -1;
     const across = (seating.length > 1 ? rx : r) + r + 1.6 * clientLabel;
     const y = Math.max(zone.y + client + 4, hub.y - ry - r - crownHeight(r));
-    // Beside a ring of three there is room below the gap, so a client can stand on the side of a lower server.
+    // In a ring of three, a client that talks to a lower server can stand next to it.
     const isLow =
       seating.length === 3 && near.length > 0 && !near.includes(seating[0]) && across <= (zone.width - clientLabel) / 2;
     if (y + client + 4 * line <= highestLabel && zone.width >= 5 * clientLabel)

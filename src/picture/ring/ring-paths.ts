@@ -57,11 +57,11 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
       return bent(seatOf(from), seatOf(to), 0.6 * nearness);
     },
     wayOfClient({ x, y, label }: ClientPlace, server, isRequest) {
-      // It begins where the client's words are not.
+      // The path starts on a side of the client that its label leaves free.
       const client = label.y > y + 10 ? { x: x + 20 * Math.sign(hub.x - x), y } : { x, y: y + 24 };
       const seat = seatOf(server);
       const pull = count > 2 && distance(client, seat) > distance(client, hub) ? 0.8 : 0;
-      // It keeps above the straight way, where no cut ends. A request bends further than its answer.
+      // The path bends upward, clear of the ends of cuts. A request bends more than its answer.
       const { x: across, y: down } = interpolatePoint(interpolatePoint(client, seat), hub, pull);
       const control = { x: across, y: down - r * (isRequest ? 0.7 : 0.1) };
       const [a, b] = [client, towards(seat, control, r + 4)];

@@ -18,7 +18,7 @@ import type { StageScene } from './stage-scene';
 import { type Count, countStatements } from './strip-marks';
 import { hasElectionTimer } from './timer-marks';
 
-/** Where room is short, the lowest goes first. A role is the least, because the disc shows it. */
+/** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
 const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4 };
 
 export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
@@ -70,7 +70,7 @@ function standingStatements(scene: StageScene, server: ServerView): Statement[] 
   ];
   if (!scene.shows('roles')) return own;
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
-  // Beside logs, a vote matters until the voter has heard a leader.
+  // Where logs are shown, a server's vote is named only until it has heard from a leader.
   const isOpen =
     leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
   const tellsVote =
@@ -80,7 +80,7 @@ function standingStatements(scene: StageScene, server: ServerView): Statement[] 
     status !== 'crashed' &&
     (isOpen || !scene.shows('logs'));
   const vote = tellsVote && votedFor !== null ? texts.voted(votedFor) : '';
-  // Strips with a seat on each row show who belongs to which half.
+  // In rows or with a claim, the tallies already show which half of a joint configuration a server is in.
   const half = layout.arrangement === 'rows' || scene.subject.claim !== undefined ? null : state.half;
   const waiting = state.waiting > 0 ? texts.waiting(state.waiting) : null;
   const special = groupsLedBy(scene, id) || (waiting ?? specialStandingText({ ...state, half }, texts) ?? vote);
@@ -122,7 +122,7 @@ function valueStatements(scene: StageScene, server: ServerView): Statement[] {
   const applied = scene.events('commit', id).at(-1);
   const isNew = applied !== undefined && scene.during(applied.at, applied.at + CHANGE_STAYS) > 0;
   const entries = isNew ? entriesBetween(log, Math.max(applied.from + 1, applied.to - 8), applied.to) : [];
-  // A snapshot brings all its values.
+  // After a snapshot is installed, all values count as changed.
   const isRestored = isNew && applied.to === base && applied.to - applied.from > 1;
   const isStressed = (key: string) =>
     scene.subject.key !== undefined
@@ -138,7 +138,7 @@ function valueStatements(scene: StageScene, server: ServerView): Statement[] {
   return [...values]
     .filter(([key]) => kept.includes(key))
     .map(([key, value]) => ({
-      // It moves when another comes to share its lines. It is one word, so that no line breaks in it.
+      // The key changes when another value is added, which moves this one. One part, so that it is never wrapped.
       parts: [
         {
           key: `value ${id} ${key} among ${[...kept].sort()}`,

@@ -48,7 +48,7 @@ export function clientMarks(scene: StageScene): Mark[] {
       parts: [{ key: `${name} ${id}`, text, look }],
       rank,
     });
-    // "reads milk" says all where there are no keys.
+    // Where keys are hidden, an answered read shows only its result, such as "reads milk".
     const request =
       asked === undefined || (isRead && isAnswered && !scene.shows('keys'))
         ? ''

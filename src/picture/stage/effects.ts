@@ -28,7 +28,7 @@ export function detailAt({ run }: Trace, speed: number): Detail {
 
 /** How far the picture is on its way to a still. */
 export interface SceneProgress {
-  /** What happened up to here has had its effect. */
+  /** The effects of events up to this time are finished. */
   readonly since: Microseconds;
   /** The instant of the still; null if the run plays on. */
   readonly until: Microseconds | null;
@@ -38,6 +38,6 @@ export interface SceneProgress {
   readonly claimed: number;
 }
 
-/** Of something that happened at an instant, 0 to 1. */
+/** How far the effect of an event at `at` has come, from 0 to 1. */
 export const effectAt = (at: Microseconds, time: Microseconds, { since, settle }: SceneProgress): number =>
   at > time ? 0 : at <= since ? 1 : easeSinInOut(clamp((time - at) / EFFECT + settle));

@@ -15,13 +15,13 @@ const MAX_WORDED = 6;
 /** Each number is an opacity; 0 leaves a mark out. */
 export interface Emphasis {
   message(journey: Journey): number;
-  /** What is left of a message when its step comes to rest. */
+  /** What remains visible of a message at the end of its step. */
   atRest(journey: Journey): number;
   /** Whether a message says what it is. Where they are many, only those of a step's own event do. */
   hasWords(journey: Journey): boolean;
-  /** For how many messages it speaks. Of those that say the same, one speaks, and the others are small. */
+  /** How many equal messages its label stands for. One of them has the label, and the others are drawn small. */
   speaksFor(journey: Journey): number;
-  /** Of tallies and verdicts, whose place a claim takes. */
+  /** The opacity of tallies and verdicts, which fade out as a claim fades in. */
   readonly counts: number;
 }
 
@@ -39,7 +39,7 @@ export function emphasisOf(scene: StageInstant): Emphasis {
     if (subject.untold?.includes(flight.key)) return 0;
     if (scene.selects(flight.key) || !isServerToServerPacket<AnyProtocolTypes>(packet)) return 1;
     if (isRoutine(scene, journey)) {
-      // Beside a sentence, a heartbeat would be taken for a copy of the entry, and its answer for a confirmation.
+      // During a step, readers would mistake a heartbeat for a copy of the entry, and its answer for a confirmation.
       const isAnswer = scene.kit.appearanceOf(packet).positive !== null;
       const misleads = subject.heartbeats
         ? isAnswer && subject.commitIndex
@@ -69,7 +69,7 @@ export function emphasisOf(scene: StageInstant): Emphasis {
     scene.history.journeys.filter(
       (one) => one.flight.sentAt <= at && at < (one.end?.at ?? Infinity) && !isRoutine(scene, one),
     ).length;
-  // Who speaks: what the step is about, will rest in sight, gets through, has room in a ring, and travels longest.
+  // The label goes to the message that the step is about, then: stays visible, arrives, has room, travels longest.
   const rankOf = (journey: Journey) => {
     const { key, packet, due, dropReason } = journey.flight;
     const apart = Math.abs(packet.from - packet.to);
@@ -85,7 +85,7 @@ export function emphasisOf(scene: StageInstant): Emphasis {
     ].map(Number);
   };
   const speaksFor = (journey: Journey) => {
-    // In a story of three, each has a side of the ring to itself.
+    // With up to three servers, messages don't overlap in the ring, so each keeps its own label.
     if (view.arrangement === 'ring' && frame.servers.length <= 3 && view.subject !== undefined) return 1;
     const { sentAt, packet } = journey.flight;
     const alike = scene.history.journeys.filter(
@@ -123,7 +123,7 @@ function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journ
         ? (scene.kit.labelOf(packet) ?? scene.kit.appearanceOf(packet).mark)
         : null,
     );
-  // In free play, all who turn an old leader away say the same.
+  // In free play, the refusals sent to an old leader are all alike, so one label is enough.
   const isRefusal = scene.view.subject === undefined && origin?.answer === 'no' && origin.asker === flight.packet.to;
   if ((scene.kit.hasRoles && !isRefusal) || scene.selects(flight.key)) return false;
   const until = scene.progress.until ?? Infinity;
@@ -159,7 +159,7 @@ export function isRoutine(scene: StageInstant, journey: Journey): boolean {
     return origin === null || origin.isRoutine === true || (kit.hasRoles && confirmsNothing);
   }
   if (mark !== 'heartbeat') return repeatsEarlier(scene, journey);
-  // One that its receiver will refuse begins a repair.
+  // A request that will be refused matters, because it starts a log repair.
   const request = kit.summarizeRequest?.(packet);
   const receiver = frame.servers[packet.to - 1];
   if (request === undefined || receiver === undefined || isFutile(scene, journey)) return true;

@@ -21,7 +21,7 @@ const usesLease = ({ frame }: StageInstant): boolean =>
   frame.options.stickyLeader === true &&
   frame.clients.some(({ pending, recent }) => isLeaseRead((pending.at(-1) ?? recent.at(-1))?.operation));
 
-/** A disk that has promised too early is as telling as a slow one. */
+/** Whether the step is about a disk, and servers answer before they have saved. */
 const promisesEarly = ({ subject, frame }: StageInstant): boolean =>
   subject.disk === true && frame.options.off.includes('ackBeforeFsync');
 

@@ -25,7 +25,7 @@ const requestsOf = (scene: StageInstant) => actionsOf(scene).filter((action) => 
 
 export function castOf(scene: StageInstant): Cast {
   const { view, frame } = scene;
-  // In a story of one server, and until readers know roles, a server that is no member is not there.
+  // Spare servers are hidden in a story of one server, and until roles have been introduced.
   const isAlone = view.subject !== undefined && frame.servers[0].configuration.voters.length === 1;
   const present = frame.servers.filter(
     ({ membership }) => membership !== 'spare' || (!isAlone && scene.shows('roles')),
@@ -67,7 +67,7 @@ export function layoutNeedsOf(scene: StageInstant, { servers, clients }: Cast): 
       : Math.max(keys.size, Number(view.keyPrefix !== undefined));
   const labels = written.flatMap((one) => ('value' in one ? scene.valueLabel(one.key, one.value) : []));
 
-  // In a small ring, the one word that a story is about stands in the discs.
+  // If a story with up to three servers has a single value, it is drawn inside the discs.
   const isOneWord = values === 1 && !scene.shows('keys') && view.arrangement === 'ring' && servers.length <= 3;
 
   // A story keeps the seats of the servers that it will add.

@@ -38,7 +38,7 @@ export function messageMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** Where messages are too fast to follow, a line stands for those that a leader has lately got through. */
+/** When messages are too fast to follow, a line shows which servers the leader has recently reached. */
 function linkMarks(scene: StageScene): Mark[] {
   const { history, frame, layout, time } = scene;
   const links = new Map<string, Mark>();
@@ -140,7 +140,7 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
     const parts = partsInColumns(scene, journey, carried.request, carried.entries);
     const { x } = parts[0];
     const isTaken = journey.end?.isLost === false && !wasRefused(journey);
-    // The stored entries take over where these have waited.
+    // The message's entries fade out as the stored ones appear in their place.
     const opacity = isTaken && journey.end ? 1 - Math.min(1, 4 * scene.effect(journey.end.at)) : 1;
     return {
       way: wayThroughTable(scene, from, to, x, false),
@@ -153,10 +153,10 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
       : entriesInLine(scene, journey, message, carried.request, carried.entries);
   const size = sizeOf(parts);
   const { width } = size;
-  // What is too wide for the lane beside the rows passes through the table.
+  // A message that is too wide for the lane beside the rows travels through the table.
   if (!isRows || width <= layout.lane * 0.8) return { way: wayAlong(layout.wayBetween(from, to), size), parts };
   const isAnswer = kit.appearanceOf(message).positive !== null;
-  // Of two that cross, the later one keeps right.
+  // If two messages pass each other, the later one keeps to the right.
   const { key, sentAt } = journey.flight;
   const isOpposed = scene.history.journeys.some(
     ({ flight: other, end }) =>

@@ -1,4 +1,4 @@
-/** A message is what it carries: a dot for a heartbeat, a word or a sign for a question and its answer, or its entries. */
+/** Draws a message by its content: a dot for a heartbeat, a word or sign for a request or answer, or its entries. */
 import { max, sum } from 'd3';
 import type { Entry, MessageSymbol, Operation } from '../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../engine/sim';
@@ -162,7 +162,7 @@ export function partsInColumns(
     [text || texts.verdicts.asks(String(request.term))],
     layout.sizes,
   );
-  // A narrow column has no room for it, so it stands before its entries.
+  // The consistency check does not fit into a narrow column, so it is drawn left of the entries.
   const right = scene.endOf(packet.to, request.index).x;
   return [
     {
@@ -245,7 +245,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
     (journey.confirmsRead && positive !== false ? messageLabel(positive ? 'confirmed' : 'confirm') : null);
   const words =
     speaks(scene, journey) && !repeatsEarlier(scene, journey) ? wordsOf(scene, journey, message, label) : [];
-  // Words that ask are easier to read on a pale ground.
+  // A heartbeat with a label gets the pale look of a request, on which text is easier to read.
   const look = words.length > 0 && style.look === 'heartbeat' && label !== null ? 'ask' : style.look;
   const pill = pillMark(`message ${key}`, { ...style, look }, words, layout.sizes);
   if (words.length === 0 || label?.cells === undefined) return [pill];
@@ -276,7 +276,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
       layout.sizes,
     );
   });
-  // In rows it has to fit between two of them.
+  // In rows, label and entries share one line, to fit between two rows.
   if (layout.arrangement === 'rows') return inLine([pill, ...cells]);
   const below = cells.length === 0 ? 0 : cells[0].height / 2 + 1;
   return [{ ...pill, y: -below }, ...inLine(cells).map((cell) => ({ ...cell, y: pill.height / 2 + 1 }))];
@@ -291,7 +291,7 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
     return [...(verdicts.envelopes[label.says]?.(label.numbers) ?? []), values.join(', ')];
   }
   const request = kit.summarizeRequest?.(message);
-  // Where no log tells it, a request says its term.
+  // If logs are hidden, a request's label includes its term.
   const term =
     !scene.shows('logs') && scene.shows('terms') && 'term' in message ? texts.chip(Number(message.term)) : '';
   const hasIndexes = scene.shows('logs') && scene.shows('indexes');

@@ -10,7 +10,7 @@ import type { StageScene } from './stage-scene';
 export function serverMarks(scene: StageScene): Mark[] {
   const { layout, subject, servers, view } = scene;
   const named = view.you === undefined ? (subject.servers ?? []) : [view.you];
-  // A halo says something only while some have none.
+  // Halos single servers out, so there are none if the sentence names all servers.
   const lit = servers.every(({ id }) => named.includes(id)) ? [] : servers.filter(({ id }) => named.includes(id));
   const r = layout.r + Math.max(4, layout.r * 0.15);
   const halos = lit.map(({ id }): Mark => {

@@ -153,7 +153,7 @@ export class StageInstant {
     let length = this.columnAt(log, log.index);
     for (const { from, to, at } of this.events('append', id))
       length -= pending(this.columnAt(log, to) - this.columnAt(log, from - 1), at);
-    // In other protocols the entries that take their place are there at once.
+    // In other protocols, the entries that replace deleted ones appear at once.
     for (const { entries, at } of this.events('truncate', id))
       length += pending(
         stored === null ? entries.length : Math.max(0, ...entries.map(({ index }) => index - log.index)),
@@ -190,10 +190,10 @@ export class StageInstant {
   labelsOf(entry: Entry): string[] {
     const { command } = entry;
     const label = this.labelOf(entry);
-    // The signs for a joint configuration are no shorter than its words.
+    // A joint configuration has no shorter label.
     if (command.type === 'configuration' && command.configuration.next === null)
       return [label, configurationEntryLabel(command.configuration, votersBeforeEntry(entry, this.frame.firstVoters))];
-    // Where a request has its number, that matters more than its command.
+    // In a narrow cell, a request's serial number is shown in place of its command.
     return [label, ...(/ (#\d+)$/.exec(label)?.slice(1) ?? [])];
   }
 

@@ -101,7 +101,7 @@ export interface StageLayout {
 
 /** A verdict with its reason fits on one line of this width. */
 const WIDTH_OF_VERDICT = 44;
-/** A lower stage needs all its height for the servers. */
+/** A stage with fewer lines than this shows no note, since the servers need its whole height. */
 const MIN_LINES_FOR_NOTE = 10;
 
 /** The lines at the bottom of the stage, and the height that they leave. */

@@ -40,7 +40,7 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
   if (move === null) return pictureOf(moment, atRest(moment), options);
   const draw = () => pictureOf(moment, progressOf(moment, move), options);
   if (move.lead >= 1) return draw();
-  // Time stands still during a lead, so its two pictures do.
+  // Time does not pass during a move's lead, so its two pictures can be cached.
   const { selection, broken, detail, reducedMotion } = options;
   const id = JSON.stringify([
     idOf(moment, options),
@@ -53,7 +53,7 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
     reducedMotion,
   ]);
   const picture = remember(moment.trace, `lead to ${move.from.trace === moment.trace} ${id}`, draw);
-  // What has broken by now has not broken in another cluster.
+  // The violation belongs to the new cluster, so the previous picture does not show it.
   const earlier = move.isNewCluster ? { ...options, broken: null } : options;
   const before = remember(move.from.trace, `lead from ${id}`, () =>
     withServerNames(move.from.trace.run.config.names, () => pictureOf(move.from, atRest(move.from), earlier)),
@@ -90,7 +90,7 @@ const atRest = ({ time }: StageMoment): SceneProgress => ({ since: time, until: 
 
 function progressOf(moment: StageMoment, { from, until, settle }: StageMove): SceneProgress {
   const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);
-  // A claim is the consequence of a step, so it comes last; unless the step before has made it already.
+  // A claim fades in after the motion that it follows from. If the previous step made the same claim, it stays.
   const claim = moment.view.subject?.claim;
   const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);
   return { since, until: until ?? null, settle, claimed: isClaimed ? 1 : easeSinInOut(settle) };
@@ -101,7 +101,7 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
   const { layout, columns, cuts, history, frame } = scene;
   const change = history.networkChange;
   const changed = change === undefined ? 1 : scene.effect(change.at);
-  // A cut fades in, and the servers that it seats anew glide there.
+  // A new network cut fades in, while the servers glide to their new seats.
   const marks =
     change === undefined || changed === 1
       ? marksOf(scene)

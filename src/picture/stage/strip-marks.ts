@@ -18,9 +18,9 @@ export interface Count {
   readonly title: string;
   /** One for each half of a joint configuration. */
   readonly rows: readonly VoteTallyRow[];
-  /** In place of how many of how many. */
+  /** Replaces the usual "2 of 5". */
   readonly share?: string;
-  /** In place of whether that is a majority. */
+  /** Replaces the usual remark on whether that is a majority. */
   readonly remark?: string;
   readonly isElection?: boolean;
   /** Those that have voted for another winner, too. */
@@ -90,7 +90,7 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
   if (!place) return [];
   const { sizes, seats } = layout;
   const [top = 0, bottom = 0] = extent(scene.servers, ({ id }) => seats[id - 1].y);
-  // A claim takes the place of the tallies, so each of the two begins at the left.
+  // Claims and tallies are never shown together, so each kind is laid out from the left on its own.
   const kin = (count: Count) => counts.filter(({ owner }) => (owner === undefined) === (count.owner === undefined));
   const presence = ({ opacity, rows }: Count) => Math.min(1, opacity * 3) * rows.length;
   return counts.flatMap((count) => {
@@ -102,7 +102,7 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
     const r = Math.min(sizes.seat + 2, layout.r * 0.5, width * 0.35);
     const before = sum(others.slice(0, others.indexOf(count)), presence) + vacated(id);
     const left = place.left - scene.slack + width * before;
-    // Among others it is set anew, as words are.
+    // The key changes with the number of tallies, so that a tally fades to its new place and does not jump.
     const key = others.length > 1 && id > 0 ? `${count.key} @${others.length}` : count.key;
     const marks = count.rows.flatMap((row, half): Mark[] => {
       const voters = row.voters.filter((id) => scene.isSeated(id));
@@ -129,7 +129,7 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
           sizes,
         );
       };
-      // Among several tallies, each says whose it is.
+      // If there are several tallies, each names its server.
       const owner = count.owner !== undefined && others.length > 1 ? scene.nameOf(count.owner) : '';
       const remark = count.remark ?? (kit.hasRoles ? texts.verdicts.majority(isMajority(row)) : '');
       const isNarrow = width < sizes.note * 4;

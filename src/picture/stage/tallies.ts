@@ -46,7 +46,7 @@ export function talliesOf(scene: StageScene): Count[] {
   const tallies = (scene.shows('tallies') ? scene.servers : []).flatMap((server) => {
     const { id } = server;
     const isElecting = server.votes !== null && server.role !== 'leader';
-    // Only an election is counted slowly enough to be read at any speed.
+    // At high speed, only an election's tally lasts long enough to be read.
     if (server.status === 'crashed' || (scene.detail === 'states' && !isElecting)) return [];
     const counts = scene.history.decisions.filter((one) => one.server === id && one.evidence?.type === 'count');
     if (server.votes === null && counts.length === 0) return [];
@@ -136,14 +136,14 @@ function raftCount(
   const reading = readCount(scene, server);
   if (reading !== null) return reading;
   const acks = replies.filter(({ origin }) => origin?.question.type !== 'vote');
-  // An entry before the latest configuration was counted among other members.
+  // Entries before the latest configuration had other voters, so no tally is shown for them.
   const index = Math.max(countedIndex(scene, server, acks), server.configurationIndex);
   const entry = entryAtIndex(log, index);
   const countsCopies =
     scene.shows('logs') && !scene.view.showsNext && entry !== null && index > 0 && scene.columnOf(entry) !== null;
   const won = roles.findLast(({ to }) => to === 'leader');
   const commits = counts.filter(({ question }) => question.type === 'commit');
-  // Once it has changed the members, its votes would be counted among the wrong ones.
+  // Hides the votes once this leader has changed the configuration: they were cast by the old members.
   if (won !== undefined && entryAtIndex(log, server.configurationIndex)?.term !== term) {
     const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
     const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
@@ -189,7 +189,7 @@ function countedIndex(scene: StageScene, { log, commitIndex }: ServerView, acks:
   if (named > 0 && named >= commitIndex) return Math.min(named, log.index);
   const next = acks.find(({ end, flight }) => end === undefined && flight.dropReason === null);
   const answered = next?.origin ? copiedUpTo(scene, next.origin, next.flight.packet.from) : log.index;
-  // A late answer for a committed entry does not take the count from an entry that needs it.
+  // Ignores late answers about committed entries, so that the tally stays with an uncommitted one.
   return answered > commitIndex ? Math.min(answered, log.index) : log.index;
 }
 

@@ -18,7 +18,7 @@ export const hasElectionTimer = ({ server: { role, membership }, timer }: Server
 
 export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): Mark[] {
   const { layout, frame, view, texts, subject } = scene;
-  // All rims have one scale, so a short timeout looks short.
+  // All timer rings share one scale, so that a short timeout has a short arc.
   const longest = Math.max(
     frame.timing.electionMax,
     max(clocks.filter(hasElectionTimer), ({ timer }) => timer?.total) ?? 0,

@@ -18,7 +18,7 @@ export interface Way {
   /** Where a message is when it leaves, and when it arrives. */
   readonly start: number;
   readonly end: number;
-  /** Where a message that has come this far stands while its step rests. It is never behind. */
+  /** Where a message at this share of its path is drawn at the end of a step. Never behind its true position. */
   restAt(share: number): number;
   /** Where it stands while free play is paused, if it would hide something at its true place. */
   pauseAt?(share: number): number;
@@ -55,7 +55,7 @@ export const wasRefused = ({ end }: Journey): boolean =>
 /** The simulator loses a message at a fixed part of its flight, but on stage it gets as far as the cut. */
 function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number | null {
   if (flight.dropReason !== 'cut' || !isServerToServerPacket<AnyProtocolTypes>(flight.packet)) return null;
-  // What a new cut catches on its way is lost where it is.
+  // A message that was in flight when the cut was made is lost where it is, not at the cut.
   const change = scene.history.networkChange;
   const { from, to } = flight.packet;
   if (change !== undefined && flight.sentAt < change.at && !isLinkCut(change.before(), from, to)) return null;
@@ -72,7 +72,7 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   const at = (time: Microseconds) =>
     mix(Math.min(way.start, goal), goal, last > sentAt ? clamp((time - sentAt) / (last - sentAt)) : 1);
   const now = at(end?.at ?? scene.time);
-  // Without a sentence the reader moves the time, and messages stay true to it.
+  // In free play, a message is drawn where it is at that time; only steps move it to a resting place.
   const { since, until, settle } = scene.progress;
   if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
   const restAt = (share: number) => Math.min(goal, way.restAt(share));

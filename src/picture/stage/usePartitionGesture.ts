@@ -8,7 +8,7 @@ import type { StageLayout } from './stage-layout';
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: StageLayout;
-  /** Those of the cut that stands. A line cuts them further. */
+  /** The sides of the current cut. A drawn line divides them further. */
   sides: readonly (readonly ServerId[])[];
   active: boolean;
   onCut?: (groups: ServerId[][]) => void;

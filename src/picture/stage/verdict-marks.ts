@@ -27,11 +27,11 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
     const { server, at, question, answer, evidence, isRoutine } = decision;
     if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
     if (evidence?.type === 'committed' && !scene.shows('logs')) return false;
-    // What a server decided before the step's event is told only as the reason for that event.
+    // A decision from before the step's event is shown only if it is the reason for that event.
     const isReason = named.length > 0 && question.type !== 'stand';
     if (progress.until !== null && progress.until >= at && progress.until - at <= recent)
       return subject.claim === undefined && (isReason || at >= (subject.since ?? at));
-    // On the way only news is told: an entry that lands or a vote that flies speaks for itself.
+    // During a move, only refusals, overwrites and new candidates get a verdict. The picture shows the rest.
     const isNews = answer === 'no' || question.type === 'overwrite' || question.type === 'stand';
     return isNews && at > progress.since && evidence?.type !== 'count' && (progress.until ?? 0) - at > LINGER;
   });
@@ -48,7 +48,7 @@ export function verdictMarks(scene: StageScene): Mark[] {
     const shown = scene.emphasis.counts * scene.during(at, Math.min(at + LINGER + 1, decisions[i + 1]?.at ?? Infinity));
     if (shown === 0 || !scene.isSeated(server) || (evidence?.type === 'count' && question.type !== 'adopt')) return [];
     const key = `verdict ${server} ${at}`;
-    // A check or a cross answers a request, and says nothing else.
+    // Only answers to requests get a check or a cross.
     const isAnswer = !['overwrite', 'commit', 'stepDown', 'read', 'compact', 'stand'].includes(question.type);
     const sign = isAnswer ? { yes: '✓ ', no: '✕ ', open: '' }[answer] : '';
     // In Zab, a vote may be passed on by a third server.

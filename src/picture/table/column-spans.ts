@@ -18,7 +18,7 @@ export interface ColumnNeeds {
   /** The least width in which a column shows its words. */
   widthOf(column: number): number;
   readonly room: number;
-  /** What is kept of it for the next entry. */
+  /** The part of that width which is reserved for the next entry. */
   readonly spare: number;
   /** No column is stretched beyond this. */
   readonly usual: number;

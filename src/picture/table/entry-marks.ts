@@ -35,7 +35,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
     scene.history.committed.some((log) => has(log, entry)) ||
     scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
   const solid = wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
-  // Without indexes there is no commitIndex, and nobody asks who knows.
+  // Without indexes, committed entries look alike on all servers, whether these know of the commit or not.
   return { solid, filled: scene.shows('indexes') ? filled : solid };
 }
 

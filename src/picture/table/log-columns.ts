@@ -14,7 +14,7 @@ import { columnSpans, type Span } from './column-spans';
 
 /** A longer command ends in an ellipsis. In ems. */
 const MAX_COMMAND = 11;
-/** Of a longer log, a picture looks only at every few of the older entries. */
+/** In a log longer than this, older entries are only sampled. */
 const MAX_SAMPLES = 80;
 
 /** Between two cells. */

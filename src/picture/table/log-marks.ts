@@ -126,7 +126,7 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   const isSent = journey !== undefined && journey.flight.packet.type !== 'ClientRequest' && scene.shows('messages');
   if (scene.layout.arrangement === 'ring' || !isSent || !scene.isSeated(journey.flight.packet.from))
     return { ...mark, height: mark.height * mix(0.6, 1, landed), opacity: landed };
-  // What it replaces leaves first.
+  // An entry that overwrites another waits until that one has left.
   const t = scene.events('truncate', id).some((event) => event.at === at) ? clamp(landed * 1.8 - 0.8) : landed;
   const y = mix(gapBeside(scene, id, journey.flight.packet.from), mark.y, t);
   return { ...mark, y, height: mix(heightInGap(scene), mark.height, t), layer: LAYER.signs };
@@ -201,7 +201,7 @@ function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width
   const pushed = clamp(scene.effect(event.at) * 1.3);
   const length = scene.columnAt(log, log.index);
   const seat = layout.seats[id - 1];
-  // A log that ends at its server pushes them out at its other end.
+  // Deleted entries leave at the end of the log that is away from its server.
   const direction = seat.log.align === 1 ? -1 : 1;
   const edge = (direction > 0 ? scene.endOf(id, length) : scene.endOf(id, columns.shown[0] - 1)).x + direction * 10;
   const free =
@@ -210,7 +210,7 @@ function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width
       : Math.min(table.limit - scene.slack, layout.size.width - 4) - edge - 2;
   const [start, end] = [gone[0].column, gone[gone.length - 1].column + 1];
   const needed = columns.left(end) - columns.left(start);
-  // Where they go depends on the columns at rest, or they would change their way while the columns move.
+  // Uses the columns' final positions, so that deleted entries keep their direction while the columns move.
   const rest = (column: number) => seat.log.x + columns.leftAtRest(column);
   const isBelow =
     table !== null &&
@@ -311,7 +311,7 @@ function rowMarks(
   return [ground, name];
 }
 
-/** A column names its index once. Of narrow columns, only those with round numbers do. */
+/** The index above each column. If columns are narrow, only round numbers are shown. */
 function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
   const { columns, layout, texts, subject, view, frame } = scene;
   if (!scene.shows('indexes') || scene.servers.length === 0) return [];
@@ -327,7 +327,7 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
   ];
   const placed: { x: number; half: number }[] = [];
   return [...new Set(candidates)].flatMap((index): Mark | [] => {
-    // What falls into the empty column would seem to have its index.
+    // Hides the index of the empty column, or deleted entries that pass through it would seem to have it.
     const opacity =
       isNamed(index) || view.showsNext ? 1 : clamp(Math.max(frame.firstIndex, scene.longestLog) + 1 - index);
     const word = index === frame.firstIndex ? texts.verdicts.entries(index, index) : '';

@@ -37,7 +37,7 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
 /** As high as the room allows, with the indexes above them and the words of strips above and below. */
 function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   const count = needs.seating.length;
-  // A story keeps that room all the time, so that no row moves when a strip appears.
+  // Stories always reserve the room for tallies, so that no row moves when one appears.
   const lines = room / count < 2.4 * sizes.line ? 1 : 2;
   const words = needs.strips > 0 || needs.hasNote ? sizes.seat + 7 + lines * sizes.line : 0;
   const marginsOf = ({ above, below, head }: ReturnType<typeof rowOfHeight>) => [
@@ -138,7 +138,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     clients: hasBand ? clientsBelow(needs, sizes, room) : clientsBeside(needs, sizes, clientX, room, rowOf),
     wayBetween(from, to) {
       const [a, b] = [from, to].map((id) => ({ x, y: rowOf(id) }));
-      // A longer way bends further, and a way down further than the way up, so that no two are the same.
+      // Longer paths bend more, and downward paths more than upward ones, so that paths don't overlap.
       const rows = Math.abs(a.y - b.y) / pitch;
       const bend = lane * (0.3 + (0.36 * (rows - 1)) / Math.max(1, seating.length - 2) + (a.y < b.y ? 0.18 : 0));
       const control = { x: x - 2 * (r * 0.65 + bend), y: (a.y + b.y) / 2 };

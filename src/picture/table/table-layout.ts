@@ -41,7 +41,7 @@ export const widthOfTable = (needs: LayoutNeeds, sizes: Sizes): number =>
   valuesBox(needs, sizes, 0, sizes.label).width;
 
 export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
-  // A cut may seat the servers anew, but their rows stay.
+  // A network cut may reorder the ring, so the table's rows are sorted by id.
   const order = needs.seating.toSorted((a, b) => a - b);
   const pitch = Math.min(sizes.tablePitch, (box.height - (needs.hasIndexes ? sizes.line * 1.4 : 0)) / order.length);
   const isTall = pitch >= sizes.note * 3.5;

@@ -16,7 +16,7 @@ export function gapBeside(
   const { y } = seats[id - 1].log;
   const { gap = 0, hasTermsAbove = false } = logs?.table ?? {};
   const side = other !== null && seats[other - 1].log.y < y ? -1 : 1;
-  // The lowest line of a gap belongs to the terms of the next row, and the highest to pointers.
+  // Keeps clear of the next row's terms at the bottom of the gap, and of pointers at its top.
   const lift = hasTermsAbove && !view.showsNext ? clamp((gap - sizes.line * 1.5) / 2, 0, sizes.line * 0.4) : 0;
   return y + (side * ((logs?.cellHeight ?? 0) + gap)) / 2 - lift;
 }

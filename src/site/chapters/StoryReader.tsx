@@ -186,7 +186,7 @@ function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: num
   }, [link, wanted, player]);
   useEffect(() => {
     const { id: cue } = player.steps[position.index];
-    // A step that is only looked up is no place to go on from.
+    // Progress is not saved if the reader came by a link from a tour, only to look something up.
     if (run === undefined && from === undefined) saveReadingStep(chapter, { cue, step: position.index + 1 });
     replaceAddressUnlessNavigated(chapterAddress({ chapter, run, cue, from }));
   }, [chapter, run, from, player, position.index]);

@@ -51,7 +51,7 @@ function TakenChapter({ story, step, children }: TakenChapterProps) {
     ({ session }) => session.run.actions.filter(({ action }) => action.type === 'clientRequest').length,
   );
   const [before] = useState(writes);
-  // Whoever writes wants to see where that goes, even in a chapter without logs.
+  // After the reader's first write, logs and client are shown, even in a chapter without them.
   const hasWritten = writes > before;
   const without = view.without?.filter((part) => !hasWritten || (part !== 'logs' && part !== 'client'));
   return children({ view: { ...view, without }, step });

@@ -19,7 +19,7 @@ export function DareCaption({ waits }: { readonly waits: boolean }) {
     (a, b) => (a === null || b === null ? a === b : shallowEqual(a, b)),
   );
   const texts = useTexts(EXPLANATION_TEXTS);
-  // Links open paused, but this cluster is handed over alive.
+  // Links usually open paused, but this cluster starts playing.
   const config = useAppState(({ session }) => session.run.config);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another configuration is another cluster.
   useEffect(() => {

@@ -99,7 +99,7 @@ function Panes({ back, taken }: PanesProps) {
   const recorded = useIsViewingRecording();
   const isComparing = useAppState(isComparingBranches);
   const { open, arrangement } = useTools();
-  // Whoever has opened the timeline steps through time by hand, and may want several actions at one instant.
+  // With the timeline open, the reader moves time by hand, and may want several actions at one instant.
   const playsOutcomes = !open.includes('timeline') || narrow;
   useEffect(() => {
     store.showOutcomes(playsOutcomes);

@@ -63,7 +63,7 @@ export function DrawerBox({ tool, children }: { readonly tool: Tool; readonly ch
   const box = useRef<HTMLDivElement>(null);
   usePanelMotion(isNew ? box : NOTHING, tool === 'timeline' ? 'below' : 'side');
   useEffect(() => {
-    // An address that names the diagram is about it.
+    // A link that opens the diagram scrolls to it.
     if (tool === 'diagram' || (isNew && tool !== 'timeline')) box.current?.scrollIntoView({ block: 'nearest' });
   }, [tool, isNew]);
   return (

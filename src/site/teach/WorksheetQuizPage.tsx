@@ -110,7 +110,7 @@ function Quiz({ questions }: QuizProps) {
       </main>
     );
   }
-  // A new heading takes the focus from the button that is gone.
+  // Moves the focus to the new heading, because the focused button has disappeared.
   const page =
     question === undefined ? (
       <QuizResult questions={questions} />

@@ -109,7 +109,7 @@ function playRequestToClimax({ state, playhead, playRequest }: StoreInternals): 
 }
 
 /**
- * Plays to an instant and stops there, or jumps there if motion is reduced. The request is forgotten on arrival, with the
+ * Plays to an instant and stops there, or jumps there if motion is reduced. The request ends on arrival, with the
  * next request, and with the next run that is opened. Returns a function that withdraws it.
  */
 export function playTo(core: StoreInternals, playRequest: PlayRequest): () => void {

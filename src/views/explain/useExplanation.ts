@@ -19,7 +19,7 @@ export function useExplanation(server: number | null): NarratedEvent | null {
   const narrator = useNarrator();
   const isPassing = useAppState(({ playback: { playing, auto, rate } }) => playing && (auto || rate > READABLE));
   const passing = isPassing && server === null;
-  // A sentence that had to wait comes with a tick, also if nothing else happens.
+  // Also listens to the clock, so that a delayed sentence appears even if no event follows.
   const subscribe = useCallback(
     (update: () => void) => {
       const stops = [store.subscribeTransition(update), store.subscribeTick(update)];

@@ -35,7 +35,7 @@ const wordBefore = perAction((trace, action) => lastCommittedWord(trace, frameBe
 
 /** Null if there is nothing to dare: the story that was taken over has lost a word already. */
 export function dareAt(trace: Trace, frame: Frame): Dare | null {
-  // What a story did, while its timers stood still, is not the reader's doing.
+  // Ignores the story's own actions, which end with its last timer stop.
   const since = trace.run.config.timerStops?.at(-1)?.to ?? 0;
   const actions = readersActions(trace, frame.time).filter(({ at }) => since <= at);
   if (lostCommitAt(trace, actions.length === 0 ? frame : frameBefore(trace, actions[0])) !== null) return null;

@@ -38,7 +38,7 @@ export function useSituation(inWords = false): ToldSituation | null {
         return { says, more: one.options.off.length === 0 ? more : undefined, button, remedy };
       };
       const told = tell(frame);
-      // Whoever steps from event to event reads about each, unless it changes the situation.
+      // When the reader steps through events, each gets its own sentence, unless it changes the situation.
       const event = store.isHeld() ? transitionAt(trace, frame.time) : null;
       if (event?.at !== frame.time || event.action !== null || tell(frameAt(trace, frame.time - 1)).says !== told.says)
         return told;

@@ -27,7 +27,7 @@ export function useEmbedView(): LiveStageProps['view'] {
   const usual: StepPicture = isFreePlay ? { arrangement: 'ring', expectsClient: true } : pictureOfRun(run);
   const viewAt = ({ picture = usual }: Partial<Step>): Partial<StageView> => {
     const without = (picture.without ?? []).filter(
-      // Who takes over a story of words has to see all that happens to them.
+      // Once the reader acts in a story that stores words, the marks that show their fate are no longer hidden.
       (part) =>
         picture.words && !isUntouched
           ? part === 'indexes' || part === 'keys'
