@@ -32,7 +32,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   lecture: [['#lecture=leader-election', STAGE]],
   teach: [['#teach', 'main .parts__row']],
   course: [['#course=weeks', 'main h1']],
-  handout: [['#handout=leader-election', '.server-body']],
+  handout: [['#handout=leader-election', '.server__disc']],
   sheet: [['#sheet=near-tie.3,healing.1', 'main h1']],
   quiz: [['#quiz=near-tie.3,healing.1', 'main h1']],
   // It needs a server: class-fixture.ts starts one.

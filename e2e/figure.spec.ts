@@ -110,18 +110,19 @@ test('a figure takes font and theme from its page, and nothing else', async ({ p
   </style><script src="figure.js"></script>`;
   await openHost(page, `${block(ELECTION)}<div class="stage">Ours</div>`, hostile);
   const figure = figureOf(page, 'Election');
-  const [name, body] = [figure.locator('.server-name').first(), figure.locator('.server-body')];
+  const [name, body] = [figure.locator('.server__name').first(), figure.locator('.server__disc')];
   await expect(name).toHaveCSS('font-family', 'monospace');
   await expect(name).toHaveCSS('letter-spacing', 'normal');
-  await expect.poll(() => fillOf(body)).toBe('rgb(255, 238, 221)');
+  // A server without a term is the page's background with a little of its text colour.
+  await expect.poll(() => fillOf(body)).toMatch(/^color\(srgb 0\.95\d* 0\.89\d* 0\.83/);
   expect(await fillOf(name)).toMatch(/currentcolor|rgb\(16, 32, 48\)/);
   await expect(page.locator('body > .stage')).toHaveCSS('position', 'static');
   await page.evaluate(() => document.body.classList.add('night'));
   await expect(figure).toHaveCSS('color-scheme', 'dark');
-  await expect.poll(() => fillOf(body)).toBe('rgb(32, 32, 32)');
+  await expect.poll(() => fillOf(body)).toMatch(/^color\(srgb( 0\.16\d*){3}/);
   await page.evaluate(() => document.body.style.setProperty('--raft-leader', 'rgb(1, 2, 3)'));
   await button(figure, 'Next').click();
-  await expect.poll(() => fillOf(figure.locator('.server.look-leader > g > .server-body'))).toBe('rgb(1, 2, 3)');
+  await expect.poll(() => fillOf(figure.locator('.server.is-leader .server__disc'))).toBe('rgb(1, 2, 3)');
 });
 
 test('a faulty text says why, and later figures work, in their language and in the room reserved', async ({ page }) => {
@@ -156,7 +157,7 @@ test('the Embed page writes the code of a figure from the text at hand, and that
   await expect(page.getByRole('heading', { level: 2 }).first()).toHaveText('A figure between two paragraphs');
   await page.getByRole('checkbox', { name: 'Timers' }).first().uncheck();
   await expect(page.getByLabel('The text of the figure')).toHaveValue(/^# Election\nfigure without timers\n/);
-  await expect(figureOf(page, 'Election').locator('.timer-track')).toHaveCount(0);
+  await expect(figureOf(page, 'Election').locator('.rim')).toHaveCount(0);
   await page.getByRole('group', { name: 'Code of the figure' }).getByRole('radio', { name: 'HTML' }).check();
   await openHost(page, (await page.locator('.builder__figure-code').textContent()) ?? '', '<meta charset="utf-8">');
   await button(figureOf(page, 'Election'), 'Next').click();

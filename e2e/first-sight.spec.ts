@@ -21,13 +21,13 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   const seen = (selector: string) => page.waitForFunction((one) => document.querySelector(one) !== null, selector);
   await openPage(page, '#play');
   await page.waitForFunction(() => {
-    const arcs = [...document.querySelectorAll<SVGPathElement>('.stage-svg .timer-arc')];
+    const arcs = [...document.querySelectorAll<SVGPathElement>('.stage-svg .rim')];
     return new Set(arcs.map((arc) => Math.round(arc.getTotalLength()))).size >= 3;
   });
-  await seen('.stage-svg .pip-granted');
+  await seen('.stage-svg .strip__seats.is-yes');
   const first = await serverIdOf(serversInState(page, 'leader'));
   await expect(page.locator(`[data-server="${first}"]`)).toContainText('term 1');
-  await seen('.stage-svg .message.hue-heartbeat');
+  await seen('.stage-svg .pill.is-heartbeat');
   await press('Send');
   await expect(page.locator('[data-cell]', { hasText: 'x←8' })).toHaveCount(5);
 

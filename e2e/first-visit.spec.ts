@@ -130,7 +130,7 @@ test.describe('on a phone', () => {
       const release = await holdScripts(page);
       await page.goto(`./${address}`, { waitUntil: 'commit' });
       const drawn = page.locator('[data-prerendered]');
-      await expect(drawn.locator('.server-body')).toHaveCount(5);
+      await expect(drawn.locator('.server__disc')).toHaveCount(5);
       const said = await drawn.locator(sentence).textContent();
       release();
       await expect(serverLocator(page, 1)).toBeVisible();
@@ -142,7 +142,7 @@ test.describe('on a phone', () => {
 
 test('the first page is there before its scripts, and nothing moves when they take over', async ({ page }) => {
   const places = () =>
-    page.locator('.server-body, h1, .hero__about, .hero__say').evaluateAll((marks) =>
+    page.locator('.server__disc, h1, .hero__about, .hero__say').evaluateAll((marks) =>
       marks.flatMap((mark) => {
         const { x, y, width } = mark.getBoundingClientRect();
         return [x, y, width];
@@ -155,7 +155,7 @@ test('the first page is there before its scripts, and nothing moves when they ta
     await page.setViewportSize(size);
     const release = await holdScripts(page);
     await page.goto('./', { waitUntil: 'commit' });
-    await expect(page.locator('[inert] .server-body')).toHaveCount(5);
+    await expect(page.locator('[inert] .server__disc')).toHaveCount(5);
     const before = await places();
     release();
     await expect(serverLocator(page, 1)).toBeVisible();

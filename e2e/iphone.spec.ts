@@ -8,7 +8,7 @@ import { PAGES } from './all-pages.ts';
 import { openWebKit } from './browser-engines.ts';
 import { test } from './class-fixture.ts';
 
-const SERVER = '.server-body';
+const SERVER = '.server__disc';
 
 const WITH_SERVERS = [
   '#story=tour&cue=disagree',
@@ -37,9 +37,11 @@ function faultsOnPhone(selector: string): string[] {
   if (!selector.split(/ (?![^(]*\))/).every(has)) return [`it has no ${selector}`];
   return [
     ...all('.stage, .figure__stage')
-      .filter((stage) => heightOf(stage) < 60 || heightOf(stage.querySelector('.server-body')) < 5)
+      .filter((stage) => heightOf(stage) < 60 || heightOf(stage.querySelector('.server__disc')) < 5)
       .map((stage) => `the stage in .${stage.parentElement?.className} shows no servers`),
-    ...(has('.server-body') && !all('.server-body').some((one) => heightOf(one) > 10) ? ['no server has a size'] : []),
+    ...(has('.server__disc') && !all('.server__disc').some((one) => heightOf(one) > 10)
+      ? ['no server has a size']
+      : []),
     ...all('.term')
       .filter((term) => getComputedStyle(term).textDecorationLine !== 'underline')
       .map((term) => `“${term.textContent}” has no underline`),
@@ -115,7 +117,7 @@ test.describe('with a touch screen, and without what iOS 16.4 lacks', () => {
           all.filter((one) => Number.parseFloat(getComputedStyle(one).fontSize) < 16).map((one) => one.className),
         );
       const rigid = await page
-        .locator(':has(.server-body)')
+        .locator(':has(.server__disc)')
         .evaluateAll((all) =>
           all
             .filter((one) => !/auto|manipulation|pinch/.test(getComputedStyle(one).touchAction))
@@ -147,7 +149,7 @@ test.describe('with a touch screen, and without what iOS 16.4 lacks', () => {
   test('a figure has its colours, light and dark', async ({ page }) => {
     await page.goto('article.html');
     await page.evaluate(() => document.body.style.setProperty('--raft-leader', 'initial'));
-    const leader = page.getByRole('figure', { name: 'A write' }).locator('.look-leader .server-body').first();
+    const leader = page.getByRole('figure', { name: 'A write' }).locator('.is-leader .server__disc').first();
     await expect(leader).toHaveCSS('fill', 'rgb(18, 62, 178)');
     await page.emulateMedia({ colorScheme: 'dark' });
     await expect(leader).toHaveCSS('fill', 'rgb(95, 146, 244)');

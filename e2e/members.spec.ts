@@ -55,18 +55,18 @@ test('members change jointly, with majorities of the old and the new configurati
   await change.click();
   await expect(change).toBeDisabled();
   await expect(serverLocator(page, 5)).toHaveAccessibleName(/^S5, learner/);
-  for (let i = 0; i < 80 && (await page.locator('.ballot-notch').count()) < 2; i++) {
+  for (let i = 0; i < 80 && (await page.locator('.strip').count()) < 2; i++) {
     await page.keyboard.press('ArrowRight');
     await waitForPaint(page);
   }
-  await expect(page.locator('.ballot-notch')).toHaveCount(2);
+  await expect(page.locator('.strip')).toHaveCount(2);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/old member/);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/new member/);
   await page.keyboard.press('Escape');
   expect((await logOf(page, 1)).at(-1)).toContain('joint with S3, S4 and S5');
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/^S1, spare/);
-  expect(await page.locator('.ballot-notch').count()).toBeLessThan(2);
+  expect(await page.locator('.strip').count()).toBeLessThan(2);
 });
 
 test('a follower that was away for long receives the snapshot', async ({ page }) => {

@@ -130,7 +130,7 @@ test('a figure renders on the server and comes alive, with no copied file; and d
     node('--input-type=module', '-e', `import { draw } from 'raftarium'; console.log(draw('servers 3'))`),
   ).toContain('>S3<');
   writeFileSync(join(folder, 'a.raft'), 'servers 3\nelect S1');
-  expect(node(COMMAND, 'draw', 'a.raft')).toMatch(/fill="#123eb2".*>Leader</);
+  expect(node(COMMAND, 'draw', 'a.raft')).toMatch(/fill="#025ec4".*>Leader</);
 
   // A copy, so that the package finds this app's React.
   cpSync(join(folder, 'node_modules/raftarium'), join(app, 'node_modules/raftarium'), { recursive: true });

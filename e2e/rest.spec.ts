@@ -205,7 +205,7 @@ function watchFills(): void {
   const changes = new Map<Element, number[]>();
   const looks = new Map<Element, string>();
   const look = () => {
-    for (const body of document.querySelectorAll('.server-body')) {
+    for (const body of document.querySelectorAll('.server__disc')) {
       const { fill, opacity } = getComputedStyle(body);
       const now = `${fill} ${opacity}`;
       const before = looks.get(body);

@@ -61,7 +61,7 @@ export async function stillsOfChapter(id: string, language: Language, size = LAP
     .map((step) => {
       const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
       const options = { size, texts: adapt(texts, still.trace.kit.id).stage, selection: step.point?.() };
-      return { id: step.id, ...stagePicture(still, null, options) };
+      return { id: step.id, sentence: step.sentence.text, ...stagePicture(still, null, options) };
     });
 }
 

@@ -3,6 +3,7 @@ import { LANGUAGES } from '../../i18n';
 import { LAPTOP_STAGE, PHONE_STAGE, STAGED_CHAPTER_IDS, stillsOfChapter } from '../../testing/chapter-films';
 import { findCoveredMarks } from '../../testing/find-covered-marks';
 import { findFalseCounts } from '../../testing/find-false-counts';
+import { findMiscounts } from '../../testing/find-miscounts';
 
 describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
   test.each(LANGUAGES)(
@@ -15,9 +16,11 @@ describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
           .map((still) => still.id);
       const faultsOf = (stills: typeof laptop, size: typeof PHONE_STAGE) =>
         stills.flatMap((still) =>
-          [...findCoveredMarks(still), ...findFalseCounts(still.marks)].map(
-            (fault) => `${still.id} at ${size.width}: ${fault}`,
-          ),
+          [
+            ...findCoveredMarks(still),
+            ...findFalseCounts(still.marks),
+            ...findMiscounts(still.sentence, language, still.marks),
+          ].map((fault) => `${still.id} at ${size.width}: ${fault}`),
         );
       expect([...faultsOf(laptop, LAPTOP_STAGE), ...faultsOf(phone, PHONE_STAGE)]).toEqual([]);
       expect(verdictsOf(phone)).toEqual(verdictsOf(laptop));

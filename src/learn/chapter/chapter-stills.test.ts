@@ -1,6 +1,7 @@
 import { groups } from 'd3';
 import { expect, test } from 'vitest';
 import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/chapter-films';
+import { findMiscounts } from '../../testing/find-miscounts';
 
 const marksAt = async (...step: Parameters<typeof stillOfChapter>) => (await stillOfChapter(...step)).marks;
 const wordsAt = async (chapter: string, step: string) => wordsOf(await marksAt(chapter, step));
@@ -145,4 +146,12 @@ test('a side that lies between the servers of another is seated apart, behind on
 test('what a leader committed as it removed itself stays solid', async () => {
   const { marks = [] } = (await stillsOfChapter('tour-3', 'en')).find(({ id }) => id === 'end') ?? {};
   expect(marks.find((mark) => mark.type === 'entry' && mark.cell === '3 2')).toMatchObject({ solid: 1 });
+});
+
+test('the check of sentences notices a wrong count', async () => {
+  const { sentence, marks } = await stillOfChapter('log-replication', 'commit');
+  expect(findMiscounts(sentence, 'en', marks)).toEqual([]);
+  const wrong = 'That makes it five. S1 knows of two copies, two of five, and needs four.';
+  expect(findMiscounts(wrong, 'en', marks)).toHaveLength(4);
+  expect(findMiscounts('已有两份，是五个节点中的两个，需要四个。', 'zh-CN', marks)).toHaveLength(3);
 });
