@@ -90,6 +90,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'useRaftGroups',
       'DisabledRulesNote',
       'log-lookup',
+      'marks/badges',
       'time-axis',
       'caption-mentions',
     ),

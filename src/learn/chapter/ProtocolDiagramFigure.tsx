@@ -8,6 +8,7 @@ import type {
   ProtocolDiagram,
 } from '../../lessons/chapters';
 import { MarkView } from '../../picture/marks/MarkView';
+import { termColorClassName } from '../../picture/primitives/canvas-styles';
 import { ScrollRightButton, useSize } from '../../ui';
 import { diagramMessagePath, layoutProtocolDiagram, type ProtocolDiagramLayout } from './diagram-layout';
 import './protocol-diagram.css';
@@ -51,7 +52,7 @@ export function ProtocolDiagramFigure({ diagram, words }: DrawingProps) {
         tabIndex={isWider ? 0 : -1}
       >
         {layout === null ? null : (
-          <svg className="term-1" width={layout.width} height={layout.height} role="img" aria-label={title}>
+          <svg width={layout.width} height={layout.height} role="img" aria-label={title}>
             <defs>
               <pattern
                 id="drawing-stuck"
@@ -72,6 +73,7 @@ export function ProtocolDiagramFigure({ diagram, words }: DrawingProps) {
               <Message
                 key={`${line.from} ${line.to} ${line.sent}`}
                 line={line}
+                hue={hueOfMessage(diagram, line)}
                 layout={layout}
                 text={say(line.text)}
                 wall={wallBetween(diagram, layout, line)}
@@ -95,7 +97,17 @@ interface PartProps {
   readonly say: (key: string | undefined) => string | null;
 }
 
-/** These diagrams show no terms, so they have one hue. */
+/** Who leads or asks has the hue of its ballot or epoch. All others are grey. */
+const hueOf = (period?: DiagramLanePeriod): number =>
+  period?.state === 'leads' || period?.state === 'asks' ? (period.number ?? 1) : 0;
+
+/** An answer has the hue of whoever asked. */
+function hueOfMessage({ lanes }: ProtocolDiagram, { from, to, sent }: DiagramMessage): number {
+  const at = (lane: string) =>
+    hueOf(lanes.find(({ name }) => name === lane)?.spans.findLast((period) => period.from <= sent));
+  return at(from) || at(to);
+}
+
 const DISC = {
   type: 'server',
   key: '',
@@ -146,10 +158,11 @@ const BAND = 9;
 
 function Spans({ diagram, layout, say }: PartProps) {
   return diagram.lanes.map(({ name, spans }) =>
-    spans.map(({ from, to, state, text }) => {
+    spans.map((period) => {
+      const { from, to, state, text } = period;
       const [x1, x2, y] = [layout.x(from), layout.x(to), layout.y(name)];
       return (
-        <g key={`${name} ${from}`}>
+        <g key={`${name} ${from}`} className={termColorClassName(hueOf(period))}>
           <path className={`server-lane is-${LANE_ROLES[state]}`} d={`M${x1} ${y}H${x2}`} />
           {state === 'stuck' ? (
             <rect className="drawing__stuck" x={x1} y={y - BAND} width={x2 - x1} height={2 * BAND} rx={3} />
@@ -202,15 +215,16 @@ function Wall({
 
 interface MessageProps {
   readonly line: DiagramMessage;
+  readonly hue: number;
   readonly layout: ProtocolDiagramLayout;
   readonly text: string | null;
   readonly wall: number | null;
 }
 
-function Message({ line, layout, text, wall }: MessageProps) {
+function Message({ line, hue, layout, text, wall }: MessageProps) {
   const { d, tip, text: place } = diagramMessagePath(line, layout, wall);
   return (
-    <g>
+    <g className={termColorClassName(hue)}>
       <path className={`drawing__line is-${line.kind}`} d={d} />
       {line.lost === true ? (
         <path className="drawing__lost" d={`M${tip.x - 5} ${tip.y - 5}l10 10M${tip.x + 5} ${tip.y - 5}l-10 10`} />

@@ -29,6 +29,8 @@ export interface DiagramLanePeriod {
   readonly from: number;
   readonly to: number;
   readonly state: DiagramLaneState;
+  /** The ballot or epoch in which it leads or asks, if that is not the first. */
+  readonly number?: number;
   /** Text above the lane. */
   readonly text?: string;
 }

@@ -105,6 +105,7 @@ export function legendGroups(
             (symbol) => [texts.message[symbol], pill(lookOfSymbol(symbol), wordOf[symbol] ?? '')] as const,
           ),
         ];
+  const disk: Mark = { ...PLACE, type: 'disk', key: 'disk', x: 26, y: -15, r: 4, fraction: 0 };
   const outline: Mark = { ...PLACE, type: 'box', key: 'outline', look: 'named', width: 61, height: 37, r: 7 };
   return [
     {
@@ -135,6 +136,7 @@ export function legendGroups(
         [legend.pushedOut, entry({ look: 'deleted', solid: 0, filled: 0, degrees: 7 })],
         [legend.harm, entry({ look: 'lost', filled: 0, degrees: 7 })],
         [legend.calledOff, entry({ look: 'deleted', filled: 0 })],
+        [legend.unsaved, entry({ solid: 0, filled: 0 }), disk],
         [legend.compared, entry({}), outline],
         [legend.nextIndex, path('pointer', POINTER_PATH)],
         [legend.matchIndex, path('filled-pointer', POINTER_PATH)],

@@ -42,9 +42,9 @@ export const logTableMarks = (scene: LogTableScene): Mark[] => [
   ...scene.frame.servers.flatMap((server) => [
     ...cutBelow(scene, server.id),
     ...differences(scene, server),
-    ...pointers(scene, server.id),
     ...unsaved(scene, server),
     ...deleted(scene, server),
+    ...pointers(scene, server.id),
   ]),
   ...refusals(scene),
   ...comparison(scene),

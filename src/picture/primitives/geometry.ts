@@ -86,19 +86,6 @@ export function sideOfLine(a: Point, b: Point, point: Point): number {
   return (b.x - a.x) * (point.y - a.y) - (b.y - a.y) * (point.x - a.x);
 }
 
-/** How far the point is from the line through `a` and `b`. */
-export function distanceToLine(a: Point, b: Point, point: Point): number {
-  return Math.abs(sideOfLine(a, b, point)) / Math.max(1e-9, distance(a, b));
-}
-
-/** The distance from the point to the segment between `a` and `b`. */
-export function distanceToSegment(a: Point, b: Point, point: Point): number {
-  const length = distance(a, b);
-  if (length < 1e-9) return distance(a, point);
-  const t = ((point.x - a.x) * (b.x - a.x) + (point.y - a.y) * (b.y - a.y)) / (length * length);
-  return distance(point, interpolatePoint(a, b, Math.min(1, Math.max(0, t))));
-}
-
 /** Whether two boxes overlap when each is grown by `gap / 2`. */
 export function boxesOverlap(one: Box, other: Box, gap = 0): boolean {
   return (
@@ -112,10 +99,6 @@ export function boxesOverlap(one: Box, other: Box, gap = 0): boolean {
 /** How far two boxes reach into each other; negative if they are apart. */
 export const overlapDepth = (a: Box, b: Box): number =>
   Math.min(a.x + a.width - b.x, b.x + b.width - a.x, a.y + a.height - b.y, b.y + b.height - a.y);
-
-export function isBoxInside(box: Box, { width, height }: Size): boolean {
-  return box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
-}
 
 const NARROW = /[\s.,:;'’|!ijlrtfI()[\]]/;
 const WIDE = /[mwMW@%←→]/;
@@ -149,11 +132,3 @@ export function leaderWhoseIndexesAreShown(servers: readonly ServerView[], chose
   const own = leaders.find((server) => server.id === chosen);
   return own ?? leaders.reduce<ServerView | null>((best, one) => (best && best.term >= one.term ? best : one), null);
 }
-
-/** The direction of a curve at `t`, in whole degrees, for SVG's `rotate`. */
-export const degreesOnCurve = (curve: QuadraticCurve, t: number): number =>
-  Math.round((angleOnCurve(curve, t) * 180) / Math.PI);
-
-export const overlapArea = (a: Box, b: Box): number =>
-  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
-  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));

@@ -2,7 +2,7 @@
 import { angleOnCurve, type Point, pointOnCurve, polarPoint, type QuadraticCurve, roundToTenth, TAU } from './geometry';
 
 /** Formats a number for a path, in tenths. */
-export function formatSvgNumber(value: number): string {
+function formatSvgNumber(value: number): string {
   return String(roundToTenth(value));
 }
 

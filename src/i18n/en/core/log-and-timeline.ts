@@ -121,9 +121,6 @@ export const logAndTimelineTexts = {
     progress: (match: number, next: number) => `match index ${formatNumber(match)}, next index ${formatNumber(next)}`,
     latest: 'Latest',
     earlier: 'Earlier entries',
-    later: 'Later entries',
-    committed: 'committed',
-    uncommitted: 'not yet',
   },
   timeline: {
     title: 'Timeline',

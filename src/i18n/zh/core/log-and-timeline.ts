@@ -81,9 +81,6 @@ export const logAndTimelineTexts: typeof en = {
     progress: (match, next) => `matchIndex 为 ${formatNumber(match)}，nextIndex 为 ${formatNumber(next)}`,
     latest: '最新',
     earlier: '更早的条目',
-    later: '更晚的条目',
-    committed: '已提交',
-    uncommitted: '未提交',
   },
   timeline: {
     title: '时间线',

@@ -7,6 +7,7 @@ const span = (from: number, to: number, state: DiagramLanePeriod['state'], text?
   state,
   ...(text === undefined ? {} : { text }),
 });
+const numbered = (number: number, period: DiagramLanePeriod): DiagramLanePeriod => ({ ...period, number });
 const lane = (name: string, role: string, ...spans: DiagramLanePeriod[]): DiagramLane => ({ name, role, spans });
 const line =
   (kind: DiagramMessage['kind']) =>
@@ -53,7 +54,13 @@ export const paxosCrashDiagram: ProtocolDiagram = {
   until: 134,
   lanes: [
     lane('P1', 'proposer', span(0, 8, 'plain'), span(8, 39, 'leads'), span(39, 134, 'down')),
-    lane('P2', 'proposer', span(0, 54, 'plain'), span(54, 82, 'asks'), span(82, 134, 'leads')),
+    lane(
+      'P2',
+      'proposer',
+      span(0, 54, 'plain'),
+      numbered(2, span(54, 82, 'asks')),
+      numbered(2, span(82, 134, 'leads')),
+    ),
     lane('A1', 'acceptor', span(0, 134, 'plain')),
     lane('A2', 'acceptor', span(0, 134, 'plain')),
     lane('A3', 'acceptor', span(0, 134, 'plain')),
@@ -85,7 +92,13 @@ export const zabCrashDiagram: ProtocolDiagram = {
   lanes: [
     lane('Z1', 'peer', span(0, 20, 'leads', 'epoch1'), span(20, 124, 'down')),
     lane('Z2', 'peer', span(0, 34, 'plain'), span(34, 53, 'asks'), span(53, 124, 'plain')),
-    lane('Z3', 'peer', span(0, 32, 'plain'), span(32, 53, 'asks', 'election'), span(53, 124, 'leads', 'epoch2')),
+    lane(
+      'Z3',
+      'peer',
+      span(0, 32, 'plain'),
+      span(32, 53, 'asks', 'election'),
+      numbered(2, span(53, 124, 'leads', 'epoch2')),
+    ),
   ],
   messages: [
     value('Z1', 'Z2', 6, 16, 'propose'),
@@ -132,11 +145,23 @@ export const paxosPartitionDiagram: ProtocolDiagram = {
   id: 'paxos-cut',
   until: 100,
   lanes: [
-    lane('P1', 'proposer', span(0, 10, 'plain'), span(10, 74, 'asks', 'noMajority'), span(74, 100, 'asks')),
+    lane(
+      'P1',
+      'proposer',
+      span(0, 10, 'plain'),
+      span(10, 74, 'asks', 'noMajority'),
+      numbered(3, span(74, 100, 'asks')),
+    ),
     lane('A1', 'acceptor', span(0, 100, 'plain')),
     lane('A2', 'acceptor', span(0, 100, 'plain')),
     lane('A3', 'acceptor', span(0, 100, 'plain')),
-    lane('P2', 'proposer', span(0, 20, 'plain'), span(20, 42, 'asks'), span(42, 100, 'leads')),
+    lane(
+      'P2',
+      'proposer',
+      span(0, 20, 'plain'),
+      numbered(2, span(20, 42, 'asks')),
+      numbered(2, span(42, 100, 'leads')),
+    ),
   ],
   messages: [
     lead('P1', 'A1', 10, 17, 'prepare1'),
@@ -163,7 +188,13 @@ export const zabPartitionDiagram: ProtocolDiagram = {
   lanes: [
     lane('Z1', 'peer', span(0, 34, 'leads', 'epoch1'), span(34, 84, 'asks', 'gaveUp'), span(84, 100, 'plain')),
     lane('Z2', 'peer', span(0, 28, 'plain'), span(28, 46, 'asks'), span(46, 100, 'plain')),
-    lane('Z3', 'peer', span(0, 26, 'plain'), span(26, 46, 'asks', 'election'), span(46, 100, 'leads', 'epoch2')),
+    lane(
+      'Z3',
+      'peer',
+      span(0, 26, 'plain'),
+      span(26, 46, 'asks', 'election'),
+      numbered(2, span(46, 100, 'leads', 'epoch2')),
+    ),
   ],
   messages: [
     lost(value('Z1', 'Z2', 10, 20, 'propose')),
