@@ -67,13 +67,14 @@ const SIZE = { width: 400, height: 240 };
 function Cluster({ trace, time, hasLogs }: Still & Pick<Scene, 'hasLogs'>) {
   const { stage } = useTexts();
   const { servers } = frameAt(trace, time);
+  const hasLaterTerm = servers.some(({ term }) => term > 1);
   const view: StageView = hasLogs
     ? {
         arrangement: 'rows',
         entries: Math.max(4, ...servers.map(({ log }) => log.index)),
         without: [...LEFT_OUT, 'timers'],
       }
-    : { arrangement: 'ring', without: [...LEFT_OUT, 'logs'] };
+    : { arrangement: 'ring', without: hasLaterTerm ? [...LEFT_OUT, 'logs'] : [...LEFT_OUT, 'logs', 'terms'] };
   return <StageDrawing trace={trace} time={time} view={view} texts={stage} size={SIZE} />;
 }
 
