@@ -58,8 +58,8 @@ function overlapsIn(page: Page): Promise<string[]> {
 }
 
 /** @param picture a selector that matches once the step is drawn */
-async function showStep(page: Page, chapter: string, cue: string, step: number, picture: string): Promise<void> {
-  await goTo(page, `#story=${chapter}&cue=${cue}`);
+async function showStep(page: Page, chapter: string, stepId: string, step: number, picture: string): Promise<void> {
+  await goTo(page, `#story=${chapter}&cue=${stepId}`);
   await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', String(step));
   await expect(page.locator(`main ${picture}`).first()).toBeAttached();
   await waitForPaint(page);

@@ -127,7 +127,7 @@ function marksOf(scene: StageScene): Mark[] {
     ...notice,
   ];
   const messages = messageMarks(scene);
-  return [...givingWay(standing, messages), ...messages];
+  return [...givingWay(standing, messages), ...withoutCoveredWords(messages)];
 }
 
 /** Cuts, clients, servers and logs. Between transitions, they change only while an effect is under way. */
@@ -159,5 +159,19 @@ function givingWay(standing: readonly Mark[], messages: readonly Mark[]): readon
     const covered =
       own === null ? 0 : Math.max(...covers.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
     return covered === 0 ? mark : { ...mark, opacity: mark.opacity * (1 - covered) };
+  });
+}
+
+/** How deep one message may reach into another before it hides a letter, in pixels. */
+const COVERED = 7;
+
+/** Of messages that lie on each other, only the one on top has words. */
+function withoutCoveredWords(messages: readonly Mark[]): readonly Mark[] {
+  const boxes = messages.map((mark) => (mark.layer === LAYER.messages && mark.opacity > 0.25 ? boxOfMark(mark) : null));
+  return messages.map((mark, i) => {
+    const own = boxes[i];
+    const isCovered = own !== null && boxes.some((box, k) => k > i && box !== null && overlapDepth(own, box) > COVERED);
+    if (!isCovered) return mark;
+    return mark.type === 'entry' ? { ...mark, label: '' } : mark.type === 'pill' ? { ...mark, lines: [''] } : mark;
   });
 }

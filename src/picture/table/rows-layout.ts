@@ -58,7 +58,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const { note, height } = noteAndHeight(needs, sizes);
   const hasBand = clients.length > 0 && (width < WIDTH_FOR_CLIENTS || height < clients.length * 3 * line);
   const room = height - (hasBand ? 2 * line + 4 : 0);
-  const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, above, lines } = rowsIn(
+  const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, above, below, lines } = rowsIn(
     room - borders.length * CUT,
     needs,
     sizes,
@@ -96,7 +96,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
 
   const seats = byServer(seating, (row) => {
     const y = yOf(row);
-    const below: LabelPlace = {
+    const belowDisc: LabelPlace = {
       left: Math.max(2, x - r - font),
       right: end + values,
       x,
@@ -109,7 +109,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       y,
       log: { x: left, y, align: 0 },
       values: placeAtEnd(end, values, y, linesAtEnd),
-      label: hasLineBelow ? below : placeAtEnd(end + values, captions, y, linesAtEnd),
+      label: hasLineBelow ? belowDisc : placeAtEnd(end + values, captions, y, linesAtEnd),
     };
   });
   // A table such as Figure 7 is about its terms, and reads best with equal columns.
@@ -153,7 +153,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     },
     cutsBetween: (sides) =>
       bordersIn(seating, sides, 'rows').map((row) => {
-        const y = yOf(row) - above - (MARGIN + CUT) / 2;
+        const y = (yOf(row - 1) + below + yOf(row) - above) / 2;
         return straight({ x: Math.max(2, x - r - lane), y }, { x: Math.min(width - 2, end + after), y });
       }),
   };
