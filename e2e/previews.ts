@@ -19,6 +19,7 @@ import { loadFaqTexts } from '../src/i18n/faq-text-loaders';
 import { CHAPTERS } from '../src/lessons/chapters';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/lessons/questions';
 import { SCENARIOS } from '../src/lessons/scenarios';
+import { THUMBNAIL_STEPS } from '../src/lessons/thumbnail-steps';
 import { TOURS } from '../src/lessons/tours/catalogue';
 import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
@@ -102,7 +103,7 @@ async function chapters(): Promise<Subject[]> {
     hash: `#story=${id}&cue=${stepId}`,
     titles: [en, zh].map((all) => all[id as keyof typeof en].title),
   });
-  return [...TOURS, ...CHAPTERS].map(({ id, thumbnail }) => at(id, thumbnail));
+  return [...TOURS, ...CHAPTERS].map(({ id }) => at(id, THUMBNAIL_STEPS[id]));
 }
 
 async function questions(): Promise<Subject[]> {

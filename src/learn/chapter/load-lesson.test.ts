@@ -5,6 +5,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHAPTER_LIST_TEXTS } from '../../i18n';
 import { STEP_COUNTS } from '../../lessons/step-counts';
+import { THUMBNAIL_STEPS } from '../../lessons/thumbnail-steps';
 import { TOURS } from '../../lessons/tours/catalogue';
 import { planMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
@@ -17,11 +18,11 @@ import { loadTour } from './load-lesson';
 const tour = await loadTour('en', 'tour');
 const stepWith = (word: string, stepId: string) => stepsWithWord(tour, word).filter(({ id }) => id === stepId)[0];
 
-test.each(TOURS)('the catalogue tells the truth about $id', async ({ id, thumbnail }) => {
+test.each(TOURS)('the catalogue tells the truth about $id', async ({ id }) => {
   for (const language of ['en', 'zh-CN']) {
     const { title, steps } = await loadTour(language, id);
     expect([title, steps.length]).toEqual([(await CHAPTER_LIST_TEXTS.load(language))[id].title, STEP_COUNTS[id].steps]);
-    expect(steps.map((step) => step.id)).toContain(thumbnail);
+    expect(steps.map((step) => step.id)).toContain(THUMBNAIL_STEPS[id]);
   }
 });
 

@@ -1,5 +1,6 @@
 import { findChapter } from '../../lessons/chapters/catalogue';
 import { loadFaqIllustration } from '../../lessons/questions/load-faq-illustration';
+import { THUMBNAIL_STEPS } from '../../lessons/thumbnail-steps';
 import type { Step } from '../../steps/step';
 import { stepOfLocated } from './chapter-steps';
 
@@ -10,6 +11,6 @@ export async function loadThumbnailStep(id: string): Promise<Step | null> {
   await entry.load();
   // Yields to the event loop, so that the list can be scrolled meanwhile.
   await new Promise((resolve) => setTimeout(resolve));
-  const { chapter, position } = await loadFaqIllustration({ chapter: id, cue: entry.thumbnail });
+  const { chapter, position } = await loadFaqIllustration({ chapter: id, cue: THUMBNAIL_STEPS[id] });
   return stepOfLocated(chapter, position);
 }

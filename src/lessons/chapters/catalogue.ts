@@ -4,8 +4,6 @@ import type { Chapter } from './chapter-types';
 export interface ChapterCatalogueEntry {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
-  /** The id of the step that stands for it in lists and in a link's preview. */
-  readonly thumbnail: string;
   /** The id of the challenge that follows the chapter, if it has taught enough for one. */
   readonly challenge?: string;
   /** Rejects if loading fails. */
@@ -28,7 +26,6 @@ interface ReleasedChapter {
 export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   {
     id: 'replicated-state',
-    thumbnail: 'copies',
     load: () => import('./scripts/one-server'),
     captions: 'one-server',
     released: {
@@ -38,7 +35,6 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   },
   {
     id: 'majorities',
-    thumbnail: 'silent',
     challenge: 'minority-leader',
     load: () => import('./scripts/two-sides'),
     captions: 'two-sides',
@@ -47,102 +43,36 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
       load: () => import('./scripts/majorities'),
     },
   },
-  {
-    id: 'terms-and-roles',
-    thumbnail: 'back',
-    challenge: 'rocket-term',
-    load: () => import('./scripts/terms-and-roles'),
-  },
-  {
-    id: 'leader-election',
-    thumbnail: 'second',
-    challenge: 'first-candidate',
-    load: () => import('./scripts/leader-election'),
-  },
-  { id: 'split-votes', thumbnail: 'crossing', challenge: 'near-tie', load: () => import('./scripts/split-votes') },
-  {
-    id: 'log-replication',
-    thumbnail: 'append',
-    challenge: 'whose-answer',
-    load: () => import('./scripts/log-replication'),
-  },
-  {
-    id: 'consistency-check',
-    thumbnail: 'leader',
-    challenge: 'wrong-next-index',
-    load: () => import('./scripts/consistency-check'),
-  },
-  {
-    id: 'repairing-logs',
-    thumbnail: 'probe',
-    challenge: 'possible-followers',
-    load: () => import('./scripts/repairing-logs'),
-  },
-  {
-    id: 'election-restriction',
-    thumbnail: 'wins',
-    challenge: 'short-log',
-    load: () => import('./scripts/election-restriction'),
-  },
-  { id: 'earlier-terms', thumbnail: 'c-own', challenge: 'figure-8', load: () => import('./scripts/earlier-terms') },
-  { id: 'partition', thumbnail: 'asks-too', challenge: 'healing', load: () => import('./scripts/partition') },
-  {
-    id: 'leader-crashes',
-    thumbnail: 'before-done',
-    challenge: 'twice',
-    load: () => import('./scripts/leader-crashes'),
-  },
-  { id: 'reads', thumbnail: 'log-append', challenge: 'stale-read', load: () => import('./scripts/reads') },
-  { id: 'snapshots', thumbnail: 'on', challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },
-  { id: 'members', thumbnail: 'jump-ask', challenge: 'joint-majority', load: () => import('./scripts/members') },
-  { id: 'staying-calm', thumbnail: 'cut', challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
-  { id: 'many-groups', thumbnail: 'beta', challenge: 'many-groups', load: () => import('./scripts/many-groups') },
-  {
-    id: 'where-raft-stands',
-    thumbnail: 'asked',
-    challenge: 'deposed-leader',
-    load: () => import('./scripts/where-raft-stands'),
-  },
+  { id: 'terms-and-roles', challenge: 'rocket-term', load: () => import('./scripts/terms-and-roles') },
+  { id: 'leader-election', challenge: 'first-candidate', load: () => import('./scripts/leader-election') },
+  { id: 'split-votes', challenge: 'near-tie', load: () => import('./scripts/split-votes') },
+  { id: 'log-replication', challenge: 'whose-answer', load: () => import('./scripts/log-replication') },
+  { id: 'consistency-check', challenge: 'wrong-next-index', load: () => import('./scripts/consistency-check') },
+  { id: 'repairing-logs', challenge: 'possible-followers', load: () => import('./scripts/repairing-logs') },
+  { id: 'election-restriction', challenge: 'short-log', load: () => import('./scripts/election-restriction') },
+  { id: 'earlier-terms', challenge: 'figure-8', load: () => import('./scripts/earlier-terms') },
+  { id: 'partition', challenge: 'healing', load: () => import('./scripts/partition') },
+  { id: 'leader-crashes', challenge: 'twice', load: () => import('./scripts/leader-crashes') },
+  { id: 'reads', challenge: 'stale-read', load: () => import('./scripts/reads') },
+  { id: 'snapshots', challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },
+  { id: 'members', challenge: 'joint-majority', load: () => import('./scripts/members') },
+  { id: 'staying-calm', challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
+  { id: 'many-groups', challenge: 'many-groups', load: () => import('./scripts/many-groups') },
+  { id: 'where-raft-stands', challenge: 'deposed-leader', load: () => import('./scripts/where-raft-stands') },
   // Practice.
-  { id: 'slow-disks', thumbnail: 'late', challenge: 'slow-heartbeats', load: () => import('./scripts/slow-disks') },
-  {
-    id: 'election-timeouts',
-    thumbnail: 'next',
-    challenge: 'go-worldwide',
-    load: () => import('./scripts/election-timeouts'),
-  },
-  { id: 'lost-quorum', thumbnail: 'gone', challenge: 'everybody-off', load: () => import('./scripts/lost-quorum') },
-  {
-    id: 'replacing-servers',
-    thumbnail: 'added',
-    challenge: 'leaving-early',
-    load: () => import('./scripts/replacing-servers'),
-  },
-  {
-    id: 'what-clients-do',
-    thumbnail: 'twice',
-    challenge: 'repeated-network',
-    load: () => import('./scripts/what-clients-do'),
-  },
-  { id: 'cluster-size', thumbnail: 'pair', challenge: 'forgotten-vote', load: () => import('./scripts/cluster-size') },
+  { id: 'slow-disks', challenge: 'slow-heartbeats', load: () => import('./scripts/slow-disks') },
+  { id: 'election-timeouts', challenge: 'go-worldwide', load: () => import('./scripts/election-timeouts') },
+  { id: 'lost-quorum', challenge: 'everybody-off', load: () => import('./scripts/lost-quorum') },
+  { id: 'replacing-servers', challenge: 'leaving-early', load: () => import('./scripts/replacing-servers') },
+  { id: 'what-clients-do', challenge: 'repeated-network', load: () => import('./scripts/what-clients-do') },
+  { id: 'cluster-size', challenge: 'forgotten-vote', load: () => import('./scripts/cluster-size') },
   // Other protocols.
-  {
-    id: 'two-phase-commit',
-    thumbnail: 'crash',
-    challenge: 'who-waits',
-    load: () => import('./scripts/two-phase-commit'),
-  },
-  { id: 'paxos', thumbnail: 'adopt', challenge: 'which-value', load: () => import('./scripts/paxos') },
-  { id: 'zab', thumbnail: 'better', challenge: 'last-words', load: () => import('./scripts/zab') },
-  {
-    id: 'viewstamped-replication',
-    thumbnail: 'best',
-    challenge: 'next-in-line',
-    load: () => import('./scripts/viewstamped-replication'),
-  },
+  { id: 'two-phase-commit', challenge: 'who-waits', load: () => import('./scripts/two-phase-commit') },
+  { id: 'paxos', challenge: 'which-value', load: () => import('./scripts/paxos') },
+  { id: 'zab', challenge: 'last-words', load: () => import('./scripts/zab') },
+  { id: 'viewstamped-replication', challenge: 'next-in-line', load: () => import('./scripts/viewstamped-replication') },
   {
     id: 'same-trouble',
-    thumbnail: 'taken-over',
     challenge: 'what-is-kept',
     load: () => import('./scripts/same-trouble'),
     together: true,

@@ -14,6 +14,7 @@ import { CORE_CHAPTERS } from '../../store/texts/syllabus';
 import { findContradictedClaims } from '../../testing/find-false-caption-claims';
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
 import { findScenario } from '../scenarios';
+import { THUMBNAIL_STEPS } from '../thumbnail-steps';
 import { TOURS } from '../tours/catalogue';
 import {
   CHAPTERS,
@@ -266,8 +267,8 @@ function holdsAt({ step }: LocatedStep, at: ClusterAtStep): boolean {
 
 test('the list of chapters matches the chapters, with a title for each in all languages', () => {
   expect(newest.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
-  for (const [i, { thumbnail }] of CHAPTERS.entries())
-    expect(positionsOf(newest[i]).map(({ step }) => step.id)).toContain(thumbnail);
+  for (const chapter of newest)
+    expect(positionsOf(chapter).map(({ step }) => step.id)).toContain(THUMBNAIL_STEPS[chapter.id]);
   for (const [language, titles] of contents) {
     expect(Object.keys(titles), language).toEqual([...TOURS, ...CHAPTERS].map(({ id }) => id));
   }
