@@ -124,7 +124,7 @@ test('a missed turn is played, taken back, asked with another case, and offered 
   await offer.click();
   await press('Yes');
   await page.keyboard.press('End');
-  await expect(sentence(page)).toContainText('That is why nothing is lost.');
+  await expect(sentence(page)).toContainText('That is why nothing committed is lost.');
   await expect(offer).toHaveCount(0);
 });
 

@@ -10,6 +10,8 @@ import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
 import { rejectedAppendCells } from '../stage/decision-to-show';
 import type { StageScene } from '../stage/stage-scene';
 
+const MIN_WIDTH_FOR_CROSS = 13;
+
 export function pointerMarks(scene: StageScene): Mark[] {
   if (!scene.shows('indexes')) return [];
   return [
@@ -85,7 +87,9 @@ function refusalMarks(scene: StageScene): Mark[] {
   if (view.isQuestion || !(scene.shows('verdicts') || view.showsNext) || scene.detail !== 'all') return [];
   const height = layout.logs?.cellHeight ?? 0;
   return rejectedAppendCells({ decisions: scene.toldDecisions() }).flatMap(({ server, index, at }): Mark | [] => {
-    if (!scene.isSeated(server) || index < frame.firstIndex) return [];
+    // In a squeezed column, nobody could tell which entry a cross means.
+    if (!scene.isSeated(server) || index < frame.firstIndex || scene.columns.width(index) < MIN_WIDTH_FOR_CROSS)
+      return [];
     const { x, y } = scene.slot(server, index);
     const isEmpty = frame.servers[server - 1].log.index < index;
     const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - 3, y: y - height / 2 + 3 };
