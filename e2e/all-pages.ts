@@ -1,7 +1,7 @@
 /** Every kind of page. Of chapters, challenges and questions, a seeded sample. */
-import { CHALLENGES } from '../src/lessons/challenges/catalogue.ts';
-import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
-import { FAQ_QUESTIONS } from '../src/lessons/questions/index.ts';
+import { CHALLENGES } from '../src/content/challenges/catalogue.ts';
+import { CHAPTERS } from '../src/content/chapters/catalogue.ts';
+import { FAQ_QUESTIONS } from '../src/content/faq/index.ts';
 import type { Route } from '../src/store/route.ts';
 import { randomSample } from '../src/testing/seeded-sample.ts';
 

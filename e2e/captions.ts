@@ -1,7 +1,8 @@
 /** The texts of the chapters for journeys. Bundled, because the bundler finds the texts of all languages. */
+
+import { CHAPTERS, chapterTextsId } from '../src/content/chapters';
 import { fillCaptionPlaceholders, LANGUAGES, loadChapterCaptions } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
-import { CHAPTERS, chapterTextsId } from '../src/lessons/chapters';
 
 // All at once: the bundler loads nothing after this file.
 const ALL = new Map(

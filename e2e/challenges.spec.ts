@@ -6,7 +6,7 @@ import {
   type ChallengeQuestionPart,
   challengeInstanceOf,
   findChallenge,
-} from '../src/lessons/challenges';
+} from '../src/content/challenges';
 import { accessibilityViolations } from './axe.ts';
 import {
   chooseFromMenu,

@@ -1,11 +1,11 @@
 /** At rest no mark covers another, in chapters, levels and random runs. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { CHAPTERS } from '../src/content/chapters';
+import { LEVEL_IDS } from '../src/content/levels/level-ids';
 import { frameAt } from '../src/engine/trace/frame-at';
 import { createTrace } from '../src/engine/trace/trace-operations';
 import { chaosRun } from '../src/lab/raft/chaos-runs';
-import { CHAPTERS } from '../src/lessons/chapters';
-import { LEVEL_IDS } from '../src/lessons/levels/level-ids';
 import { randomSample, TEST_SEED } from '../src/testing/seeded-sample';
 import {
   expect,

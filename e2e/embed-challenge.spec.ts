@@ -1,8 +1,8 @@
 /** Challenges embedded in other pages, and the messages and errors that those pages receive. */
 import { expect, type Page, test } from '@playwright/test';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../src/content/challenges';
 import type { EmbedOptions } from '../src/engine/share/embed-options';
 import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
-import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../src/lessons/challenges';
 import { accessibilityViolations } from './axe.ts';
 import { chunkNamed } from './chunks.ts';
 import { servedSites } from './hosts/sites';

@@ -1,8 +1,8 @@
 /** From the first page through the tours to a test and its mistakes; Raft on one page. */
 
 import type { Page } from '@playwright/test';
-import { STEP_COUNTS } from '../src/lessons/step-counts';
-import { TOURS } from '../src/lessons/tours/catalogue.ts';
+import { STEP_COUNTS } from '../src/content/step-counts';
+import { TOURS } from '../src/content/tours/catalogue.ts';
 import { emulateReducedMotion, expect, linkTo, quietRun, test } from './helpers.ts';
 
 /** As if the reader had finished this many tours. */

@@ -2,8 +2,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
-import { TOURS } from '../src/lessons/tours/catalogue.ts';
+import { CHAPTERS } from '../src/content/chapters/catalogue.ts';
+import { TOURS } from '../src/content/tours/catalogue.ts';
 import { PAGES } from './all-pages.ts';
 import { openWebKit } from './browser-engines.ts';
 import { test } from './class-fixture.ts';

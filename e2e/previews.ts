@@ -6,6 +6,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { build } from 'vite';
+import { CHAPTERS } from '../src/content/chapters';
+import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/content/faq';
+import { SCENARIOS } from '../src/content/scenarios';
+import { THUMBNAIL_STEPS } from '../src/content/thumbnail-steps';
+import { TOURS } from '../src/content/tours/catalogue';
 import {
   advanceCluster,
   createRaftCluster,
@@ -16,11 +21,6 @@ import {
 import { CHAPTER_LIST_TEXTS } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 import { loadFaqTexts } from '../src/i18n/faq-text-loaders';
-import { CHAPTERS } from '../src/lessons/chapters';
-import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/lessons/questions';
-import { SCENARIOS } from '../src/lessons/scenarios';
-import { THUMBNAIL_STEPS } from '../src/lessons/thumbnail-steps';
-import { TOURS } from '../src/lessons/tours/catalogue';
 import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
 

@@ -1,6 +1,6 @@
+import { counterexampleScenarioFor } from '../src/content/scenarios';
 import { findViolations } from '../src/engine/invariants/safety-monitor';
 import { decodeRun } from '../src/engine/share/run-link';
-import { counterexampleScenarioFor } from '../src/lessons/scenarios';
 import { accessibilityViolations } from './axe';
 import {
   displayedTime,

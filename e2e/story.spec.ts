@@ -1,8 +1,8 @@
 /** The story from a reader's view: by keyboard, by touch, in all languages, into the sandbox and back. */
 import type { Page } from '@playwright/test';
 import { runnerImport } from 'vite';
+import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtStep, locateSteps } from '../src/content/chapters';
 import type { Language } from '../src/i18n';
-import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtStep, locateSteps } from '../src/lessons/chapters';
 import { CHAPTER_SYLLABUS } from '../src/store/texts/syllabus';
 import { accessibilityViolations } from './axe.ts';
 import {

@@ -8,7 +8,7 @@ const sentence = (page: Page) => page.locator('.tour__sentence');
 
 async function goOnTo(page: Page, stepId: string): Promise<void> {
   const progress = page.getByRole('slider', { name: 'Step' });
-  const names = [...readFileSync('src/lessons/tours/tour.en.raft', 'utf8').matchAll(/^name (.+)/gm)];
+  const names = [...readFileSync('src/content/tours/tour.en.raft', 'utf8').matchAll(/^name (.+)/gm)];
   const goal = names.findIndex(([, name]) => name === stepId) + 1;
   for (let step = Number(await progress.getAttribute('aria-valuenow')); step < goal; step++) {
     await page.locator('.controls__next').click();

@@ -1,6 +1,6 @@
 /** Writing a function of a server: in the editor, in a thousand clusters, and fenced in. */
 import type { Page } from '@playwright/test';
-import { userFunctionAddress } from '../src/learn/code-editor/user-function-link';
+import { userFunctionAddress } from '../src/activities/code-editor/user-function-link';
 import { accessibilityViolations } from './axe.ts';
 import { expect, serversInState, test } from './helpers.ts';
 

@@ -108,7 +108,7 @@ const FIGURE_GROUP = { name: 'figure', test: /\/src\/embed\/react\/Figure\.tsx$/
 const GROUPS = [
   { name: 'engine', test: /\/src\/index\.ts$/, priority: 3 },
   { name: 'protocols', test: /\/src\/engine\/(protocols|invariants)\//, priority: 2 },
-  { name: 'texts', test: /\/src\/(i18n|lessons)\//, priority: 1 },
+  { name: 'texts', test: /\/src\/(i18n|content)\//, priority: 1 },
   { name: 'commands', test: /\/src\/(engine|diagnose|lab|user-code|workers|cli\/node-worker-pool)/ },
 ];
 

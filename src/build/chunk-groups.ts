@@ -12,7 +12,7 @@ const modules = (...paths: string[]) =>
 const CORE_TEXTS: Rolldown.CodeSplittingGroup = {
   debugName: 'language',
   name: (id) =>
-    /src.i18n.(\w+).(core.(core-texts|property-names)|player.(bookmarks|client|playback-tools)|screen-reader.screen-reader|scenario-text.step-question|site.tour)\.ts/.exec(
+    /src.i18n.(\w+).(core.(core-texts|property-names)|sandbox.(bookmarks|client|playback-tools)|screen-reader.screen-reader|scenario-text.step-question|site.tour)\.ts/.exec(
       id,
     )?.[1] ?? null,
 };
@@ -42,8 +42,8 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   {
     name: 'lessons',
     test: modules(
-      'lessons/chapters/*',
-      'lessons/vocabulary/*',
+      'content/chapters/*',
+      'content/vocabulary/*',
       'chapter-scenarios',
       'faq-types',
       'chapter-cache',
@@ -153,7 +153,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   {
     name: 'challenges',
     test: modules(
-      'lessons/challenges/index',
+      'content/challenges/index',
       'challenge-ids',
       'load-challenge',
       'progress-store',
@@ -199,7 +199,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
 
 export const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'core', tags: ['$initial'] },
-  { name: 'scenarios', test: modules('lessons/scenarios/index') },
+  { name: 'scenarios', test: modules('content/scenarios/index') },
   {
     debugName: 'first texts',
     name: (id) => /src.i18n.(\w+).(core.startup-texts|embed.embed)\.ts/.exec(id)?.[1].concat('-startup-texts') ?? null,

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { CHAPTERS } from '../content/chapters';
+import { FAQ_QUESTIONS } from '../content/faq';
+import { SCENARIOS } from '../content/scenarios';
+import { TOURS } from '../content/tours/catalogue';
 import { LANGUAGES, languageSuffix } from '../i18n';
-import { CHAPTERS } from '../lessons/chapters';
-import { FAQ_QUESTIONS } from '../lessons/questions';
-import { SCENARIOS } from '../lessons/scenarios';
-import { TOURS } from '../lessons/tours/catalogue';
 import { linkPreviewPages, localizedHomePages } from './link-preview-pages';
 
 const site = 'https://example.org/raft';

@@ -4,6 +4,9 @@
  * Questions have pages to read, in `static-faq-pages.ts`.
  */
 
+import { CHAPTERS } from '../content/chapters';
+import { SCENARIOS } from '../content/scenarios';
+import { TOURS } from '../content/tours/catalogue';
 import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
 import { escapeHtml } from '../engine/share/text-encoding';
 import {
@@ -16,9 +19,6 @@ import {
   languageSuffix,
   SCENARIO_TEXTS,
 } from '../i18n';
-import { CHAPTERS } from '../lessons/chapters';
-import { SCENARIOS } from '../lessons/scenarios';
-import { TOURS } from '../lessons/tours/catalogue';
 import { LINK_PREVIEW_CSP } from './content-security-policy';
 import {
   type BuildOutputFile,

@@ -1,16 +1,16 @@
 /** Renders the first picture of pages as HTML. It runs in a process of its own, because it has the globals of a browser. */
 import { builtinEnvironments } from 'vitest/runtime';
+import { CHAPTERS } from '../content/chapters/catalogue';
+import { FAQ_QUESTIONS } from '../content/faq';
+import { SCENARIO_PLANS } from '../content/protocols';
+import { listedScenariosOf } from '../content/scenario-registry';
+import { SCENARIOS } from '../content/scenarios';
+import { TOURS } from '../content/tours/catalogue';
 import type { Run } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import type { ServerView } from '../engine/trace/frame-types';
 import { createTrace } from '../engine/trace/trace-operations';
 import { LANGUAGES, languageFolder } from '../i18n/language';
-import { CHAPTERS } from '../lessons/chapters/catalogue';
-import { SCENARIO_PLANS } from '../lessons/protocols';
-import { FAQ_QUESTIONS } from '../lessons/questions';
-import { listedScenariosOf } from '../lessons/scenario-registry';
-import { SCENARIOS } from '../lessons/scenarios';
-import { TOURS } from '../lessons/tours/catalogue';
 import type { Size } from '../picture/primitives/geometry';
 import type { PrerenderedEmbeds } from '../store/loading/prerendered';
 import { parseRoute } from '../store/route';

@@ -1,11 +1,11 @@
 /** Static HTML pages for search engines: each question with its answer, in every language. */
 
+import { FAQ_TOPICS } from '../content/faq';
+import type { FaqQuestion } from '../content/faq/faq-types';
 import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
 import { escapeHtml } from '../engine/share/text-encoding';
 import { LANGUAGES, type Language, LINK_PREVIEW_TEXTS, languageInfo, languageSuffix } from '../i18n';
 import { FAQ_LIST_TEXTS, loadFaqTexts } from '../i18n/faq-text-loaders';
-import { FAQ_TOPICS } from '../lessons/questions';
-import type { FaqQuestion } from '../lessons/questions/faq-types';
 import { loadLinkTitles } from '../store/texts/link-titles';
 import { STATIC_PAGE_CSP } from './content-security-policy';
 import {

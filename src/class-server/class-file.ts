@@ -10,7 +10,7 @@ import {
   parsePhoneDisplayState,
   parsePollQuestion,
   pollRoundKey,
-} from '../lecture/sync/class-messages';
+} from '../presenting/sync/class-messages';
 import { type ClassRoomEvent, ClassRoomModel } from './class-room';
 import { CLASS_IDLE_EXPIRY_SECONDS, type ClassSecrets, newClassSecrets } from './event-log';
 import { fileErrorMessage } from './file-errors';

@@ -10,7 +10,7 @@ import {
   parsePhoneDisplayState,
   parsePollBallot,
   pollRoundKey,
-} from '../lecture/sync/class-messages';
+} from '../presenting/sync/class-messages';
 
 /** With this many phones present, others wait. */
 export const MAX_PHONES = 5000;

@@ -3,7 +3,7 @@
  * processes that share a log in Redis have equal rooms.
  */
 import { randomBytes, randomInt } from 'node:crypto';
-import type { StorageTrouble } from '../lecture/sync/class-messages';
+import type { StorageTrouble } from '../presenting/sync/class-messages';
 import type { ClassRoomEvent } from './class-room';
 
 /** Applies an event to the room. Returns whether the room accepted it. */

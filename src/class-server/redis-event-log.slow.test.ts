@@ -2,7 +2,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { PhoneDisplayState, ServerToLecturerMessage } from '../lecture/sync/class-messages';
+import type { PhoneDisplayState, ServerToLecturerMessage } from '../presenting/sync/class-messages';
 import {
   listenToEventStream,
   postJson,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PhoneDisplayState, PollCounts } from '../lecture/sync/class-messages';
+import type { PhoneDisplayState, PollCounts } from '../presenting/sync/class-messages';
 import {
   listenToEventStream,
   postJson,

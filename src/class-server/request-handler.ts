@@ -7,8 +7,8 @@ import {
   pollRoundKey,
   type ServerToLecturerMessage,
   type StorageTrouble,
-} from '../lecture/sync/class-messages';
-import { SSE_KEEPALIVE_MS } from '../lecture/sync/server-sent-events';
+} from '../presenting/sync/class-messages';
+import { SSE_KEEPALIVE_MS } from '../presenting/sync/server-sent-events';
 import { type ClassRoomEvent, ClassRoomModel } from './class-room';
 import type { ClassEventLog } from './event-log';
 import { createRateLimit } from './rate-limit';

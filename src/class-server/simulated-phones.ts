@@ -1,6 +1,6 @@
 /** Phones that answer by themselves, to rehearse a class and to see how many a computer can serve. */
-import { type PhoneDisplayState, pollRoundKey, type ServerToLecturerMessage } from '../lecture/sync/class-messages';
-import { readServerSentEvents } from '../lecture/sync/server-sent-events';
+import { type PhoneDisplayState, pollRoundKey, type ServerToLecturerMessage } from '../presenting/sync/class-messages';
+import { readServerSentEvents } from '../presenting/sync/server-sent-events';
 
 /** Students take this long to answer, in milliseconds. */
 const THINKING_TIME_MS = 5000;

@@ -10,7 +10,7 @@ import { findProtocolKit, loadAllProtocols } from '../engine/protocols/kit-regis
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import { defaultRaftOptions, type RuleSwitch } from '../engine/raft';
-import { ruleNamed } from '../engine/scenario-text/rule-names';
+import { ruleNamed } from '../engine/scenario-text/syntax/rule-names';
 import { type AnyRun, MILLISECOND } from '../engine/sim';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import {

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../content/protocols';
 import { detectProtocol } from '../engine/protocols/detect-protocol';
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import { parseAnyRun } from '../engine/protocols/serialize-any-run';
@@ -18,7 +19,6 @@ import {
   withRecordedAction,
 } from '../engine/sim';
 import { exportTrace } from '../engine/trace/export/export-trace';
-import { nonRaftScenarioById } from '../lessons/protocols';
 import { createUserProtocolRun } from '../user-code/protocols';
 import { runFromArguments } from './trace';
 

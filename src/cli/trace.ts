@@ -1,5 +1,6 @@
 /** `npm run --silent trace`: prints a run as JSON Lines, raft-trace/1 or protocol-trace/1. */
 import { existsSync } from 'node:fs';
+import { resolveScenarioByName, scenarioIdsOf } from '../content/scenario-registry';
 import { loadAllProtocols, protocolIdOf } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../engine/protocols/scenario-name';
@@ -11,7 +12,6 @@ import { type AnyRun, MILLISECOND, type Microseconds, runOfRaftGroup } from '../
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../lab/random-protocol-runs';
-import { resolveScenarioByName, scenarioIdsOf } from '../lessons/scenario-registry';
 import {
   type CliFlags,
   didYouMean,

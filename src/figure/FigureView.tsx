@@ -11,7 +11,7 @@ import {
 } from 'react';
 import type { ServerId } from '../engine/cluster-model';
 import { compileLesson, type Lesson, type ScenarioError } from '../engine/scenario-text';
-import { linesOf } from '../engine/scenario-text/parse-lesson';
+import { linesOf } from '../engine/scenario-text/parse/parse-lesson';
 import { clamp } from '../engine/utils';
 import type { FigureWords } from '../i18n/figure-texts';
 import { StageDrawing } from '../picture/stage/Stage';

@@ -19,11 +19,11 @@ const FILES = import.meta.glob<Record<string, unknown>>(
     './*/core/core-texts.ts',
     './*/core/startup-texts.ts',
     './*/explanations/explanations.ts',
-    './*/player/bookmarks.ts',
-    './*/player/client.ts',
-    './*/player/dialogs.ts',
-    './*/player/inspector.ts',
-    './*/player/notice-bundle.ts',
+    './*/sandbox/bookmarks.ts',
+    './*/sandbox/client.ts',
+    './*/sandbox/dialogs.ts',
+    './*/sandbox/inspector.ts',
+    './*/sandbox/notice-bundle.ts',
     './*/screen-reader/screen-reader.ts',
     './*/site/lab.ts',
     './*/teaching/lecture.ts',
@@ -40,13 +40,13 @@ function read<Words>(language: Language, file: string, exportName: string, elsew
 }
 
 export const dialogTextsSync = (language: Language) =>
-  read<typeof import('./en/player/dialogs').dialogTexts>(language, 'player/dialogs', 'dialogTexts');
+  read<typeof import('./en/sandbox/dialogs').dialogTexts>(language, 'sandbox/dialogs', 'dialogTexts');
 export const labTextsSync = (language: Language) =>
   read<typeof import('./en/site/lab').labTexts>(language, 'site/lab', 'labTexts');
 export const lectureTextsSync = (language: Language) =>
   read<typeof import('./en/teaching/lecture').lectureTexts>(language, 'teaching/lecture', 'lectureTexts');
 export const bookmarkTextsSync = (language: Language) =>
-  read<typeof import('./en/player/bookmarks').bookmarkTexts>(language, 'player/bookmarks', 'bookmarkTexts');
+  read<typeof import('./en/sandbox/bookmarks').bookmarkTexts>(language, 'sandbox/bookmarks', 'bookmarkTexts');
 
 export type AllTexts = Texts &
   InspectorTexts &
@@ -67,7 +67,7 @@ export function loadAllTextsSync(language: Language): AllTexts {
     'coreTexts',
     own(language, 'core/startup-texts')?.startupTexts,
   );
-  const inspector = read<InspectorTexts>(language, 'player/inspector', 'inspectorTexts');
+  const inspector = read<InspectorTexts>(language, 'sandbox/inspector', 'inspectorTexts');
   const { app, legend } = dialogTextsSync(language);
   const texts: AllTexts = {
     ...page,
@@ -75,10 +75,10 @@ export function loadAllTextsSync(language: Language): AllTexts {
     hints: inspector.hints,
     legend,
     app: { ...page.app, ...inspector.app, ...app },
-    ...read<NoticeTexts>(language, 'player/notice-bundle', 'noticeTextBundle'),
+    ...read<NoticeTexts>(language, 'sandbox/notice-bundle', 'noticeTextBundle'),
     ...read<ScreenReaderTexts>(language, 'screen-reader/screen-reader', 'screenReaderTexts'),
     ...read<ExplanationTexts>(language, 'explanations/explanations', 'explanationTexts'),
-    client: read(language, 'player/client', 'clientTexts'),
+    client: read(language, 'sandbox/client', 'clientTexts'),
     scenes: read(language, 'core/scenarios', 'scenarioNames'),
   };
   textsByLanguage.set(language, texts);

@@ -1,5 +1,5 @@
 /** Assembles the texts about the rules that can be disabled, for every language. */
-import type { RuleName } from './en/player/option-names';
+import type { RuleName } from './en/sandbox/option-names';
 
 interface Words {
   /** What the rule says, and what breaks without it. */

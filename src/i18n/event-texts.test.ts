@@ -1,6 +1,7 @@
 /** Every rule, event, rejection and action has texts in all languages, and the texts fit the runs. */
 
 import { expect, describe as group, test } from 'vitest';
+import { SCENARIOS } from '../content/scenarios';
 import { SAFETY_PROPERTY_IDS } from '../engine/invariants/property-ids';
 import { RAFT_RULES, RULE_IDS, type RuleId } from '../engine/raft';
 import {
@@ -23,7 +24,6 @@ import { explanationTopicOf, mostNotableTransition } from '../engine/trace/expla
 import { frameAt } from '../engine/trace/frame-at';
 import { clusterAt, createTrace, transitionsBetween } from '../engine/trace/trace-operations';
 import type { RaftTrace } from '../engine/trace/trace-types';
-import { SCENARIOS } from '../lessons/scenarios';
 import { type NoticeContent, UI_COMMAND_GROUPS, UI_COMMAND_REGISTRY, uiCommandLabel } from '../store';
 import { expectGolden } from '../testing/golden';
 import { RAFT_EXTENSION_TEST_RUNS } from '../testing/raft-extension-test-runs';

@@ -1,8 +1,8 @@
 /**
  * The texts of the FAQ, the glossary and their search. Embeds need none of these, so the index does not export them.
  */
-import type { faqListTexts } from './en/questions/contents';
-import type { glossaryTexts } from './en/questions/glossary';
+import type { faqListTexts } from './en/faq/contents';
+import type { glossaryTexts } from './en/faq/glossary';
 import type { Language } from './language';
 import { importLanguageFile, languageFilesNamed, lazyTextBundle } from './text-bundle-loader';
 
@@ -21,11 +21,11 @@ export interface FaqTexts {
   readonly also: string;
 }
 
-const WORDS = import.meta.glob<Readonly<Record<string, FaqTexts>>>('./*/questions/*.ts', { import: 'faqTexts' });
+const WORDS = import.meta.glob<Readonly<Record<string, FaqTexts>>>('./*/faq/*.ts', { import: 'faqTexts' });
 
 /** The texts of the FAQ page, apart from the questions and answers. */
 export const FAQ_LIST_TEXTS = lazyTextBundle(
-  import.meta.glob<FaqListTexts>('./*/questions/contents.ts', { import: 'faqListTexts' }),
+  import.meta.glob<FaqListTexts>('./*/faq/contents.ts', { import: 'faqListTexts' }),
 );
 
 /** The glossary terms, by id. */
@@ -33,7 +33,7 @@ export type GlossaryTexts = typeof glossaryTexts;
 export type GlossaryTermId = keyof GlossaryTexts;
 
 export const GLOSSARY_TEXTS = lazyTextBundle(
-  import.meta.glob<GlossaryTexts>('./*/questions/glossary.ts', { import: 'glossaryTexts' }),
+  import.meta.glob<GlossaryTexts>('./*/faq/glossary.ts', { import: 'glossaryTexts' }),
 );
 
 /** The texts of the questions about these topics, by id. Rejects if they cannot be fetched. */

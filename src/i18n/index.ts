@@ -13,7 +13,7 @@ export {
 } from './chapter-text-loaders';
 export type { DiagramMessageTextParams } from './diagram-text-types';
 export type { UnreadableFileCause } from './en/diagnose/log-report';
-export type { BreakpointVocabulary } from './en/player/notice-bundle';
+export type { BreakpointVocabulary } from './en/sandbox/notice-bundle';
 export type { ExplanationTopicTexts, RaftMessageTextParams } from './explanation-text-types';
 export {
   formatDuration,

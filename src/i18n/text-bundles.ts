@@ -9,15 +9,15 @@ import type { embedTexts } from './en/embed/embed';
 import type { embedBuilderTexts } from './en/embed/embed-builder';
 import type { figureTexts } from './en/embed/figure';
 import type { explanationTexts } from './en/explanations/explanations';
-import type { bookmarkTexts } from './en/player/bookmarks';
-import type { clientTexts } from './en/player/client';
-import type { dialogTexts } from './en/player/dialogs';
-import type { inspectorTexts } from './en/player/inspector';
-import type { noticeTextBundle } from './en/player/notice-bundle';
-import type { playbackToolTexts } from './en/player/playback-tools';
-import type { spacetimeDiagramTexts } from './en/player/spacetime-diagram';
 import type { nonRaftStageTexts } from './en/protocols/protocol-stage';
 import type { nonRaftProtocolTexts } from './en/protocols/protocols';
+import type { bookmarkTexts } from './en/sandbox/bookmarks';
+import type { clientTexts } from './en/sandbox/client';
+import type { dialogTexts } from './en/sandbox/dialogs';
+import type { inspectorTexts } from './en/sandbox/inspector';
+import type { noticeTextBundle } from './en/sandbox/notice-bundle';
+import type { playbackToolTexts } from './en/sandbox/playback-tools';
+import type { spacetimeDiagramTexts } from './en/sandbox/spacetime-diagram';
 import type { answerTexts } from './en/scenario-text/answers';
 import type { exampleTexts } from './en/scenario-text/example';
 import type { scenarioExamples } from './en/scenario-text/examples';
@@ -86,7 +86,7 @@ export function topicTextsOf(why: ExplanationTexts, topic: ExplanationTopicId): 
 /** Notices, refusals, branches, safety properties and their proofs. */
 export type NoticeTexts = typeof noticeTextBundle;
 export const NOTICE_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof noticeTextBundle>('./*/player/notice-bundle.ts', { import: 'noticeTextBundle' }),
+  import.meta.glob<typeof noticeTextBundle>('./*/sandbox/notice-bundle.ts', { import: 'noticeTextBundle' }),
 );
 
 /** User functions. */
@@ -98,11 +98,11 @@ export const USER_FUNCTION_TEXTS = lazyTextBundle(
 /** Dialogs and sheets. */
 export type DialogTexts = typeof dialogTexts;
 export const DIALOG_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof dialogTexts>('./*/player/dialogs.ts', { import: 'dialogTexts' }),
+  import.meta.glob<typeof dialogTexts>('./*/sandbox/dialogs.ts', { import: 'dialogTexts' }),
 );
 
 export const BOOKMARK_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof bookmarkTexts>('./*/player/bookmarks.ts', { import: 'bookmarkTexts' }),
+  import.meta.glob<typeof bookmarkTexts>('./*/sandbox/bookmarks.ts', { import: 'bookmarkTexts' }),
 );
 
 /** For figures in our own pages. */
@@ -116,12 +116,12 @@ export const EMBED_BUILDER_TEXTS = lazyTextBundle(
 
 export type ClientTexts = typeof clientTexts;
 export const CLIENT_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof clientTexts>('./*/player/client.ts', { import: 'clientTexts' }),
+  import.meta.glob<typeof clientTexts>('./*/sandbox/client.ts', { import: 'clientTexts' }),
 );
 
 export type DiagramTexts = typeof spacetimeDiagramTexts;
 export const DIAGRAM_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof spacetimeDiagramTexts>('./*/player/spacetime-diagram.ts', {
+  import.meta.glob<typeof spacetimeDiagramTexts>('./*/sandbox/spacetime-diagram.ts', {
     import: 'spacetimeDiagramTexts',
   }),
 );
@@ -165,7 +165,7 @@ export const LOG_REPORT_TEXTS = lazyTextBundle(
 
 /** Stepping, breakpoints, speed and loop; branches side by side; copies of an instant. */
 export const PLAYBACK_TOOL_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof playbackToolTexts>('./*/player/playback-tools.ts', { import: 'playbackToolTexts' }),
+  import.meta.glob<typeof playbackToolTexts>('./*/sandbox/playback-tools.ts', { import: 'playbackToolTexts' }),
 );
 
 /** The page for lecturers, and handouts. */
@@ -197,7 +197,7 @@ export const SCENARIO_CLIMAX_TEXTS = lazyTextBundle(
 
 export type InspectorTexts = typeof inspectorTexts;
 export const INSPECTOR_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof inspectorTexts>('./*/player/inspector.ts', { import: 'inspectorTexts' }),
+  import.meta.glob<typeof inspectorTexts>('./*/sandbox/inspector.ts', { import: 'inspectorTexts' }),
 );
 
 /** Class polls. */

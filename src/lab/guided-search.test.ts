@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { COUNTEREXAMPLE_PLANS } from '../content/protocols';
+import { scenarioFromPlan } from '../content/protocols/scenario-plan';
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-definition';
-import { COUNTEREXAMPLE_PLANS } from '../lessons/protocols';
-import { scenarioFromPlan } from '../lessons/protocols/scenario-plan';
 import { IS_FULL_TEST, sampleUnlessFull } from '../testing/seeded-sample';
 import { createMainThreadWorkerPort, createWorkerPool } from '../workers';
 import { searchMovesPerRound } from './guided-search';

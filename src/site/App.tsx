@@ -7,6 +7,7 @@ import {
   useMemo,
   useState,
 } from 'react';
+import { CurrentProtocolTextsProvider } from '../activities/user-protocol/CurrentProtocolTextsProvider';
 import {
   type Language,
   loadTexts,
@@ -16,7 +17,6 @@ import {
   TextsProvider,
   useTexts,
 } from '../i18n';
-import { CurrentProtocolTextsProvider } from '../learn/user-protocol/CurrentProtocolTextsProvider';
 import { StoreProvider } from '../store';
 import { rememberLastRun } from '../store/address/last-viewed-run';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';

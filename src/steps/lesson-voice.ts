@@ -1,6 +1,7 @@
 /** A lesson with its author's labels. Labels cannot form sentences, so its picture uses single words and signs. */
-import { type LessonLabel, STAGE_LABELS } from '../engine/scenario-text/lesson-words';
+
 import type { Lesson } from '../engine/scenario-text/scenario-types';
+import { type LessonLabel, STAGE_LABELS } from '../engine/scenario-text/syntax/lesson-words';
 import {
   type DecisionEvidence,
   type DecisionView,

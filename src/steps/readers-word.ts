@@ -1,7 +1,7 @@
 /** The reader's own word in a lesson. Runs always write the usual one; only what is shown changes. */
 import type { Operation } from '../engine/cluster-model';
 import type { Lesson, ScenarioStep, Sentence } from '../engine/scenario-text';
-import { WORD_PLACEHOLDER } from '../engine/scenario-text/lesson-words';
+import { WORD_PLACEHOLDER } from '../engine/scenario-text/syntax/lesson-words';
 import type { Run } from '../engine/sim';
 
 const requestsIn = (actions: Run['actions']) =>

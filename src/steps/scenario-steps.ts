@@ -1,6 +1,6 @@
 /** The steps of a lesson's text. */
 import type { CompiledScenario, Lesson, ScenarioStep, ScenarioView } from '../engine/scenario-text';
-import { subjectOfStep } from '../engine/scenario-text/step-subject';
+import { subjectOfStep } from '../engine/scenario-text/compile/step-subject';
 import type { Run } from '../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { stepOfLocated } from '../activities/chapter/chapter-steps';
+import { CHAPTERS, type Chapter, findChapter, type LocatedStep, locateSteps } from '../content/chapters';
 import type { AnyRun } from '../engine/sim';
-import { stepOfLocated } from '../learn/chapter/chapter-steps';
-import { CHAPTERS, type Chapter, findChapter, type LocatedStep, locateSteps } from '../lessons/chapters';
 import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { storePlayback } from '../store/playback/store-playback';

@@ -1,9 +1,10 @@
 /** The value that every outlet receives: page, embed, lecture, phones, slides, handout, film and figure. */
+
+import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
 import type { ChapterCaptions, FigureTexts } from '../i18n';
-import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../lessons/chapters';
 import type { StageSelectionTarget } from '../picture/stage/decision-to-show';
 import type { StageView } from '../picture/stage/stage-view';
 import type { AnimationClock } from './animation-clock';

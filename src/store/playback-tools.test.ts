@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../content/protocols';
 import { loadProtocol } from '../engine/protocols/kit-registry';
 import { RAFT_KIT } from '../engine/protocols/raft';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../engine/sim';
 import { rpcExchangePhaseOf } from '../engine/trace/find-adjacent-event';
 import { clusterHashAt, transitionAt } from '../engine/trace/trace-operations';
-import { nonRaftScenarioById } from '../lessons/protocols';
 import type { AppStore } from './app-store';
 import { createFakeEnvironment } from './fake-environment';
 

@@ -50,7 +50,7 @@ export type Route =
   | { readonly page: 'questions'; readonly question: string | null }
   /** Parsed in site/lab/lab-address.ts. */
   | { readonly page: 'lab'; readonly address: string }
-  /** Parsed in lecture/lecture-address.ts. */
+  /** Parsed in presenting/lecture-address.ts. */
   | { readonly page: 'lecture'; readonly address: string }
   /** `variant`: assigned to a class or student by the link, or null. */
   | { readonly page: 'challenges'; readonly variant: number | null }

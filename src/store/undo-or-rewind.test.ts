@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest';
+import { raftGroupClusterAt } from '../content/chapters/locate-steps';
+import { nonRaftScenarioById } from '../content/protocols';
 import { emptyRun } from '../engine/protocols/default-config';
 import { loadProtocol } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { type Action, type AnyRun, createRaftRun } from '../engine/sim';
 import { keyMomentBefore } from '../engine/trace/find-transitions';
-import { raftGroupClusterAt } from '../lessons/chapters/locate-steps';
-import { nonRaftScenarioById } from '../lessons/protocols';
 import { linkCodec } from './address/link-codec';
 import { serializeAddress } from './address/serialize-address';
 import type { AppStore } from './app-store';

@@ -1,9 +1,10 @@
 /** The stills and moves of chapters, as the stage draws them. */
+
+import { loadStory } from '../activities/chapter/load-story';
+import { CHAPTERS } from '../content/chapters';
+import { TOURS } from '../content/tours/catalogue';
 import { type Language, loadTexts } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
-import { loadStory } from '../learn/chapter/load-story';
-import { CHAPTERS } from '../lessons/chapters';
-import { TOURS } from '../lessons/tours/catalogue';
 import type { Mark } from '../picture/marks/mark-types';
 import type { Size } from '../picture/primitives/geometry';
 import { stagePicture } from '../picture/stage/stage-picture';

@@ -1,8 +1,8 @@
 /** Checks the texts of a challenge in all languages. */
 import { expect } from 'vitest';
+import type { ChallengeInstance } from '../content/challenges/challenge-builders';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, fillCaptionPlaceholders, LANGUAGES, type Language } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
-import type { ChallengeInstance } from '../lessons/challenges/challenge-builders';
 
 const ASK_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };
 const WHY_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished } from 'vitest';
 import type { ClassEventLog } from '../class-server/event-log';
 import { type ClassRoomOptions, createClassRequestHandler } from '../class-server/request-handler';
-import { readServerSentEvents } from '../lecture/sync/server-sent-events';
+import { readServerSentEvents } from '../presenting/sync/server-sent-events';
 
 export const SAMPLE_POLL_QUESTION = { id: 'healing.2', parts: [3], round: 1, isOpen: true, isShown: false };
 

@@ -1,6 +1,7 @@
 /** Compares what a sentence counts, and whom it calls leader or crashed, with the cluster that the reader sees. */
+
+import type { ClusterAtStep } from '../content/chapters/cluster-at-step';
 import type { Language } from '../i18n';
-import type { ClusterAtStep } from '../lessons/chapters/cluster-at-step';
 
 interface Claim {
   readonly says: RegExp;

@@ -1,4 +1,6 @@
 /** Helpers for simulator tests: quiet runs, and their results. */
+
+import { findScenario } from '../content/scenarios';
 import type { MessageType, RaftOptions } from '../engine/raft';
 import {
   type Action,
@@ -14,7 +16,6 @@ import {
   type Transition,
   type TransitionEvent,
 } from '../engine/sim';
-import { findScenario } from '../lessons/scenarios';
 
 /** Milliseconds of virtual time. */
 export const ms = (count: number): Microseconds => count * 1000;

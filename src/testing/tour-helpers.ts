@@ -4,7 +4,7 @@ import { type Microseconds, type Run, simulateRaftRun } from '../engine/sim';
 import { clusterFacts } from './scenario-helpers';
 
 export const tourText = (id: string, language: string): string =>
-  readFileSync(new URL(`../lessons/tours/${id}.${language}.raft`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../content/tours/${id}.${language}.raft`, import.meta.url), 'utf8');
 
 const CHINESE_WORDS: Readonly<Record<string, string>> = {
   tea: '茶',

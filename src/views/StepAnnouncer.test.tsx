@@ -2,6 +2,7 @@
 import { act } from 'react';
 import type { Root } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
+import { nonRaftScenarioById } from '../content/protocols';
 import { emptyRun } from '../engine/protocols/default-config';
 import { loadProtocol } from '../engine/protocols/kit-registry';
 import { NON_RAFT_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
@@ -9,7 +10,6 @@ import { serializeAnyRun } from '../engine/protocols/serialize-any-run';
 import type { AnyRun } from '../engine/sim';
 import { CLIENT_TEXTS, SCREEN_READER_TEXTS, TextsProvider } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
-import { nonRaftScenarioById } from '../lessons/protocols';
 import type { AppStore } from '../store/app-store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { StoreProvider } from '../store/store-hooks';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { CHAPTERS, chapterTextsId } from '../content/chapters';
 import { LANGUAGES, loadChapterCaptions } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { nonRaftProtocolTexts as english } from '../i18n/en/protocols/protocols';
 import { nonRaftProtocolTexts as chinese } from '../i18n/zh/protocols/protocols';
-import { CHAPTERS, chapterTextsId } from '../lessons/chapters';
 import { panelsMentionedIn } from './panels-mentioned-in-text';
 
 test.each([

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
+import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../content/protocols';
+import { SCENARIOS } from '../content/scenarios';
+import { scenarioClimaxTime } from '../content/scenarios/scenario-climaxes';
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-definition';
 import type { AnyAction, AnyRun, Microseconds } from '../engine/sim';
 import { clusterAt, createTrace } from '../engine/trace/trace-operations';
 import { scenarioClimaxTexts as englishMoments } from '../i18n/en/core/scenarios';
 import { nonRaftProtocolTexts as english } from '../i18n/en/protocols/protocols';
-import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../lessons/protocols';
-import { SCENARIOS } from '../lessons/scenarios';
-import { scenarioClimaxTime } from '../lessons/scenarios/scenario-climaxes';
 import { actionRefusalReason } from '../store/action-refusal';
 
 /** What a task asks for first. */

@@ -1,10 +1,10 @@
 /** Common mistakes, each in its own recording, and valid runs without any. */
 import { expect, test } from 'vitest';
+import { SCENARIOS } from '../../content/scenarios';
 import { type Run, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
 import { LOG_REPORT_TEXTS } from '../../i18n';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
-import { SCENARIOS } from '../../lessons/scenarios';
 import { buildLogReport, LogFileReader, reportCaveats } from '../logs';
 import { decodeRecording, formatRecordingParseError } from '../recordings';
 import { findImplementationMistakes } from '.';

@@ -1,12 +1,12 @@
 /** An exported run looks the same when it is opened again, at every transition. */
 import { describe, expect, test } from 'vitest';
+import { counterexampleScenarioFor, findScenario } from '../../content/scenarios';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
 import { type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
 import { attachTraceObserver, createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
-import { counterexampleScenarioFor, findScenario } from '../../lessons/scenarios';
 import { comparableFrameAt, messageArrivalKeys } from '../../testing/comparable-frame';
 import { decodeRecording, formatRecordingParseError, traceOfRecording } from '.';
 

@@ -2,25 +2,25 @@
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { type AnyRun, type Bookmark, withBookmarks } from '../../engine/sim';
 import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../i18n';
-import { useIdlePointer, useWakeLock } from '../../lecture/idle-hooks';
-import { LectureSlide } from '../../lecture/LectureSlide';
-import { type LectureAddress, parseLectureAddress } from '../../lecture/lecture-address';
+import { useIdlePointer, useWakeLock } from '../../presenting/idle-hooks';
+import { LectureSlide } from '../../presenting/LectureSlide';
+import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
 import {
   LecturePermissionsProvider,
   LectureSessionProvider,
   useLeaveProps,
   useLectureKeys,
-} from '../../lecture/lecture-hooks';
-import { type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
+} from '../../presenting/lecture-hooks';
+import { type LectureEnvironment, LectureSession } from '../../presenting/lecture-session';
 import {
   type LecturePlan,
   lecturePlanOfBookmarks,
   type NamedInstant,
   slideIndexAt,
-} from '../../lecture/plan/lecture-plan';
+} from '../../presenting/plan/lecture-plan';
 import { type AppStore, importLinkCodec } from '../../store';
-import '../../lecture/lecture.css';
-import { loadStoryPlan, planOfStory } from '../../lecture/plan/story-plan';
+import '../../presenting/lecture.css';
+import { loadStoryPlan, planOfStory } from '../../presenting/plan/story-plan';
 import type { Story } from '../../steps/step';
 
 /** The lecture to open: a story, else the run on stage with these moments as steps if it has no bookmarks. */

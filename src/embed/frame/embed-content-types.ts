@@ -1,11 +1,12 @@
 /** What an embed shows: a run, with the chapter or challenge that it belongs to. */
+
+import type { createChallengePlayer } from '../../activities/challenge/challenge-player';
+import type { createLevelPlayer } from '../../activities/level/level-player';
+import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../content/challenges';
+import type { BeAServerLevel } from '../../content/levels/level-types';
 import type { ProtocolId } from '../../engine/protocols/protocol-registry';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import type { createChallengePlayer } from '../../learn/challenge/challenge-player';
-import type { createLevelPlayer } from '../../learn/level/level-player';
-import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../lessons/challenges';
-import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import type { Step, Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';

@@ -1,8 +1,8 @@
 /** The state of an embed beside its run: current options, opened content, and playback. */
 
 import { createStore } from 'zustand/vanilla';
+import type { ExercisePlayer } from '../../activities/challenge/challenge-player';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
-import type { ExercisePlayer } from '../../learn/challenge/challenge-player';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
 import type { EmbedContent } from './embed-content-types';

@@ -1,7 +1,7 @@
 /** The state of an embed beside its run, and what can be done with it. */
 import type { StoreApi } from 'zustand/vanilla';
+import type { ExercisePlayer } from '../../activities/challenge/challenge-player';
 import type { EmbedOptions } from '../../engine/share/embed-options';
-import type { ExercisePlayer } from '../../learn/challenge/challenge-player';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
 import type { EmbedContent } from './embed-content-types';

@@ -1,6 +1,6 @@
 /** What the lecture view needs from the frame and the host page: storage for reloads, windows, and the slide deck. */
 
-import { BROWSER_SERVICES, type LectureEnvironment } from '../../lecture/lecture-session';
+import { BROWSER_SERVICES, type LectureEnvironment } from '../../presenting/lecture-session';
 import { navigateSlideDeck, type SlideDeckBridge } from '../slides/navigate-deck';
 import type { EmbedModel } from './embed-state-types';
 import { fullPageUrl } from './full-page-url';

@@ -4,14 +4,14 @@
  */
 
 import { createRoot } from 'react-dom/client';
+import { CurrentProtocolTextsProvider } from '../../activities/user-protocol/CurrentProtocolTextsProvider';
 import { withBookmarks } from '../../engine/sim';
 import { isRecord } from '../../engine/utils';
 import { EMBED_TEXTS, type Language, loadTexts, negotiateLanguage, TextsProvider } from '../../i18n';
-import { CurrentProtocolTextsProvider } from '../../learn/user-protocol/CurrentProtocolTextsProvider';
-import type { LectureSession } from '../../lecture/lecture-session';
-import { LECTURE_SYNC_PARSERS } from '../../lecture/overlay-state';
-import { loadKeyMomentSteps } from '../../lecture/plan/auto-captions';
-import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../lecture/sync';
+import type { LectureSession } from '../../presenting/lecture-session';
+import { LECTURE_SYNC_PARSERS } from '../../presenting/overlay-state';
+import { loadKeyMomentSteps } from '../../presenting/plan/auto-captions';
+import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../presenting/sync';
 import type { StepPosition } from '../../steps/step';
 import { isSamePosition } from '../../steps/step-position';
 import { StoreProvider, UI_COMMAND_REGISTRY } from '../../store';

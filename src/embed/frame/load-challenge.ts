@@ -1,5 +1,5 @@
 /** Loads challenges. */
-import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
+import { challengeVariantOfSeed } from '../../content/challenges/variant-numbers';
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
 
 /** The first picture is the paused run. The question and its texts are loaded after it. */
@@ -11,14 +11,14 @@ export async function fetchEmbedChallenge(
   if (id.startsWith('server-')) return fetchLevel(plain, id);
   if (id.startsWith('write-')) return fetchExercise(plain, id, code);
   const [{ findChallenge }, { challengeInstanceOf }] = await Promise.all([
-    import('../../lessons/challenges/catalogue'),
-    import('../../lessons/challenges/challenge-builders'),
+    import('../../content/challenges/catalogue'),
+    import('../../content/challenges/challenge-builders'),
   ]);
   const entry = findChallenge(id);
   if (entry === null) return { ...plain, fault: 'challenge' };
   const [found, { createChallengePlayer: createPlayer }] = await Promise.all([
     entry.load(),
-    import('../../learn/challenge/challenge-player'),
+    import('../../activities/challenge/challenge-player'),
   ]);
   const variant = challengeVariantOfSeed(seed ?? Math.floor(Math.random() * 2 ** 32));
   const situation = challengeInstanceOf(found, variant);
@@ -31,10 +31,10 @@ export async function fetchEmbedChallenge(
 }
 
 async function fetchLevel(plain: EmbedContent, id: string): Promise<EmbedContent> {
-  const { loadLevel } = await import('../../lessons/levels/catalogue');
+  const { loadLevel } = await import('../../content/levels/catalogue');
   const [level, { createLevelPlayer: createPlayer }] = await Promise.all([
     loadLevel(id),
-    import('../../learn/level/level-player'),
+    import('../../activities/level/level-player'),
   ]);
   if (level === null) return { ...plain, fault: 'challenge' };
   const challenge = { id, variant: 1, address: `#server=${level.id}`, level, createPlayer };
@@ -45,7 +45,7 @@ async function fetchExercise(plain: EmbedContent, id: string, packed: string | n
   const [{ exerciseOfChallengeId }, { userFunctionDemoRun }, { sourceIn, userFunctionAddress }] = await Promise.all([
     import('../../user-code/rules/exercises'),
     import('../../user-code/rules/demo-and-fuzz-runs'),
-    import('../../learn/code-editor/user-function-link'),
+    import('../../activities/code-editor/user-function-link'),
   ]);
   const exercise = exerciseOfChallengeId(id);
   if (exercise === null) return { ...plain, fault: 'challenge' };

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
+import { FEATURED_SCENARIOS } from '../../content/featured-scenarios';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
 import { encodeRun } from '../../engine/share/run-link';
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
-import { FEATURED_SCENARIOS } from '../../lessons/featured-scenarios';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { createEmbedModel } from './embed-model';
 import type { EmbedModel } from './embed-state-types';

@@ -1,11 +1,11 @@
 /** Loads what an embed shows: the run and the instant that its options name. */
 
+import { loadScenario } from '../../content/load-scenario';
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { loadProtocol, protocolIdOf } from '../../engine/protocols/kit-registry';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { type EmbedOptions, timeOfBound } from '../../engine/share/embed-options';
 import { type Language, negotiateLanguage } from '../../i18n';
-import { loadScenario } from '../../lessons/load-scenario';
 import type { Story } from '../../steps/step';
 import {
   type AppStore,
@@ -37,7 +37,7 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
     import('./bookmark-player'),
     import('./views/EmbedBookmarkCaption'),
   ]);
-  const story = run.bookmarks ? null : (await import('../../learn/chapter/load-lesson')).storyOfRun(run);
+  const story = run.bookmarks ? null : (await import('../../activities/chapter/load-lesson')).storyOfRun(run);
   if (story !== null && (what.story === 'own' || needsReader(story))) {
     const [{ withStory }, { encodeRun }] = await Promise.all([import('./load-story'), importLinkCodec()]);
     const scene = [...new Set(story.steps.map((step) => step.run))].find((one) => encodeRun(one) === what.run);

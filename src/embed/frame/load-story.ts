@@ -1,7 +1,8 @@
 /** Loads a tour, a chapter, or a typed lesson. */
+
+import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
+import { findChapter } from '../../content/chapters/catalogue';
 import type { Language } from '../../i18n';
-import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
-import { findChapter } from '../../lessons/chapters/catalogue';
 import { type Story, stepsWithWord } from '../../steps/step';
 import { createStepPlayer, pressNext } from '../../steps/step-player';
 import { storePlayback } from '../../store/playback/store-playback';

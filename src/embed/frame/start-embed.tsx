@@ -2,9 +2,9 @@
 import './embed.css';
 import '../../ui/globals';
 import { createRoot } from 'react-dom/client';
+import { CurrentProtocolTextsProvider } from '../../activities/user-protocol/CurrentProtocolTextsProvider';
 import { EMBED_DEFAULTS, type EmbedOptionError, parseEmbedOptions } from '../../engine/share/embed-options';
 import { EMBED_TEXTS, LANGUAGES, negotiateLanguage, STARTUP_TEXTS, type Texts, TextsProvider } from '../../i18n';
-import { CurrentProtocolTextsProvider } from '../../learn/user-protocol/CurrentProtocolTextsProvider';
 import type { ProtocolTextAdapter } from '../../picture/texts/protocol-text-adapter';
 import { StoreProvider } from '../../store';
 import { watchOwnErrors } from '../../store/loading/own-errors';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { findScenario } from '../../content/scenarios';
 import { simulateRaftRun } from '../../engine/sim';
-import { findScenario } from '../../lessons/scenarios';
 import { isCommandPermitted } from '../frame/permissions';
 import { clusterEventKinds } from './cluster-events';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { FIGURE_8_TIMES, findScenario, type Scenario } from '../../content/scenarios';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
-import { FIGURE_8_TIMES, findScenario, type Scenario } from '../../lessons/scenarios';
 import { runArbitrary } from '../../testing/arbitrary-actions';
 import { EMPTY_LOG, entryAt, termAt } from '../cluster-model';
 import { defaultRaftOptions, RULE_IDS, type RuleId, type RuleSwitch } from '../raft';

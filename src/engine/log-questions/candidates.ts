@@ -1,6 +1,6 @@
 /** Who can win the next election? */
 import type { LogTable, TableRow } from '../scenario-text';
-import { type NonVoter, voteObstacles } from '../scenario-text/vote-obstacles';
+import { type NonVoter, voteObstacles } from '../scenario-text/compile/vote-obstacles';
 import type { Candidate } from './answer-types';
 import { getsVote, majorityOf } from './log-tree';
 

@@ -3,7 +3,7 @@ import type { Log, LogIndex, ServerId, Term } from '../cluster-model';
 import { findViolations } from '../invariants';
 import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
 import { termAt } from '../raft';
-import { printCommand } from '../scenario-text/words';
+import { printCommand } from '../scenario-text/syntax/words';
 import {
   advanceCluster,
   createRaftCluster,

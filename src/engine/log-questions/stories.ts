@@ -1,6 +1,6 @@
 /** What a search has found, as the lines of a scenario. */
 import { type LogTable, printTable, termsOf } from '../scenario-text';
-import { printCommand } from '../scenario-text/words';
+import { printCommand } from '../scenario-text/syntax/words';
 import { groupBy } from '../utils';
 import type { Future, ProofStory, StoryFact, StoryStep } from './answer-types';
 import { type HistoryBounds, mayVote, type Round } from './history-search';

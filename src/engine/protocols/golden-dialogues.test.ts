@@ -1,7 +1,7 @@
 /** Every scenario of the protocols beside Raft as a dialogue: what happened, and by which rules. */
 import { describe, expect, test } from 'vitest';
+import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../../content/protocols';
 import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';
-import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../../lessons/protocols';
 import { notableTransitionSentence } from '../../picture/texts/protocol-sentences';
 import { expectGolden } from '../../testing/golden';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../../content/protocols';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { nonRaftScenarioById } from '../../lessons/protocols';
 import { transitionsOf } from '../../testing/protocol-run-helpers';
 import { type AnyRun, isServerToServerPacket, SECOND } from '../sim';
 import { protocolKitOf } from './kit-registry';

@@ -1,10 +1,10 @@
 /** What the protocols beside Raft do in trouble. */
 import { describe, expect, test } from 'vitest';
+import { raftGroupClusterAt } from '../../content/chapters/locate-steps';
+import { nonRaftScenarioById } from '../../content/protocols';
+import { type ScenarioPlan, scenarioFromPlan } from '../../content/protocols/scenario-plan';
+import { act, on } from '../../content/vocabulary';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/random-protocol-runs';
-import { raftGroupClusterAt } from '../../lessons/chapters/locate-steps';
-import { nonRaftScenarioById } from '../../lessons/protocols';
-import { type ScenarioPlan, scenarioFromPlan } from '../../lessons/protocols/scenario-plan';
-import { act, on } from '../../lessons/vocabulary';
 import { columnEntries } from '../../picture/logs/log-table-layout';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
 import { type AnyAction, type AnyRun, type AnyTransition, isServerToServerPacket, MILLISECOND, SECOND } from '../sim';

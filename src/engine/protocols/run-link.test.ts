@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readRun } from '../..';
+import { nonRaftScenarioById, SCENARIO_PLANS } from '../../content/protocols';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { nonRaftScenarioById, SCENARIO_PLANS } from '../../lessons/protocols';
 import { decodeRun as decodeRaftRun } from '../share/run-link';
 import { type AnyRun, SECOND, withBookmarks } from '../sim';
 import { defaultNonRaftRunConfig } from './default-config';

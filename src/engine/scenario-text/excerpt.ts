@@ -1,5 +1,5 @@
 /** Some steps of a lesson, as a text of their own. */
-import { linesOf, parseLesson } from './parse-lesson';
+import { linesOf, parseLesson } from './parse/parse-lesson';
 import type { ParsedScenario } from './scenario-types';
 
 const SETTING = /^\s*(?:(?:language|word|label) |语言|读者的词|标签)/i;

@@ -1,13 +1,16 @@
-export { highestTermOf, termsOf } from './assumed-terms';
-export { type ContinuedRun, compileLesson, compileScenario, continueRun, lessonOfRun } from './compile-scenario';
-export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './figure-options';
+export {
+  type ContinuedRun,
+  compileLesson,
+  compileScenario,
+  continueRun,
+  lessonOfRun,
+} from './compile/compile-scenario';
+export { subjectOfStep } from './compile/step-subject';
 export { notesOfLesson } from './lesson-notes';
-export { LESSON_LABELS, type LessonLabel, STAGE_LABELS, WORD_PLACEHOLDER } from './lesson-words';
-export { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES, type LineExample } from './line-examples';
-export { linesOf, parseLesson, parseScenario } from './parse-lesson';
-export { SCENARIO_OPTIONS } from './parse-scenario';
+export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './parse/figure-options';
+export { linesOf, parseLesson, parseScenario } from './parse/parse-lesson';
+export { SCENARIO_OPTIONS } from './parse/parse-scenario';
 export { beginsAsScenario, isScenarioText, runFromAnyText } from './read-run';
-export { RULE_NAMES } from './rule-names';
 export {
   isImpossibleRow,
   printable,
@@ -19,5 +22,8 @@ export {
   type VoteObstacle,
 } from './scenario-errors';
 export type * from './scenario-types';
-export { subjectOfStep } from './step-subject';
-export { initialStatesOf, printTable, withTable } from './table';
+export { LESSON_LABELS, type LessonLabel, STAGE_LABELS, WORD_PLACEHOLDER } from './syntax/lesson-words';
+export { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES, type LineExample } from './syntax/line-examples';
+export { RULE_NAMES } from './syntax/rule-names';
+export { highestTermOf, termsOf } from './tables/assumed-terms';
+export { initialStatesOf, printTable, withTable } from './tables/table';

@@ -1,10 +1,10 @@
 /** Finds what a lesson says against its author's likely intent. Such texts play, so these are notes and no errors. */
 import { closestSpelling } from '../spelling-suggestions';
-import { WORD_PLACEHOLDER } from './lesson-words';
-import { stepLineOf } from './parse-step';
+import { stepLineOf } from './parse/parse-step';
 import { excerpt, type ScenarioError, type ScenarioProblem } from './scenario-errors';
 import type { Lesson, ReadingNote } from './scenario-types';
-import { optionOf } from './typography';
+import { WORD_PLACEHOLDER } from './syntax/lesson-words';
+import { optionOf } from './syntax/typography';
 
 const isComment = (line: string) => /^(?:\/\/|```|~~~)/.test(line);
 

@@ -1,12 +1,12 @@
 /** Reads a run from whatever somebody gives: a link, JSON, or a scenario's text. */
 import { linkFragmentOf, type ParsedRunText, runFromText } from '../share/parse-run-text';
 import { errorResult, okResult, type Result } from '../utils';
-import { inEnglish } from './chinese-lines';
-import { compileLesson } from './compile-scenario';
-import { isInstruction } from './parse-instruction';
-import { linesOf, parseScenario } from './parse-lesson';
+import { compileLesson } from './compile/compile-scenario';
+import { isInstruction } from './parse/parse-instruction';
+import { linesOf, parseScenario } from './parse/parse-lesson';
 import { SCENARIO_LIMITS, type ScenarioError } from './scenario-errors';
-import { normalize } from './typography';
+import { inEnglish } from './syntax/chinese-lines';
+import { normalize } from './syntax/typography';
 
 /** Whether a text is meant as a scenario, faulty or not. Links, JSON and prose are not. */
 export function isScenarioText(text: string): boolean {

@@ -3,8 +3,8 @@ import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
 import type { DurationRange, Microseconds, Run } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
-import type { FigureOptions, ViewMark } from './figure-options';
-import type { LessonLabel } from './lesson-words';
+import type { FigureOptions, ViewMark } from './parse/figure-options';
+import type { LessonLabel } from './syntax/lesson-words';
 
 /** The cluster at the start. Plain data. */
 export interface LogTable {

@@ -1,9 +1,9 @@
 /** Nobody waits long for the next event, and every election can be followed: in all scenarios and chapters. */
 import { describe, expect, test } from 'vitest';
-import { stepOfLocated } from '../../learn/chapter/chapter-steps';
-import { CHAPTERS, locateSteps, raftGroupOfStep, runOfChapterAct } from '../../lessons/chapters';
-import { nonRaftScenarioById, SCENARIO_PLANS } from '../../lessons/protocols';
-import { SCENARIOS } from '../../lessons/scenarios';
+import { stepOfLocated } from '../../activities/chapter/chapter-steps';
+import { CHAPTERS, locateSteps, raftGroupOfStep, runOfChapterAct } from '../../content/chapters';
+import { nonRaftScenarioById, SCENARIO_PLANS } from '../../content/protocols';
+import { SCENARIOS } from '../../content/scenarios';
 import { elapsedAt, planMove } from '../../steps/move';
 import { protocolKitOf } from '../protocols/kit-registry';
 import { type AnyRun, type AnyTransition, isServerToServerPacket, type Microseconds, runOfRaftGroup } from '../sim';

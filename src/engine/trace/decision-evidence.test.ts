@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
 import { decisionCardTexts } from '../../i18n/en/core/decision-cards';
-import { nonRaftScenarioById, scenarioPlansOf } from '../../lessons/protocols';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
 import type { AnyRun } from '../sim';
 import { type DecisionView, grantedVotersIn } from './decision-evidence';

@@ -1,10 +1,10 @@
 /** The tools of the sandbox on runs of the protocols beside Raft. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { noticeTextBundle } from '../../i18n/en/player/notice-bundle';
+import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
+import { act } from '../../content/vocabulary';
 import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';
+import { noticeTextBundle } from '../../i18n/en/sandbox/notice-bundle';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { nonRaftScenarioById, scenarioPlansOf } from '../../lessons/protocols';
-import { act } from '../../lessons/vocabulary';
 import { transitionSentence } from '../../picture/texts/protocol-sentences';
 import { actionRefusalReason } from '../../store/action-refusal';
 import { transitionsOf } from '../../testing/protocol-run-helpers';

@@ -1,4 +1,6 @@
 /** The parts of an experiment: base runs, which turn settings and a seed into a trial, and measures. */
+
+import type { LeaderCrashRun } from '../../content/protocols/comparison-runs';
 import { defaultRaftOptions } from '../../engine/raft';
 import type { SimulatedCluster } from '../../engine/sim';
 import {
@@ -10,7 +12,6 @@ import {
   type RunConfig,
   SECOND,
 } from '../../engine/sim';
-import type { LeaderCrashRun } from '../../lessons/protocols/comparison-runs';
 import type { ExperimentParameterId, ExperimentSettings } from './experiment-parameters';
 
 /** A run to measure. */

@@ -1,4 +1,6 @@
 /** Measures the cost of breaking a liveness rule by comparing the same runs with and without it. */
+
+import { counterexampleScenarioFor } from '../../content/scenarios';
 import type { LivenessRule } from '../../engine/raft';
 import {
   advanceCluster,
@@ -9,7 +11,6 @@ import {
   SECOND,
   type SimulatedCluster,
 } from '../../engine/sim';
-import { counterexampleScenarioFor } from '../../lessons/scenarios';
 
 /** Measured from a run's last action on. */
 const MEASURES = ['terms', 'leaderless', 'answer'] as const;

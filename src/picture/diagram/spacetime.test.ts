@@ -1,6 +1,7 @@
 /** The space-time diagram: every message once, with its fate, and golden pictures of well-known runs. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { SCENARIOS } from '../../content/scenarios';
 import {
   createRaftRun,
   defaultRunConfig,
@@ -13,7 +14,6 @@ import {
 import { EventTable } from '../../engine/trace/event-table';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { chaosRun } from '../../lab';
-import { SCENARIOS } from '../../lessons/scenarios';
 import { expectGolden } from '../../testing/golden';
 import { timeToX, xToTime } from '../timeline/time-axis';
 import {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../../content/protocols';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { defaultNonRaftRunConfig } from '../../engine/protocols/protocol-definition';
 import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
@@ -8,7 +9,6 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
 import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { nonRaftScenarioById } from '../../lessons/protocols';
 import { transitionsOf } from '../../testing/protocol-run-helpers';
 import {
   isNotableTransition,

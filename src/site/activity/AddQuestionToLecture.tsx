@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { LazyAddChallengeToLecture } from '../../lecture/lazy-lecture-components';
+import { LazyAddChallengeToLecture } from '../../presenting/lazy-lecture-components';
 import { hasLecture } from '../../store/stored-keys';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 

@@ -1,23 +1,23 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
-import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, languageInfo, useTexts } from '../../i18n';
-import { ChallengeTimeline } from '../../learn/challenge/ChallengeTimeline';
+import { ChallengeTimeline } from '../../activities/challenge/ChallengeTimeline';
 import {
   type ChallengePhase,
   type ChallengePlayer,
   createChallengePlayer,
-} from '../../learn/challenge/challenge-player';
-import { choicesMarkedYes, predictionOf } from '../../learn/challenge/prediction';
-import { type ChallengeStageProps, useChallengeStageProps } from '../../learn/challenge/stage-overlay';
-import { useChallengeFrame } from '../../learn/challenge/useChallengeFrame';
-import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
-import { NextExerciseLink } from '../../learn/progress/NextExerciseLink';
+} from '../../activities/challenge/challenge-player';
+import { choicesMarkedYes, predictionOf } from '../../activities/challenge/prediction';
+import { type ChallengeStageProps, useChallengeStageProps } from '../../activities/challenge/stage-overlay';
+import { useChallengeFrame } from '../../activities/challenge/useChallengeFrame';
+import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
+import { NextExerciseLink } from '../../activities/progress/NextExerciseLink';
 import {
   type Challenge,
   type ChallengeInstance,
   type ChosenAnswerIndexes,
   challengeInstanceOf,
-} from '../../lessons/challenges';
-import { coreTopicOf } from '../../lessons/core-topics';
+} from '../../content/challenges';
+import { coreTopicOf } from '../../content/core-topics';
+import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, languageInfo, useTexts } from '../../i18n';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { hasReadChapters } from '../../store/stored-keys';

@@ -1,5 +1,5 @@
 import '../../views/layout/panes.css';
-import '../../learn/code-editor/code-editor.css';
+import '../../activities/code-editor/code-editor.css';
 import { type ComponentProps, type ReactNode, useEffect, useState } from 'react';
 import { useAppStore } from '../../store';
 import { TimelinePane } from '../../tools/TimelinePane';

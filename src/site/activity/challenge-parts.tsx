@@ -1,12 +1,12 @@
 /** What the pages of all challenges have in common. */
 
 import { useEffect, useState } from 'react';
+import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
+import type { ChallengePhase } from '../../activities/challenge/challenge-player';
+import { type ChallengePrediction, countCorrectParts } from '../../activities/challenge/prediction';
+import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
+import { type ChallengeInstance, progressWithAnswer } from '../../content/challenges';
 import { CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { CHALLENGE_IDS } from '../../learn/challenge/challenge-ids';
-import type { ChallengePhase } from '../../learn/challenge/challenge-player';
-import { type ChallengePrediction, countCorrectParts } from '../../learn/challenge/prediction';
-import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
-import { type ChallengeInstance, progressWithAnswer } from '../../lessons/challenges';
 import { challengeAddress, replaceAddressUnlessNavigated } from '../../store/route';
 import { BackToListLink } from '../shell/BackToListLink';
 

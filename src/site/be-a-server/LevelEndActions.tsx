@@ -1,13 +1,13 @@
 import { useEffect } from 'react';
+import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
+import { runAddress } from '../../activities/challenge/run-address';
+import type { LevelPlayerState } from '../../activities/level/level-player';
+import { NextExerciseLink } from '../../activities/progress/NextExerciseLink';
+import { progressWithCompletedTask } from '../../content/challenges';
+import { levelChallengeId } from '../../content/levels/catalogue';
+import type { LevelId } from '../../content/levels/level-ids';
+import type { BeAServerLevel } from '../../content/levels/level-types';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
-import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
-import { runAddress } from '../../learn/challenge/run-address';
-import type { LevelPlayerState } from '../../learn/level/level-player';
-import { NextExerciseLink } from '../../learn/progress/NextExerciseLink';
-import { progressWithCompletedTask } from '../../lessons/challenges';
-import { levelChallengeId } from '../../lessons/levels/catalogue';
-import type { LevelId } from '../../lessons/levels/level-ids';
-import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import { levelAddress, withSandboxOrigin } from '../../store/route';
 
 export interface LevelEndActionsProps {

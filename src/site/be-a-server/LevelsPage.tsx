@@ -1,9 +1,9 @@
-import '../../learn/chapter/chapter.css';
-import '../../learn/challenge/list.css';
+import '../../activities/chapter/chapter.css';
+import '../../activities/challenge/list.css';
+import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { LEVEL_IDS } from '../../content/levels/level-ids';
+import { passedLevels } from '../../content/levels/passed-levels';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
-import { useChallengeProgress } from '../../learn/challenge/progress-store';
-import { LEVEL_IDS } from '../../lessons/levels/level-ids';
-import { passedLevels } from '../../lessons/levels/passed-levels';
 import { levelAddress } from '../../store/route';
 import { Icon } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';

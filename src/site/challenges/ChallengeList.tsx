@@ -1,8 +1,7 @@
-import '../../learn/challenge/list.css';
+import '../../activities/challenge/list.css';
 import { type ReactNode, useId, useState } from 'react';
-import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { getChallengeProgressStore, useChallengeProgress } from '../../learn/challenge/progress-store';
-import { runAddress } from '../../learn/challenge/run-address';
+import { getChallengeProgressStore, useChallengeProgress } from '../../activities/challenge/progress-store';
+import { runAddress } from '../../activities/challenge/run-address';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
@@ -11,7 +10,8 @@ import {
   MAX_CHALLENGE_VARIANTS,
   type SandboxGoalTask,
   serializeChallengeProgress,
-} from '../../lessons/challenges';
+} from '../../content/challenges';
+import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { challengeAddress, challengeListAddress, withSandboxOrigin } from '../../store/route';
 import { Button, Icon } from '../../ui';
 import { downloadBlob } from '../../ui/download';

@@ -1,8 +1,7 @@
 import type { ComponentType } from 'react';
-import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
-import { CHALLENGE_IDS } from '../../learn/challenge/challenge-ids';
-import { loadChallenge } from '../../learn/challenge/load-challenge';
-import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
+import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
+import { loadChallenge } from '../../activities/challenge/load-challenge';
+import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
 import {
   CHALLENGES,
   type Challenge,
@@ -12,7 +11,8 @@ import {
   loadSandboxTasks,
   MAX_CHALLENGE_VARIANTS,
   type SandboxGoalTask,
-} from '../../lessons/challenges';
+} from '../../content/challenges';
+import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import type { ChallengeLink } from '../../store/route';
@@ -22,8 +22,8 @@ import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
 import { PageShell } from '../shell/PageShell';
 import type { ChallengeListProps } from './ChallengeList';
-import '../../learn/chapter/chapter.css';
-import '../../learn/challenge/challenges.css';
+import '../../activities/chapter/chapter.css';
+import '../../activities/challenge/challenges.css';
 
 interface ChallengesPageProps {
   readonly place: ChallengeLink | null;

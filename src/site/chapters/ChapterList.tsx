@@ -1,16 +1,16 @@
 import './chapters.css';
 import { type ReactNode, useState } from 'react';
-import { type ChapterListTexts, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { useChallengeProgress } from '../../learn/challenge/progress-store';
-import { nextStepOf, resumeAddress } from '../../learn/progress/next-step';
+import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { nextStepOf, resumeAddress } from '../../activities/progress/next-step';
 import {
   isLastChapterStep,
   loadReadingProgress,
   type ReadingPosition,
   type ReadingProgress,
-} from '../../learn/progress/reading-progress';
-import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
-import { isTour, TOURS } from '../../lessons/tours/catalogue';
+} from '../../activities/progress/reading-progress';
+import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../content/challenges/self-test';
+import { isTour, TOURS } from '../../content/tours/catalogue';
+import { type ChapterListTexts, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
 import { CHAPTER_SYLLABUS, chapterNumberOf, readingMinutesOf, type SyllabusChapter } from '../../store/texts/syllabus';
 import { Icon } from '../../ui';

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
+import { loadThumbnailStep } from '../../activities/chapter/load-thumbnail-step';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { useTexts } from '../../i18n';
-import { loadThumbnailStep } from '../../learn/chapter/load-thumbnail-step';
 import { StageDrawing } from '../../picture/stage/Stage';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
 import type { Step } from '../../steps/step';

@@ -1,4 +1,4 @@
-import '../../learn/chapter/chapter.css';
+import '../../activities/chapter/chapter.css';
 import './chapter-reader.css';
 import { useLocalizedResource, useTexts } from '../../i18n';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';

@@ -1,10 +1,10 @@
-import '../../learn/chapter/side-by-side/protocol-comparison.css';
+import '../../activities/chapter/side-by-side/protocol-comparison.css';
 import { useMemo, useRef } from 'react';
+import { LanesUpToPlayhead, PlayheadHandle } from '../../activities/chapter/LanesUpToPlayhead';
+import type { SideBySideRun } from '../../content/chapters';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { PROTOCOL_TEXTS, useTexts } from '../../i18n';
-import { LanesUpToPlayhead, PlayheadHandle } from '../../learn/chapter/LanesUpToPlayhead';
-import type { SideBySideRun } from '../../lessons/chapters';
 import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
 import { useSize } from '../../ui';
 

@@ -1,4 +1,4 @@
-import { missedTurnsOf } from '../../learn/progress/missed-turns';
+import { missedTurnsOf } from '../../activities/progress/missed-turns';
 import { lazyComponent } from '../../store/loading/lazy-component';
 
 const MissedTurns = lazyComponent(async () => (await import('./MissedTurns')).MissedTurns);

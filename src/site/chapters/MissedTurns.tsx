@@ -1,6 +1,6 @@
+import { STORY_CACHE } from '../../activities/chapter/load-story';
+import { missedTurnsOf } from '../../activities/progress/missed-turns';
 import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { STORY_CACHE } from '../../learn/chapter/load-story';
-import { missedTurnsOf } from '../../learn/progress/missed-turns';
 import { partsOf } from '../../steps/parts';
 import { chapterAddress } from '../../store/route';
 

@@ -1,6 +1,6 @@
+import { operatorFaq } from '../../content/faq/practice';
 import { type Language, useLocalizedResource } from '../../i18n';
 import { FAQ_LIST_TEXTS, loadFaqTexts } from '../../i18n/faq-text-loaders';
-import { operatorFaq } from '../../lessons/questions/practice';
 
 /** The FAQ for cluster operators, below the chapters for them. Loads after the chapters. */
 export function OperatorFaqLinks() {

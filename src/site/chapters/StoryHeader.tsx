@@ -1,8 +1,8 @@
 /** The header of the reader: where the reader is, Take over, and one menu for all else. */
 import { useState } from 'react';
+import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
 import { type ChapterListTexts, TOUR_TEXTS, useTexts } from '../../i18n';
-import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../learn/reader/ReaderControls';
-import { LazyAddChapterStepToLecture } from '../../lecture/lazy-lecture-components';
+import { LazyAddChapterStepToLecture } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -21,7 +21,7 @@ import { HeaderFrame } from '../shell/PageHeader';
 import { LanguageButton } from '../shell/PreferenceButtons';
 import { linkItem, useSiteMenuItems } from '../shell/site-menu';
 
-const DownloadsDialog = lazyComponent(async () => (await import('../../lecture/DownloadsDialog')).DownloadsDialog);
+const DownloadsDialog = lazyComponent(async () => (await import('../../presenting/DownloadsDialog')).DownloadsDialog);
 
 interface StoryHeaderProps {
   readonly story: Story;

@@ -1,15 +1,15 @@
 /** The page of a tour, a chapter or a typed lesson. */
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { LAZY_COMPARISONS } from '../../activities/chapter/lazy-pictures';
+import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
+import { saveTurn } from '../../activities/progress/missed-turns';
+import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../activities/progress/reading-progress';
+import { LessonScene } from '../../activities/reader/LessonScene';
+import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
+import { runToTakeOver } from '../../activities/reader/take-over';
+import type { SideBySideRun } from '../../content/chapters';
+import { isTour, TOURS } from '../../content/tours/catalogue';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
-import { LAZY_COMPARISONS } from '../../learn/chapter/lazy-pictures';
-import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
-import { saveTurn } from '../../learn/progress/missed-turns';
-import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../learn/progress/reading-progress';
-import { LessonScene } from '../../learn/reader/LessonScene';
-import { ReaderControls, useAutoplay } from '../../learn/reader/ReaderControls';
-import { runToTakeOver } from '../../learn/reader/take-over';
-import type { SideBySideRun } from '../../lessons/chapters';
-import { isTour, TOURS } from '../../lessons/tours/catalogue';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';
 import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';

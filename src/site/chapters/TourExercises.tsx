@@ -1,10 +1,10 @@
 import { Fragment } from 'react';
+import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { exercisesOfTour, type TourExercise } from '../../activities/progress/tour-exercises';
+import { latestAnswerOf } from '../../content/challenges/challenge-progress';
+import { passedLevels } from '../../content/levels/passed-levels';
 import { groupBy } from '../../engine/utils';
 import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { useChallengeProgress } from '../../learn/challenge/progress-store';
-import { exercisesOfTour, type TourExercise } from '../../learn/progress/tour-exercises';
-import { latestAnswerOf } from '../../lessons/challenges/challenge-progress';
-import { passedLevels } from '../../lessons/levels/passed-levels';
 import { Icon } from '../../ui';
 
 /** The challenges and levels of a tour, and how each went. */

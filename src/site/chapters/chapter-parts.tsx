@@ -1,9 +1,9 @@
 /** What a chapter adds to the reader: figures, words that explain themselves, sources, and things to try. */
 import { Fragment, useMemo, useRef, useSyncExternalStore } from 'react';
+import { ChapterFigures } from '../../activities/chapter/ChapterFigures';
+import { findChapter, type SideBySideRun } from '../../content/chapters';
 import type { Sentence } from '../../engine/scenario-text';
 import { useTexts } from '../../i18n';
-import { ChapterFigures } from '../../learn/chapter/ChapterFigures';
-import { findChapter, type SideBySideRun } from '../../lessons/chapters';
 import { SentenceText } from '../../steps/SentenceText';
 import { type Step, showsStage } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';

@@ -1,4 +1,7 @@
 /** Loads a story with its reader, or the list of all. */
+
+import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
+import { isTour } from '../../content/tours/catalogue';
 import {
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
@@ -10,8 +13,6 @@ import {
   TOUR_TEXTS,
 } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
-import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
-import { isTour } from '../../lessons/tours/catalogue';
 import type { ChapterLink } from '../../store/route';
 
 const OWN = 'run=';
@@ -55,7 +56,7 @@ async function loadReader(language: Language, key: string) {
 async function loadOwnStory(link: string) {
   const [{ decodeRun }, { storyOfRun }] = await Promise.all([
     import('../../engine/share/run-link'),
-    import('../../learn/chapter/load-lesson'),
+    import('../../activities/chapter/load-lesson'),
   ]);
   const run = decodeRun(link);
   return run.ok ? storyOfRun(run.value) : null;

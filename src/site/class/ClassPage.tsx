@@ -1,7 +1,9 @@
-import '../../learn/chapter/chapter.css';
-import '../../learn/challenge/challenges.css';
+import '../../activities/chapter/chapter.css';
+import '../../activities/challenge/challenges.css';
 import './class.css';
 import { useEffect, useState } from 'react';
+import { loadChallenge } from '../../activities/challenge/load-challenge';
+import { findChallenge } from '../../content/challenges';
 import {
   CHALLENGE_LIST_TEXTS,
   CLASS_POLL_TEXTS,
@@ -10,18 +12,16 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { loadChallenge } from '../../learn/challenge/load-challenge';
-import { ClassConnectionWarning } from '../../lecture/ClassConnectionWarning';
-import { QrCode } from '../../lecture/qr/QrCode';
-import type { ActivePollQuestion, PollBallot } from '../../lecture/sync/class-messages';
+import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
+import { QrCode } from '../../presenting/qr/QrCode';
+import type { ActivePollQuestion, PollBallot } from '../../presenting/sync/class-messages';
 import {
   displayUrl,
   lecturerPageAddress,
   savedLecturerKey,
   saveLecturerKey,
   useLecturerState,
-} from '../../lecture/sync/lecturer-client';
-import { findChallenge } from '../../lessons/challenges';
+} from '../../presenting/sync/lecturer-client';
 import { sandboxAddressAtInstant } from '../../store/address/continue-in-sandbox';
 import { LoadBoundary, LoadErrorFallback } from '../../store/loading/LoadBoundary';
 import { lazyComponent } from '../../store/loading/lazy-component';

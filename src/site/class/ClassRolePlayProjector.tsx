@@ -1,23 +1,23 @@
 /** The projector of a class whose groups are the servers of one cluster. */
 import { subscribeToNothing } from '../../ui/useStoreSelector';
-import '../../learn/chapter/chapter.css';
-import '../../learn/challenge/challenges.css';
-import '../../learn/level/level.css';
-import '../../lecture/class-poll.css';
+import '../../activities/chapter/chapter.css';
+import '../../activities/challenge/challenges.css';
+import '../../activities/level/level.css';
+import '../../presenting/class-poll.css';
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { decisionAnswerText, decisionPromptContent } from '../../activities/level/decision-texts';
+import { LastLevelDecision } from '../../activities/level/LevelDecisionPanel';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
-import { decisionAnswerText, decisionPromptContent } from '../../learn/level/decision-texts';
-import { LastLevelDecision } from '../../learn/level/LevelDecisionPanel';
-import { ClassConnectionWarning } from '../../lecture/ClassConnectionWarning';
-import { mirrorToPhones, parseProjectedRunState } from '../../lecture/phone-mirroring';
-import type { PhoneDisplayState } from '../../lecture/sync/class-messages';
+import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
+import { mirrorToPhones, parseProjectedRunState } from '../../presenting/phone-mirroring';
+import type { PhoneDisplayState } from '../../presenting/sync/class-messages';
 import {
   displayUrl,
   lecturerPageAddress,
   saveLecturerKey,
   sendPhoneDisplayState,
   useLecturerState,
-} from '../../lecture/sync/lecturer-client';
+} from '../../presenting/sync/lecturer-client';
 import { type AppStore, useAppStore } from '../../store';
 import { replaceAddressUnlessNavigated } from '../../store/route';
 import { Button } from '../../ui';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { OwnPollWording, PollBallot } from '../../lecture/sync/class-messages';
+import type { OwnPollWording, PollBallot } from '../../presenting/sync/class-messages';
 import { QuestionOptions } from '../../steps/StepQuestion';
 import { plainSentence, type Voice } from '../../steps/step';
 

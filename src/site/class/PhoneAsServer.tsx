@@ -1,12 +1,12 @@
 /** A phone whose group is a server of the cluster on the projector. */
-import '../../learn/level/level.css';
+import '../../activities/level/level.css';
 import { useMemo, useState } from 'react';
+import { decisionPromptContent } from '../../activities/level/decision-texts';
+import { LastLevelDecision, LevelDecisionPrompt } from '../../activities/level/LevelDecisionPanel';
+import type { JudgedLevelDecision } from '../../content/levels/judge-decisions';
 import type { Run } from '../../engine/sim';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
-import { decisionPromptContent } from '../../learn/level/decision-texts';
-import { LastLevelDecision, LevelDecisionPrompt } from '../../learn/level/LevelDecisionPanel';
-import type { ActivePollQuestion, PhoneDisplayState, PollBallot } from '../../lecture/sync/class-messages';
-import type { JudgedLevelDecision } from '../../lessons/levels/judge-decisions';
+import type { ActivePollQuestion, PhoneDisplayState, PollBallot } from '../../presenting/sync/class-messages';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { nextDecisionForServers } from './class-role-play';

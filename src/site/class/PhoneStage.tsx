@@ -1,12 +1,12 @@
 /** What the projector shows, on a phone. */
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { useUserServerMarker } from '../../activities/level/useUserServerMarker';
 import { MILLISECOND, SECOND } from '../../engine/sim';
-import { useUserServerMarker } from '../../learn/level/useUserServerMarker';
 import {
   PHONE_UPDATE_INTERVAL_MS,
   type ProjectedRunState,
   parseProjectedRunState,
-} from '../../lecture/phone-mirroring';
+} from '../../presenting/phone-mirroring';
 import { SentenceText } from '../../steps/SentenceText';
 import { longestLogUntil } from '../../steps/step-stage';
 import { useAppStore } from '../../store';

@@ -1,8 +1,8 @@
 /** The answers of a class as a readable table: the server knows only the indexes of the chosen options. */
 import { type ClassPollTexts, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
-import { createLectureStepLoader } from '../../lecture/plan/custom-lecture-plan';
-import type { PollCounts } from '../../lecture/sync/class-messages';
-import { loadClassAnswers } from '../../lecture/sync/lecturer-client';
+import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
+import type { PollCounts } from '../../presenting/sync/class-messages';
+import { loadClassAnswers } from '../../presenting/sync/lecturer-client';
 import { importLinkCodec, type LinkCodec } from '../../store';
 import { downloadBlobWithSafeName } from '../../ui/download';
 

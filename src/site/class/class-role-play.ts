@@ -1,16 +1,17 @@
 /** Plays a cluster whose servers are groups of a class: it stops at each decision that is up to a group. */
-import type { ServerId } from '../../engine/cluster-model';
-import { createRaftRun, type Microseconds, type Run, SECOND } from '../../engine/sim';
-import type { ProjectedRunState } from '../../lecture/phone-mirroring';
+
 import {
   type JudgedLevelDecision,
   levelRunWithAnswers,
   nextPendingLevelDecision,
   type PendingLevelDecision,
   withLevelAnswer,
-} from '../../lessons/levels/judge-decisions';
-import type { BeAServerLevel } from '../../lessons/levels/level-types';
-import { randomTimeoutConfig } from '../../lessons/scenarios';
+} from '../../content/levels/judge-decisions';
+import type { BeAServerLevel } from '../../content/levels/level-types';
+import { randomTimeoutConfig } from '../../content/scenarios';
+import type { ServerId } from '../../engine/cluster-model';
+import { createRaftRun, type Microseconds, type Run, SECOND } from '../../engine/sim';
+import type { ProjectedRunState } from '../../presenting/phone-mirroring';
 import type { AppStore } from '../../store';
 
 /** One server times out well before the others, so the first election is uncontested. */

@@ -1,7 +1,7 @@
 import { encodeLecture, lectureFromJson } from '../../engine/share/lecture-file';
-import { NO_LECTURE_OVERLAYS } from '../../lecture/overlay-state';
-import { saveLectureFromLink } from '../../lecture/saved-lectures';
-import { loadLectureFile } from '../../lecture/sync/lecturer-client';
+import { NO_LECTURE_OVERLAYS } from '../../presenting/overlay-state';
+import { saveLectureFromLink } from '../../presenting/saved-lectures';
+import { loadLectureFile } from '../../presenting/sync/lecturer-client';
 
 /** Presents the lecture that `raftarium class` was started with, and adds it to those on this device. */
 export async function presentLectureFile(key: string): Promise<void> {

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, createElement } from 'react';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { PhoneDisplayState } from '../../lecture/sync/class-messages';
+import type { PhoneDisplayState } from '../../presenting/sync/class-messages';
 import { enableReactAct } from '../../testing/react-act';
 import { createStrictRoot } from '../../testing/strict-root';
 import { type PhoneConnection, usePhoneConnection } from './usePhoneConnection';

@@ -5,9 +5,9 @@ import {
   type PollBallot,
   parsePhoneDisplayState,
   pollRoundKey,
-} from '../../lecture/sync/class-messages';
-import type { DisconnectReason, EventStream } from '../../lecture/sync/server-sent-events';
-import { subscribeToSharedEventStream } from '../../lecture/sync/shared-event-stream';
+} from '../../presenting/sync/class-messages';
+import type { DisconnectReason, EventStream } from '../../presenting/sync/server-sent-events';
+import { subscribeToSharedEventStream } from '../../presenting/sync/shared-event-stream';
 import { usePhoneStorage } from './usePhoneStorage';
 
 export interface PhoneConnection {

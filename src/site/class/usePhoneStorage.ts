@@ -1,7 +1,7 @@
 /** A phone's saved state for its class. All its tabs share it, so they have one vote. */
 import { useCallback, useEffect, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { isPhoneName, type PollBallot } from '../../lecture/sync/class-messages';
+import { isPhoneName, type PollBallot } from '../../presenting/sync/class-messages';
 import { browserStorage, saveToStorage } from '../../store/browser-storage';
 import { useStoreSelector } from '../../ui';
 

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
+import { latestText } from '../../activities/example/saved-texts';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
 import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
-import { latestText } from '../../learn/example/saved-texts';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';

@@ -1,3 +1,5 @@
+import { levelChallengeId } from '../../content/levels/catalogue';
+import { LEVEL_IDS } from '../../content/levels/level-ids';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
@@ -21,8 +23,6 @@ import {
   useTexts,
   withProtocolTextOverrides,
 } from '../../i18n';
-import { levelChallengeId } from '../../lessons/levels/catalogue';
-import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { SERVER_COUNT_RANGE } from '../../store';
 import { chapterNumberOf, TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
@@ -169,7 +169,7 @@ function TakeFromPreview({ onTake }: Pick<ChoicesProps, 'onTake'>) {
 /** All scenarios by protocol, those that belong to a chapter included. */
 export const SCENARIO_CHOICES = createLazyCache(async (language: Language) => {
   const [{ scenarioIdsOf }, speak, texts, titles, { names }] = await Promise.all([
-    import('../../lessons/scenario-registry'),
+    import('../../content/scenario-registry'),
     LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
     loadTexts(language),
     SCENARIO_TEXTS.load(language),

@@ -1,5 +1,5 @@
+import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
 import { EMBED_BUILDER_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
 import { type Part, partsOf } from '../../steps/parts';
 import type { Story } from '../../steps/step';
 import { SelectField } from '../../ui';

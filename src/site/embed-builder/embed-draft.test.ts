@@ -1,4 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
+import { loadStory } from '../../activities/chapter/load-story';
+import { resolveScenarioByName } from '../../content/scenario-registry';
+import { TOURS } from '../../content/tours/catalogue';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadAllProtocols, loadProtocol } from '../../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
@@ -8,9 +11,6 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { createRaftRun, SECOND, withBookmarks } from '../../engine/sim';
 import { clusterAt, createTrace, extendTrace } from '../../engine/trace/trace-operations';
-import { loadStory } from '../../learn/chapter/load-story';
-import { resolveScenarioByName } from '../../lessons/scenario-registry';
-import { TOURS } from '../../lessons/tours/catalogue';
 import { createNewClusterRun } from '../../store';
 import { loadAllScenarios } from '../../store/loading/preload-for-address';
 import {

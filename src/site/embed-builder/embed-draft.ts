@@ -1,5 +1,9 @@
 /** The options chosen so far, and the embed they produce. */
 
+import { storyOfRun } from '../../activities/chapter/load-lesson';
+import { challengeVariantOfSeed } from '../../content/challenges/variant-numbers';
+import { levelChallengeId, levelIdOfChallenge } from '../../content/levels/catalogue';
+import { LEVEL_IDS } from '../../content/levels/level-ids';
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
@@ -11,10 +15,6 @@ import { defaultEmbedSize } from '../../engine/share/embed-size';
 import { EMBED_SNIPPET_KINDS, type EmbedSnippetKind } from '../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
-import { storyOfRun } from '../../learn/chapter/load-lesson';
-import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
-import { levelChallengeId, levelIdOfChallenge } from '../../lessons/levels/catalogue';
-import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import type { Story } from '../../steps/step';
 import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../store';
 import { loadedScenario } from '../../store/loading/preload-for-address';

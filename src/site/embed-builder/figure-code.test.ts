@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../engine/scenario-text';
-import { DEFAULT_FIGURE_OPTIONS, type FigureOptions } from '../../engine/scenario-text/figure-options';
+import { DEFAULT_FIGURE_OPTIONS, type FigureOptions } from '../../engine/scenario-text/parse/figure-options';
 import { FIGURE_CODE_KINDS, figureCode, withFigureLine } from './figure-code';
 
 test('options become one line below the title, which reads as the same options', () => {

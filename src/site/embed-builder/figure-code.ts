@@ -1,6 +1,10 @@
 /** A figure's text with other options, and the code that puts it into a page. */
-import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, type FigureOptions } from '../../engine/scenario-text/figure-options';
-import { normalize } from '../../engine/scenario-text/typography';
+import {
+  DEFAULT_FIGURE_OPTIONS,
+  FIGURE_LINE,
+  type FigureOptions,
+} from '../../engine/scenario-text/parse/figure-options';
+import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { forAudience } from '../../engine/share/for-audience';
 
 /** The text with one `figure` line that says these options, below its title; without one for the defaults. */

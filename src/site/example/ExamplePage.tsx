@@ -1,15 +1,15 @@
 /** "Your own example": a scenario's text beside its picture. */
-import '../../learn/code-editor/code-editor.css';
+import '../../activities/code-editor/code-editor.css';
 import './example.css';
 import { useDeferredValue, useState } from 'react';
+import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor';
+import { lineOfStep, stepIndexOfLine } from '../../activities/example/preview';
+import { latestText, savedTexts, withTitles } from '../../activities/example/saved-texts';
+import { usePreview } from '../../activities/example/usePreview';
+import { CHAPTERS } from '../../content/chapters/catalogue';
+import { TOURS } from '../../content/tours/catalogue';
 import { linesOf, notesOfLesson, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
-import { LazyScenarioEditor } from '../../learn/example/LazyScenarioEditor';
-import { lineOfStep, stepIndexOfLine } from '../../learn/example/preview';
-import { latestText, savedTexts, withTitles } from '../../learn/example/saved-texts';
-import { usePreview } from '../../learn/example/usePreview';
-import { CHAPTERS } from '../../lessons/chapters/catalogue';
-import { TOURS } from '../../lessons/tours/catalogue';
 import type { ExampleLink } from '../../store/route';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { useSettled } from '../../ui/useSettled';

@@ -1,5 +1,16 @@
 /** The picture of an example: its steps, the table to click, and the three questions about what is on stage. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { LogQuestions } from '../../activities/example/LogQuestions';
+import {
+  hasCutLink,
+  type PreviewStep,
+  placeOfLine,
+  previewOf,
+  type ScenarioPreview,
+  tableAtStep,
+} from '../../activities/example/preview';
+import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';
+import { useTableEditor } from '../../activities/example/useTableEditor';
 import {
   continueRun,
   isImpossibleRow,
@@ -10,17 +21,6 @@ import {
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
-import { LogQuestions } from '../../learn/example/LogQuestions';
-import {
-  hasCutLink,
-  type PreviewStep,
-  placeOfLine,
-  previewOf,
-  type ScenarioPreview,
-  tableAtStep,
-} from '../../learn/example/preview';
-import { impossibilityIn, useLogAnswers } from '../../learn/example/useLogAnswers';
-import { useTableEditor } from '../../learn/example/useTableEditor';
 import { SentenceText } from '../../steps/SentenceText';
 import { StepQuestion } from '../../steps/StepQuestion';
 import { plainSentence, toldStepIndex } from '../../steps/step';

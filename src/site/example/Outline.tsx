@@ -1,5 +1,5 @@
+import type { PreviewStep } from '../../activities/example/preview';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
-import type { PreviewStep } from '../../learn/example/preview';
 import { partsOf } from '../../steps/parts';
 import { Button } from '../../ui';
 

@@ -1,11 +1,11 @@
 /** The text of the example: it comes from the address or from this device, and both follow it. */
 import { useEffect, useState } from 'react';
+import { changedRange } from '../../activities/code-editor/changed-range';
+import { latestText, type SavedText, savedTexts, saveText } from '../../activities/example/saved-texts';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Lesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
-import { changedRange } from '../../learn/code-editor/changed-range';
-import { latestText, type SavedText, savedTexts, saveText } from '../../learn/example/saved-texts';
 import { type ExampleLink, exampleAddress, replaceAddressUnlessNavigated } from '../../store/route';
 
 /** Browsers refuse to change the address with every key. */

@@ -1,8 +1,8 @@
 import { type FormEvent, type ReactNode, type RefObject, useCallback, useRef, useState } from 'react';
+import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import type { Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { LazyNextStepLink } from '../../learn/progress/LazyNextStepLink';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
+import { LESSON_COUNTS } from '../../content/lesson-counts';
 import { useTexts } from '../../i18n';
-import { LESSON_COUNTS } from '../../lessons/lesson-counts';
 import { ServerBadge } from '../../picture/marks/badges';
 import { Icon } from '../../ui';
 

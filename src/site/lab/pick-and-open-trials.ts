@@ -1,6 +1,7 @@
 /** The trials of a series: which are worth opening, and their runs. */
+
+import { runAddress } from '../../activities/challenge/run-address';
 import { type Experiment, runOfTrial, type SeriesResult, type TrialOutcome } from '../../lab';
-import { runAddress } from '../../learn/challenge/run-address';
 
 /** Opens the run of a trial in the sandbox, at its most interesting instant. */
 export function openTrialInSandbox(experiment: Experiment, { line }: SeriesResult, { trial, at }: TrialOutcome): void {

@@ -1,12 +1,13 @@
-import '../../lecture/lecture.css';
+import '../../presenting/lecture.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { findChapter } from '../../content/chapters/catalogue';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
-import { ClassConnectionWarning } from '../../lecture/ClassConnectionWarning';
-import { usePollRemoteControl } from '../../lecture/class-poll-state';
-import { useIdlePointer, useWakeLock } from '../../lecture/idle-hooks';
-import { LectureSlide } from '../../lecture/LectureSlide';
-import { type LectureAddress, parseLectureAddress } from '../../lecture/lecture-address';
+import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
+import { usePollRemoteControl } from '../../presenting/class-poll-state';
+import { useIdlePointer, useWakeLock } from '../../presenting/idle-hooks';
+import { LectureSlide } from '../../presenting/LectureSlide';
+import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
 import {
   LecturePermissionsProvider,
   LectureSessionProvider,
@@ -15,13 +16,12 @@ import {
   useLectureKeys,
   useLectureSession,
   useLectureState,
-} from '../../lecture/lecture-hooks';
-import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../../lecture/lecture-session';
-import { usePhoneMirroring } from '../../lecture/phone-mirroring';
-import type { LecturePlan, SlideStep } from '../../lecture/plan/lecture-plan';
-import { loadLecturePlan } from '../../lecture/plan/load-plan';
-import { useLecturerState } from '../../lecture/sync/lecturer-client';
-import { findChapter } from '../../lessons/chapters/catalogue';
+} from '../../presenting/lecture-hooks';
+import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../../presenting/lecture-session';
+import { usePhoneMirroring } from '../../presenting/phone-mirroring';
+import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan';
+import { loadLecturePlan } from '../../presenting/plan/load-plan';
+import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppStore } from '../../store';
 import { KeyPressBuffer } from '../../store/loading/KeyPressBuffer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
@@ -221,7 +221,7 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
   const href = wayBack(address.source, plan, plan.steps[place.index]);
   const { source } = address;
   const keep = async (steps: string) => {
-    const id = (await import('../../lecture/saved-lectures')).saveLectureFromLink(steps);
+    const id = (await import('../../presenting/saved-lectures')).saveLectureFromLink(steps);
     if (id !== null) window.location.hash = `teach=${id}`;
   };
   return (

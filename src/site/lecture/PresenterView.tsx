@@ -1,10 +1,15 @@
 import { useEffect, useRef, useState } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
-import { AskClassButtons } from '../../lecture/ClassPoll';
-import { LectureSlide } from '../../lecture/LectureSlide';
-import { useCurrentStep, useLecturePermissions, useLectureSession, useLectureState } from '../../lecture/lecture-hooks';
-import { formatElapsed } from '../../lecture/overlay-state';
-import { countLectureSteps, plannedMinutesUntil } from '../../lecture/plan/lecture-plan';
+import { AskClassButtons } from '../../presenting/ClassPoll';
+import { LectureSlide } from '../../presenting/LectureSlide';
+import {
+  useCurrentStep,
+  useLecturePermissions,
+  useLectureSession,
+  useLectureState,
+} from '../../presenting/lecture-hooks';
+import { formatElapsed } from '../../presenting/overlay-state';
+import { countLectureSteps, plannedMinutesUntil } from '../../presenting/plan/lecture-plan';
 import { Button, Icon } from '../../ui';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../../content/protocols';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
-import { parseLectureAddress } from '../../lecture/lecture-address';
-import { nonRaftScenarioById } from '../../lessons/protocols';
+import { parseLectureAddress } from '../../presenting/lecture-address';
 import { upgradeLegacyLectureAddress } from './legacy-address';
 
 test('a released address presents the scenario or run that it names', async () => {

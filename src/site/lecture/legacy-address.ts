@@ -1,9 +1,9 @@
 /** Released addresses present a run of another protocol as `#protocol=paxos&scenario=duel&lecture`. */
 
+import { resolveScenarioByName } from '../../content/scenario-registry';
 import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time-format';
-import { resolveScenarioByName } from '../../lessons/scenario-registry';
 
 /** The address of the same lecture today; the same one if it names its run in another way, or if there is no scenario. */
 export async function upgradeLegacyLectureAddress(address: string): Promise<string> {

@@ -1,9 +1,9 @@
 import '../../views/layout/panels.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { LazyAddRunToLecture } from '../../lecture/lazy-lecture-components';
 import { StageLegend } from '../../picture/legend/StageLegend';
 import { TimelineLegend } from '../../picture/timeline/TimelineParts';
+import { LazyAddRunToLecture } from '../../presenting/lazy-lecture-components';
 import { commandSuitsProtocol, type PanelId, UI_COMMAND_REGISTRY, useAppState, useAppStore } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';

@@ -1,13 +1,13 @@
 /** The three questions about the cluster in the sandbox, while it is paused. */
 import { useMemo, useState } from 'react';
+import { LogQuestions } from '../../activities/example/LogQuestions';
+import { hasCutLink } from '../../activities/example/preview';
+import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';
 import { tableOfFrame } from '../../engine/log-questions';
 import { printTable } from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
-import { LogQuestions } from '../../learn/example/LogQuestions';
-import { hasCutLink } from '../../learn/example/preview';
-import { impossibilityIn, useLogAnswers } from '../../learn/example/useLogAnswers';
 import { Stage } from '../../picture/stage/Stage';
 import { useAppState, useAppStore } from '../../store';
 import { exampleAddress } from '../../store/route';

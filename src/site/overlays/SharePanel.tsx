@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { DIALOG_TEXTS, languageSuffix, NOTICE_TEXTS, useTexts } from '../../i18n';
-import { CurrentStateQrCode } from '../../lecture/qr/CurrentStateQrCode';
+import { CurrentStateQrCode } from '../../presenting/qr/CurrentStateQrCode';
 import { type UiCommandId, uiCommandById, useAppState, useAppStore } from '../../store';
 import { uiCommandContextOf, useIsViewingRecording } from '../../store/commands/command-hooks';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';

@@ -1,5 +1,5 @@
+import { FAQ_TOPICS } from '../../content/faq';
 import type { FaqListTexts, FaqTexts } from '../../i18n/faq-text-loaders';
-import { FAQ_TOPICS } from '../../lessons/questions';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { OpeningPicture } from '../shell/OpeningPicture';
 

@@ -1,5 +1,5 @@
 import { useLocalizedResource } from '../../i18n';
-import '../../learn/chapter/chapter.css';
+import '../../activities/chapter/chapter.css';
 import './questions.css';
 import { useEffect } from 'react';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';

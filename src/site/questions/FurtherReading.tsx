@@ -1,6 +1,6 @@
+import { findFaqQuestion } from '../../content/faq';
+import type { FaqQuestion } from '../../content/faq/faq-types';
 import { type Language, useLocalizedResource } from '../../i18n';
-import { findFaqQuestion } from '../../lessons/questions';
-import type { FaqQuestion } from '../../lessons/questions/faq-types';
 import { LoadErrorFallback } from '../../store/loading/LoadBoundary';
 import { loadLinkTitles } from '../../store/texts/link-titles';
 

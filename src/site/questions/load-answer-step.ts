@@ -1,4 +1,10 @@
 /** Loads the step that shows an answer: one of a tour or a chapter, or the climax of a scenario. */
+
+import { stepOfLocated } from '../../activities/chapter/chapter-steps';
+import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../content/chapters';
+import type { ChapterStepRef, FaqIllustration } from '../../content/faq/faq-types';
+import { loadFaqIllustration } from '../../content/faq/load-faq-illustration';
+import { isTour } from '../../content/tours/catalogue';
 import { assert } from '../../engine/utils';
 import {
   fillCaptionPlaceholders,
@@ -7,11 +13,6 @@ import {
   loadTexts,
   SCENARIO_CLIMAX_TEXTS,
 } from '../../i18n';
-import { stepOfLocated } from '../../learn/chapter/chapter-steps';
-import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../lessons/chapters';
-import type { ChapterStepRef, FaqIllustration } from '../../lessons/questions/faq-types';
-import { loadFaqIllustration } from '../../lessons/questions/load-faq-illustration';
-import { isTour } from '../../lessons/tours/catalogue';
 import { plainSentence, type Step } from '../../steps/step';
 
 export interface AnswerStep {
@@ -25,7 +26,7 @@ export const loadAnswerStep = (language: Language, at: FaqIllustration): Promise
   'chapter' in at && isTour(at.chapter) ? loadStepOfTour(language, at) : loadSingleStep(language, at);
 
 async function loadStepOfTour(language: Language, { chapter, cue }: ChapterStepRef): Promise<AnswerStep> {
-  const { steps, lesson } = await (await import('../../learn/chapter/load-lesson')).loadTour(language, chapter);
+  const { steps, lesson } = await (await import('../../activities/chapter/load-lesson')).loadTour(language, chapter);
   const step = steps.find(({ id }) => id === cue);
   assert(step !== undefined && lesson !== undefined, `the tour ${chapter} has the step ${cue}`);
   return { step: { ...step, question: undefined }, release: () => lesson.release(step.run, step.time) };

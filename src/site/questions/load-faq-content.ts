@@ -1,4 +1,7 @@
 /** Loads a question with its answer and the run that shows it, or the list of all. */
+
+import { FAQ_TOPICS, findFaqQuestion } from '../../content/faq';
+import type { FaqQuestion } from '../../content/faq/faq-types';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { createLazyCache, type Language } from '../../i18n';
 import {
@@ -8,8 +11,6 @@ import {
   GLOSSARY_TEXTS,
   loadFaqTexts,
 } from '../../i18n/faq-text-loaders';
-import { FAQ_TOPICS, findFaqQuestion } from '../../lessons/questions';
-import type { FaqQuestion } from '../../lessons/questions/faq-types';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 import { type AnswerStep, loadAnswerStep } from './load-answer-step';
 

@@ -1,8 +1,8 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
+import { isTour } from '../../content/tours/catalogue';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useLocalizedResource, useTexts } from '../../i18n';
-import { STORY_CACHE, storyKeyOf } from '../../learn/chapter/load-story';
-import { isTour } from '../../lessons/tours/catalogue';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
 import { type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
 import { viewOfStep } from '../../steps/step-stage';

@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react';
-import type { Run } from '../../engine/sim';
-import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useLocalizedResource } from '../../i18n';
-import { getChallengeProgressStore } from '../../learn/challenge/progress-store';
+import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
 import {
   loadSandboxTasks,
   progressWithCompletedTask,
   type SandboxGoalProgress,
   type SandboxGoalTask,
   type SandboxGoalTracker,
-} from '../../lessons/challenges';
+} from '../../content/challenges';
+import type { Run } from '../../engine/sim';
+import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useLocalizedResource } from '../../i18n';
 import { useAppStore } from '../../store';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Icon } from '../../ui';

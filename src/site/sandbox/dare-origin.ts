@@ -1,4 +1,4 @@
-import { isTour } from '../../lessons/tours/catalogue';
+import { isTour } from '../../content/tours/catalogue';
 import type { SandboxOrigin } from '../../store/route';
 
 /** The first page and the tours hand over a cluster that stores words, with the dare to lose one. */

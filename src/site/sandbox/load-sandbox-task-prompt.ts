@@ -1,13 +1,13 @@
+import { FAQ_TOPICS } from '../../content/faq';
 import type { Texts } from '../../i18n';
 import { loadFaqTexts } from '../../i18n/faq-text-loaders';
-import { FAQ_TOPICS } from '../../lessons/questions';
 import type { SandboxOrigin } from '../../store/route';
 import type { SandboxTaskPrompt } from '../../views/sandbox-task-prompt';
 
 /** Null if there is none. */
 export async function loadSandboxTaskPrompt(texts: Texts, back: SandboxOrigin): Promise<SandboxTaskPrompt | null> {
   if ('challenge' in back) {
-    const { challengeFollowUpTask } = await import('../../learn/challenge/follow-up-task');
+    const { challengeFollowUpTask } = await import('../../activities/challenge/follow-up-task');
     return challengeFollowUpTask(texts, back.challenge, back.variant);
   }
   if (!('question' in back)) return null;

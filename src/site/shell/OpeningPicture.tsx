@@ -1,7 +1,7 @@
 import './opening-picture.css';
 import type { ReactNode } from 'react';
+import type { ChapterStepRef } from '../../content/faq/faq-types';
 import { useTexts } from '../../i18n';
-import type { ChapterStepRef } from '../../lessons/questions/faq-types';
 import { chapterAddress } from '../../store/route';
 import { StepStill } from './StepStill';
 

@@ -1,6 +1,6 @@
+import { loadStory } from '../../activities/chapter/load-story';
+import type { ChapterStepRef } from '../../content/faq/faq-types';
 import { createLazyCache, useLocalizedResource, useTexts } from '../../i18n';
-import { loadStory } from '../../learn/chapter/load-story';
-import type { ChapterStepRef } from '../../lessons/questions/faq-types';
 import { Stage } from '../../picture/stage/Stage';
 import { stillOfStep } from '../../steps/step-stage';
 

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { summaryFigureText } from '../../content/summary/summary-figures';
+import type { KnownLine, SummarySwitch } from '../../content/summary/summary-lines';
 import { FigureView, LiveFigure } from '../../figure/FigureView';
 import { ShadowHost } from '../../figure/ShadowFigure';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
-import { summaryFigureText } from '../../lessons/summary/summary-figures';
-import type { KnownLine, SummarySwitch } from '../../lessons/summary/summary-lines';
 import { chapterAddress, scenarioAddress } from '../../store/route';
 import { useSize } from '../../ui';
 import { brokenFigure, counterexampleOf } from './broken-figure';

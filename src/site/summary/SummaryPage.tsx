@@ -1,11 +1,11 @@
-import '../../learn/chapter/chapter.css';
+import '../../activities/chapter/chapter.css';
 import './summary-page.css';
 import { useEffect, useState } from 'react';
+import { GLOSSARY_TERMS } from '../../content/faq/glossary';
+import { findSummaryLine, type KnownLine, SUMMARY_PARTS } from '../../content/summary/summary-lines';
+import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
-import { GLOSSARY_TERMS } from '../../lessons/questions/glossary';
-import { findSummaryLine, type KnownLine, SUMMARY_PARTS } from '../../lessons/summary/summary-lines';
-import { TERMS_IN_TOURS } from '../../lessons/summary/terms-in-tours';
 import { chapterAddress, replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
 import { SummaryLines } from '../../tools/summary/SummaryLines';
 import { Button } from '../../ui';

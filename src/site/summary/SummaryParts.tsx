@@ -1,5 +1,5 @@
+import { byTour, TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { SUMMARY_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { byTour, TOUR_PARTS } from '../../learn/chapter/tour-parts';
 import { chapterAddress } from '../../store/route';
 
 /** Where the paper says what each part of the tours shows. */

@@ -1,10 +1,11 @@
 /** The shortest run that breaks without a rule, as a figure. */
+
+import { RULE_COUNTEREXAMPLES } from '../../content/scenarios/shortest';
+import type { SummarySwitch } from '../../content/summary/summary-lines';
 import { compileLesson, type Lesson } from '../../engine/scenario-text';
 import { type Action, MILLISECOND } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { assert } from '../../engine/utils';
-import { RULE_COUNTEREXAMPLES } from '../../lessons/scenarios/shortest';
-import type { SummarySwitch } from '../../lessons/summary/summary-lines';
 import { violationAt } from '../../steps/violation-at';
 
 export function counterexampleOf(rule: SummarySwitch) {

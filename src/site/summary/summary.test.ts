@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { loadStory } from '../../activities/chapter/load-story';
+import { GLOSSARY_TERMS } from '../../content/faq/glossary';
+import { SUMMARY_FIGURES, type SummaryFigureId, summaryFigureText } from '../../content/summary/summary-figures';
+import { findSummaryLine, SUMMARY_LINES } from '../../content/summary/summary-lines';
+import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
 import { RAFT_RULES, RULE_IDS } from '../../engine/raft';
 import { compileScenario } from '../../engine/scenario-text';
 import type { Run } from '../../engine/sim';
 import { createTrace, extendTrace, simulateRun } from '../../engine/trace/trace-operations';
 import { LANGUAGES, SUMMARY_TEXTS } from '../../i18n';
-import { loadStory } from '../../learn/chapter/load-story';
-import { GLOSSARY_TERMS } from '../../lessons/questions/glossary';
-import { SUMMARY_FIGURES, type SummaryFigureId, summaryFigureText } from '../../lessons/summary/summary-figures';
-import { findSummaryLine, SUMMARY_LINES } from '../../lessons/summary/summary-lines';
-import { TERMS_IN_TOURS } from '../../lessons/summary/terms-in-tours';
 import { violationAt } from '../../steps/violation-at';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
+import { CHALLENGES } from '../../content/challenges/catalogue';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { lectureStepsOfLinkOrText } from '../../lecture/plan/create-lecture-steps';
-import type { SlideStep } from '../../lecture/plan/lecture-plan';
-import { loadStoryPlan } from '../../lecture/plan/story-plan';
-import { CHALLENGES } from '../../lessons/challenges/catalogue';
+import { lectureStepsOfLinkOrText } from '../../presenting/plan/create-lecture-steps';
+import type { SlideStep } from '../../presenting/plan/lecture-plan';
+import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
 import { Button, SelectField, TextField } from '../../ui';
 import { lectureFileErrorText } from './LectureList';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { DownloadsDialog } from '../../lecture/DownloadsDialog';
+import { DownloadsDialog } from '../../presenting/DownloadsDialog';
 import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
 import { Icon, IconButton } from '../../ui';
 

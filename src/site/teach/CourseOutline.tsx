@@ -1,11 +1,11 @@
 import { useState } from 'react';
+import { runAddress } from '../../activities/challenge/run-address';
+import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { findSandboxGoalTask } from '../../content/challenges/sandbox-tasks';
+import { parseWorksheet } from '../../content/challenges/worksheet-items';
+import { COURSES, type CourseItem, courseItemAddress } from '../../content/courses';
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { CHALLENGE_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { runAddress } from '../../learn/challenge/run-address';
-import { TOUR_PARTS } from '../../learn/chapter/tour-parts';
-import { findSandboxGoalTask } from '../../lessons/challenges/sandbox-tasks';
-import { parseWorksheet } from '../../lessons/challenges/worksheet-items';
-import { COURSES, type CourseItem, courseItemAddress } from '../../lessons/courses';
 import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';

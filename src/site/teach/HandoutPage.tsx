@@ -1,5 +1,5 @@
-import '../../learn/chapter/chapter.css';
-import '../../lecture/handout.css';
+import '../../activities/chapter/chapter.css';
+import '../../presenting/handout.css';
 import { Suspense, useEffect, useMemo } from 'react';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import {
@@ -11,8 +11,8 @@ import {
   type TeachPageTexts,
   useLocalizedResource,
 } from '../../i18n';
-import { type LectureAddress, parseLectureAddress } from '../../lecture/lecture-address';
-import { PrintedStepPicture, stillOfSlide } from '../../lecture/PrintedStepPicture';
+import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
+import { PrintedStepPicture, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import {
   countLectureSteps,
   type LecturePlan,
@@ -20,10 +20,10 @@ import {
   stepNeedsFullWidth,
   withoutRepeatedNotes,
   withoutSolutions,
-} from '../../lecture/plan/lecture-plan';
-import { loadLecturePlan } from '../../lecture/plan/load-plan';
-import { SlideWords } from '../../lecture/SlideWords';
-import { SlidePicture } from '../../lecture/slides/SlidePicture';
+} from '../../presenting/plan/lecture-plan';
+import { loadLecturePlan } from '../../presenting/plan/load-plan';
+import { SlideWords } from '../../presenting/SlideWords';
+import { SlidePicture } from '../../presenting/slides/SlidePicture';
 import { importLinkCodec } from '../../store';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Button, Checkbox } from '../../ui';

@@ -16,10 +16,10 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { LazyClassDialog, LazyLectureDownloads } from '../../lecture/lazy-lecture-components';
-import { createLectureStepLoader } from '../../lecture/plan/custom-lecture-plan';
-import type { SlideStep } from '../../lecture/plan/lecture-plan';
-import { getSavedLectureStore } from '../../lecture/saved-lectures';
+import { LazyClassDialog, LazyLectureDownloads } from '../../presenting/lazy-lecture-components';
+import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
+import type { SlideStep } from '../../presenting/plan/lecture-plan';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress, handoutAddress, sheetAddress } from '../../store/route';
@@ -41,10 +41,10 @@ import type { ScenarioStepEditorProps } from './ScenarioStepEditor';
 import { StepThumbnail } from './StepThumbnail';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
-import { markdownOf } from '../../engine/scenario-text/sentences';
-import { STORY_CACHE } from '../../learn/chapter/load-story';
-import { TOUR_PARTS } from '../../learn/chapter/tour-parts';
-import { isTour } from '../../lessons/tours/catalogue';
+import { STORY_CACHE } from '../../activities/chapter/load-story';
+import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { isTour } from '../../content/tours/catalogue';
+import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {

@@ -1,10 +1,10 @@
 import { useRef, useState } from 'react';
+import { removeText, restoreText, type SavedText, savedTexts, withTitles } from '../../activities/example/saved-texts';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, useTexts } from '../../i18n';
-import { removeText, restoreText, type SavedText, savedTexts, withTitles } from '../../learn/example/saved-texts';
-import { lectureStepsOfFile } from '../../lecture/plan/create-lecture-steps';
-import { getSavedLectureStore, type SavedLecture } from '../../lecture/saved-lectures';
+import { lectureStepsOfFile } from '../../presenting/plan/create-lecture-steps';
+import { getSavedLectureStore, type SavedLecture } from '../../presenting/saved-lectures';
 import { exampleAddress, handoutAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
 import { plannedLectureMinutes } from './lecture-edits';

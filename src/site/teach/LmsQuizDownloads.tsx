@@ -1,9 +1,9 @@
 /** Exports a worksheet's questions for learning management systems. */
 import { useRef, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
-import { challengeStepTexts } from '../../lecture/plan/challenge-step-texts';
-import { pngOfElement } from '../../lecture/slides/element-to-png';
-import { OnRendered } from '../../lecture/slides/SlidePicture';
+import { challengeStepTexts } from '../../presenting/plan/challenge-step-texts';
+import { pngOfElement } from '../../presenting/slides/element-to-png';
+import { OnRendered } from '../../presenting/slides/SlidePicture';
 import { Button, Icon } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { canvasQtiZip, type LmsQuizItem, moodleQuizXml } from './lms-quiz-export';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { byTour, minutesOf, type TourPart } from '../../activities/chapter/tour-parts';
 import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { byTour, minutesOf, type TourPart } from '../../learn/chapter/tour-parts';
 import { browserStorage, saveToStorage } from '../../store/browser-storage';
 import { chapterAddress } from '../../store/route';
 import { Checkbox } from '../../ui';

@@ -1,10 +1,10 @@
 import { useState } from 'react';
+import type { TourPart } from '../../activities/chapter/tour-parts';
 import { lectureToJson } from '../../engine/share/lecture-file';
 import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import type { TourPart } from '../../learn/chapter/tour-parts';
-import { DownloadsDialog } from '../../lecture/DownloadsDialog';
-import { LazyClassDialog } from '../../lecture/lazy-lecture-components';
-import { getSavedLectureStore } from '../../lecture/saved-lectures';
+import { DownloadsDialog } from '../../presenting/DownloadsDialog';
+import { LazyClassDialog } from '../../presenting/lazy-lecture-components';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { exampleAddress, handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';

@@ -1,11 +1,11 @@
+import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { NextStepLink } from '../../activities/progress/NextStepLink';
+import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
+import { answerTo, mistakesToAskAgain } from '../../content/challenges/self-test';
+import { type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
+import { CHAPTERS } from '../../content/chapters/catalogue';
+import { coreTopicOf } from '../../content/core-topics';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts, WORKSHEET_TEXTS } from '../../i18n';
-import { useChallengeProgress } from '../../learn/challenge/progress-store';
-import { NextStepLink } from '../../learn/progress/NextStepLink';
-import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../lessons/challenges';
-import { answerTo, mistakesToAskAgain } from '../../lessons/challenges/self-test';
-import { type WorksheetItem, worksheetQuizAddress } from '../../lessons/challenges/worksheet-items';
-import { CHAPTERS } from '../../lessons/chapters/catalogue';
-import { coreTopicOf } from '../../lessons/core-topics';
 import { type ChapterLink, challengeAddress, chapterAddress } from '../../store/route';
 import { hasReadChapters } from '../../store/stored-keys';
 import { Icon } from '../../ui';

@@ -1,13 +1,13 @@
 /** A step of a lecture that is a scenario: its text, and its table to click. */
-import '../../learn/code-editor/code-editor.css';
+import '../../activities/code-editor/code-editor.css';
 import { useState } from 'react';
+import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor';
+import { stepIndexOfLine } from '../../activities/example/preview';
+import { usePreview } from '../../activities/example/usePreview';
+import { useTableEditor } from '../../activities/example/useTableEditor';
 import { withTable } from '../../engine/scenario-text';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
-import { LazyScenarioEditor } from '../../learn/example/LazyScenarioEditor';
-import { stepIndexOfLine } from '../../learn/example/preview';
-import { usePreview } from '../../learn/example/usePreview';
-import { useTableEditor } from '../../learn/example/useTableEditor';
 import { Stage } from '../../picture/stage/Stage';
 import { stillOfStep } from '../../steps/step-stage';
 

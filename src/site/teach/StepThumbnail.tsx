@@ -1,6 +1,6 @@
 import { useInView } from 'framer-motion';
 import { useRef } from 'react';
-import type { SlideStep } from '../../lecture/plan/lecture-plan';
+import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { ThumbnailPicture } from './ThumbnailPicture';
 

@@ -1,9 +1,9 @@
-import '../../learn/chapter/chapter.css';
+import '../../activities/chapter/chapter.css';
 import './teach.css';
 import type { ReactNode } from 'react';
+import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { COURSES, READY_LECTURE } from '../../content/courses';
 import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { TOUR_PARTS } from '../../learn/chapter/tour-parts';
-import { COURSES, READY_LECTURE } from '../../lessons/courses';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';

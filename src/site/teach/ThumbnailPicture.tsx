@@ -1,7 +1,7 @@
-import '../../lecture/handout.css';
+import '../../presenting/handout.css';
 import { memo, Suspense } from 'react';
-import { PrintedStepPicture, stillOfSlide } from '../../lecture/PrintedStepPicture';
-import type { SlideStep } from '../../lecture/plan/lecture-plan';
+import { PrintedStepPicture, stillOfSlide } from '../../presenting/PrintedStepPicture';
+import type { SlideStep } from '../../presenting/plan/lecture-plan';
 
 const WIDTH = 110;
 

@@ -1,18 +1,18 @@
-import '../../learn/challenge/challenges.css';
-import '../../lecture/handout.css';
+import '../../activities/challenge/challenges.css';
+import '../../presenting/handout.css';
 import './worksheet.css';
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
-import { PublicUrlPrompt } from '../../lecture/qr/CurrentStateQrCode';
-import { publicPageUrl } from '../../lecture/qr/public-url';
-import { CHALLENGE_TOPICS, CHALLENGES, MAX_CHALLENGE_VARIANTS } from '../../lessons/challenges';
+import { CHALLENGE_TOPICS, CHALLENGES, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
 import {
   parseWorksheet,
   serializeWorksheet,
   type WorksheetItem,
   worksheetHasUnknownChallenge,
   worksheetQuizAddress,
-} from '../../lessons/challenges/worksheet-items';
+} from '../../content/challenges/worksheet-items';
+import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
+import { PublicUrlPrompt } from '../../presenting/qr/CurrentStateQrCode';
+import { publicPageUrl } from '../../presenting/qr/public-url';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { retryDownload } from '../../store/loading/retry-download';
 import { Button, Checkbox } from '../../ui';

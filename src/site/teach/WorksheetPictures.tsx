@@ -1,12 +1,12 @@
 /** What an exercise shows of the instant at which it is asked. */
 import { type ReactNode, useMemo } from 'react';
+import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../activities/challenge/stage-overlay';
+import type { ChallengeInstance } from '../../content/challenges';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../learn/challenge/stage-overlay';
-import type { ChallengeInstance } from '../../lessons/challenges';
 import { LogTable } from '../../picture/logs/LogTable';
 import { Stage } from '../../picture/stage/Stage';
 import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';

@@ -1,8 +1,14 @@
-import '../../learn/chapter/chapter.css';
-import '../../learn/challenge/challenges.css';
-import '../../learn/challenge/list.css';
+import '../../activities/chapter/chapter.css';
+import '../../activities/challenge/challenges.css';
+import '../../activities/challenge/list.css';
 import './quiz.css';
 import { useEffect, useState } from 'react';
+import { loadChallenge } from '../../activities/challenge/load-challenge';
+import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { NextStepLink } from '../../activities/progress/NextStepLink';
+import { findChallenge } from '../../content/challenges';
+import { answerTo, currentSelfTest, mistakesToAskAgain } from '../../content/challenges/self-test';
+import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import {
   CHALLENGE_LIST_TEXTS,
   type Language,
@@ -11,12 +17,6 @@ import {
   useTexts,
   WORKSHEET_TEXTS,
 } from '../../i18n';
-import { loadChallenge } from '../../learn/challenge/load-challenge';
-import { useChallengeProgress } from '../../learn/challenge/progress-store';
-import { NextStepLink } from '../../learn/progress/NextStepLink';
-import { findChallenge } from '../../lessons/challenges';
-import { answerTo, currentSelfTest, mistakesToAskAgain } from '../../lessons/challenges/self-test';
-import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../lessons/challenges/worksheet-items';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
 import { Button } from '../../ui';

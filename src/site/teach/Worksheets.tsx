@@ -1,14 +1,14 @@
 /** Exercises on paper: the questions with room to write, and the solutions on pages of their own. */
 import { useMemo } from 'react';
-import { RAFT_RULES } from '../../engine/raft';
-import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
 import {
   type ChallengeTextFormatter,
   createChallengeTextFormatter,
-} from '../../learn/challenge/challenge-text-formatter';
-import { AnswerChoiceContent } from '../../learn/challenge/QuestionPartField';
-import { QrCode } from '../../lecture/qr/QrCode';
-import type { ChallengeQuestionPart } from '../../lessons/challenges';
+} from '../../activities/challenge/challenge-text-formatter';
+import { AnswerChoiceContent } from '../../activities/challenge/QuestionPartField';
+import type { ChallengeQuestionPart } from '../../content/challenges';
+import { RAFT_RULES } from '../../engine/raft';
+import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
+import { QrCode } from '../../presenting/qr/QrCode';
 import { challengeAddress, withSandboxOrigin } from '../../store/route';
 import { WorksheetPictures } from './WorksheetPictures';
 import type {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { compileLesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { loadTexts } from '../../i18n';
-import { TOUR_PARTS } from '../../learn/chapter/tour-parts';
-import { loadCustomLecturePlan } from '../../lecture/plan/custom-lecture-plan';
-import { plannedMinutesUntil } from '../../lecture/plan/lecture-plan';
+import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
+import { plannedMinutesUntil } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { importLinkCodec } from '../../store';

@@ -1,9 +1,10 @@
 /** What some parts of the tours are as a lecture, as a text, and as an embed. */
+
+import { byTour, type TourPart } from '../../activities/chapter/tour-parts';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { joinExcerpts } from '../../engine/scenario-text/excerpt';
 import type { Lecture } from '../../engine/share/lecture-file';
-import { byTour, type TourPart } from '../../learn/chapter/tour-parts';
 import type { TextStep } from '../../steps/scenario-steps';
 import { exampleAddress } from '../../store/route';
 

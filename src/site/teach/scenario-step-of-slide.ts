@@ -1,10 +1,10 @@
+import { withoutUsualTerms } from '../../activities/example/table-edits';
 import { tableOfFrame } from '../../engine/log-questions';
 import { printTable } from '../../engine/scenario-text';
-import { markdownOf } from '../../engine/scenario-text/sentences';
+import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { LectureScenarioStep, LectureStep } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
-import { withoutUsualTerms } from '../../learn/example/table-edits';
-import type { SlideStep } from '../../lecture/plan/lecture-plan';
+import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 

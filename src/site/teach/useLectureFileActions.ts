@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { encodeLecture, type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { getSavedLectureStore } from '../../lecture/saved-lectures';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { downloadBlobWithSafeName } from '../../ui/download';
 
 /** The lecture view of a lecture, from `#` on. */

@@ -1,13 +1,14 @@
 /** The questions of a sheet, with all that their pages need. */
+
+import { loadChallenge } from '../../activities/challenge/load-challenge';
+import { runAddress } from '../../activities/challenge/run-address';
+import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
+import { variantForNeighbouringStudent, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { PartTeaching } from '../../engine/scenario-text';
 import { type ChallengeTexts, type Language, loadTexts } from '../../i18n';
-import { loadChallenge } from '../../learn/challenge/load-challenge';
-import { runAddress } from '../../learn/challenge/run-address';
-import { parseLectureAddress } from '../../lecture/lecture-address';
-import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../lessons/challenges';
-import { variantForNeighbouringStudent, type WorksheetItem } from '../../lessons/challenges/worksheet-items';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
+import { parseLectureAddress } from '../../presenting/lecture-address';
 import { importLinkCodec } from '../../store';
 
 /** Neighbouring students get different versions. */
@@ -69,7 +70,7 @@ export async function loadWrittenQuestions(language: Language, address: string):
   const place = parseLectureAddress(address);
   if (place === null) return null;
   const [{ loadLecturePlan }, texts, links] = await Promise.all([
-    import('../../lecture/plan/load-plan'),
+    import('../../presenting/plan/load-plan'),
     loadTexts(language),
     importLinkCodec(),
   ]);

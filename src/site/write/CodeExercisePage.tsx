@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
+import { CodeExercise } from '../../activities/code-editor/CodeExercise';
+import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user-function-link';
 import { USER_FUNCTION_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';
-import { CodeExercise } from '../../learn/code-editor/CodeExercise';
-import { sourceIn, userFunctionAddress } from '../../learn/code-editor/user-function-link';
 import { Button } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-code/rules';

@@ -1,7 +1,7 @@
-import type { CodeEditorProps } from '../../learn/code-editor/CodeEditor';
+import type { CodeEditorProps } from '../../activities/code-editor/CodeEditor';
 import { lazyComponent } from '../../store/loading/lazy-component';
 
 export const LazyCodeEditor = lazyComponent<CodeEditorProps>(
-  async () => (await import('../../learn/code-editor/CodeEditor')).CodeEditor,
+  async () => (await import('../../activities/code-editor/CodeEditor')).CodeEditor,
   ({ source, children }) => <div className="write__editor">{children ?? <pre translate="no">{source}</pre>}</div>,
 );

@@ -1,10 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
-import { consoleOutputIn, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-call-cache';
-import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
-import type { AnyRun, Microseconds } from '../../engine/sim';
-import { PROTOCOL_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
-import { UserCodeConsole } from '../../learn/code-editor/UserCodeConsole';
-import { createUserCodeWorker, userCodeWorkerFaultOf } from '../../learn/code-editor/user-code-worker';
+import { UserCodeConsole } from '../../activities/code-editor/UserCodeConsole';
+import { createUserCodeWorker, userCodeWorkerFaultOf } from '../../activities/code-editor/user-code-worker';
 import {
   allowUserCode,
   isUserCodeAllowed,
@@ -12,8 +8,12 @@ import {
   saveProtocolDraft,
   type UserProtocolFault,
   userProtocolStore,
-} from '../../learn/user-protocol/draft-and-consent';
-import { validateProtocolFuzzResult } from '../../learn/user-protocol/validate-worker-output';
+} from '../../activities/user-protocol/draft-and-consent';
+import { validateProtocolFuzzResult } from '../../activities/user-protocol/validate-worker-output';
+import { consoleOutputIn, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-call-cache';
+import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import { PROTOCOL_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { actionSentence } from '../../picture/texts/protocol-sentences';
 import { useAppState, useAppStore } from '../../store';
 import { Button, SelectField, useStoreSelector } from '../../ui';

@@ -1,10 +1,10 @@
-import '../../learn/chapter/chapter.css';
-import '../../learn/challenge/challenges.css';
-import '../../learn/challenge/list.css';
-import '../../learn/code-editor/code-editor.css';
+import '../../activities/chapter/chapter.css';
+import '../../activities/challenge/challenges.css';
+import '../../activities/challenge/list.css';
+import '../../activities/code-editor/code-editor.css';
+import { userFunctionAddress } from '../../activities/code-editor/user-function-link';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { USER_FUNCTION_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
-import { userFunctionAddress } from '../../learn/code-editor/user-function-link';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Icon } from '../../ui';
 import { USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-code/rules';

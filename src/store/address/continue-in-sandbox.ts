@@ -1,4 +1,4 @@
-import type { RunInstant } from '../../lessons/challenges/challenge-builders';
+import type { RunInstant } from '../../content/challenges/challenge-builders';
 import { importLinkCodec, type LinkCodec } from '..';
 import { type SandboxOrigin, withSandboxOrigin } from '../route';
 import { serializeAddress } from './serialize-address';

@@ -28,14 +28,14 @@ export async function preloadForAddress(hash: string): Promise<boolean> {
 
 /** Loads the scenarios of all protocols. */
 export async function loadAllScenarios(): Promise<void> {
-  find = (await import('../../lessons/scenario-registry')).resolveScenarioByName;
+  find = (await import('../../content/scenario-registry')).resolveScenarioByName;
 }
 
 /** Loads the scenarios if a text names one: only those of Raft, if they are enough. */
 async function loadNamedScenarios(text: string): Promise<void> {
   if (!/[#&](scenario|protocol)=/.test(text)) return;
   if (NON_RAFT_ADDRESS_PATTERN.test(text)) await loadAllScenarios();
-  else usual = (await import('../../lessons/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
+  else usual = (await import('../../content/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
 }
 
 /** In addresses of other protocols than Raft. All links to their runs begin alike. */

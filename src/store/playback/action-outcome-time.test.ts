@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../../content/protocols';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS, NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
@@ -12,7 +13,6 @@ import {
 } from '../../engine/sim';
 import { clientRequestUpdate } from '../../engine/trace/explain/detect-server-changes';
 import { clusterAt, createTrace, extendTrace, transitionAt } from '../../engine/trace/trace-operations';
-import { nonRaftScenarioById } from '../../lessons/protocols';
 import { actionOutcomeTime } from './action-outcome-time';
 
 test.each(NON_RAFT_PROTOCOL_IDS)(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { FAQ_QUESTIONS, FAQ_TOPICS } from '../../content/faq';
 import { LANGUAGES, loadTexts } from '../../i18n';
 import { loadFaqTexts } from '../../i18n/faq-text-loaders';
-import { FAQ_QUESTIONS, FAQ_TOPICS } from '../../lessons/questions';
 import { loadLinkTitles } from './link-titles';
 
 test.each(LANGUAGES)('every question has words in %s, and leads on to places that exist', async (language) => {

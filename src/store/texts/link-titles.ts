@@ -1,7 +1,8 @@
 /** The titles of places on this page, for links that lead there. */
+
+import { FAQ_TOPICS } from '../../content/faq';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LAB_TEXTS, type Language, SCENARIO_TEXTS } from '../../i18n';
 import { loadFaqTexts } from '../../i18n/faq-text-loaders';
-import { FAQ_TOPICS } from '../../lessons/questions';
 
 type Titles = Readonly<Record<string, string>>;
 

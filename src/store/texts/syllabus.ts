@@ -1,8 +1,9 @@
 /** All chapters in the order in which they are read. */
+
+import { CHAPTERS, type ChapterCatalogueEntry } from '../../content/chapters/catalogue';
+import { STEP_COUNTS } from '../../content/step-counts';
+import { isTour, TOURS } from '../../content/tours/catalogue';
 import type { ChapterListTexts } from '../../i18n';
-import { CHAPTERS, type ChapterCatalogueEntry } from '../../lessons/chapters/catalogue';
-import { STEP_COUNTS } from '../../lessons/step-counts';
-import { isTour, TOURS } from '../../lessons/tours/catalogue';
 
 /** Retired chapters, each with its replacement. Their links still work, but they are not listed. */
 const REPLACED: Readonly<Record<string, string>> = { 'where-raft-stands': 'two-phase-commit' };

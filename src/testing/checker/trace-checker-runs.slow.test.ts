@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { findScenario, SCENARIOS, type Scenario } from '../../content/scenarios';
 import { defaultRaftOptions, RULE_SWITCHES, type RuleSwitch } from '../../engine/raft';
 import {
   type Action,
@@ -10,7 +11,6 @@ import {
   SECOND,
 } from '../../engine/sim';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
-import { findScenario, SCENARIOS, type Scenario } from '../../lessons/scenarios';
 import { checkTraceLines, exportedTraceLines, parseTraceLines, violatedRulesOf } from './trace-editing-helpers';
 
 const linesOf = (run: Run, length: number) => parseTraceLines(exportedTraceLines(run, length));

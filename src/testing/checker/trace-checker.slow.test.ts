@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { SCENARIOS } from '../../content/scenarios';
 import { defaultRaftOptions, type RuleSwitch } from '../../engine/raft';
 import { type Run, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
 import { seededRandom } from '../../engine/utils';
 import { chaosRun, faultFreeRun } from '../../lab';
-import { SCENARIOS } from '../../lessons/scenarios';
 import { checkTrace } from './trace-checker';
 
 type TraceLine = Record<string, unknown> & { state?: Record<string, unknown>; msg?: Record<string, unknown> };

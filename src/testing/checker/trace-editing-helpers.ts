@@ -1,8 +1,9 @@
 /** Traces for tests of the checker: exported ones, unchanged or with an edited line. */
+
+import { SCENARIOS } from '../../content/scenarios';
 import { type Run, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
 import { allFeaturesChaosRun } from '../../lab';
-import { SCENARIOS } from '../../lessons/scenarios';
 import { checkTrace, type TraceViolation } from './trace-checker';
 
 export type TraceLine = Record<string, unknown> & { state?: Record<string, unknown>; msg?: Record<string, unknown> };

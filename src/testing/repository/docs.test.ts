@@ -36,7 +36,7 @@ test.each(PAGES)('%s', (page) => {
   });
   const paths = [
     ...text.matchAll(
-      /`((?:src\/)?(?:engine|diagnose|lessons|lab|user-code|workers|i18n|ui|picture|player|site|embed|cli|class-server|build|testing)\/[\w./-]+)`/g,
+      /`((?:src\/)?(?:engine|diagnose|content|lab|user-code|workers|i18n|ui|picture|activities|presenting|site|embed|cli|class-server|build|testing)\/[\w./-]+)`/g,
     ),
   ];
   const gone = paths.filter(([, path]) => !path.includes('ID') && !existsSync(join('src', path.replace('src/', ''))));

@@ -9,7 +9,7 @@ const FILES = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).map((file)
 const BASE = [
   'engine',
   'diagnose',
-  'lessons',
+  'content',
   'lab',
   'user-code',
   'workers',
@@ -22,14 +22,14 @@ const BASE = [
 ];
 
 /** Each builds on the base, and on those before it. */
-const LAYERS = ['steps', 'figure', 'store', 'views', 'tools', 'learn', 'lecture'];
+const LAYERS = ['steps', 'figure', 'store', 'views', 'tools', 'activities', 'presenting'];
 
 /** What each folder may import. Those that are not here may import everything. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   engine: [],
   diagnose: ['engine'],
-  lessons: ['engine'],
-  lab: ['engine', 'lessons', 'd3'],
+  content: ['engine'],
+  lab: ['engine', 'content', 'd3'],
   'user-code': ['engine', 'lab'],
   workers: ['engine', 'lab', 'user-code'],
   i18n: ['engine', 'diagnose', 'react'],
@@ -38,7 +38,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(LAYERS.map((layer, i) => [layer, [...BASE, ...LAYERS.slice(0, i)]])),
   site: [...BASE, ...LAYERS],
   embed: [...BASE, ...LAYERS],
-  'class-server': ['engine', 'lecture', 'node'],
+  'class-server': ['engine', 'presenting', 'node'],
 };
 
 /** The folders of `site` that pages build on. All others are pages, and none imports another. */

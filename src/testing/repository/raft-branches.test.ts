@@ -16,8 +16,8 @@ const BRANCH = new RegExp(
 /** The number of branches that a file may have. */
 const EXCEPTIONS = {
   // Links, scenario names and slide footers leave out the default protocol. Most are made before a kit is loaded.
-  'lessons/load-scenario.ts': 1,
-  'lecture/SlideFooter.tsx': 1,
+  'content/load-scenario.ts': 1,
+  'presenting/SlideFooter.tsx': 1,
   'store/route.ts': 1,
   'store/address/parse-address.ts': 1,
   'store/address/serialize-address.ts': 2,

@@ -1,10 +1,10 @@
 /** What the README counts is what there is. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { CHALLENGES } from '../../content/challenges/catalogue';
+import { FAQ_QUESTIONS } from '../../content/faq';
+import { LESSON_COUNTS } from '../../content/lesson-counts';
 import { EXPERIMENTS } from '../../lab/experiments/catalogue';
-import { CHALLENGES } from '../../lessons/challenges/catalogue';
-import { LESSON_COUNTS } from '../../lessons/lesson-counts';
-import { FAQ_QUESTIONS } from '../../lessons/questions';
 import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
 
 const readme = readFileSync('README.md', 'utf8');

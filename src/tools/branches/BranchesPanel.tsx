@@ -1,11 +1,11 @@
 import './branches.css';
 import { useState } from 'react';
+import { listedScenariosOf, resolveScenarioByName } from '../../content/scenario-registry';
 import { withRulesDisabled } from '../../engine/protocols/default-config';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { type ForkPoint, findForkPoints } from '../../engine/trace/compare-runs';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, SCENARIO_TEXTS, useTexts } from '../../i18n';
-import { listedScenariosOf, resolveScenarioByName } from '../../lessons/scenario-registry';
 import { type RunBranch, useAppState, useAppStore } from '../../store';
 import { Button, FieldGroup, Icon, IconButton, SelectField } from '../../ui';
 import { useBranchName } from './useBranchName';

@@ -1,8 +1,8 @@
 import { useCallback, useState } from 'react';
+import { counterexampleScenarioIdFor } from '../../content/scenario-registry';
 import type { RaftOptions } from '../../engine/raft';
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { counterexampleScenarioIdFor } from '../../lessons/scenario-registry';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';

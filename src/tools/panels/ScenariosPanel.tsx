@@ -1,5 +1,5 @@
+import { listedScenariosOf } from '../../content/scenario-registry';
 import { DIALOG_TEXTS, SCENARIO_TEXTS, useTexts } from '../../i18n';
-import { listedScenariosOf } from '../../lessons/scenario-registry';
 import { useAppState } from '../../store';
 import { scenarioAddress } from '../../store/route';
 

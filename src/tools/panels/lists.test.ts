@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { listedScenariosOf } from '../../content/scenario-registry';
+import { SCENARIOS } from '../../content/scenarios';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { findProtocolKit, loadAllProtocols } from '../../engine/protocols/kit-registry';
 import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
@@ -15,8 +17,6 @@ import {
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { withProtocolTextOverrides } from '../../i18n/texts-context';
-import { listedScenariosOf } from '../../lessons/scenario-registry';
-import { SCENARIOS } from '../../lessons/scenarios';
 import { protocolPageTexts } from '../../picture/texts/protocol-page-texts';
 
 await loadAllProtocols();

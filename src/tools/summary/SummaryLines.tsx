@@ -1,12 +1,12 @@
 import './summary.css';
 import type { ReactNode } from 'react';
-import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import {
   type KnownLine,
   SUMMARY_PARTS,
   SUMMARY_SECTIONS,
   type SummaryPartId,
-} from '../../lessons/summary/summary-lines';
+} from '../../content/summary/summary-lines';
+import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 
 interface SummaryLinesProps {
   readonly lit: KnownLine | undefined;

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
+import { findSummaryLine } from '../../content/summary/summary-lines';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
-import { findSummaryLine } from '../../lessons/summary/summary-lines';
 import { useAppState } from '../../store';
 import { summaryAddress } from '../../store/route';
 import { useExplanation } from '../../views/explain/useExplanation';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { crashAfterCommitScenario, figure8Scenario, lostClientReplyScenario } from '../../content/scenarios';
 import { type Action, createRaftRun, defaultRunConfig, MILLISECOND, withRecordedAction } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import { createTrace } from '../../engine/trace/trace-operations';
-import { crashAfterCommitScenario, figure8Scenario, lostClientReplyScenario } from '../../lessons/scenarios';
 import { latestOperations } from './latest-operations';
 import { shownOperations, userOperations } from './user-operations';
 

@@ -3,7 +3,7 @@ import { emptyRun } from '../../engine/protocols/default-config';
 import { type Action, MILLISECOND, withRecordedAction } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
-import { clientTexts as words } from '../../i18n/en/player/client';
+import { clientTexts as words } from '../../i18n/en/sandbox/client';
 import { expectedReceiverText } from './request-targets';
 
 /** What the list says before and after somebody did something to the first leader, which has answered a write. */

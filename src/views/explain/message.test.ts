@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { SCENARIOS } from '../../content/scenarios';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { MESSAGE_TYPES } from '../../engine/raft';
@@ -6,7 +7,6 @@ import { isServerToServerPacket, SECOND } from '../../engine/sim';
 import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { LANGUAGES } from '../../i18n';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { SCENARIOS } from '../../lessons/scenarios';
 import { loadNarrator } from './load-narrator';
 
 /** With all messages that the protocol has. */

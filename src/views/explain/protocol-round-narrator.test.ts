@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../../content/protocols';
 import { MILLISECOND, withRecordedAction } from '../../engine/sim';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
-import { nonRaftScenarioById } from '../../lessons/protocols';
 import { protocolRoundNarrator } from './protocol-round-narrator';
 
 test('among the causes, a crash is followed by its restart', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { findScenario } from '../../content/scenarios';
 import type { ImplementationMistake } from '../../diagnose/causes';
-import { findScenario } from '../../lessons/scenarios';
 import {
   exampleScenarioForMistake,
   SCENARIO_BY_LEADERSHIP_END,

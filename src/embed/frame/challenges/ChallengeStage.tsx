@@ -1,9 +1,9 @@
-import { useTexts } from '../../../i18n';
 import {
   type ChallengeStageProps,
   shortServerNotes,
   useChallengeStageProps,
-} from '../../../learn/challenge/stage-overlay';
+} from '../../../activities/challenge/stage-overlay';
+import { useTexts } from '../../../i18n';
 import { useAppStore } from '../../../store';
 import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
 import { LiveStage } from '../../../views/LiveStage';

@@ -1,7 +1,19 @@
 import './challenge.css';
-import '../../../learn/chapter/chapter.css';
-import '../../../learn/challenge/challenges.css';
+import '../../../activities/chapter/chapter.css';
+import '../../../activities/challenge/challenges.css';
 import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
+import { ChallengeTimeline } from '../../../activities/challenge/ChallengeTimeline';
+import type { ChallengePhase, ChallengePlayer, ExercisePlayer } from '../../../activities/challenge/challenge-player';
+import type { ChallengeTextFormatter } from '../../../activities/challenge/challenge-text-formatter';
+import {
+  type ChallengePrediction,
+  choicesMarkedYes,
+  isPredictionCorrect,
+} from '../../../activities/challenge/prediction';
+import { useChallengeFrame } from '../../../activities/challenge/useChallengeFrame';
+import type { LevelPlayer } from '../../../activities/level/level-player';
+import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../../content/challenges';
+import { levelIdOfChallenge } from '../../../content/levels/catalogue';
 import {
   CHALLENGE_LIST_TEXTS,
   type ChallengeTexts,
@@ -11,14 +23,6 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../../i18n';
-import { ChallengeTimeline } from '../../../learn/challenge/ChallengeTimeline';
-import type { ChallengePhase, ChallengePlayer, ExercisePlayer } from '../../../learn/challenge/challenge-player';
-import type { ChallengeTextFormatter } from '../../../learn/challenge/challenge-text-formatter';
-import { type ChallengePrediction, choicesMarkedYes, isPredictionCorrect } from '../../../learn/challenge/prediction';
-import { useChallengeFrame } from '../../../learn/challenge/useChallengeFrame';
-import type { LevelPlayer } from '../../../learn/level/level-player';
-import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../../lessons/challenges';
-import { levelIdOfChallenge } from '../../../lessons/levels/catalogue';
 import { Button } from '../../../ui';
 import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
 import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';

@@ -1,8 +1,8 @@
 import './challenge.css';
 import { type ReactNode, useState } from 'react';
+import { CodeExercise } from '../../../activities/code-editor/CodeExercise';
+import { userFunctionAddress } from '../../../activities/code-editor/user-function-link';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../../i18n';
-import { CodeExercise } from '../../../learn/code-editor/CodeExercise';
-import { userFunctionAddress } from '../../../learn/code-editor/user-function-link';
 import { Button } from '../../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';

@@ -1,4 +1,4 @@
-import type { CodeEditorProps } from '../../../learn/code-editor/CodeEditor';
+import type { CodeEditorProps } from '../../../activities/code-editor/CodeEditor';
 
 /** The lightest editor, for embeds. */
 export function PlainTextEditor({ label, source, onChange }: CodeEditorProps) {

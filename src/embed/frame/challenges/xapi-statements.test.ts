@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../../lessons/challenges';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../../content/challenges';
 import { challengeAnswerEventPayload, challengePredictEventPayload, type ReportedPrediction } from './xapi-statements';
 
 const BASE = 'https://host.example/raftarium/';

@@ -1,6 +1,7 @@
 /** What a reader predicted and what happened, for hosts: as plain fields, and as xAPI 1.0.3 statements. */
+
+import type { ChallengeQuestionPart } from '../../../content/challenges';
 import type { Language } from '../../../i18n';
-import type { ChallengeQuestionPart } from '../../../lessons/challenges';
 
 /** One part of the question, with its choices in words. */
 interface AnsweredPart {

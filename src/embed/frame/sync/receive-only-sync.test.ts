@@ -8,8 +8,8 @@ import {
   type SyncRole,
   syncStoreAcrossWindows,
   type WindowSync,
-} from '../../../lecture/sync';
-import { createFakeChannel } from '../../../lecture/sync/fake-channel';
+} from '../../../presenting/sync';
+import { createFakeChannel } from '../../../presenting/sync/fake-channel';
 import { createFakeEnvironment } from '../../../store/fake-environment';
 import { createAudienceSync, isPlaybackContinuation } from './receive-only-sync';
 

@@ -1,5 +1,5 @@
 /** The `audience` role of synced embeds: it sends no changes, and every change it receives replaces its own. */
-import { STORE_SYNC_PARSERS, type SyncedPlayhead, type WindowSync } from '../../../lecture/sync';
+import { STORE_SYNC_PARSERS, type SyncedPlayhead, type WindowSync } from '../../../presenting/sync';
 
 /** The highest automatic speed, as virtual time per real time. */
 const RATE_MOST = 10;

@@ -2,7 +2,7 @@
 import { parseEmbedOptions } from '../../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { serializeEmbedOptions } from '../../../engine/share/serialize-embed-options';
-import type { SyncValueParser, WindowSync } from '../../../lecture/sync';
+import type { SyncValueParser, WindowSync } from '../../../presenting/sync';
 import type { EmbedContent } from '../embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { fetchEmbedContent } from '../load-content';

@@ -15,7 +15,7 @@ import {
   type SyncValueParser,
   syncStoreAcrossWindows,
   type WindowSync,
-} from '../../../lecture/sync';
+} from '../../../presenting/sync';
 import type { StepPosition } from '../../../steps/step';
 import { parseStepPosition } from '../../../steps/step-position';
 import { filterHostMessages, refuseHostCommands } from '../../protocol/host-message-filter';

@@ -1,8 +1,8 @@
+import { FEATURED_SCENARIOS } from '../../../content/featured-scenarios';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { EMBED_TEXTS, formatPlaybackRate, SCENARIO_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
-import { FEATURED_SCENARIOS } from '../../../lessons/featured-scenarios';
 import {
   commandSuitsProtocol,
   PLAYBACK_RATES,

@@ -1,9 +1,8 @@
 /** A story in an embed, with the reader of its page. */
 import './embed-story.css';
 import { type ReactNode, useLayoutEffect, useMemo } from 'react';
-import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
-import { STORY_CACHE } from '../../../learn/chapter/load-story';
-import { LessonScene } from '../../../learn/reader/LessonScene';
+import { STORY_CACHE } from '../../../activities/chapter/load-story';
+import { LessonScene } from '../../../activities/reader/LessonScene';
 import {
   focusNext,
   partItems,
@@ -11,8 +10,9 @@ import {
   ReaderMenu,
   TakeOverButton,
   useAutoplay,
-} from '../../../learn/reader/ReaderControls';
-import { runToTakeOver } from '../../../learn/reader/take-over';
+} from '../../../activities/reader/ReaderControls';
+import { runToTakeOver } from '../../../activities/reader/take-over';
+import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
 import { SentenceText } from '../../../steps/SentenceText';
 import { StepQuestion } from '../../../steps/StepQuestion';
 import { stepsWithWord, toldStepIndex } from '../../../steps/step';

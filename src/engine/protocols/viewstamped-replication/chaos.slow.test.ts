@@ -3,8 +3,8 @@
  * with the protocol or its checks.
  */
 import { expect, test } from 'vitest';
+import { nonRaftScenarioById } from '../../../content/protocols';
 import { chaosProtocolRun } from '../../../lab/random-protocol-runs';
-import { nonRaftScenarioById } from '../../../lessons/protocols';
 import { transitionsOf } from '../../../testing/protocol-run-helpers';
 import { type AnyRun, MILLISECOND, SECOND } from '../../sim';
 import { createProtocolTraceExporter } from '../export-trace';

@@ -1,9 +1,9 @@
 /** Chains of causes and facts for rules beyond Figure 2, in the runs that the texts are tested with. */
 import { describe, expect, test } from 'vitest';
+import { CHAPTERS } from '../../../content/chapters';
+import { figure8Scenario, SCENARIOS, type Scenario } from '../../../content/scenarios';
 import { topicTextsOf } from '../../../i18n';
 import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
-import { CHAPTERS } from '../../../lessons/chapters';
-import { figure8Scenario, SCENARIOS, type Scenario } from '../../../lessons/scenarios';
 import { RAFT_EXTENSION_TEST_RUNS } from '../../../testing/raft-extension-test-runs';
 import { ms, type TimedTestActions, testRun } from '../../../testing/simulator-test-helpers';
 import type { RuleId } from '../../raft';

@@ -1,4 +1,4 @@
-import type { LessonLabel } from '../../../engine/scenario-text/lesson-words';
+import type { LessonLabel } from '../../../engine/scenario-text/syntax/lesson-words';
 
 /** What a lesson's line `label` replaces. */
 export const lessonLabels: Readonly<Record<LessonLabel, string>> = {

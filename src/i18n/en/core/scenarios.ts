@@ -1,6 +1,6 @@
 /** Names of scenarios by their ids. */
 import { counterexampleClimaxTexts, counterexampleTexts } from '../../build-rule-texts';
-import { ruleNames } from '../player/option-names';
+import { ruleNames } from '../sandbox/option-names';
 
 export const scenarioNames = {
   'two-leaders': 'Two leaders',

@@ -3,7 +3,7 @@ import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../../engine/sim';
 import type { ServerStateLabel } from '../../../engine/trace/frame-types';
 import { serverName } from '../../server-display-names';
-import { type RuleName, ruleNames } from '../player/option-names';
+import { type RuleName, ruleNames } from '../sandbox/option-names';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
 import { lessonLabels } from './lesson-labels';

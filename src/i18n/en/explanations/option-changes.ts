@@ -1,7 +1,7 @@
 /** Sentences about what was switched on or off during a run. */
 import type { OptionChange } from '../../../engine/trace/explain/transition-fact-types';
 import { commonPhrases } from '../core/common-phrases';
-import { booleanOptionNames, ruleNames } from '../player/option-names';
+import { booleanOptionNames, ruleNames } from '../sandbox/option-names';
 
 const { server, list } = commonPhrases;
 

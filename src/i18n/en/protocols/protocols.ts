@@ -1,7 +1,7 @@
 import type { NonRaftProtocolId } from '../../../engine/protocols/protocol-definition';
 import type { RuleSwitchTexts } from '../../build-rule-texts';
 import type { ProtocolMessageTextParams, ProtocolStepTextParams } from '../../protocol-text-params';
-import type { SafetyPropertyTexts } from '../player/safety';
+import type { SafetyPropertyTexts } from '../sandbox/safety';
 import { nonRaftStageTexts } from './protocol-stage';
 
 type StateWords = Readonly<Record<string, (facts: ProtocolMessageTextParams) => string>>;

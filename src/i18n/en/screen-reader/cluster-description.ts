@@ -2,7 +2,7 @@
 import type { ActiveOptionFacts, LeaderActivityFacts, ServerFacts } from '../../../engine/trace/explain/describe-frame';
 import { commonPhrases } from '../core/common-phrases';
 import { prioritiesPhrase, snapshotIntervalPhrase } from '../explanations/option-changes';
-import { booleanOptionNames, ruleNames } from '../player/option-names';
+import { booleanOptionNames, ruleNames } from '../sandbox/option-names';
 import { messagePluralForms } from './message-plurals';
 
 const { server, servers, number, capital, list } = commonPhrases;

@@ -4,7 +4,7 @@ import type {
   scenarioClimaxTexts as enMoments,
   scenarioDescriptions as enNotes,
 } from '../../en/core/scenarios';
-import { ruleNames } from '../player/option-names';
+import { ruleNames } from '../sandbox/option-names';
 
 export const scenarioNames: typeof en = {
   'two-leaders': '两个领导者',

@@ -1,6 +1,6 @@
 import type { startupTexts as en, VoterCounts } from '../../en/core/startup-texts';
 import { serverName } from '../../server-display-names';
-import { ruleNames } from '../player/option-names';
+import { ruleNames } from '../sandbox/option-names';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
 import { lessonLabels } from './lesson-labels';

@@ -1,6 +1,6 @@
 import type { OptionChange } from '../../../engine/trace/explain/transition-fact-types';
 import { commonPhrases } from '../core/common-phrases';
-import { booleanOptionNames, ruleNames } from '../player/option-names';
+import { booleanOptionNames, ruleNames } from '../sandbox/option-names';
 
 const { server } = commonPhrases;
 

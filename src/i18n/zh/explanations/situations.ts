@@ -2,7 +2,7 @@ import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { SituationText, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { startupTexts } from '../core/startup-texts';
-import { booleanOptionNames } from '../player/option-names';
+import { booleanOptionNames } from '../sandbox/option-names';
 
 const { number, server, servers } = commonPhrases;
 

@@ -6,7 +6,7 @@ import type {
 } from '../../en/screen-reader/cluster-description';
 import { commonPhrases } from '../core/common-phrases';
 import { prioritiesPhrase, snapshotIntervalPhrase } from '../explanations/option-changes';
-import { booleanOptionNames, ruleNames } from '../player/option-names';
+import { booleanOptionNames, ruleNames } from '../sandbox/option-names';
 import { messagePluralForms } from './message-plurals';
 
 const { server, servers, list } = commonPhrases;

@@ -1,5 +1,5 @@
 /** Runs of two-phase commit, Paxos, Zab and Raft in which a value is stored, then the leader or coordinator crashes. */
-import { COMPARED_PROTOCOLS, leaderCrashRun } from '../../../lessons/protocols/comparison-runs';
+import { COMPARED_PROTOCOLS, leaderCrashRun } from '../../../content/protocols/comparison-runs';
 import { type ProtocolTrialSetup, secondsToMicroseconds, trialConfig } from '../trial-setup';
 
 export const protocolComparisonTrialSetup: ProtocolTrialSetup = {

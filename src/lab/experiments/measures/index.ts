@@ -1,5 +1,5 @@
 /** The measures by name. Each reads a number from a run and names an interesting instant in it. */
-import type { LeaderCrashRun } from '../../../lessons/protocols/comparison-runs';
+import type { LeaderCrashRun } from '../../../content/protocols/comparison-runs';
 import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 import { availabilityPercent, electionsPerHour, leaderChangesPerMinute, measureRecoveryTime } from './availability';
 import { measureOperationRate, measureReadRate, measureReadStaleness, measureWriteLatency } from './clients';

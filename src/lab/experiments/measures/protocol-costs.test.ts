@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { leaderCrashRun } from '../../../content/protocols/comparison-runs';
 import { defaultRunConfig, MILLISECOND } from '../../../engine/sim';
 import { serverViewsAt } from '../../../engine/trace/frame-at';
-import { leaderCrashRun } from '../../../lessons/protocols/comparison-runs';
 import { downtimeAfterCrash } from './protocol-costs';
 
 test('on a slow network, too, the leader crashes, and the next write takes messages back and forth', () => {

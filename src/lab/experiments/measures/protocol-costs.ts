@@ -1,8 +1,9 @@
 /** What a decision costs in each of the four protocols, and what the loss of the one in charge costs. */
+
+import type { LeaderCrashRun } from '../../../content/protocols/comparison-runs';
+import { nextMatchingTransition } from '../../../content/protocols/scenario-plan';
 import { type AnyTransition, isServerToServerPacket } from '../../../engine/sim';
 import { transitionsBetween } from '../../../engine/trace/trace-operations';
-import type { LeaderCrashRun } from '../../../lessons/protocols/comparison-runs';
-import { nextMatchingTransition } from '../../../lessons/protocols/scenario-plan';
 import type { TrialMeasurement } from '../trial-setup';
 
 /** Counts what a request led to before the crash. Timers would also run without it. */

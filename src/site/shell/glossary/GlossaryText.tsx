@@ -1,9 +1,9 @@
 import './terms.css';
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { GLOSSARY_TERMS } from '../../../content/faq/glossary';
 import { useLocalizedResource, useTexts } from '../../../i18n';
 import { GLOSSARY_TEXTS, type GlossaryTermId } from '../../../i18n/faq-text-loaders';
-import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
 import { chapterAddress } from '../../../store/route';
 import { positionBesideAnchor } from '../../../ui/place-menu';
 import { useClosedFromOutside } from '../../../ui/useClosedFromOutside';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { GLOSSARY_TERMS } from '../../../content/faq/glossary';
+import { loadFaqIllustration } from '../../../content/faq/load-faq-illustration';
 import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
-import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
-import { loadFaqIllustration } from '../../../lessons/questions/load-faq-illustration';
 import { markGlossaryTerms } from './find-terms';
 
 const [en, zh] = await Promise.all(['en', 'zh-CN'].map((language) => GLOSSARY_TEXTS.load(language)));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { loadTour } from '../../../activities/chapter/load-lesson';
+import { TOURS } from '../../../content/tours/catalogue';
 import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
-import { loadTour } from '../../../learn/chapter/load-lesson';
-import { TOURS } from '../../../lessons/tours/catalogue';
 import { markGlossaryTerms } from './find-terms';
 
 /** In these steps, bold only stresses a word. */

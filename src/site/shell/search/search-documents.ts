@@ -1,4 +1,9 @@
 /** Everything that the search finds, in one language. */
+
+import { FAQ_TOPICS } from '../../../content/faq';
+import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';
+import { LEVEL_IDS } from '../../../content/levels/level-ids';
+import { SUMMARY_PARTS, type SummaryPartId } from '../../../content/summary/summary-lines';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import {
@@ -17,10 +22,6 @@ import {
 } from '../../../i18n';
 import { GLOSSARY_TEXTS, loadFaqTexts } from '../../../i18n/faq-text-loaders';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
-import { LEVEL_IDS } from '../../../lessons/levels/level-ids';
-import { FAQ_TOPICS } from '../../../lessons/questions';
-import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../lessons/questions/glossary';
-import { SUMMARY_PARTS, type SummaryPartId } from '../../../lessons/summary/summary-lines';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
 import { chapterAddress, levelAddress, scenarioAddress, summaryAddress } from '../../../store/route';
@@ -120,7 +121,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     LEVEL_TEXTS.load(language),
     USER_FUNCTION_TEXTS.load(language),
     SUMMARY_TEXTS.load(language),
-    import('../../../lessons/scenario-registry'),
+    import('../../../content/scenario-registry'),
   ]);
   const made = (
     kind: SearchDocumentKind,

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { CHALLENGES, challengeInstanceOf } from '../../content/challenges';
+import { CHALLENGE_LIST_TEXTS, loadChallengeTexts } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { createChallengeTextFormatter } from './challenge-text-formatter';
+
+test.each([
+  ['all-at-once', 'en', /^Viewstamped Replication: All have/],
+  ['who-leads', 'zh-CN', /^ZAB：/],
+  ['short-log', 'en', /^S\d has crashed/],
+])('the question %s in %s names its protocol unless that is Raft', async (id, language, beginning) => {
+  const [entry] = CHALLENGES.filter((one) => one.id === id);
+  const situation = challengeInstanceOf(await entry.load(), 1);
+  const words = (await loadChallengeTexts(language, entry.topic))[id];
+  const contents = await CHALLENGE_LIST_TEXTS.load(language);
+  expect(createChallengeTextFormatter(situation, words, contents, loadAllTextsSync(language)).question).toMatch(
+    beginning,
+  );
+});
+
+test.each([
+  ['silent-leader', 1, /no empty entry here\.$/],
+  ['silent-leader', 2, /then one does\.$/],
+  ['everybody-off', 2, /no empty entry here\.$/],
+  ['stale-read', 4, /ignores candidates\.$/],
+  ['near-tie', 1, /Chance has a say/],
+  ['deposed-leader', 1, /2 of the others will have confirmed/],
+])('%s.%i states what the answer depends on', async (id, variant, stated) => {
+  const [entry] = CHALLENGES.filter((one) => one.id === id);
+  const situation = challengeInstanceOf(await entry.load(), variant);
+  const words = (await loadChallengeTexts('en', entry.topic))[id];
+  const contents = await CHALLENGE_LIST_TEXTS.load('en');
+  expect(createChallengeTextFormatter(situation, words, contents, loadAllTextsSync('en')).question).toMatch(stated);
+});

@@ -1,0 +1,84 @@
+/** Describes choices and answers. */
+
+import type {
+  AnswerChoice,
+  ChallengeInstance,
+  ChallengeQuestionPart,
+  ChosenAnswerIndexes,
+} from '../../content/challenges';
+import type { AnyProtocolOptions } from '../../engine/trace/frame-types';
+import { type ChallengeListTexts, type ChallengeTexts, fillCaptionPlaceholders, type Texts } from '../../i18n';
+
+/** The texts needed to describe a situation. */
+export interface ChallengeTextFormatter {
+  /** Begins with the protocol unless that is Raft: the answer depends on it. Ends with what differs from the chapters. */
+  readonly question: string;
+  /** A text of the challenge with its values filled in. */
+  fill(template: string): string;
+  choice(choice: AnswerChoice): string;
+  /** The answer in one line. */
+  answer(part: ChallengeQuestionPart, answer: ChosenAnswerIndexes): string;
+}
+
+export function createChallengeTextFormatter(
+  puzzle: ChallengeInstance,
+  words: ChallengeTexts,
+  contents: ChallengeListTexts,
+  { common }: Pick<Texts, 'common'>,
+): ChallengeTextFormatter {
+  const fill = (template: string) => fillCaptionPlaceholders(template, puzzle.facts, common);
+  const shared: Readonly<Record<string, unknown>> = contents.choices;
+  const word = (id: string): string => {
+    const text = words.words?.[id] ?? shared[id];
+    return typeof text === 'string' ? fill(text) : id;
+  };
+  const choice = (one: AnswerChoice): string => {
+    switch (one.type) {
+      case 'server':
+        return common.server(one.id);
+      case 'number':
+        return String(one.value);
+      case 'range':
+        return rangeText(one.from, one.to, contents);
+      case 'word':
+        return word(one.id);
+      case 'text':
+        return one.text;
+      case 'entry':
+        return contents.choices.entry(one.index, one.term);
+      case 'log':
+        return contents.choices.log(one.terms.map((term) => (term === 0 ? contents.choices.hole : term)).join(' '));
+    }
+  };
+  const { noop }: Partial<AnyProtocolOptions> = puzzle.run.config.options;
+  const { conditions } = contents;
+  const asked = [
+    fill(words.ask[puzzle.ask ?? 'ask']),
+    ...(noop === false ? [conditions.noNoop] : []),
+    ...(puzzle.needsLuck ? [conditions.luck] : []),
+  ].reduce((text, sentence) => (/[。？]$/.test(text) ? text + sentence : `${text} ${sentence}`));
+  const protocol = puzzle.run.protocol as keyof ChallengeListTexts['topics'] | undefined;
+  return {
+    question: protocol === undefined ? asked : common.labelled(contents.topics[protocol], asked),
+    fill,
+    choice,
+    answer: ({ choices }, answer) => {
+      const said = answer.map((place) => choice(choices[place]));
+      if (said.length === 0) return contents.choices.nothing;
+      // A choice may be a list itself, so an ordinary list of them would be ambiguous.
+      return said.some((text) => /[\s、，]/.test(text)) ? said.join(' · ') : common.list(said);
+    },
+  };
+}
+
+function rangeText(from: number, to: number | null, { choices }: ChallengeListTexts): string {
+  if (to === null) return choices.orMore(from);
+  if (to === 0) return choices.none;
+  return from === 0 ? choices.atMost(to) : choices.span(from, to);
+}
+
+/** What else the reader can try. */
+export const challengeFollowUpText = (
+  { change }: ChallengeTexts,
+  { outcome, ask = 'ask' }: ChallengeInstance,
+): string => change[outcome] ?? change[ask] ?? change.ask;

@@ -1,0 +1,8 @@
+import type { ChallengeCatalogueEntry } from '../../content/challenges';
+import { type Language, loadChallengeTexts } from '../../i18n';
+
+/** A challenge with its words. */
+export async function loadChallenge(entry: ChallengeCatalogueEntry, language: Language) {
+  const [challenge, words] = await Promise.all([entry.load(), loadChallengeTexts(language, entry.topic)]);
+  return { challenge, words: words[entry.id] };
+}

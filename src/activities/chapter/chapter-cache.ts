@@ -1,0 +1,25 @@
+/** A chapter with its texts. Cached, so that nothing flickers when readers take over and come back. */
+
+import type { Chapter } from '../../content/chapters';
+import { chapterTextsId, findChapterByTextsId } from '../../content/chapters/catalogue';
+import { type ChapterCaptions, createLazyCache, type Language, loadChapterCaptions } from '../../i18n';
+import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
+
+export interface LoadedChapter {
+  readonly chapter: Chapter;
+  readonly captions: ChapterCaptions;
+}
+
+async function loadBook(language: Language, id: string): Promise<LoadedChapter | null> {
+  const entry = findChapterByTextsId(id);
+  if (entry === null) return null;
+  const [{ chapter }, captions] = await Promise.all([
+    entry.load(),
+    loadChapterCaptions(language, chapterTextsId(entry)),
+    preloadProtocolPageTexts(language, entry.id),
+  ]);
+  return { chapter, captions };
+}
+
+/** By the id of the chapter's texts; null if there is no such chapter. */
+export const CHAPTER_CACHE = createLazyCache((language, id = '') => loadBook(language as Language, id));

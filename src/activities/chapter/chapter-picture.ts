@@ -1,0 +1,52 @@
+/** How the stage shows a step of a chapter. */
+import {
+  type Chapter,
+  type LocatedStep,
+  runOfChapterAct,
+  TEACHABLE_PICTURE_SYMBOLS,
+  type TeachablePictureSymbol,
+} from '../../content/chapters';
+import type { StagePart } from '../../picture/stage/stage-view';
+import type { StepPicture } from '../../steps/step';
+import { pictureOfRun } from '../../steps/step-stage';
+
+/** The symbols that no caption has introduced up to a step. */
+function unintroducedSymbolsAt(
+  { knows = TEACHABLE_PICTURE_SYMBOLS, acts }: Chapter,
+  index: number,
+): readonly TeachablePictureSymbol[] {
+  const steps = acts.flatMap((act) => act.steps).slice(0, index + 1);
+  return TEACHABLE_PICTURE_SYMBOLS.filter(
+    (symbol) => !knows.includes(symbol) && !steps.some(({ introduces }) => introduces?.includes(symbol)),
+  );
+}
+
+const PARTS_OF_SYMBOL: Readonly<Record<TeachablePictureSymbol, readonly StagePart[]>> = {
+  role: ['roles'],
+  message: ['messages'],
+  vote: ['tallies'],
+  timer: ['timers'],
+  term: ['terms', 'verdicts'],
+};
+
+/** Words get their labels where the language is known. */
+export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: LocatedStep): StepPicture {
+  const stage = step.stage ?? chapter.stage;
+  const hasLogs = chapter.logs || chapter.words === true || stage !== undefined;
+  const usual = pictureOfRun(runOfChapterAct(chapter, act).run, chapter.logs);
+  const isRows = stage === undefined ? usual.arrangement === 'rows' : stage !== 'ring';
+  return {
+    arrangement: isRows ? 'rows' : 'ring',
+    focus: step.focus,
+    isChosen: hasLogs && step.without !== undefined,
+    showsNext: stage === 'next',
+    words: chapter.words ? {} : undefined,
+    without: [
+      ...unintroducedSymbolsAt(chapter, index).flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
+      ...(hasLogs ? [] : (['logs', 'values'] as const)),
+      ...(hasLogs || chapter.client || step.about?.client ? [] : (['client'] as const)),
+      ...(chapter.words ? (['indexes', 'keys'] as const) : []),
+      ...(step.without ?? []),
+    ],
+  };
+}

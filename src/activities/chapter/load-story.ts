@@ -1,0 +1,35 @@
+/** Loads a tour or a chapter as its steps. */
+
+import { chapterTextsId, findChapter } from '../../content/chapters/catalogue';
+import { isTour } from '../../content/tours/catalogue';
+import { CHAPTER_LIST_TEXTS, createLazyCache, type Language, loadTexts } from '../../i18n';
+import type { Story } from '../../steps/step';
+import { CHAPTER_CACHE } from './chapter-cache';
+import { stepsOfChapter } from './chapter-steps';
+
+/** Tells a chapter from its retired version, which `cue` may name. Empty if there is no such story. */
+export function storyKeyOf(id: string, stepId: string | null): string {
+  const entry = findChapter(id, stepId);
+  return entry !== null ? chapterTextsId(entry) : isTour(id) ? id : '';
+}
+
+export const STORY_CACHE = createLazyCache(async (language, key = ''): Promise<Story | null> => {
+  if (isTour(key)) return (await import('./load-lesson')).loadTour(language, key);
+  const [book, contents, texts] = await Promise.all([
+    CHAPTER_CACHE.load(language, key),
+    CHAPTER_LIST_TEXTS.load(language),
+    loadTexts(language),
+  ]);
+  if (book === null) return null;
+  const { chapter, captions } = book;
+  return {
+    id: chapter.id,
+    title: contents[chapter.id].title,
+    steps: stepsOfChapter(chapter, captions, texts),
+    tryIt: captions.tryIt,
+  };
+});
+
+/** Null if there is no such story. Rejects when loading fails. */
+export const loadStory = (language: Language, id: string, stepId: string | null = null): Promise<Story | null> =>
+  STORY_CACHE.load(language, storyKeyOf(id, stepId));

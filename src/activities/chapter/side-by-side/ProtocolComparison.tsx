@@ -1,0 +1,116 @@
+import './protocol-comparison.css';
+import { type ReactNode, useMemo } from 'react';
+import type { SideBySideRun } from '../../../content/chapters';
+import { lastClientRequestAt } from '../../../content/protocols/chapter-helpers';
+import { protocolIdOf } from '../../../engine/protocols/kit-registry';
+import type { Microseconds } from '../../../engine/sim';
+import { frameAt } from '../../../engine/trace/frame-at';
+import { createTrace } from '../../../engine/trace/trace-operations';
+import { formatNumber, PROTOCOL_TEXTS, type ProtocolTexts, useTexts } from '../../../i18n';
+import { type FrameSource, staticFrameSource } from '../../../picture/stage/stage-types';
+import type { StageView } from '../../../picture/stage/stage-view';
+import { useAppStore } from '../../../store';
+import { frameSourceAtPlayhead, useThrottledFrame } from '../../../store/playback/synced-frame-source';
+import { ProtocolTextsProvider } from '../../../store/texts/ProtocolTextsProvider';
+import { RunStage } from '../../../views/RunStage';
+
+export interface ProtocolComparisonProps {
+  readonly runs: readonly SideBySideRun[];
+  /** A caption for each protocol, by its id. */
+  readonly each: Readonly<Record<string, string>>;
+  /** The instant to show; by default the play head's. */
+  readonly at?: Microseconds;
+  /** Puts all runs in one row. */
+  readonly singleRow?: boolean;
+  /** Opens a run in the sandbox. Without it, the names are plain text. */
+  readonly onOpen?: (run: SideBySideRun) => void;
+}
+
+/** Several protocols under the same fault, each with the reply that its client got. */
+export function ProtocolComparison({ runs, each, at, singleRow = false, onOpen }: ProtocolComparisonProps) {
+  const words = useTexts(PROTOCOL_TEXTS);
+  return (
+    <div className={`together${singleRow ? ' together--abreast' : ''}`}>
+      {runs.map((run) => {
+        const protocol = protocolIdOf(run.run);
+        const name = words.names[protocol as keyof typeof words.names];
+        return (
+          <ProtocolTextsProvider key={protocol} protocol={protocol}>
+            <ComparedRun run={run} at={at} words={words} name={name} caption={each[protocol] ?? ''}>
+              <ComparedProtocolName run={run} onOpen={onOpen} />
+            </ComparedRun>
+          </ProtocolTextsProvider>
+        );
+      })}
+    </div>
+  );
+}
+
+type RunNameProps = Pick<ProtocolComparisonProps, 'onOpen'> & { readonly run: SideBySideRun };
+
+/** The name of a run's protocol; a button if `onOpen` is given. */
+export function ComparedProtocolName({ run, onOpen }: RunNameProps) {
+  const { names, openRun } = useTexts(PROTOCOL_TEXTS);
+  const name = names[protocolIdOf(run.run) as keyof typeof names];
+  if (onOpen === undefined) return name;
+  return (
+    <button type="button" className="together__open" title={openRun} onClick={() => onOpen(run)}>
+      {name}
+    </button>
+  );
+}
+
+interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
+  readonly run: SideBySideRun;
+  readonly words: ProtocolTexts;
+  readonly name: string;
+  readonly caption: string;
+  /** The heading of the run. */
+  readonly children: ReactNode;
+}
+
+/** Only what all protocols have, so that their clusters look alike. At rest, messages would hide the small servers. */
+export function comparedViewOf({ actions }: SideBySideRun['run']): StageView {
+  const slow = actions.flatMap(({ action }) => (action.type === 'setDisk' ? action.server : []));
+  return {
+    arrangement: 'ring',
+    without: ['logs', 'values', 'client', 'tallies', 'verdicts'],
+    subject: { since: 0, messages: false, ...(slow.length > 0 && { servers: slow, disk: true }) },
+  };
+}
+
+function ComparedRun({ run: { run, shift }, at, words, name, caption, children }: OneProps) {
+  const store = useAppStore();
+  const trace = useMemo(() => createTrace(run), [run]);
+  const view = useMemo(() => comparedViewOf(run), [run]);
+  const source = useMemo(
+    () =>
+      at === undefined ? frameSourceAtPlayhead(store, trace, shift) : staticFrameSource(frameAt(trace, at + shift)),
+    [store, trace, shift, at],
+  );
+  return (
+    <section className="together__one" aria-label={name}>
+      <h2>{children}</h2>
+      <Request source={source} words={words} />
+      <div className="together__stage">
+        <RunStage trace={trace} at={at} shift={shift} view={view} />
+      </div>
+      <p className="together__verdict">{caption}</p>
+    </section>
+  );
+}
+
+/** What a client has been told. */
+function Request({ source, words }: { readonly source: FrameSource; readonly words: ProtocolTexts }) {
+  const { clients, time } = useThrottledFrame(source);
+  const request = lastClientRequestAt(clients, time);
+  if (request === null) return null;
+  const { value, status, waited } = request;
+  return (
+    <p className={`together__request is-${status}`}>
+      {words.requests[status](`x=${value}`, formatMilliseconds(waited))}
+    </p>
+  );
+}
+
+export const formatMilliseconds = (time: Microseconds): string => formatNumber(Math.round(time / 1000));

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { findLevel } from '../../content/levels/levels';
+import type { AppStore } from '../../store';
+import { createFakeEnvironment } from '../../store/fake-environment';
+import { createLevelPlayer, type LevelPlayer } from './level-player';
+
+let page: ReturnType<typeof createFakeEnvironment>['page'];
+let store: AppStore;
+let player: LevelPlayer;
+
+/** Advances the clock, at 60 frames a second. */
+function pass(milliseconds: number): void {
+  for (const end = page.now + milliseconds; page.now < end; ) page.pass(1000 / 60);
+}
+
+async function begin(reduced = false): Promise<void> {
+  ({ page, store } = createFakeEnvironment({ hash: '#servers=3&seed=1&t=1', reduced }));
+  // The monitor loads asynchronously.
+  await new Promise((done) => setTimeout(done));
+  store.setRate(1 / 50);
+  const level = findLevel('second-candidate');
+  if (level === null) throw new Error('the level has gone');
+  player = createLevelPlayer(store, level);
+}
+
+const leaders = () => store.getState().session.trace.marks.filter(({ type }) => type === 'leader').length;
+
+test('the play stops at each decision, and after a mistake where the harm is', async () => {
+  await begin();
+  expect(player.turn().phase).toBe('watching');
+  pass(3000);
+  const { phase, due } = player.turn();
+  expect([phase, due?.decision, store.time()]).toEqual(['asked', 'grantVote', (due?.at ?? 0) - 1]);
+  // Looking ahead would answer for the reader.
+  player.look(due?.at ?? 0);
+  expect(store.time()).toBe((due?.at ?? 0) - 1);
+  player.decide(true);
+  pass(3000);
+  expect(player.turn()).toMatchObject({ phase: 'asked', made: [{ isRight: true }] });
+  player.decide(true);
+  pass(3000);
+  expect(player.turn()).toMatchObject({ phase: 'over', consequence: { type: 'broken' } });
+  expect([leaders(), store.getState().playback.playing]).toEqual([2, false]);
+});
+
+test('a decision taken back is due again, and the run is the one from before', async () => {
+  await begin(true);
+  const { run } = player.turn().stretch;
+  player.decide(true);
+  player.decide(true);
+  player.takeBack();
+  expect(player.turn()).toMatchObject({ phase: 'asked', due: { decision: 'grantVote' }, made: [{ answer: true }] });
+  player.decide(false);
+  expect(player.turn()).toMatchObject({ phase: 'over', consequence: null });
+  expect(leaders()).toBe(1);
+  player.takeBack();
+  player.takeBack();
+  expect(player.turn().stretch.run).toEqual(run);
+});

@@ -1,0 +1,76 @@
+/** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
+import { STEP_COUNTS } from '../../content/step-counts';
+import { browserStorage } from '../../store/browser-storage';
+import { READING_KEY as KEY } from '../../store/stored-keys';
+
+export interface ReadingPosition {
+  readonly cue: string;
+  /** From 1. */
+  readonly step: number;
+}
+
+export interface ReadingProgress {
+  /** The chapter that was read last; null: none yet. */
+  readonly last: string | null;
+  readonly places: Readonly<Record<string, ReadingPosition>>;
+}
+
+const NOTHING: ReadingProgress = { last: null, places: {} };
+
+export function loadReadingProgress(storage = browserStorage('localStorage')): ReadingProgress {
+  try {
+    const saved: unknown = JSON.parse(storage?.getItem(KEY) ?? 'null');
+    if (typeof saved !== 'object' || saved === null || !('places' in saved) || !('last' in saved)) return NOTHING;
+    const { last, places } = saved;
+    if (typeof last !== 'string' || typeof places !== 'object' || places === null) return NOTHING;
+    return { last, places: Object.fromEntries(Object.entries(places).filter(([, place]) => isPlace(place))) };
+  } catch {
+    return NOTHING;
+  }
+}
+
+function isPlace(place: unknown): place is ReadingPosition {
+  if (typeof place !== 'object' || place === null || !('cue' in place) || !('step' in place)) return false;
+  return typeof place.cue === 'string' && typeof place.step === 'number';
+}
+
+/** The former last steps of chapters that have grown since, so that they still count as read. */
+const EARLIER_ENDS: Readonly<Record<string, string>> = {
+  tour: 'end',
+  'tour-2': 'end',
+  'tour-3': 'end',
+  'replicated-state': 'answer',
+  majorities: 'odd',
+  'log-replication': 'round',
+  partition: 'end',
+  reads: 'off-consul',
+  snapshots: 'late',
+  'lost-quorum': 'never',
+  'staying-calm': 'never',
+  'two-phase-commit': 'torn',
+  paxos: 'slots',
+  zab: 'like-raft',
+  'viewstamped-replication': 'like-raft',
+};
+
+/** Whether this place is the end of its chapter. */
+export function isLastChapterStep(chapter: string, place: ReadingPosition | undefined): boolean {
+  if (place === undefined) return false;
+  const steps = STEP_COUNTS[chapter]?.steps ?? Number.POSITIVE_INFINITY;
+  return place.step >= steps || place.cue === EARLIER_ENDS[chapter];
+}
+
+/** Saves the current step. The first step is not worth resuming from, and a finished chapter stays finished. */
+export function saveReadingStep(
+  chapter: string,
+  place: ReadingPosition,
+  storage = browserStorage('localStorage'),
+): void {
+  const { places } = loadReadingProgress(storage);
+  if (place.step < 2 || isLastChapterStep(chapter, places[chapter])) return;
+  try {
+    storage?.setItem(KEY, JSON.stringify({ last: chapter, places: { ...places, [chapter]: place } }));
+  } catch {
+    // Storage is full or blocked: the list starts at the beginning.
+  }
+}

@@ -1,0 +1,174 @@
+/** Challenges in which the reader applies a remedy of the third tour. Their situations are scenarios' texts. */
+import { compileScenario } from '../../../engine/scenario-text/compile/compile-scenario';
+import type { Run } from '../../../engine/sim';
+import { assert } from '../../../engine/utils';
+import { fact, on } from '../../vocabulary';
+import {
+  type Challenge,
+  matchesNumberChoice,
+  matchesWordChoice,
+  questionPartsIfNoneMissing,
+  rangeAnswerChoice,
+  singleChoiceQuestion,
+  valueAnswerChoice,
+  wordAnswerChoice,
+  yesOrNoQuestion,
+} from '../challenge-builders';
+import { runStateAt, runTransitionsBetween, serversExcept, withRaftOptions } from '../run-queries';
+
+/** The run of these lines. It is paused between `before` and `after`. */
+function situationOf(before: readonly string[], after: readonly string[]) {
+  const scene = compileScenario([...before, '>', ...after].join('\n'));
+  assert(scene.ok, 'the lines of a challenge can be carried out');
+  const { start: instant, end: until } = scene.value;
+  const run: Run = { ...scene.value.run, text: undefined };
+  return { run, instant, play: { run, from: instant, until } };
+}
+
+const named = (ids: readonly number[]) => ids.map((id) => `S${id}`).join(' ');
+
+/** A client repeats a write after another client has written. */
+export const serialNumberChallenge: Challenge = {
+  id: 'same-number',
+  logs: true,
+  client: true,
+  draw: (random) => {
+    const isFirstLost = random.cycle([false, true, false]);
+    const [old, leader] = random.shuffle(serversExcept(3));
+    const [own, other] = random.shuffle([1, 2, 3, 4]).map((value) => `x=${value}`);
+    const situation = situationOf(
+      [
+        'servers 3',
+        'with no-op',
+        `elect S${old}`,
+        `copy S${old} to ${named(serversExcept(3, old))}`,
+        `write ${own} at S${old}, ${isFirstLost ? 'only to nobody' : 'answer lost'}`,
+        `crash S${old}`,
+        `elect S${leader}`,
+        `write ${other} at S${leader}, from client 2`,
+      ],
+      [`retry at S${leader}`],
+    );
+    const { run, instant, play } = situation;
+    const value = `x=${runStateAt(run, play.until).value(leader, 'x')}`;
+    const parts = questionPartsIfNoneMissing(
+      singleChoiceQuestion('value', [own, other].map(valueAnswerChoice), (one) => 'text' in one && one.text === value),
+    );
+    if (parts === null) return null;
+    return {
+      ...situation,
+      parts,
+      facts: { leader: fact.servers(leader), old: fact.servers(old), own: fact.text(own), other: fact.text(other) },
+      outcome: value === own ? 'applied' : 'skipped',
+      rule: 'awaitCommand',
+      section: '§8; D§6.3',
+      change: { run: withRaftOptions(run, { off: ['noDedup'] }), time: instant },
+    };
+  },
+};
+
+/** A leader is asked for a value, and may have to let the read wait. */
+export const safeReadChallenge: Challenge = {
+  id: 'safe-read',
+  logs: true,
+  client: true,
+  draw: (random) => {
+    const [reached, hasOwnEntry] = random.cycle([
+      [1, true],
+      [2, true],
+      [3, false],
+      [3, true],
+      [2, false],
+    ] as const);
+    const [old, leader, ...others] = random.shuffle(serversExcept(5));
+    const situation = situationOf(
+      [
+        'servers 5',
+        `elect S${old}`,
+        `write x=1 at S${old}`,
+        `crash S${old}`,
+        `elect S${leader}`,
+        `restart S${old}`,
+        hasOwnEntry ? `write x=2 at S${leader}` : `S${leader} sends heartbeats`,
+        `cut ${named([leader, ...others.slice(0, reached)])}`,
+      ],
+      [`read x at S${leader}`],
+    );
+    const { run, instant, play } = situation;
+    const fires = (rule: 'serveRead' | 'readAwaitsOwnTerm') =>
+      runTransitionsBetween(run, instant, play.until).some(on.rule(rule));
+    const outcome = fires('serveRead') ? 'answers' : fires('readAwaitsOwnTerm') ? 'ownTerm' : 'majority';
+    const parts = questionPartsIfNoneMissing(
+      singleChoiceQuestion(
+        'read',
+        ['answers', 'majority', 'ownTerm'].map(wordAnswerChoice),
+        matchesWordChoice(outcome),
+      ),
+    );
+    if (parts === null) return null;
+    return {
+      ...situation,
+      parts,
+      facts: { leader: fact.servers(leader), side: fact.count(reached + 1), all: fact.count(5) },
+      outcome,
+      rule: 'serveRead',
+      change: { run: withRaftOptions(run, { off: ['readLocal'] }), time: instant },
+    };
+  },
+};
+
+/** Ranges of election timeouts, in milliseconds. */
+const TIMEOUTS = [
+  [50, 100],
+  [150, 300],
+  [500, 1000],
+  [1500, 3000],
+] as const;
+
+/** Broadcast times that lie in none of these ranges, so that chance has no say. */
+const BROADCAST_TIMES = [400, 120, 1200, 20, 340, 40];
+
+/** A candidate's votes race its own timer. */
+export const slowVotesChallenge: Challenge = {
+  id: 'slow-votes',
+  logs: false,
+  client: false,
+  draw: (random) => {
+    const broadcast = random.cycle(BROADCAST_TIMES);
+    const candidate = random.int(1, 3);
+    const electionWith = ([min, max]: readonly [number, number]) => {
+      const situation = situationOf(
+        ['servers 3', 'with no-op', `delay ${broadcast / 2} ms`, `timeout ${min} to ${max} ms`, 'wait 1 ms'],
+        [`S${candidate} times out, until sent`, `wait ${broadcast + 10} ms`],
+      );
+      const { role, currentTerm } = runStateAt(situation.run, situation.play.until).server(candidate);
+      return { situation, wins: role === 'leader' && currentTerm === 1 };
+    };
+    const elections = TIMEOUTS.map(electionWith);
+    const [, usual, , longest] = elections;
+    const [min, max] = TIMEOUTS[1];
+    const [enough] = TIMEOUTS[elections.findIndex(({ wins }) => wins)];
+    const ranges = TIMEOUTS.map(([from, to]) => rangeAnswerChoice(from, to));
+    const parts = questionPartsIfNoneMissing(
+      yesOrNoQuestion('wins', usual.wins),
+      singleChoiceQuestion('timeout', ranges, matchesNumberChoice(enough)),
+    );
+    if (parts === null) return null;
+    const { run, instant } = (usual.wins ? elections[0] : longest).situation;
+    return {
+      ...usual.situation,
+      parts,
+      facts: {
+        candidate: fact.servers(candidate),
+        broadcast: fact.number(broadcast),
+        min: fact.number(min),
+        max: fact.number(max),
+        enough: fact.number(enough),
+      },
+      outcome: usual.wins ? 'wins' : 'late',
+      rule: 'beginElection',
+      section: '§5.6',
+      change: { run, time: instant },
+    };
+  },
+};

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { minutesOf, TOUR_PARTS } from '../activities/chapter/tour-parts';
+import { findChallenge } from './challenges';
+import { findSandboxGoalTask } from './challenges/sandbox-tasks';
+import { parseWorksheet, serializeWorksheet } from './challenges/worksheet-items';
+import { COURSES, type CourseItem, READY_LECTURE } from './courses';
+
+const parts = await TOUR_PARTS.load('en');
+const keys = parts.map(({ key }) => key);
+
+const isThere = ({ kind, id }: CourseItem): boolean => {
+  if (kind === 'quiz') return serializeWorksheet(parseWorksheet(id)) === id;
+  if (kind === 'part') return keys.includes(id);
+  return { challenge: findChallenge, task: findSandboxGoalTask }[kind](id) !== null;
+};
+
+const partsIn = (items: readonly CourseItem[]) => items.flatMap(({ kind, id }) => (kind === 'part' ? id : []));
+
+it('a course names only what exists', () => {
+  expect([...COURSES.lecture, ...COURSES.weeks].filter((item) => !isThere(item))).toEqual([]);
+  expect(keys).toEqual(expect.arrayContaining([...READY_LECTURE]));
+});
+
+it('the two weeks have every part in its order, and challenges, tasks and quizzes', () => {
+  expect(partsIn(COURSES.weeks)).toEqual(keys);
+  expect(new Set(COURSES.weeks.map(({ kind }) => kind)).size).toBe(4);
+});
+
+it.each([
+  [45, READY_LECTURE],
+  [90, partsIn(COURSES.lecture)],
+])('the lecture of %i minutes fills them, and has the consistency check and Figure 8', (minutes, chosen) => {
+  const planned = minutesOf(parts.filter(({ key }) => chosen.includes(key)));
+  expect(planned).toBeLessThanOrEqual(minutes);
+  expect(planned).toBeGreaterThanOrEqual(0.9 * minutes);
+  expect(chosen).toEqual(expect.arrayContaining(['tour-2/append', 'tour-2/on-majority']));
+});

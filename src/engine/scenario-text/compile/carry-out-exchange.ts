@@ -1,0 +1,220 @@
+/** Carries out the lines that send messages, with what they lose and where they stop. */
+import { membersOf, type ServerId } from '../../cluster-model';
+import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
+import { isMembershipChanging, isRuleDisabled } from '../../raft';
+import { type Action, isServerToServerPacket, type Microseconds, type Packet } from '../../sim';
+import { refuse } from '../scenario-errors';
+import type { Exchange, Instruction, Reach, ServerRef } from '../scenario-types';
+import { forgetLeader } from './carry-out-timing';
+import { isAnswer, type LineEnds } from './line-ends';
+import type { RunRecorder, Watch } from './run-recorder';
+import type { ScenarioServers } from './scenario-servers';
+
+export class ExchangeRunner {
+  /** If the latest line has ended on purpose with messages under way: when the first of them left. */
+  sentSince: Microseconds | null = null;
+  /** If it has ended with `until sent`: when those messages will be half way. */
+  halfWay: Microseconds | null = null;
+  private readonly recorder: RunRecorder;
+  private readonly servers: ScenarioServers;
+  private readonly ends: LineEnds;
+  private readonly isExact: boolean;
+  /** What the latest exchange loses. That holds while it goes on. */
+  private loses: Watch['loses'];
+  /** The rest of a request that has ended early, for `go on`. Returns whether that ends early, too. */
+  private rest: ((watch: Watch) => boolean) | null = null;
+
+  constructor(recorder: RunRecorder, servers: ScenarioServers, ends: LineEnds, isExact: boolean) {
+    this.recorder = recorder;
+    this.servers = servers;
+    this.ends = ends;
+    this.isExact = isExact;
+  }
+
+  /** Forgets what of the latest exchange does not last into this line. */
+  beginLine(instruction: Instruction): void {
+    this.sentSince = null;
+    this.halfWay = null;
+    if (!['goOn', 'decide', 'without'].includes(instruction.type)) this.rest = null;
+    if (/^(?:wait|elect|copy|heal)/.test(instruction.type)) this.loses = undefined;
+  }
+
+  carryOut(line: Exchange): void {
+    const { recorder } = this;
+    const senders = this.sendersOf(line);
+    const highest = line.type === 'add' ? Math.max(...line.servers.filter((ref) => ref !== 'leader')) : 0;
+    while (recorder.cluster.hosts.length < highest) recorder.act({ type: 'addServer' });
+    const before = line.type === 'goOn' ? this.loses : undefined;
+    const own = this.lossesOf(senders, line);
+    this.loses = before && own ? (packet) => before(packet) || own(packet) : (before ?? own);
+    const subject = line.type === 'goOn' ? null : senders[0];
+    const last = recorder.isLegacy ? line : this.prepare(line, senders);
+    const watch = { loses: this.loses, ...(line.until && { ends: this.ends.endOf(subject, line.until) }) };
+    if (!this.start(last, senders, watch)) this.ends.refuseUnreached(subject, line.until, null);
+    if (line.until?.type === 'answers') this.sentSince = recorder.now;
+    if (line.until?.type !== 'sent') return;
+    const sent = this.ends.justSent();
+    this.sentSince = Math.min(recorder.now, ...sent.map(({ sentAt }) => sentAt));
+    // Half way, but before any of them is lost.
+    const stops = sent.map(({ key, sentAt, arrivesAt, due }) =>
+      Math.min(Math.floor((sentAt + arrivesAt) / 2), recorder.lossTimeOf(key) - 1, due - 1),
+    );
+    if (sent.length > 0) this.halfWay = Math.max(recorder.now, Math.min(...stops));
+  }
+
+  /** After `until sent`, lets the messages get half way. */
+  goHalfWay(): void {
+    const { recorder, halfWay } = this;
+    if (halfWay === null) return;
+    if (this.isExact && recorder.isLegacy) recorder.runTimers(halfWay, {});
+    else recorder.idle(halfWay - recorder.now);
+    this.halfWay = null;
+  }
+
+  /** Does what comes before the part of a line that its `until` is about, and returns that part. */
+  private prepare(line: Exchange, senders: readonly ServerId[]): Exchange {
+    if (line.type === 'add' || line.type === 'remove') {
+      // `elect` stops before the no-op is copied.
+      const { log, currentTerm, commitIndex, options } = this.servers.host(senders[0]).server;
+      const awaitsNoop = log.command.type === 'noop' && log.term === currentTerm && commitIndex < log.index;
+      if (awaitsNoop && !isRuleDisabled(options, 'configBeforeNoop')) this.recorder.fire(senders[0], {});
+    }
+    if (line.type !== 'request' || line.until === null || line.until.type === 'commits') return line;
+    this.start({ ...line, operations: line.operations.slice(0, -1) }, senders, { loses: this.loses });
+    return { ...line, operations: line.operations.slice(-1) };
+  }
+
+  private sendersOf(line: Exchange): ServerId[] {
+    switch (line.type) {
+      case 'timeout':
+        return this.servers.ids(line.servers).map((id) => this.servers.standing(id));
+      case 'heartbeats':
+        return [this.servers.leading(line.server)];
+      case 'request':
+        // A client cannot tell that a server is not running.
+        return [
+          this.servers.host(this.servers.id(line.server)).status === 'up'
+            ? this.servers.leading(line.server)
+            : this.servers.id(line.server),
+        ];
+      case 'retry':
+        return [this.servers.id(line.server)];
+      case 'goOn':
+        return this.recorder.cluster.hosts.filter(({ server }) => server.role !== 'follower').map(({ id }) => id);
+      default:
+        return [this.servers.leading('leader')];
+    }
+  }
+
+  /** Returns whether the line ended early. */
+  private start(line: Exchange, senders: readonly ServerId[], watch: Watch): boolean {
+    const { recorder } = this;
+    const [id] = senders;
+    const { client = 1 } = line;
+    if (line.client && !recorder.cluster.clients[client - 1]) refuse({ type: 'limit', limit: 'clients', most: 1 });
+    switch (line.type) {
+      case 'timeout':
+        for (const one of senders)
+          if (this.servers.leads(one)) refuse({ type: 'leaderHasNoTimeout', server: this.servers.name(one) });
+        if (this.isLeaderGone()) forgetLeader(this.recorder, this.isExact);
+        for (const server of senders.slice(0, -1)) recorder.act({ type: 'expireTimer', server });
+        return this.recorder.fire(senders[senders.length - 1], watch);
+      case 'heartbeats':
+        return this.recorder.fire(id, watch);
+      case 'request':
+        return line.operations.reduce((hasEnded, operation) => {
+          const action = { type: 'clientRequest', client, operation, to: id } as const;
+          if (hasEnded && !recorder.isLegacy) this.send(action, line, watch);
+          if (hasEnded) return true;
+          if (this.servers.host(id).status === 'up') this.servers.leading(id);
+          return this.ask(action, id, line, watch, operation.type !== 'read');
+        }, false);
+      case 'retry':
+        if (!recorder.cluster.clients[client - 1]?.pending.length) refuse({ type: 'nothingToRetry' });
+        return this.ask({ type: 'retryRequest', client, to: id }, id, line, watch, true);
+      case 'goOn':
+        if (line.until !== null && this.ends.holds(line.until)) return true;
+        if (recorder.isQuiet && this.rest === null) refuse({ type: 'nothingUnderWay' });
+        return recorder.settle(watch) || (!recorder.isLegacy && (this.rest?.(watch) ?? false));
+      default:
+        return this.changeMembers(line, id, watch);
+    }
+  }
+
+  /** Carries out a request to the server `id`. Returns whether the line ended early. */
+  private ask(action: Action, id: ServerId, line: Reach, watch: Watch, appends: boolean): boolean {
+    const { recorder } = this;
+    const hears = this.servers.audienceOf([id], line.only);
+    // Earlier lines may have lost entries on their way. Until its next heartbeat, the leader sends those servers no more.
+    const isStuck = () => {
+      const { sentIndex, peers } = this.servers.host(id).server;
+      return peers.some((to) => sentIndex[to] > 0 && hears(to) && this.servers.silenceOf(id, to) === null);
+    };
+    const wasStuck = isStuck();
+    const mayGetStuck = !recorder.isQuiet && !recorder.isLegacy;
+    const rest = (later: Watch) => {
+      this.rest = null;
+      const { status, server } = this.servers.host(id);
+      // A single server commits with its next heartbeat, too.
+      const needsHeartbeat = wasStuck || (mayGetStuck && isStuck()) || server.peers.length === 0;
+      return needsHeartbeat && appends && this.servers.leads(id) && status === 'up' && this.recorder.fire(id, later);
+    };
+    this.rest = rest;
+    return this.send(action, line, watch) || recorder.settle(watch) || rest(watch);
+  }
+
+  /** Returns whether the line ends with the sending. */
+  private send(action: Action, { client = 1, lost }: Reach, watch: Watch): boolean {
+    const { recorder } = this;
+    const hasEnded = recorder.act(action, watch);
+    const serial = recorder.cluster.clients[client - 1]?.pending.at(-1)?.serial;
+    if (serial === undefined || action.type === 'changeMembers' || recorder.isLegacy) return hasEnded;
+    recorder.unanswered = recorder.unanswered.filter((one) => one.client !== client || one.serial !== serial);
+    if (lost.includes('answer')) recorder.unanswered.push({ client, serial });
+    return hasEnded;
+  }
+
+  private changeMembers(line: Exchange & { servers: readonly ServerRef[] }, id: ServerId, watch: Watch): boolean {
+    const { recorder } = this;
+    const isAdding = line.type === 'add';
+    const named = line.servers.map((ref) => (ref === 'leader' ? id : ref));
+    const members = membersOf(this.servers.host(id).server.configuration);
+    const wrong = this.servers.ids(named).find((one) => members.includes(one) === isAdding);
+    if (wrong !== undefined) refuse({ type: isAdding ? 'isMember' : 'notMember', server: this.servers.name(wrong) });
+    const voters = isAdding
+      ? [...members, ...named].sort((a, b) => a - b)
+      : members.filter((one) => !named.includes(one));
+    const { log, currentTerm, options } = this.servers.host(id).server;
+    const jumps = isRuleDisabled(options, 'configJump') && !recorder.isLegacy;
+    const action = { type: 'changeMembers', server: id, voters, joint: named.length > 1 && !jumps } as const;
+    const reason = raftActionRefusalReason(recorder.cluster, action);
+    if (reason === 'lastServer') refuse({ type: 'lastMember' });
+    if (reason === 'ownTermFirst' && (options.noop || log.term === currentTerm))
+      refuse({ type: 'ownTermUncommitted', server: this.servers.name(id) });
+    if (reason !== null)
+      refuse({ type: reason === 'ownTermFirst' ? reason : 'changePending', server: this.servers.name(id) });
+    if (this.ask(action, id, line, watch, true)) return true;
+    const { server } = this.servers.host(id);
+    const isCommitted = !isMembershipChanging(server) && `${server.configuration.voters}` === `${voters}`;
+    if (!isCommitted && line.only === null && line.lost.length === 0) refuse({ type: 'notChanged' });
+    return false;
+  }
+
+  /** Whether a majority has no leader to hear from. */
+  private isLeaderGone(): boolean {
+    return this.recorder.isLegacy
+      ? this.servers.currentLeader() === null
+      : !this.ends.holds({ type: 'leads', server: null });
+  }
+
+  private lossesOf(senders: readonly ServerId[], { type, only, lost }: Exchange): Watch['loses'] {
+    if (only === null && lost.length === 0) return undefined;
+    const hears = this.servers.audienceOf(senders, only);
+    const isAboutAll = type === 'goOn' || this.recorder.isLegacy;
+    const isOwn = ({ from, to }: Packet) => isAboutAll || senders.includes(from) || senders.includes(to);
+    return (packet) =>
+      isServerToServerPacket(packet)
+        ? isOwn(packet) && (!hears(packet.to) || (lost.includes('replies') && isAnswer(packet)))
+        : lost.includes('answer') && isAnswer(packet) && (isAboutAll || (type !== 'request' && type !== 'retry'));
+  }
+}

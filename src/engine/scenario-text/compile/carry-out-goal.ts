@@ -1,0 +1,129 @@
+/** Carries out the lines that name a result, such as `elect` and `copy`, by whatever messages it takes. */
+import { isMember, type ServerId, type Term, termAt } from '../../cluster-model';
+import { isCandidateUpToDate } from '../../raft';
+import { isServerToServerPacket } from '../../sim';
+import { refuse } from '../scenario-errors';
+import type { InstructionOf } from '../scenario-types';
+import { forgetLeader } from './carry-out-timing';
+import type { RunRecorder, Watch } from './run-recorder';
+import type { ScenarioServers } from './scenario-servers';
+import { type NonVoter, voteObstacles } from './vote-obstacles';
+
+/** A candidate learns the latest term in one election and wins the next. A stale leader must first be deposed. */
+const ELECTION_TRIES = 4;
+
+export class GoalRunner {
+  private readonly recorder: RunRecorder;
+  private readonly servers: ScenarioServers;
+  private readonly isExact: boolean;
+
+  constructor(recorder: RunRecorder, servers: ScenarioServers, isExact: boolean) {
+    this.recorder = recorder;
+    this.servers = servers;
+    this.isExact = isExact;
+  }
+
+  /** Makes these servers candidates, whose requests are on their way. */
+  nominate(ids: readonly ServerId[]): void {
+    if (ids.length === 0) return;
+    this.withoutPreVote(() => {
+      for (const server of ids) this.recorder.act({ type: 'expireTimer', server });
+      this.recorder.settle({}, this.recorder.now + ids.length);
+    });
+  }
+
+  elect({ server, by, term }: InstructionOf<'elect'>): void {
+    const id = this.servers.standing(server);
+    const hears = this.servers.audienceOf([id], by);
+    const watch: Watch = {
+      loses: (packet) => isServerToServerPacket(packet) && !hears(packet.to),
+      // The new leader's first heartbeats arrive, but nothing that would begin to repair a log.
+      losesUnasked: (packet) =>
+        (packet.type === 'AppendEntries' &&
+          packet.entries.length > 0 &&
+          packet.term >= this.servers.termOf(packet.to)) ||
+        (packet.type === 'AppendEntriesResponse' && !packet.success && packet.term === this.servers.termOf(id)),
+    };
+    this.recorder.settle(watch);
+    forgetLeader(this.recorder, this.isExact);
+    if (term !== null) this.raiseTerm(id, term, hears);
+    for (let tries = term === null ? ELECTION_TRIES : 1; tries > 0; tries--) {
+      this.recorder.fire(id, watch);
+      if (this.servers.leads(id)) return;
+    }
+    const obstacles = voteObstacles(this.servers.host(id).server.log, this.nonVoters(id, hears));
+    refuse({ type: 'cannotWin', server: this.servers.name(id), obstacles });
+  }
+
+  /** Times out unheard until its next election is for `term`. */
+  private raiseTerm(id: ServerId, term: Term, hears: (id: ServerId) => boolean): void {
+    const { recorder } = this;
+    if (this.servers.leads(id))
+      refuse({ type: 'stillLeads', server: this.servers.name(id), term: this.servers.termOf(id) });
+    const ahead = recorder.cluster.hosts.find(
+      ({ id: other, server }) =>
+        (other === id ? server.currentTerm >= term : server.currentTerm > term) &&
+        hears(other) &&
+        this.servers.silenceOf(id, other) === null,
+    );
+    if (ahead)
+      refuse({ type: 'termPassed', server: this.servers.name(ahead.id), term, later: this.servers.termOf(ahead.id) });
+    if (this.servers.termOf(id) === term - 1) return;
+    this.withoutPreVote(() => {
+      recorder.act({ type: 'isolate', server: id });
+      for (let left = term - 1 - this.servers.termOf(id); left > 0; left--) this.recorder.fire(id, {});
+      recorder.act({ type: 'rejoin', server: id });
+    });
+  }
+
+  /** Pre-votes are there to keep a server from raising its term unasked. */
+  private withoutPreVote(work: () => void): void {
+    const { recorder } = this;
+    const { options } = recorder.cluster;
+    if (options.preVote) recorder.act({ type: 'setOptions', options: { ...options, preVote: false } });
+    work();
+    if (options.preVote) recorder.act({ type: 'setOptions', options });
+  }
+
+  private nonVoters(id: ServerId, hears: (id: ServerId) => boolean): NonVoter[] {
+    const { log, configuration } = this.servers.host(id).server;
+    const { term: lastLogTerm, index: lastLogIndex } = log;
+    return this.recorder.cluster.hosts.flatMap(({ id: other, server }): NonVoter[] => {
+      if (!isMember(configuration, other)) return [];
+      const name = this.servers.name(other);
+      const silence = hears(other) ? this.servers.silenceOf(id, other) : 'notAsked';
+      if (silence !== null) return [{ name, cause: silence }];
+      return isCandidateUpToDate(server, { lastLogTerm, lastLogIndex }) ? [] : [{ name, cause: server.log }];
+    });
+  }
+
+  copy({ server, to, upTo }: InstructionOf<'copy'>): void {
+    const { recorder } = this;
+    const id = this.servers.leading(server);
+    const { log } = this.servers.host(id).server;
+    const last = upTo ?? log.index;
+    if (last > log.index) refuse({ type: 'noSuchEntry', server: this.servers.name(id), index: last });
+    const followers = this.servers.ids(to).filter((other) => other !== id);
+    for (const other of followers) {
+      this.servers.running(other);
+      if (this.servers.silenceOf(id, other))
+        refuse({ type: 'cutOff', server: this.servers.name(id), other: this.servers.name(other) });
+    }
+    const hasEnough = (other: ServerId) => termAt(this.servers.host(other).server.log, last) === termAt(log, last);
+    const watch: Watch = {
+      loses: (packet) => isServerToServerPacket(packet) && packet.to !== id && !followers.includes(packet.to),
+      losesUnasked: (packet) =>
+        packet.type === 'AppendEntries' && packet.entries.some(({ index }) => index > last) && hasEnough(packet.to),
+    };
+    const { options } = recorder.cluster;
+    // One entry a message, so that the copy can stop at any.
+    if (last < log.index) recorder.act({ type: 'setOptions', options: { ...options, batchMax: 1 } });
+    this.recorder.fire(id, watch);
+    if (last < log.index) recorder.act({ type: 'setOptions', options });
+    const lacking = followers.find((other) => !hasEnough(other));
+    if (lacking === undefined) return;
+    if (!this.servers.leads(id))
+      refuse({ type: 'deposed', server: this.servers.name(id), term: this.servers.termOf(id) });
+    refuse({ type: 'notCopied', server: this.servers.name(id), other: this.servers.name(lacking) });
+  }
+}

@@ -1,0 +1,45 @@
+/** Carries out the lines that say how long things take. */
+import { DIRECTED_LINK_INDEX_STRIDE } from '../../sim';
+import type { TimingInstruction } from '../scenario-types';
+import type { RunRecorder } from './run-recorder';
+import type { ScenarioServers } from './scenario-servers';
+
+export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, servers: ScenarioServers): void {
+  const { network, timing, hosts, options } = recorder.cluster;
+  if (line.type === 'heartbeatInterval') {
+    recorder.act({ type: 'setTiming', timing: { ...timing, heartbeat: line.duration } });
+  } else if (line.type === 'delay') {
+    const quality = { ...network.quality, latency: line.duration };
+    const given = Object.keys(network.links)
+      .map(Number)
+      .map((at) => [Math.floor(at / DIRECTED_LINK_INDEX_STRIDE), at % DIRECTED_LINK_INDEX_STRIDE]);
+    if (line.links === null) recorder.act({ type: 'setNetwork', quality });
+    for (const [from, to] of line.links ?? given) {
+      recorder.act({ type: 'setLink', from: servers.id(from), to: servers.id(to), quality });
+    }
+  } else {
+    const { min: electionMin, max: electionMax } = line.duration;
+    const ids = servers.ids(line.servers ?? hosts.map(({ id }) => id));
+    for (const server of ids) recorder.act({ type: 'setElectionTimeout', server, timeout: line.duration });
+    if (recorder.isLegacy) return;
+    if (line.servers === null) recorder.act({ type: 'setTiming', timing: { ...timing, electionMin, electionMax } });
+    if (!options.preVote && !options.checkQuorum) return;
+    for (const server of ids.filter((id) => servers.host(id).server.electionMin !== electionMin)) {
+      recorder.act({ type: 'setElectionMin', server, electionMin });
+    }
+  }
+}
+
+/** Servers grant pre-votes only once they have not heard from a leader for a timeout. */
+export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
+  const { options, timing, hosts } = recorder.cluster;
+  if (!options.preVote && !options.stickyLeader) return;
+  const trusts = hosts
+    .filter(({ status }) => status === 'up')
+    .map(({ server }) =>
+      server.role === 'leader' ? server.electionMin : server.leaderHeardAt + server.electionMin - recorder.now,
+    );
+  if (recorder.isLegacy) recorder.idle(timing.electionMin);
+  // Messages under way are a race that the text has set up.
+  else if (recorder.isQuiet || !isExact) recorder.idle(Math.max(0, ...trusts));
+}

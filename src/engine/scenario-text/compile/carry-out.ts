@@ -1,0 +1,192 @@
+/** Turns an instruction into actions on the real engine, or refuses it with Raft's reason. */
+import type { ServerId } from '../../cluster-model';
+import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
+import { MILLISECOND, type Microseconds, SECOND, type ServerHost, type Transition } from '../../sim';
+import { refuse, SCENARIO_LIMITS } from '../scenario-errors';
+import type { Instruction, InstructionOf, ReadingNote, ScenarioView, ServerRef, Until } from '../scenario-types';
+import { ExchangeRunner } from './carry-out-exchange';
+import { GoalRunner } from './carry-out-goal';
+import { carryOutTiming } from './carry-out-timing';
+import { LineEnds } from './line-ends';
+import { type RunRecorder, TIE } from './run-recorder';
+import { ScenarioServers } from './scenario-servers';
+
+/** Between two lines, so that each can be seen by itself. */
+const GAP = 8 * MILLISECOND;
+
+type StatusChange = 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot';
+
+const STATUS_BEFORE: Readonly<Record<StatusChange, readonly ServerHost['status'][]>> = {
+  crash: ['up', 'paused'],
+  restart: ['crashed'],
+  pause: ['up'],
+  resume: ['paused', 'crashed'],
+  snapshot: ['up'],
+};
+
+/** Whether the lines after `until sent` count their time from the sending. Other lines find the messages half way. */
+export function startsFromSending(later: readonly Instruction[], isExact: boolean): boolean {
+  const next = later.find((line) => 'lost' in line || /^(?:wait|elect|copy)/.test(line.type));
+  return next !== undefined && (isExact ? !['goOn', 'elect', 'copy'].includes(next.type) : next.type === 'wait');
+}
+
+export class InstructionRunner {
+  readonly exchanges: ExchangeRunner;
+  readonly goals: GoalRunner;
+  readonly notes: Omit<ReadingNote, 'line'>[] = [];
+  private readonly recorder: RunRecorder;
+  private readonly servers: ScenarioServers;
+  private readonly ends: LineEnds;
+  /** The text gives its times in milliseconds, so none passes between its lines. */
+  private readonly isExact: boolean;
+
+  constructor(recorder: RunRecorder, names: readonly string[], isExact = false) {
+    this.recorder = recorder;
+    this.servers = new ScenarioServers(recorder, names);
+    this.ends = new LineEnds(recorder, this.servers);
+    this.isExact = isExact;
+    this.exchanges = new ExchangeRunner(recorder, this.servers, this.ends, isExact);
+    this.goals = new GoalRunner(recorder, this.servers, isExact);
+  }
+
+  carryOut(instruction: Instruction): void {
+    const { recorder } = this;
+    if (!instruction.type.startsWith('wait') && !this.isExact && recorder.isQuiet) recorder.idle(GAP);
+    this.exchanges.beginLine(instruction);
+    if ('lost' in instruction) {
+      this.exchanges.carryOut(instruction);
+      return;
+    }
+    switch (instruction.type) {
+      case 'elect':
+        this.goals.elect(instruction);
+        return;
+      case 'copy':
+        this.goals.copy(instruction);
+        return;
+      case 'cut':
+        this.cut(instruction);
+        return;
+      case 'cutOneWay':
+      case 'cutBetween':
+        this.cutLinks(instruction.from, instruction.to);
+        if (instruction.type === 'cutBetween') this.cutLinks(instruction.to, instruction.from);
+        return;
+      case 'heal':
+        recorder.endLosses();
+        recorder.act({ type: 'heal' });
+        return;
+      case 'decide':
+        recorder.act({ ...instruction, server: this.servers.id(instruction.server) });
+        return;
+      case 'without': {
+        const { options } = recorder.cluster;
+        recorder.act({
+          type: 'setOptions',
+          options: { ...options, off: [...new Set([...options.off, instruction.rule])] },
+        });
+        return;
+      }
+      case 'delay':
+      case 'electionTimeout':
+      case 'heartbeatInterval':
+        carryOutTiming(instruction, recorder, this.servers);
+        return;
+      case 'wait':
+        if (this.isExact) recorder.runTimers(recorder.now + instruction.duration + TIE, {});
+        else recorder.wait(instruction.duration);
+        return;
+      case 'waitUntilTime':
+        this.waitUntilTime(instruction.time);
+        return;
+      case 'waitUntil':
+        this.waitUntil(instruction.until);
+        return;
+      default: {
+        const { type, servers } = instruction;
+        for (const id of servers === null ? this.allThatCan(type) : this.servers.ids(servers))
+          this.changeStatus(type, id);
+      }
+    }
+  }
+
+  /** The view with the servers that it means now. */
+  resolve({ focus, ...view }: ScenarioView<ServerRef>): ScenarioView {
+    const servers =
+      focus?.servers.flatMap((ref) => (ref === 'leader' ? (this.servers.currentLeader() ?? []) : ref)) ?? [];
+    const isEmpty = focus === null || (servers.length === 0 && !focus.client);
+    if (!isEmpty) return { ...view, focus: { servers: [...new Set(servers)], client: focus.client } };
+    // A run has three hosts or more. Those that the text never names stay out of the picture.
+    const named = this.servers.named().map(({ id }) => id);
+    const hasOthers = named.length < this.recorder.cluster.hosts.length;
+    return { ...view, focus: hasOthers ? { servers: named, client: true } : null };
+  }
+
+  private waitUntilTime(time: Microseconds): void {
+    const { recorder } = this;
+    if (recorder.now > time + TIE) refuse({ type: 'timePassed', ms: Math.ceil((recorder.now - TIE) / MILLISECOND) });
+    recorder.runTimers(time + TIE, {});
+  }
+
+  private waitUntil(until: Until): void {
+    const { recorder } = this;
+    if (this.ends.holds(until)) return;
+    const { now, cluster } = recorder;
+    const most = cluster.transitions + SCENARIO_LIMITS.events / 2;
+    const happens = this.ends.endOf(null, until);
+    let hasHappened = false;
+    const ends = (transition: Transition) => {
+      hasHappened = happens(transition);
+      return hasHappened || transition.seq > most;
+    };
+    recorder.runTimers(now + SCENARIO_LIMITS.wait * SECOND, { ends });
+    if (!hasHappened) this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
+  }
+
+  /** If none can, the first, which then says why. */
+  private allThatCan(change: StatusChange): ServerId[] {
+    const able = this.servers.named().filter(({ status }) => STATUS_BEFORE[change].includes(status));
+    return able.length > 0 ? able.map(({ id }) => id) : [1];
+  }
+
+  private changeStatus(wanted: StatusChange, id: ServerId): void {
+    const { status } = this.servers.host(id);
+    const server = this.servers.name(id);
+    // Chinese has one word for both.
+    const type = wanted === 'resume' && status === 'crashed' ? 'restart' : wanted;
+    if (type === 'crash' && status === 'crashed') refuse({ type: 'down', server });
+    if (type === 'restart' && status !== 'crashed') refuse({ type: 'running', server });
+    if (type === 'resume' && status !== 'paused') refuse({ type: 'notPaused', server });
+    if (type === 'pause' || type === 'snapshot') this.servers.running(id);
+    const action = { type: type === 'snapshot' ? 'compact' : type, server: id } as const;
+    if (type === 'snapshot' && raftActionRefusalReason(this.recorder.cluster, { ...action, type: 'compact' })) {
+      refuse({ type: 'nothingApplied', server });
+    }
+    this.recorder.act(action);
+  }
+
+  private cut(instruction: InstructionOf<'cut'>): void {
+    const groups = instruction.groups.map((group) => this.servers.ids(group).sort((a, b) => a - b));
+    const twice = groups.flat().find((id, i, all) => all.indexOf(id) < i);
+    if (twice !== undefined) refuse({ type: 'namedTwice', server: this.servers.name(twice) });
+    const { network, hosts } = this.recorder.cluster;
+    const before = network.groups;
+    const unnamed = hosts.map(({ id }) => id).filter((id) => !groups.flat().includes(id));
+    if (groups.length > 1 ? unnamed.length > 0 : unnamed.length === 1) {
+      this.notes.push({ type: 'cutsUnnamed', text: unnamed.map(this.servers.name).join(', ') });
+    }
+    if ([...groups, unnamed].some((group) => new Set(group.map((id) => before[id - 1])).size > 1)) {
+      this.notes.push({ type: 'endsCut', text: '' });
+    }
+    this.recorder.act({ type: 'partition', groups });
+  }
+
+  private cutLinks(senders: readonly ServerRef[], receivers: readonly ServerRef[]): void {
+    for (const from of this.servers.ids(senders)) {
+      for (const to of this.servers.ids(receivers)) {
+        if (from === to) refuse({ type: 'namedTwice', server: this.servers.name(to) });
+        this.recorder.act({ type: 'cut', from, to });
+      }
+    }
+  }
+}

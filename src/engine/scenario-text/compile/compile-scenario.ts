@@ -1,0 +1,232 @@
+/** Compiles a scenario's text to a run, and steps at instants of it. */
+import { RUN_LIMITS } from '../../share/run-limits';
+import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
+import { namesAfter, parseInstruction } from '../parse/parse-instruction';
+import { readLesson } from '../parse/parse-lesson';
+import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
+import type {
+  CompiledScenario,
+  Instruction,
+  Lesson,
+  NumberedInstruction,
+  ParsedScenario,
+  ParsedStep,
+} from '../scenario-types';
+import { subjectOf } from '../syntax/sentences';
+import { normalize } from '../syntax/typography';
+import { highestTermOf } from '../tables/assumed-terms';
+import { initialStatesOf } from '../tables/table';
+import { InstructionRunner, startsFromSending } from './carry-out';
+import { judgeOption } from './judge-turn';
+import { RunRecorder } from './run-recorder';
+import { highestIndexIn } from './step-subject';
+
+/** Messages that leave together arrive one after another, but before any answer. */
+const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
+/** Disks take no time, unless the scenario is about them. */
+const SLOW_DISK = 30 * MILLISECOND;
+
+/** The lines that give a time in milliseconds. */
+const EXACT: readonly Instruction['type'][] = ['delay', 'electionTimeout', 'heartbeatInterval', 'waitUntilTime'];
+
+/** The same text always gives the same runs. Each of them holds the whole text. Never throws. */
+export const compileLesson = (text: string): ScenarioResult<Lesson> => attempt(() => lessonOf(text, false));
+
+/** The first scene of a text. Never throws. */
+export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
+  attempt(() => lessonOf(text, false).scenes[0]);
+
+/** The lesson of which a run is a scene; null if it has no text, or if somebody has changed it since. */
+export function lessonOfRun(run: AnyRun): Lesson | null {
+  const { text, bookmarks } = run;
+  if (text === undefined || bookmarks !== undefined) return null;
+  const courseOf = ({ actions, config }: AnyRun) =>
+    `${actions.map(({ at, action }) => [at, action.type])} ${config.timerStops?.map(({ from, to }) => [from, to]) ?? ''}`;
+  for (const isLegacy of [false, true]) {
+    const lesson = attempt(() => lessonOf(text, isLegacy));
+    if (lesson.ok && lesson.value.scenes.some((scene) => courseOf(scene.run) === courseOf(run))) return lesson.value;
+  }
+  return null;
+}
+
+function lessonOf(typed: string, isLegacy: boolean): Lesson {
+  // Links are UTF-8, which cannot encode a lone surrogate.
+  const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
+  let events = 0;
+  const scenes = lesson.scenes.map((scene) =>
+    withTurns(scene, (steps) => {
+      const recorder = new RunRecorder({ ...runOf(scene), text: lesson.text }, 0, isLegacy);
+      const compiled = compileScene(scene, steps, recorder);
+      events += recorder.cluster.transitions;
+      atLine(scene.line, () => withinLimit('events', events));
+      return compiled;
+    }),
+  );
+  return { ...lesson, scenes };
+}
+
+/** Plays the scene, and then once more for each wrong option of a turn. */
+function withTurns(scene: ParsedScenario, play: (steps: readonly ParsedStep[]) => CompiledScenario): CompiledScenario {
+  const whole = play(scene.steps);
+  const steps = whole.steps.map((step, i) => {
+    const { turn } = scene.steps[i];
+    if (turn === undefined) return step;
+    const judged = (played: CompiledScenario, isRight: boolean) => {
+      const { line, from, at } = played.steps[i + 1];
+      atLine(line, () => judgeOption({ run: played.run, from, at }, isRight, scene.names));
+      return played;
+    };
+    judged(whole, true);
+    const detours = turn.detours.map(({ option, ...outcome }) => ({
+      ...judged(play([...scene.steps.slice(0, i + 1), outcome]), false),
+      option,
+    }));
+    return { ...step, turn: { server: turn.server, detours } };
+  });
+  return { ...whole, steps };
+}
+
+const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
+
+/** No line looks past a turn, so that its question rests at the same instant whatever is chosen. */
+function instructionsUpToTurn(steps: readonly ParsedStep[]): Instruction[] {
+  const count = steps.findIndex(({ turn }) => turn) + 1 || steps.length;
+  return linesOfSteps(steps.slice(0, count)).map(({ instruction }) => instruction);
+}
+
+/** With those of detours, so that all options of a turn begin with the same cluster. */
+const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
+  ...timing,
+  ...setup,
+  ...linesOfSteps(steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])),
+];
+
+function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], recorder: RunRecorder): CompiledScenario {
+  const { line, title, table, names, timing, setup, buttons, figure } = scene;
+  const types = linesOfScene(scene).map(({ instruction }) => instruction.type);
+  const isExact = types.some((type) => EXACT.includes(type));
+  const isTimed = isExact || types.includes('waitUntil');
+  const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(told)];
+  const runner = new InstructionRunner(recorder, names, isExact);
+  const notes = [...scene.notes];
+  const play = (lines: readonly NumberedInstruction[]) => {
+    for (const { line, instruction } of lines) {
+      later.shift();
+      atLine(line, () => {
+        runner.carryOut(instruction);
+        if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.exchanges.goHalfWay();
+      });
+      notes.push(...runner.notes.splice(0).map((note) => ({ ...note, line })));
+    }
+    return { now: recorder.now, halfWay: runner.exchanges.halfWay };
+  };
+  play(timing);
+  runner.goals.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
+  const tableAt = recorder.now;
+  const stops = [play(setup)];
+  const opening = { view: runner.resolve(scene.view), sentSince: runner.exchanges.sentSince };
+  const lastIndex = () => Math.max(...recorder.cluster.hosts.map(({ server }) => server.log.index));
+  const played = told.map(({ instructions, about, turn, ...step }, i) => {
+    const from = recorder.now;
+    const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
+    const lastBefore = lastIndex();
+    stops.push(play(instructions));
+    if (turn) later.push(...instructionsUpToTurn(told.slice(i + 1)));
+    const highest = highestIndexIn(about);
+    if (highest > Math.max(lastBefore, lastIndex())) {
+      notes.push({ type: 'unknownEntry', line: step.detailLines.about ?? step.line, text: `${highest}` });
+    }
+    const present = names.slice(0, recorder.cluster.hosts.length);
+    const subject = about ?? { ...subjectOf(step.sentence.text, present), ...(heartbeats && { heartbeats }) };
+    const sentSince =
+      recorder.now > from || (instructions.length > 0 && runner.exchanges.halfWay !== null)
+        ? runner.exchanges.sentSince
+        : null;
+    return { ...step, subject, sentSince, view: runner.resolve(step.view) };
+  });
+  const { unaskedLosses, now: end } = recorder;
+  const run = recorder.finish();
+  // Where `until sent` took no time, its picture still rests with the messages on their way, before the next line acts.
+  const instants = stops.map(({ now, halfWay }) => {
+    if (halfWay === null) return now;
+    const next = stops.find((stop) => stop.now > now)?.now ?? end;
+    const action = run.actions.find(({ at }) => at > now)?.at ?? end;
+    return Math.max(now, Math.min(halfWay, next - 1, action - 1));
+  });
+  const steps = played.map((step, i) => ({ ...step, from: instants[i], at: instants[i + 1] }));
+  const [start] = instants;
+  return {
+    line,
+    title,
+    ...(scene.isSecondCase && { isSecondCase: true }),
+    table,
+    notes,
+    buttons,
+    figure,
+    run,
+    isTimed,
+    unaskedLosses,
+    ...opening,
+    tableAt,
+    start,
+    end,
+    steps,
+  };
+}
+
+export interface ContinuedRun {
+  readonly run: Run;
+  /** The end of the line. Timers run from then on. */
+  readonly end: Microseconds;
+}
+
+/** Carries out one more line at an instant of a run of Raft, in place of all that was to happen later. Never throws. */
+export function continueRun(run: Run, time: Microseconds, line: string): ScenarioResult<ContinuedRun> {
+  return attempt(() => {
+    withinLimit('characters', line.length);
+    const recorder = new RunRecorder(run, Math.floor(time));
+    const text = normalize(line);
+    const names = namesAfter(
+      text,
+      recorder.cluster.hosts.map(({ id }) => run.config.names?.[id - 1] ?? `S${id}`),
+    );
+    const runner = new InstructionRunner(recorder, names);
+    runner.carryOut(parseInstruction(text, names));
+    runner.exchanges.goHalfWay();
+    const end = recorder.now;
+    const { config, ...rest } = recorder.finish();
+    return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end };
+  });
+}
+
+const ownNames = (names: readonly string[]) => (names.some((name, i) => name !== `S${i + 1}`) ? { names } : {});
+
+function runOf(scene: ParsedScenario): Run {
+  const { table, names, options, timing } = scene;
+  const clients = linesOfScene(scene).map(({ instruction }) => ('lost' in instruction && instruction.client) || 1);
+  const { rows, firstIndex } = table;
+  // A run has three hosts or more. Beside a single server, the others wait to be added.
+  const servers = Math.max(rows.length, RUN_LIMITS.serversLeast);
+  // With a rule off, any server can lead the highest term.
+  const term = highestTermOf(table);
+  const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
+  const states = initialStatesOf({ firstIndex, rows: given });
+  const usual = defaultRunConfig(servers);
+  const disk = options.off.includes('ackBeforeFsync') ? SLOW_DISK : 0;
+  // The timer of a leader in the table runs from the start.
+  const [heartbeat = usual.timing.heartbeat] = timing
+    .flatMap(({ instruction }) => (instruction.type === 'heartbeatInterval' ? instruction.duration : []))
+    .slice(-1);
+  return createRaftRun(1, {
+    ...usual,
+    voters: rows.length < servers ? rows.length : 0,
+    options,
+    timing: { ...usual.timing, heartbeat },
+    network: { ...usual.network, latency: LATENCY },
+    clients: { ...usual.clients, count: Math.max(1, ...clients) },
+    disk: { min: disk, max: disk },
+    initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
+    ...ownNames(names),
+    ...(firstIndex > 1 && { firstIndex }),
+  });
+}

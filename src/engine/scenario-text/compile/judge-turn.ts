@@ -1,0 +1,26 @@
+/** Holds a lesson's decisions against Raft's own, so that no turn marks the wrong option as right. */
+import type { Microseconds, Run } from '../../sim';
+import { isRaftsAnswer, nextDueDecision } from '../../sim/due-decision';
+import { refuse } from '../scenario-errors';
+
+interface Outcome {
+  readonly run: Run;
+  readonly from: Microseconds;
+  readonly at: Microseconds;
+}
+
+/** The first decision in the step of an option is the reader's. It has to come due there. */
+export function judgeOption({ run, from, at }: Outcome, isRight: boolean, names: readonly string[]): void {
+  const made = run.actions.find((one) => one.action.type === 'decide' && one.at >= from && one.at <= at);
+  if (made?.action.type !== 'decide') return;
+  const { server: id, decision } = made.action;
+  const server = names[id - 1];
+  const actions = run.actions.filter((one) => one !== made);
+  const due =
+    nextDueDecision(
+      { ...run, actions },
+      at,
+      (one) => one.by === id && one.decision === decision.type && one.at >= made.at,
+    ) ?? refuse({ type: 'neverDecides', server });
+  if (isRaftsAnswer(due, decision.answer) !== isRight) refuse({ type: isRight ? 'notAsRaft' : 'asRaft', server });
+}

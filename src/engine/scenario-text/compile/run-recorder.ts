@@ -1,0 +1,201 @@
+/** Writes a run while it simulates it, so that each action can depend on what has happened. Timers stand still. */
+import type { ServerId } from '../../cluster-model';
+import { RUN_LIMITS } from '../../share/run-limits';
+import {
+  type Action,
+  advanceCluster,
+  type Microseconds,
+  messageLossTime,
+  moveDeadlines,
+  nextTransitionTime,
+  type Packet,
+  type RecordedAction,
+  type Run,
+  type SimulatedCluster,
+  simulateRaftRun,
+  type Transition,
+  timerStopsBefore,
+} from '../../sim';
+import { refuse, SCENARIO_LIMITS, withinLimit } from '../scenario-errors';
+
+/** Stands for the end of the last timer stop until that is known. */
+const OPEN_END = RUN_LIMITS.time;
+
+/** Things that happen at the same time take a microsecond each. Within this span they count as simultaneous. */
+export const TIE = 400;
+
+type Loss = (packet: Packet) => boolean;
+
+/** What a line does with the transitions that follow from it. */
+export interface Watch {
+  /** Whether a message that is being sent gets lost on its way. That holds for all that follows from it, too. */
+  readonly loses?: Loss;
+  /** Whether it gets lost only so that the line can stop where it should. */
+  readonly losesUnasked?: Loss;
+  /** Whether the line ends with this transition. */
+  readonly ends?: (transition: Transition) => boolean;
+}
+
+export class RunRecorder {
+  /**
+   * Carries lines out as versions up to 536c8a58 did, mistakes included. Their links hold such runs, and this finds the
+   * steps in them.
+   */
+  readonly isLegacy: boolean;
+  readonly cluster: SimulatedCluster;
+  /** The requests whose answer gets lost, whenever it is sent. */
+  unanswered: { readonly client: number; readonly serial: number }[] = [];
+  now: Microseconds;
+  /** The keys of their flights. */
+  readonly unaskedLosses: number[] = [];
+  private run: Run;
+  private readonly actions: RecordedAction[];
+  /** The drops that are still to come, in order of time. */
+  private drops: RecordedAction[] = [];
+  /** What the consequences of a transition lose, by its number. */
+  private readonly losses = new Map<number, ReadonlySet<Loss>>();
+  /** When the last message arrives whose consequences lose something. */
+  private lossesEnd = 0;
+  private readonly transitionsBefore: number;
+  private readonly actionsBefore: number;
+
+  /** Goes on from an instant of a run, and forgets what was to happen later. */
+  constructor(run: Run, time: Microseconds, isLegacy = false) {
+    this.isLegacy = isLegacy;
+    this.now = time;
+    this.actions = run.actions.filter(({ at }) => at <= time);
+    this.run = this.withTimersStopped(run, time === 0 ? 0 : time + 1);
+    this.cluster = simulateRaftRun(this.run, time);
+    this.transitionsBefore = this.cluster.transitions;
+    this.actionsBefore = this.actions.length;
+  }
+
+  /** Whether nothing more will happen by itself. */
+  get isQuiet(): boolean {
+    return nextTransitionTime(this.cluster, this.run) >= OPEN_END;
+  }
+
+  /** When a flight will be lost; never, if the text lets it arrive. */
+  lossTimeOf(key: number): Microseconds {
+    return this.drops.find(({ action }) => action.type === 'drop' && action.message === key)?.at ?? OPEN_END;
+  }
+
+  /** From now on, what earlier lines have set going loses nothing more. */
+  endLosses(): void {
+    this.losses.clear();
+  }
+
+  /** Carries out an action at once. Returns whether the line ends with it. */
+  act(action: Action, watch: Watch = {}): boolean {
+    return this.record({ at: this.now + 1, action }, watch);
+  }
+
+  /** Lets the server's timer expire, and all follow from it. Returns whether the line ended early. */
+  fire(id: ServerId, watch: Watch): boolean {
+    return this.act({ type: 'expireTimer', server: id }, watch) || this.settle(watch);
+  }
+
+  /** Goes on until nothing more happens, or the line ends early. Returns whether it did. */
+  settle(watch: Watch, limit = OPEN_END - 1): boolean {
+    for (;;) {
+      const next = nextTransitionTime(this.cluster, this.run);
+      const [drop] = this.drops;
+      const isDropNext = drop !== undefined && drop.at <= next;
+      const at = isDropNext ? Math.max(drop.at, this.now + 1) : next;
+      if (at > limit) return false;
+      if (isDropNext) this.drops.shift();
+      if (isDropNext ? this.record({ ...drop, at }, watch) : this.advance(at, watch)) return true;
+    }
+  }
+
+  /** Lets time pass while timers stand still. */
+  idle(duration: Microseconds): void {
+    const end = this.now + duration;
+    this.settle({}, end);
+    this.now = end;
+  }
+
+  /** Lets time pass while timers run. */
+  wait(duration: Microseconds): void {
+    this.stopTimersAt(this.now + 1 + duration);
+    this.idle(duration);
+  }
+
+  /** Lets timers run up to a time, unless the line ends before. Returns whether it did. */
+  runTimers(limit: Microseconds, watch: Watch): boolean {
+    this.stopTimersAt(Math.max(limit, this.now) + 1);
+    const hasEnded = this.settle(watch, limit);
+    if (!hasEnded) this.now = Math.max(this.now, limit - TIE);
+    this.stopTimersAt(this.now + 1);
+    return hasEnded;
+  }
+
+  /** The run, whose timers go on from now. It still loses what its last lines were to lose. */
+  finish(): Run {
+    const timerStops = timerStopsBefore(this.run.config.timerStops, this.now + 1);
+    while (this.now < this.lossesEnd) this.wait(this.lossesEnd - this.now);
+    const actions = this.actions.slice();
+    for (const { at, action } of this.drops) {
+      actions.push({ at: Math.max(at, this.now + 1, (actions.at(-1)?.at ?? 0) + 1), action });
+    }
+    return { ...this.run, actions, config: { ...this.run.config, timerStops } };
+  }
+
+  /** Timers run from now until then. */
+  private stopTimersAt(from: Microseconds): void {
+    const before = this.run.config.timerStops;
+    this.run = this.withTimersStopped(this.run, from);
+    moveDeadlines(this.cluster, this.now, before, this.run.config.timerStops);
+  }
+
+  private withTimersStopped(run: Run, from: Microseconds): Run {
+    const stops = timerStopsBefore(run.config.timerStops, this.now + 1);
+    const last = stops.at(-1);
+    const goesOn = last !== undefined && last.to >= from;
+    const timerStops = [...stops.slice(0, goesOn ? -1 : undefined), { from: goesOn ? last.from : from, to: OPEN_END }];
+    if (timerStops.length > RUN_LIMITS.timerStops) this.refuseMore();
+    return { ...run, actions: this.actions, config: { ...run.config, timerStops } };
+  }
+
+  private record(recorded: RecordedAction, watch: Watch): boolean {
+    // Leaves room in the run for what the reader does.
+    const count = this.actions.push(recorded);
+    if (count - this.actionsBefore > RUN_LIMITS.actions * 0.75 || count > RUN_LIMITS.actions) this.refuseMore();
+    return this.advance(recorded.at, watch);
+  }
+
+  private advance(time: Microseconds, { loses, losesUnasked, ends }: Watch): boolean {
+    let hasEnded = false;
+    advanceCluster(this.cluster, this.run, time, (transition) => {
+      const { seq, kind, cause } = transition;
+      // Deliveries and disk writes inherit the losses of their cause. Timers don't.
+      const losses = new Set(kind === 'deliver' || kind === 'diskWrite' ? this.losses.get(cause) : []);
+      if (loses) losses.add(loses);
+      const lasts = losses.size > 0 && !this.isLegacy;
+      if (lasts) this.losses.set(seq, losses);
+      for (const event of transition.events) {
+        if (event.type !== 'send') continue;
+        const { key, packet, sentAt, arrivesAt, dropReason } = event.flight;
+        const isAsked = this.isLostAnswer(packet) || [...losses].some((isLost) => isLost(packet));
+        if (lasts && !isAsked && dropReason === null) this.lossesEnd = Math.max(this.lossesEnd, arrivesAt + TIE);
+        if (dropReason !== null || !(isAsked || losesUnasked?.(packet))) continue;
+        if (!isAsked) this.unaskedLosses.push(key);
+        this.drops.push({ at: messageLossTime(sentAt, arrivesAt), action: { type: 'drop', message: key } });
+        this.drops.sort((a, b) => a.at - b.at);
+      }
+      hasEnded ||= ends?.(transition) ?? false;
+    });
+    this.now = time;
+    withinLimit('events', this.cluster.transitions - this.transitionsBefore);
+    return hasEnded;
+  }
+
+  private isLostAnswer(packet: Packet): boolean {
+    if (packet.type !== 'ClientResponse') return false;
+    return this.unanswered.some(({ client, serial }) => packet.to === client && packet.serial === serial);
+  }
+
+  private refuseMore(): never {
+    return refuse({ type: 'limit', limit: 'events', most: SCENARIO_LIMITS.events });
+  }
+}

@@ -1,0 +1,81 @@
+/** The line `figure …`: how a scenario is shown as a figure. See docs/guides/figures.md. */
+import { closestSpelling } from '../../spelling-suggestions';
+import { excerpt, refuse } from '../scenario-errors';
+
+/** It may stand anywhere in a text. */
+export const FIGURE_LINE = /^figure[\s:]+(\p{L}{2}.*)$/iu;
+
+/** The marks that every picture has. */
+export const FIGURE_MARKS = [
+  'timers',
+  'terms',
+  'commit',
+  'client',
+  'values',
+  'verdicts',
+  'logs',
+  'roles',
+  'tallies',
+  'messages',
+] as const;
+
+/** What `show`, `hide` and `without` take. */
+export const VIEW_MARKS = [...FIGURE_MARKS, 'indexes', 'keys', 'clock'] as const;
+export type ViewMark = (typeof VIEW_MARKS)[number];
+
+export interface FigureOptions {
+  readonly arrangement: 'rows' | 'ring';
+  readonly play: 'steps' | 'loop' | 'still';
+  /** The reader may do anything, and gets a link to the sandbox. */
+  readonly sandbox: boolean;
+  /** How many times as fast as usual it moves; 1 if not given. */
+  readonly speed?: number;
+  readonly without: readonly ViewMark[];
+}
+
+export const DEFAULT_FIGURE_OPTIONS: FigureOptions = {
+  arrangement: 'rows',
+  play: 'steps',
+  sandbox: false,
+  without: [],
+};
+
+const WORDS = new Map<string, Partial<FigureOptions>>([
+  ['rows', { arrangement: 'rows' }],
+  ['ring', { arrangement: 'ring' }],
+  ['steps', { play: 'steps' }],
+  ['loop', { play: 'loop' }],
+  ['still', { play: 'still' }],
+  ['sandbox', { sandbox: true }],
+]);
+
+const SPEEDS = { least: 0.25, most: 4 };
+
+/** Adds a list such as `ring, loop, speed 2, without timers terms`. */
+export function withFigureOptions(before: FigureOptions, list: string): FigureOptions {
+  let options = before;
+  let leavesOut = false;
+  for (const word of list.toLowerCase().match(/speed\s+[^\s,]+|[^\s,]+/g) ?? []) {
+    const mark = VIEW_MARKS.find((known) => known === word);
+    if (word === 'and') continue;
+    if (word === 'without') leavesOut = true;
+    else if (word.startsWith('speed')) options = { ...options, speed: speedIn(word) };
+    else if (WORDS.has(word)) options = { ...options, ...WORDS.get(word) };
+    else if (mark !== undefined && leavesOut) options = { ...options, without: [...options.without, mark] };
+    else refuse({ type: 'unknownOption', text: excerpt(word), hint: hintFor(excerpt(word), leavesOut) });
+  }
+  return options;
+}
+
+function speedIn(option: string): number {
+  const speed = Number(/^speed\s+([\d.]+)[x×]?$/.exec(option)?.[1]);
+  if (speed >= SPEEDS.least && speed <= SPEEDS.most) return speed;
+  return refuse({ type: 'unknownOption', text: excerpt(option), hint: `speed ${SPEEDS.least} … speed ${SPEEDS.most}` });
+}
+
+function hintFor(word: string, leavesOut: boolean): string {
+  const mark = closestSpelling(word, VIEW_MARKS);
+  if (mark !== null) return `without ${mark}`;
+  const words = [...WORDS.keys(), 'speed', 'without'];
+  return closestSpelling(word, words) ?? (leavesOut ? FIGURE_MARKS : words).join(', ');
+}

@@ -1,0 +1,205 @@
+/** Reads a line that makes something happen. */
+import type { Operation } from '../../cluster-model';
+import { RUN_LIMITS } from '../../share/run-limits';
+import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../../sim';
+import { excerpt, refuse, withinLimit } from '../scenario-errors';
+import type { Exchange, Instruction, Reach, TimingInstruction, Until } from '../scenario-types';
+import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
+import { refuseLine } from '../syntax/line-examples';
+import {
+  commandText,
+  findServer,
+  meansAll,
+  namesIn,
+  parseCommand,
+  serverRef,
+  serverRefs,
+  splitOutsideQuotes,
+  textOperation,
+  unquote,
+} from '../syntax/words';
+import { decisionOf, isDecisionLine } from './parse-turn';
+
+/** Whether a line in English says how long things take, well-formed or not. */
+export const isTimingLine = (text: string): boolean =>
+  /^(?:delay|timeout|heartbeat) (?!:|times? ?out|sends? )/i.test(text);
+
+/** Whether a line in English is meant as an instruction, well-formed or not. */
+export const isInstruction = (text: string): boolean =>
+  /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
+  /^(?:(?:snapshot|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
+  /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text) ||
+  isTimingLine(text) ||
+  isDecisionLine(text);
+
+const CLAUSE_START = /(?:, ?| )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)/i;
+
+const plain = (line: string): string =>
+  splitOutsideQuotes(inEnglish(line), /\t+/)
+    .join(' ')
+    .replace(/[.。]$/, '');
+
+/** Such as S4, Node 4 or D. */
+const SHORT_NAME = /^(?:(?:[^\P{L}\p{sc=Han}]+|\p{sc=Han}+)[_ -]?\d+|\p{Lu}|[甲乙丙丁戊己庚辛壬])$/u;
+const KIND_OF_SERVER =
+  /^(?:server|node|member|peer|replica|(?:non-?)?voter|learner|observer|follower|leader)s?$|节点|服务器|成员|者/i;
+
+/** A word is a new server's name only if it stands alone, or is written like the other names. */
+function isStrayWord(word: string, listed: readonly string[], names: readonly string[]): boolean {
+  if (SHORT_NAME.test(word)) return false;
+  const styleOf = (name: string) => [SHORT_NAME, /^\p{Lu}/u, /^.$/u].findIndex((style) => style.test(name));
+  const isAlike = (name: string) => styleOf(name) === styleOf(word);
+  const isName = listed.length === 1 || names.some(isAlike) || (listed.every(isAlike) && styleOf(word) > 0);
+  const isOfFamily = word.length > 2 && names.every((name) => name.startsWith(word.slice(0, -1)));
+  return !isOfFamily && (!isName || KIND_OF_SERVER.test(word) || /\d\p{sc=Han}/u.test(word));
+}
+
+/** The names, and those that a normalized line adds to them. */
+export function namesAfter(line: string, names: readonly string[]): readonly string[] {
+  const list = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line), CLAUSE_START)[0])?.[1];
+  const all = [...names];
+  const listed = list === undefined ? [] : namesIn(names, list);
+  for (const name of listed) {
+    if (findServer(all, name) !== null) continue;
+    if (!/^[\p{L}\p{N}_ -]+$/u.test(name) || isStrayWord(name, listed, names)) refuseLine(line);
+    withinLimit('name', name.length);
+    if (all.push(name) > RUN_LIMITS.serversMost) refuse({ type: 'serverCount', count: all.length });
+  }
+  return all;
+}
+
+/** @param line normalized, in either language */
+export function parseInstruction(line: string, names: readonly string[]): Instruction {
+  const text = plain(line);
+  if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
+  const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
+  if (time && !/^wait/i.test(text)) refuse({ type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
+  return (
+    (isTimingLine(text)
+      ? timingOf(text, names)
+      : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names))) ?? refuseLine(line)
+  );
+}
+
+const NUMBER = String.raw`\d+(?:\.\d+)?`;
+const UNIT = '(ms|毫秒|s|秒)';
+const DURATION = `(${NUMBER}) ?${UNIT}`;
+
+const TIME_IN_LINE = new RegExp(`(?: (?:at|after|for|in) (?:t ?= ?)?|在 ?)${DURATION}(?:$|[时后])(?!.*")`, 'i');
+
+function durationOf(number: string, unit: string): Microseconds {
+  const duration = Math.round(Number(number) * (unit.length === 1 ? SECOND : MILLISECOND));
+  withinLimit('wait', duration / SECOND);
+  return duration;
+}
+
+const TIMING = new RegExp(`^(\\w+) (?:(.+?) )??(?:(${NUMBER}) ?(?:to|[-–~到至]) ?)?${DURATION}$`, 'i');
+
+function timingOf(text: string, names: readonly string[]): TimingInstruction | null {
+  const found = TIMING.exec(text);
+  if (found === null) return null;
+  const [, verb, who, least, most, unit] = found;
+  const duration: DurationRange = { min: durationOf(least ?? most, unit), max: durationOf(most, unit) };
+  if (duration.min > duration.max) return null;
+  const isDelay = /^d/i.test(verb);
+  if (!isDelay && duration.min < RUN_LIMITS.timerLeast) refuse({ type: 'shortTimer' });
+  if (/^h/i.test(verb)) return who || least ? null : { type: 'heartbeatInterval', duration: duration.min };
+  if (!isDelay) return { type: 'electionTimeout', servers: who ? serverRefs(names, who) : null, duration };
+  if (who === undefined) return { type: 'delay', links: null, duration };
+  const [from, to, more] = who
+    .replace(/^(?:from|between) /i, '')
+    .split(/ to /i)
+    .map((list) => serverRefs(names, list));
+  const links = from.flatMap((a) => (to ?? from).flatMap((b) => (a === b ? [] : [[a, b] as const])));
+  return links.length === 0 || more ? null : { type: 'delay', links, duration };
+}
+
+function commandOf(text: string, names: readonly string[]): Instruction | null {
+  const one = (name: string) => serverRef(names, name);
+  const many = (list: string) => serverRefs(names, list);
+
+  const status = /^(crash|restart|pause|resume|snapshot) (.+)$/i.exec(text);
+  if (status) {
+    return { type: status[1].toLowerCase() as 'crash', servers: meansAll(names, status[2]) ? null : many(status[2]) };
+  }
+  if (/^heal$/i.test(text)) return { type: 'heal' };
+  const between = /^cut (?:the )?(?:link )?between ([^|]+) and ([^|]+)$/i.exec(text);
+  if (between) return { type: 'cutBetween', from: many(between[1]), to: many(between[2]) };
+  if (/^cut between /i.test(text)) refuse({ type: 'unknownLine', text: excerpt(text), hint: 'cut between S1 and S3' });
+  const oneWay = findServer(names, 'to') ? null : /^cut (?:from )?([^|]+) to ([^|]+)$/i.exec(text);
+  if (oneWay) return { type: 'cutOneWay', from: many(oneWay[1]), to: many(oneWay[2]) };
+  const cut = /^cut (?:off )?(.+)$/i.exec(text);
+  if (cut) return { type: 'cut', groups: cut[1].split('|').map(many) };
+  const wait = new RegExp(`^wait (until )?${DURATION}$`, 'i').exec(text);
+  if (wait) {
+    const duration = durationOf(wait[2], wait[3]);
+    return wait[1] ? { type: 'waitUntilTime', time: duration } : { type: 'wait', duration };
+  }
+  if (/^wait until /i.test(text)) return { type: 'waitUntil', until: untilOf(text.slice('wait '.length), names) };
+  const elect = /^elect (.+?)(?:,? in term (\d+))?(?:,? by (.+?))?(?:,? in term (\d+))?$/i.exec(text);
+  if (elect) {
+    const term = elect[2] ?? elect[4];
+    const by = elect[3] === undefined ? null : many(elect[3]);
+    return { type: 'elect', server: one(elect[1]), by, term: term ? withinLimit('term', Number(term)) : null };
+  }
+  const copy = /^copy (.+?) to (.+?)(?:,? up to (?:entry|index) (\d+))?$/i.exec(text);
+  return copy && { type: 'copy', server: one(copy[1]), to: many(copy[2]), upTo: copy[3] ? Number(copy[3]) : null };
+}
+
+function exchangeOf(text: string, names: readonly string[]): Exchange | null {
+  const [head, ...clauses] = splitOutsideQuotes(text, CLAUSE_START);
+  const at = (name: string | undefined) => (name === undefined ? 'leader' : serverRef(names, name));
+  const reach = () => reachOf(clauses, names);
+
+  const timeout = /^(.+) times? ?out(?: together| at once)?$/i.exec(head);
+  if (timeout) return { type: 'timeout', servers: serverRefs(names, timeout[1]), ...reach() };
+  const heartbeats = /^(.+) sends? (?:a )?heartbeats?$/i.exec(head);
+  if (heartbeats) return { type: 'heartbeats', server: at(heartbeats[1]), ...reach() };
+  if (/^go on$/i.test(head)) return { type: 'goOn', ...reach() };
+  const retry = /^retry(?: at (.+))?$/i.exec(head);
+  if (retry) return { type: 'retry', server: at(retry[1]), ...reach() };
+  const members = /^(add|remove) (.+)$/i.exec(head);
+  if (members) return { type: members[1].toLowerCase() as 'add', servers: serverRefs(names, members[2]), ...reach() };
+  const request = /^(write|read)\b(.*?)(?: at ([^"]+))?$/i.exec(head);
+  if (request === null) return null;
+  const what = request[2].trim();
+  const operations = /^w/i.test(request[1]) ? writesOf(what) : readsOf(what);
+  return operations && { type: 'request', server: at(request[3]), operations, ...reach() };
+}
+
+function writesOf(what: string): Operation[] {
+  const count = what === '' ? '1' : /^([1-9]\d*)(?: entry| entries| ?个条目)$/i.exec(what)?.[1];
+  if (count === undefined) return [parseCommand(what)];
+  return Array.from({ length: withinLimit('entries', Number(count)) }, () => textOperation(''));
+}
+
+/** Reads bypass the log, so that a read changes no table. */
+const readsOf = (key: string): Operation[] | null =>
+  /^(?:[^\s"]+|"[^"]+")$/.test(key) ? [{ type: 'read', key: commandText(unquote(key)), mode: 'readIndex' }] : null;
+
+function reachOf(clauses: readonly string[], names: readonly string[]): Reach {
+  let only: Reach['only'] = null;
+  let until: Until | null = null;
+  const lost: Reach['lost'][number][] = [];
+  let client: number | undefined;
+  for (const clause of clauses) {
+    const sender = /^from client ([1-9]\d*)$/i.exec(clause)?.[1];
+    const list = /^only to (.*)$/i.exec(clause)?.[1];
+    if (list !== undefined) only = /^(?:nobody|no one)$/i.test(list) ? [] : serverRefs(names, list);
+    else if (/^\w+ (?:are |is )?lost$/i.test(clause)) lost.push(/^r/i.test(clause) ? 'replies' : 'answer');
+    else if (sender !== undefined) client = withinLimit('clients', Number(sender));
+    else until = untilOf(clause, names);
+  }
+  return { only, until, lost, ...(client && { client }) };
+}
+
+function untilOf(clause: string, names: readonly string[]): Until {
+  const entry = /^until entry (\d{1,9}) (?:commits|is committed)$/i.exec(clause);
+  if (entry) return { type: 'commits', index: Number(entry[1]) };
+  if (/^until sent$/i.test(clause)) return { type: 'sent' };
+  if (/^until (?:the )?client hears$/i.test(clause) && !findServer(names, 'client')) return { type: 'clientHears' };
+  const [, who, what] =
+    /^until (.+) (answers|hears|leads|times out)$/i.exec(clause) ?? refuse({ type: 'badUntil', text: excerpt(clause) });
+  const type = /^t/i.test(what) ? 'timesOut' : (what.toLowerCase() as 'answers');
+  return { type, server: /^(?:some|any)(?:body|one)$/i.test(who) ? null : serverRef(names, who) };
+}

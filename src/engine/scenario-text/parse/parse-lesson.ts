@@ -1,0 +1,167 @@
+/** Reads a whole text: its title, parts and words, and one scenario for each scene. */
+import { utf8Length } from '../../share/run-limits';
+import { closestSpelling } from '../../spelling-suggestions';
+import { strayPlaceholdersIn, wrappedSentenceAt, wrappedSentencesIn } from '../lesson-notes';
+import {
+  atLine,
+  attempt,
+  excerpt,
+  refuse,
+  SCENARIO_LIMITS,
+  type ScenarioResult,
+  withinLimit,
+} from '../scenario-errors';
+import type { Lesson, ParsedScenario, ParsedStep } from '../scenario-types';
+import { LESSON_LABELS, type LessonLabel } from '../syntax/lesson-words';
+import { refuseLine } from '../syntax/line-examples';
+import { normalize, withUsualMarks } from '../syntax/typography';
+import { commandText, QUOTED, unquote } from '../syntax/words';
+import { SceneReader, withoutComment } from './parse-scenario';
+import { checkTurns, SECOND_CASE_LINE } from './parse-turn';
+
+export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
+
+const HEADING = /^(?![#＃](?:\t| 1 2 3[ \d]*$))([#＃]+)(.*)$/;
+const SETTING = /^(?:(language|label|word) |(语言|标签|读者的词) ?)(?![\s:,\d])(.+)$/i;
+const LABEL = new RegExp(`^(\\S+?) ?(${QUOTED})$`);
+
+/** Never throws. */
+export const parseLesson = (text: string): ScenarioResult<Lesson<ParsedScenario>> => attempt(() => readLesson(text));
+
+/** The first scene of a text. Never throws. */
+export const parseScenario = (text: string): ScenarioResult<ParsedScenario> =>
+  attempt(() => readLesson(text).scenes[0]);
+
+export function readLesson(text: string): Lesson<ParsedScenario> {
+  const head = text.slice(0, SCENARIO_LIMITS.characters + 1);
+  const lines = linesOf(head.trimEnd()).map(withUsualMarks);
+  atLine(lines.length, () => withinLimit('characters', utf8Length(head)));
+  atLine(SCENARIO_LIMITS.lines + 1, () => withinLimit('lines', lines.length));
+  const reader = new LessonReader();
+  const read = attempt(() => {
+    for (const [i, line] of lines.entries()) atLine(i + 1, () => reader.add(i + 1, line));
+    return reader.finish();
+  });
+  if (!read.ok) {
+    const { error } = read;
+    return atLine(error.line, () => refuse(wrappedSentenceAt(lines, error) ?? error));
+  }
+  const notes = [...wrappedSentencesIn(lines), ...strayPlaceholdersIn(lines, reader.wordLine)];
+  const scenes = read.value.scenes.map((scene, i, all) => {
+    const own = notes.filter(
+      ({ line }) =>
+        i ===
+        Math.max(
+          0,
+          all.findLastIndex((other) => other.line <= line),
+        ),
+    );
+    return { ...scene, notes: [...scene.notes, ...own] };
+  });
+  return { ...read.value, text, scenes };
+}
+
+class LessonReader {
+  wordLine: number | null = null;
+  private language: string | null = null;
+  private word: string | null = null;
+  private readonly labels: Partial<Record<LessonLabel, string>> = {};
+  private readonly headings: { readonly line: number; readonly level: number; readonly title: string }[] = [];
+  private readonly scenes = [new SceneReader(1)];
+  /** The lines since the last `scene` or part. Whether a part begins a scene is known only at its end. */
+  private waiting: { readonly line: number; readonly typed: string; readonly word: string | null }[] = [];
+  private partLine: number | null = null;
+
+  add(line: number, typed: string): void {
+    const heading = HEADING.exec(typed);
+    const statement = withoutComment(normalize(typed));
+    const setting = SETTING.exec(statement);
+    const isSecondCase = SECOND_CASE_LINE.test(statement);
+    if (heading !== null) {
+      this.headings.push({ line, level: heading[1].length, title: heading[2].trim() });
+      if (heading[1].length === 1) return;
+      this.endPart();
+      this.partLine = line;
+    } else if (isSecondCase || /^(?:scene|场景)$/i.test(statement)) {
+      this.endPart();
+      this.beginScene(line, isSecondCase);
+    } else if (setting !== null) {
+      this.set((setting[1] ?? setting[2]).toLowerCase(), setting[3], statement);
+      if (this.word !== null) this.wordLine ??= line;
+    } else {
+      this.waiting.push({ line, typed, word: this.word });
+    }
+  }
+
+  private beginScene(line: number, isSecondCase = false): void {
+    atLine(line, () => withinLimit('scenes', this.scenes.push(new SceneReader(line, isSecondCase))));
+  }
+
+  private endPart(): void {
+    const { waiting, partLine, scenes } = this;
+    const addTo = (scene: SceneReader) => {
+      for (const { line, typed, word } of waiting) atLine(line, () => scene.add(line, typed, word));
+    };
+    if (partLine !== null) {
+      const alone = new SceneReader(partLine);
+      attempt(() => addTo(alone));
+      if (scenes[scenes.length - 1].isEndedBy(alone)) this.beginScene(partLine);
+    }
+    addTo(scenes[scenes.length - 1]);
+    this.waiting = [];
+    this.partLine = null;
+  }
+
+  private set(name: string, value: string, statement: string): void {
+    if (name === 'language' || name === '语言') {
+      this.language = /^[a-z]{2,3}(?:-[a-z]{4})?(?:-[a-z]{2}|-\d{3})?$/i.test(value) ? value : refuseLine(statement);
+    } else if (name === 'label' || name === '标签') {
+      const [, key, words] = LABEL.exec(value) ?? refuseLine(statement);
+      const text = excerpt(key).toLowerCase();
+      const hint = closestSpelling(text, LESSON_LABELS) ?? LESSON_LABELS.join(', ');
+      const label = LESSON_LABELS.find((one) => one === text) ?? refuse({ type: 'unknownOption', text, hint });
+      this.labels[label] = commandText(unquote(words));
+    } else {
+      const word = /^"?([\p{L}\p{M}\p{N}]+)"?$/u.exec(value)?.[1];
+      this.word = word === undefined ? refuseLine(statement) : commandText(word);
+    }
+  }
+
+  finish(): Omit<Lesson<ParsedScenario>, 'text'> {
+    this.endPart();
+    const { language, labels, word, headings } = this;
+    const title = headings[0]?.title ?? null;
+    // A single heading is the title, whatever its level.
+    const parts = headings.filter(({ level }) => level === 2 && headings.length > 1);
+    const written = this.scenes.filter((scene) => !scene.isEmpty);
+    const names = new Set<string>();
+    let previous = 0;
+    const scenes = (written.length > 0 ? written : this.scenes).map((reader) => {
+      const scene = reader.finish();
+      if (scene.isSecondCase) return { ...scene, title };
+      const steps = scene.steps.map((step) => {
+        const { line, name } = step;
+        const part = parts.findLast((one) => previous < one.line && one.line < line)?.title;
+        previous = line;
+        if (name !== undefined && names.has(name)) atLine(line, () => refuse({ type: 'sameStepName', text: name }));
+        if (name !== undefined) names.add(name);
+        return part === undefined ? step : { ...step, part };
+      });
+      return { ...scene, title, steps };
+    });
+    checkTurns(scenes);
+    const [last] = scenes[scenes.length - 1].steps.slice(-1);
+    if (last?.prediction) atLine(last.line, () => refuse({ type: 'unansweredPrediction' }));
+    for (const { steps } of scenes) checkInvitations(steps);
+    return { title, language, labels, word, scenes };
+  }
+}
+
+/** The reader can do by hand only what the next step does. */
+function checkInvitations(steps: readonly ParsedStep[]): void {
+  for (const [i, { invites, line }] of steps.entries()) {
+    const type = invites === 'write' ? 'request' : invites;
+    if (type === undefined || steps[i + 1]?.instructions.some(({ instruction }) => instruction.type === type)) continue;
+    atLine(line, () => refuse({ type: 'emptyInvitation' }));
+  }
+}

@@ -1,0 +1,347 @@
+/** Reads one scene of a text, line by line. */
+import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../raft';
+import { RUN_LIMITS } from '../../share/run-limits';
+import { closestSpelling } from '../../spelling-suggestions';
+import { atLine, attempt, excerpt, refuse } from '../scenario-errors';
+import type {
+  ParsedScenario,
+  ParsedStep,
+  PartTeaching,
+  QuestionOption,
+  ReadingNote,
+  Sentence,
+  StepDetails,
+} from '../scenario-types';
+import { inEnglish } from '../syntax/chinese-lines';
+import { WORD_PLACEHOLDER } from '../syntax/lesson-words';
+import { beginsWithVerb, refuseLine } from '../syntax/line-examples';
+import { RULE_NAMES, ruleNamed, squeezed } from '../syntax/rule-names';
+import { parseSentence } from '../syntax/sentences';
+import { BULLETS, LIST_MARK, normalize, optionOf } from '../syntax/typography';
+import { QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
+import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
+import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
+import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
+import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
+import { detailsOf, SKIP_LINE, type StepLine, stepLineOf, teachingWith } from './parse-step';
+import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
+import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
+
+/** What `with` switches on. */
+export const SCENARIO_OPTIONS = {
+  'no-op': 'noop',
+  'pre-vote': 'preVote',
+  'check-quorum': 'checkQuorum',
+  'conflict-hint': 'conflictHint',
+  'retry-lookup': 'retryLookup',
+} as const satisfies Record<string, keyof RaftOptions>;
+
+/** Below a wrong option of a turn, a rule can be switched off from then on. */
+const RULE_OFF = /^without\s+(\S+)$/i;
+
+const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
+
+/** A spreadsheet leaves nothing but the name of a server whose log is empty. */
+const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅])\)?)*[\s,]*$/iu;
+
+/** In front of a name or a word, and so no empty log and no entry. */
+const BULLET = new RegExp(`^(?:[${BULLETS}]\\s?|(?:[-–—+*]|\\d[.)]) (?=[\\p{L}(*\`])(?!t\\d|term))`, 'iu');
+
+/** A row may begin with a dash or a number of its own, so other marks of a list go only in front of an instruction. */
+function withoutListMark(line: string): string {
+  const item = line.replace(LIST_MARK, '');
+  return item !== line && (isInstruction(inEnglish(normalize(item))) || stepLineOf(item)) ? item : line;
+}
+
+export const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
+
+const COUNT =
+  /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster(?: size| of)?|(?:节点|服务器)数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
+
+interface DraftStep {
+  readonly line: number;
+  readonly sentence: Sentence;
+  readonly options: QuestionOption[] | null;
+  readonly lines: SourceLine[];
+  readonly views: SourceLine[];
+  readonly details: SourceLine[];
+  note?: string;
+  next?: string;
+  isSkipped?: true;
+  teaching?: PartTeaching;
+  turn?: { readonly who: SourceLine; readonly detours: (DraftStep & { readonly option: number })[] };
+  prediction?: { readonly question: Sentence; readonly options: QuestionOption[] };
+}
+
+/** Sorts the lines by kind. Instructions are read last, when the servers have names. */
+export class SceneReader {
+  isEmpty = true;
+  private readonly line: number;
+  private readonly isSecondCase: boolean;
+  private firstIndex: number | null = null;
+  private options: RaftOptions = { ...defaultRaftOptions(), noop: false };
+  private count: number | null = null;
+  private figure = DEFAULT_FIGURE_OPTIONS;
+  private hasBegun = false;
+  private readonly rows: SourceLine[] = [];
+  private readonly notes: ReadingNote[] = [];
+  private readonly tableLines: number[] = [];
+  private readonly timing: SourceLine[] = [];
+  private readonly views: SourceLine[] = [];
+  private readonly setup: SourceLine[] = [];
+  private readonly steps: DraftStep[] = [];
+  private readonly buttons: (SourceLine & { readonly label: string })[] = [];
+
+  constructor(line: number, isSecondCase = false) {
+    this.line = line;
+    this.isSecondCase = isSecondCase;
+  }
+
+  /** The step that lines are added to. */
+  private get step(): DraftStep | undefined {
+    const last = this.steps.at(-1);
+    return last?.turn?.detours.at(-1) ?? last;
+  }
+
+  /** @param word what the placeholder means in rows and instructions */
+  add(line: number, source: string, word: string | null): void {
+    const typed = withoutListMark(source);
+    if (typed === '' || /^(?:\/\/|```|~~~)/.test(typed)) return;
+    this.isEmpty = false;
+    const { step } = this;
+    const options = step?.prediction?.options ?? step?.options;
+    // Elsewhere, empty brackets are an empty log.
+    const option = options || /^[-*] ?\[/.test(typed) ? optionOf(typed) : null;
+    const { turn, prediction } = this.steps.at(-1) ?? {};
+    const detour = turn && prediction && detourLineOf(typed, prediction.options);
+    const detail = stepLineOf(typed);
+    if (/^[>?]/.test(typed)) {
+      this.beginStep(line, typed.slice(1), typed.startsWith('?') ? [] : null);
+    } else if (detour) {
+      turn.detours.push({ ...draftStep(line, detour.sentence, null), option: detour.option });
+    } else if (SKIP_LINE.test(typed)) {
+      (step ?? refuse({ type: 'strayDetail' })).isSkipped = true;
+    } else if (option !== null) {
+      (options ?? refuse({ type: 'strayOption' })).push({ ...parseSentence(option.text), correct: option.mark !== '' });
+      if (/[×✗✘]/.test(option.mark)) this.notes.push({ type: 'cross', line, text: option.mark });
+    } else if (
+      options &&
+      options.length < 2 &&
+      LIST_MARK.test(typed) &&
+      !isTableLine(normalize(typed).replace(BULLET, ''))
+    ) {
+      refuse({ type: 'fewOptions' });
+    } else if (detail !== null && ((step && this.tableLines.length > 0) || !isTableLine(normalize(typed)))) {
+      addDetail(step ?? refuse({ type: 'strayDetail' }), detail, { line, text: withoutComment(normalize(typed)) });
+    } else {
+      const text = normalize(word === null ? typed : typed.replaceAll(WORD_PLACEHOLDER, word));
+      this.addStatement({ line, text: withoutCsvMarks(withoutComment(text).replace(BULLET, '')) });
+    }
+  }
+
+  private beginStep(line: number, sentence: string, options: DraftStep['options']): void {
+    this.steps.push(draftStep(line, sentence, options));
+  }
+
+  private addStatement({ line, text: typed }: SourceLine): void {
+    const text = this.isRowThatIsDown(typed) ? typed : inEnglish(typed);
+    const button = BUTTON.exec(typed);
+    const figure = FIGURE_LINE.exec(text);
+    if (button !== null) {
+      this.buttons.push({ line, label: unquote(button[1]), text: button[2] });
+    } else if (figure !== null) {
+      this.figure = withFigureOptions(this.figure, figure[1]);
+    } else if (isTimingLine(text) && !this.hasBegun && this.steps.length === 0) {
+      this.timing.push({ line, text: typed });
+    } else if (isInstruction(text) || (this.step !== this.steps.at(-1) && RULE_OFF.test(text))) {
+      this.hasBegun = true;
+      // What happens after a question is the next step, even without a sentence.
+      if (this.steps.at(-1)?.options) this.beginStep(line, '', null);
+      (this.step?.lines ?? this.setup).push({ line, text: typed });
+    } else if (VIEW_LINE.test(text)) {
+      (this.step?.views ?? this.views).push({ line, text });
+    } else if (text !== '') {
+      this.addSetting({ line, text });
+      if (this.hasBegun) refuse({ type: 'lateSetup' });
+    }
+  }
+
+  /** `丙 1 1 宕机` is a row. `节点 3 宕机` is one unless that server has a row already. */
+  private isRowThatIsDown(text: string): boolean {
+    if (this.hasBegun || !/(?:宕机|崩溃)$/.test(text) || text.includes('秒') || !isTableLine(text)) return false;
+    const name = `${text.slice(0, -2).trim()}:`;
+    return !this.rows.some((row) => row.text.includes(name));
+  }
+
+  private addSetting({ line, text }: SourceLine): void {
+    const switched = /^with(out)?\s(.+)$/i.exec(text);
+    if (switched !== null) {
+      for (const name of switched[2].split(/[\s,]+/).filter((word) => !/^(?:and)?$/.test(word))) {
+        this.options = switched[1] ? withoutRule(this.options, name) : withOption(this.options, name);
+      }
+      return;
+    }
+    this.tableLines.push(line);
+    const first = /^first (?:entry|index):? (\d+)$/i.exec(text);
+    const servers = COUNT.exec(text);
+    if (first !== null) {
+      this.firstIndex = checkedFirstIndex(Number(first[1]));
+    } else if (servers !== null) {
+      this.count = checkedCount(Number(servers[1] ?? servers[2] ?? servers[3]));
+    } else {
+      const isAction = !/[:\t]/.test(text) && (this.hasBegun || beginsWithVerb(text));
+      this.rows.push(!isAction && (isTableLine(text) || BARE_NAME.test(text)) ? { line, text } : refuseLine(text));
+    }
+  }
+
+  /** Whether a part with these lines is about another cluster than this scene. */
+  isEndedBy(part: SceneReader): boolean {
+    const hasTable = part.tableLines.length >= RUN_LIMITS.serversLeast || attempt(() => part.readTable()).ok;
+    if (this.tableLines.length === 0 || part.tableLines.length === 0 || !hasTable) return false;
+    const isCountedTwice = this.count !== null && part.count !== null;
+    const isOneTable = !isCountedTwice && attempt(() => this.readTable([...this.rows, ...part.rows])).ok;
+    return this.hasBegun || this.steps.length > 0 || !isOneTable;
+  }
+
+  private readTable(lines = this.rows): ReadTable {
+    const lone = singularCountIn(lines);
+    const rows = lines.filter(({ line }) => line !== lone?.line);
+    return parseTable(withSemicolonsAsCommas(rows), this.firstIndex, this.count ?? lone?.count ?? null);
+  }
+
+  finish(): Omit<ParsedScenario, 'title'> {
+    const { line, options, figure } = this;
+    if (this.tableLines.length === 0) atLine(line, () => refuse({ type: 'serverCount', count: 0 }));
+    const { table, notes: ofTable } = this.readTable();
+    const notes = [...ofTable, ...this.notes];
+    const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
+    const tableLines = this.tableLines.filter((line) => !headings.includes(line));
+    let names: readonly string[] = table.rows.map(({ name }) => name);
+    const read = ({ line, text }: SourceLine) =>
+      atLine(line, () => {
+        names = namesAfter(text, names);
+        const rule = RULE_OFF.exec(inEnglish(text))?.[1];
+        return {
+          line,
+          instruction: rule ? { type: 'without' as const, rule: knownRule(rule) } : parseInstruction(text, names),
+        };
+      });
+    let latest: ParsedScenario['view'] = PLAIN_VIEW;
+    const viewAfter = (lines: readonly SourceLine[]) => {
+      for (const { line, text } of lines) latest = atLine(line, () => withViewLine(latest, text, names));
+      return latest;
+    };
+    const timing = this.timing.map(read);
+    const setup = this.setup.map(read);
+    const view = viewAfter(this.views);
+    const stepOf = ({ lines, views, details, turn, ...step }: DraftStep): ParsedStep => {
+      const choices = step.prediction?.options ?? step.options;
+      if (choices !== null && choices.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
+      const instructions = lines.map(read);
+      const said: StepDetails = {};
+      const detailLines: Record<string, number> = {};
+      for (const { line, text } of details) {
+        const detail = atLine(line, () => detailsOf(text, names));
+        Object.assign(said, detail);
+        for (const key of Object.keys(detail)) detailLines[key] = line;
+      }
+      const parsed = { ...step, ...said, detailLines, instructions, view: viewAfter(views) };
+      if (turn === undefined) return parsed;
+      const detours = turn.detours.map((detour) => {
+        const outcome = { ...stepOf(detour), option: detour.option };
+        if (outcome.prediction) atLine(detour.line, () => refuse({ type: 'twoQuestions' }));
+        // The scene goes on from the question.
+        latest = parsed.view;
+        return outcome;
+      });
+      return { ...parsed, turn: { server: atLine(turn.who.line, () => serverOfTurn(turn.who.text, names)), detours } };
+    };
+    const steps = this.steps.map(stepOf);
+    // A server that only a button adds is no part of the run yet.
+    const ofRun = names;
+    const buttons = this.buttons.map((button) => ({
+      line: read(button).line,
+      label: button.label,
+      action: button.text,
+    }));
+    const scene = {
+      line,
+      table,
+      notes,
+      tableLines,
+      names: ofRun,
+      options,
+      timing,
+      view,
+      setup,
+      steps,
+      buttons,
+      figure,
+    };
+    return this.isSecondCase ? { ...scene, isSecondCase: true } : scene;
+  }
+}
+
+const draftStep = (line: number, sentence: string, options: DraftStep['options']): DraftStep => ({
+  line,
+  sentence: parseSentence(sentence),
+  options,
+  lines: [],
+  views: [],
+  details: [],
+});
+
+function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceLine): void {
+  const teaching = teachingWith(step.teaching, { keyword, rest });
+  if (teaching !== null) step.teaching = teaching;
+  else if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
+  // A button's words without quotes around them keep their own punctuation.
+  else if (keyword === 'next' && !/^\p{Quotation_Mark}|\/\/| # /u.test(rest)) step.next = rest;
+  else if (keyword !== 'predict' && keyword !== 'turn') step.details.push(source);
+  else if (step.options || step.prediction) refuse({ type: 'twoQuestions' });
+  else {
+    const turn = keyword === 'turn' ? turnLineOf(rest) : null;
+    step.prediction = { question: parseSentence(turn?.question ?? rest), options: [] };
+    if (turn !== null) step.turn = { who: { line: source.line, text: turn.who }, detours: [] };
+  }
+}
+
+function checkedCount(count: number): number {
+  const isPossible = count === 1 || (count >= RUN_LIMITS.serversLeast && count <= RUN_LIMITS.serversMost);
+  return isPossible ? count : refuse({ type: 'serverCount', count });
+}
+
+/** `server 7` is a row only beside others of its kind. Chinese has no plural, so there it counts the servers. */
+function singularCountIn(rows: readonly SourceLine[]): { readonly line: number; readonly count: number } | null {
+  const [only, more] = rows.filter(({ text }) => /^(?:server |node |节点|服务器)/i.test(text));
+  const [, english, count] = (!more && /^(?:(\w+) |(?:节点|服务器):? ?)(\d+)$/.exec(only?.text ?? '')) || [];
+  if (count === undefined) return null;
+  return atLine(only.line, () => {
+    if (english) refuse({ type: 'unknownLine', text: excerpt(only.text), hint: `servers ${excerpt(count)}` });
+    return { line: only.line, count: checkedCount(Number(count)) };
+  });
+}
+
+const optionNamed = (name: string) =>
+  Object.entries(SCENARIO_OPTIONS).find(([known]) => squeezed(known) === squeezed(name))?.[1];
+
+function withOption(options: RaftOptions, name: string): RaftOptions {
+  const option = optionNamed(name);
+  if (option !== undefined) return { ...options, [option]: true };
+  const text = excerpt(name);
+  return refuse({ type: 'unknownOption', text, hint: closestSpelling(text, Object.keys(SCENARIO_OPTIONS)) });
+}
+
+function withoutRule(options: RaftOptions, name: string): RaftOptions {
+  const option = optionNamed(name);
+  if (option !== undefined) return { ...options, [option]: false };
+  return { ...options, off: [...new Set([...options.off, knownRule(name)])] };
+}
+
+function knownRule(name: string): RuleSwitch {
+  const text = excerpt(name);
+  return (
+    ruleNamed(name) ??
+    refuse({ type: 'unknownRule', text, hint: closestSpelling(text, Object.entries(RULE_NAMES).flat()) })
+  );
+}

@@ -1,0 +1,167 @@
+/** Reads the lines that describe a step: its name, its note, what it is about, and what the reader may do. */
+import type { ServerId } from '../../cluster-model';
+import { closestSpelling } from '../../spelling-suggestions';
+import type { StepClaim, StepSubject } from '../../trace/step-subject';
+import { excerpt, refuse } from '../scenario-errors';
+import type { PartTeaching, StepDetails } from '../scenario-types';
+import { refuseLine } from '../syntax/line-examples';
+import { findServer, namesIn, serverNamed, unquote } from '../syntax/words';
+
+const KEYWORDS = {
+  name: '名称',
+  note: '备注',
+  about: '关于',
+  invite: '请读者',
+  next: '下一步',
+  chapter: '章节',
+  predict: '预测',
+  turn: '轮到',
+  paper: '论文',
+  takes: '用时',
+  exercise: '习题',
+  marking: '评分',
+} as const;
+
+const INVITATIONS = { write: '写入', crash: '宕机', cut: '分区' } as const;
+
+const MARKS = {
+  client: '客户端',
+  timers: '定时器',
+  heartbeats: '心跳',
+  messages: '消息',
+  disk: '磁盘',
+  serials: '序号',
+  commitIndex: 'commitIndex',
+  nextIndex: 'nextIndex',
+} as const;
+
+const TOPICS = {
+  ...MARKS,
+  all: '全部',
+  copies: '副本',
+  overlap: '交集',
+  'last entries': '末尾条目',
+  members: '成员',
+  votes: '选票',
+} as const;
+
+/** The English key for a word in either language. */
+const keyOf = <Key extends string>(words: Readonly<Record<Key, string>>, word: string): Key | undefined =>
+  (Object.keys(words) as Key[]).find((key) => key.toLowerCase() === word.toLowerCase() || words[key] === word);
+
+const STEP_LINE = new RegExp(
+  `^((?:${Object.keys(KEYWORDS).join('|')})(?=[\\s:])|${Object.values(KEYWORDS).join('|')})[\\s:：]*(.*)$`,
+  'i',
+);
+
+const NAME = /^\p{L}[\p{L}\d-]{0,39}$/u;
+
+export const SKIP_LINE = /^\s*(?:skip|跳过)\s*$/i;
+
+export interface StepLine {
+  readonly keyword: keyof typeof KEYWORDS;
+  readonly rest: string;
+}
+
+/** Null for any other line, and for the row of a server with such a name. */
+export function stepLineOf(typed: string): StepLine | null {
+  const [, word = '', rest = ''] = STEP_LINE.exec(typed) ?? [];
+  const keyword = keyOf(KEYWORDS, word);
+  return keyword === undefined || /^[\d\s|,]*$/.test(rest) ? null : { keyword, rest };
+}
+
+/** @param text the normalized line */
+export function detailsOf(text: string, names: readonly string[]): StepDetails {
+  const { keyword, rest } = stepLineOf(text) ?? refuseLine(text);
+  switch (keyword) {
+    case 'name':
+      return NAME.test(rest) ? { name: rest } : refuseLine(text);
+    case 'chapter':
+      return rest.split('/').every((name, i) => i < 2 && NAME.test(name)) ? { chapter: rest } : refuseLine(text);
+    case 'next':
+      return { next: /^".*"$/.test(rest) ? unquote(rest) : rest.replace(/^[“„«](.*)[“”»]$/, '$1') };
+    case 'invite':
+      return { invites: keyOf(INVITATIONS, rest) ?? refuseWord(rest, INVITATIONS) };
+    default:
+      return { about: subjectIn(rest, names) };
+  }
+}
+
+/** What is known of a part after one more line. Null for a line about something else. */
+export function teachingWith(known: PartTeaching | undefined, { keyword, rest }: StepLine): PartTeaching | null {
+  switch (keyword) {
+    case 'paper':
+      return { ...known, section: rest };
+    case 'takes': {
+      const minutes = /^([1-9]\d{0,2})\s?(?:min(?:utes?)?|分钟)$/i.exec(rest)?.[1] ?? refuseLine(`takes ${rest}`);
+      return { ...known, minutes: Number(minutes) };
+    }
+    case 'exercise':
+      return { ...known, exercise: known?.exercise === undefined ? rest : `${known.exercise}\n${rest}` };
+    case 'marking':
+      return { ...known, marking: [...(known?.marking ?? []), rest] };
+    default:
+      return null;
+  }
+}
+
+function refuseWord(word: string, words: object): never {
+  const text = excerpt(word);
+  const known = Object.keys(words);
+  return refuse({ type: 'unknownOption', text, hint: closestSpelling(text, known) ?? known.join(', ') });
+}
+
+const ENTRIES = /^(?:entry|entries|条目) ?([1-9]\d{0,8})(?: ?(?:to|[-–到]) ?([1-9]\d{0,8}))?$/i;
+
+/** Topics are in lower case, so `Bob` is a name, unless it nearly spells one of them. */
+function isMeantAsServer(word: string, names: readonly string[]): boolean {
+  if (findServer(names, word) !== null || /\d$/.test(word)) return true;
+  if (keyOf(TOPICS, word) || closestSpelling(word, Object.keys(TOPICS))) return false;
+  return /^\p{Lu}|^.$/u.test(word) || names.some((name) => !/^\p{Lu}/u.test(name));
+}
+
+/** A list such as `S1 S2, entry 3, client`. */
+function subjectIn(list: string, names: readonly string[]): StepSubject {
+  const servers: ServerId[] = [];
+  const ranges: { from: number; to: number }[] = [];
+  const topics: (keyof typeof TOPICS)[] = [];
+  for (const item of list.split(',').map((one) => one.trim())) {
+    const entries = ENTRIES.exec(item);
+    if (entries !== null) {
+      ranges.push({ from: Number(entries[1]), to: Number(entries[2] ?? entries[1]) });
+      continue;
+    }
+    for (const word of keyOf(TOPICS, item) ? [item] : namesIn(names, item)) {
+      if (isMeantAsServer(word, names)) servers.push(serverNamed(names, word));
+      else topics.push(keyOf(TOPICS, word) ?? refuseWord(word, TOPICS));
+    }
+  }
+  const marks = Object.fromEntries(topics.filter((topic) => topic in MARKS).map((topic) => [topic, true]));
+  const claim = claimOf(topics, servers, ranges[0]?.from);
+  if (claim !== null) return { ...marks, claim };
+  const holders = servers.length > 0 ? servers : names.map((_, i) => i + 1);
+  return {
+    ...marks,
+    ...(servers.length > 0 && { servers }),
+    ...(ranges.length > 0 && { cells: ranges.map((range) => ({ servers: holders, ...range })) }),
+  };
+}
+
+function claimOf(topics: readonly string[], servers: readonly ServerId[], index?: number): StepClaim | null {
+  const [server, ...others] = servers;
+  const needs = (example: string) => refuse({ type: 'unknownLine', text: topics.join(', '), hint: `about ${example}` });
+  if (topics.includes('copies')) {
+    return server && index ? { type: 'copies', server, index } : needs('S1, entry 2, copies');
+  }
+  if (topics.includes('overlap')) {
+    return others.length === 1 && index
+      ? { type: 'overlap', of: [{ server, index }, { candidate: others[0] }] }
+      : needs('S1 S3, entry 2, overlap');
+  }
+  if (topics.includes('last entries')) {
+    return others.length > 0 ? { type: 'lastEntries', server, others } : needs('S1 S3, last entries');
+  }
+  if (!topics.includes('members')) return null;
+  const count = topics.includes('votes') ? 'votes' : index;
+  return server ? { type: 'members', of: servers, ...(count && { count }) } : needs('S1, members');
+}

@@ -1,0 +1,170 @@
+/** An example of each kind of line, which errors and editors offer. */
+import { closestSpelling } from '../../spelling-suggestions';
+import { excerpt, refuse } from '../scenario-errors';
+
+export interface LineExample {
+  readonly en: string;
+  readonly zh: string;
+}
+
+const examples = (pairs: readonly (readonly [string, string])[]): readonly LineExample[] =>
+  pairs.map(([en, zh]) => ({ en, zh }));
+
+export const LINE_EXAMPLES = examples([
+  ['S1 times out', 'S1 超时'],
+  ['S1 and S2 time out', 'S1 和 S2 同时超时'],
+  ['S1 sends heartbeats', 'S1 发送心跳'],
+  ['write x←3 at S1', '向 S1 写入 x←3'],
+  ['read x at S1', '从 S1 读取 x'],
+  ['retry at S1', '向 S1 重试'],
+  ['elect S1 by S2 S3', 'S1 当选，由 S2 S3 投票'],
+  ['copy S1 to S2 S3', 'S1 复制给 S2 S3'],
+  ['crash S1', 'S1 宕机'],
+  ['restart S1', 'S1 重启'],
+  ['pause S1', 'S1 暂停'],
+  ['resume S1', 'S1 恢复'],
+  ['cut S1 | S2 S3', '分区 S1 | S2 S3'],
+  ['cut S1 to S2', '切断 S1 到 S2'],
+  ['cut between S1 and S3', '切断 S1 和 S3 之间'],
+  ['heal', '网络恢复'],
+  ['go on', '继续'],
+  ['wait 300 ms', '等待 300 毫秒'],
+  ['wait until 400 ms', '等到 400 毫秒'],
+  ['wait until somebody leads', '等到有人当选'],
+  ['wait until S1 times out', '等到 S1 超时'],
+  ['delay 10 ms', '延迟 10 毫秒'],
+  ['delay S1 to S2 90 ms', '延迟 S1 到 S2 90 毫秒'],
+  ['timeout S1 150 ms', '超时时间 S1 150 毫秒'],
+  ['heartbeat 50 ms', '心跳间隔 50 毫秒'],
+  ['snapshot S1', 'S1 生成快照'],
+  ['add S4', '加入 S4'],
+  ['remove S1', '移除 S1'],
+  ['S1 grants the vote', 'S1 同意投票'],
+  ['S1 refuses the vote', 'S1 拒绝投票'],
+  ['S1 takes the entries', 'S1 收下条目'],
+  ['S1 refuses the entries', 'S1 拒收条目'],
+  ['S1 keeps up to entry 2', 'S1 保留到条目 2'],
+  ['S1 commits up to entry 2', 'S1 提交到条目 2'],
+  ['S1 snapshots up to entry 2', 'S1 快照到条目 2'],
+  ['S1 does not save its vote', 'S1 不保存选票'],
+  ['focus S1 S2 client', '聚焦 S1 S2 客户端'],
+  ['focus all', '聚焦全部'],
+  ['show timers terms', '显示 定时器 任期'],
+  ['hide logs', '隐藏 日志'],
+  ['as ring', '排成环'],
+  ['as rows', '排成行'],
+  ['servers 5', '5 个节点'],
+  ['first entry 11', '起始索引 11'],
+  ['with no-op', '启用 no-op'],
+  ['without election-restriction', '关闭 election-restriction'],
+  ['button "Crash the leader": crash leader', '按钮 "让领导者宕机"：领导者宕机'],
+  ['figure ring, loop, without timers', '插图 环，循环，不含 定时器'],
+]);
+
+/** The lines that make a lesson of a scenario. */
+export const LESSON_EXAMPLES = examples([
+  ['scene', '场景'],
+  ['language de', '语言 de'],
+  ['label leader "Boss"', '标签 leader "主节点"'],
+  ['word tea', '读者的词 茶'],
+  ['name first-vote', '名称 first-vote'],
+  ['note Ask the hall.', '备注 先问问大家。'],
+  ['about S1, entry 2, client', '关于 S1，条目 2，客户端'],
+  ['invite crash', '请读者 宕机'],
+  ['next "Send"', '下一步 "发送"'],
+  ['predict Who wins?', '预测 谁会当选？'],
+  ['chapter partition', '章节 partition'],
+  ['skip', '跳过'],
+  ['turn S1: Do you vote for S2?', '轮到 S1：你投给 S2 吗？'],
+  ['if Yes: S2 wins without your entry.', '如果 投：S2 缺着你的条目当选了。'],
+  ['scene after a miss', '场景 答错之后'],
+  ['paper §5.3', '论文 §5.3'],
+  ['takes 5 minutes', '用时 5 分钟'],
+  ['exercise Why is a majority enough?', '习题 为什么多数派就够了？'],
+  ['marking Any two majorities overlap.', '评分 任意两个多数派必有交集。'],
+]);
+
+/** What may follow a comma, in a row of the table and in a line. */
+export const CLAUSE_EXAMPLES = {
+  row: examples([
+    ['leader', '领导者'],
+    ['candidate', '候选人'],
+    ['down', '宕机'],
+    ['term ', '任期 '],
+    ['voted for S1', '投给 S1'],
+  ]),
+  line: examples([
+    ['only to S1', '只发给 S1'],
+    ['only to nobody', '谁也收不到'],
+    ['until S1 answers', '直到 S1 回复'],
+    ['until S1 hears', '直到 S1 收到'],
+    ['until S1 leads', '直到 S1 当选'],
+    ['until entry 1 commits', '直到条目 1 提交'],
+    ['until the client hears', '直到客户端收到'],
+    ['until sent', '直到发出'],
+    ['from client 2', '来自客户端 2'],
+    ['replies lost', '回复丢失'],
+    ['answer lost', '给客户端的回复丢失'],
+  ]),
+};
+
+/** What people write in place of a line. The first that fits is offered. */
+const SYNONYMS: readonly (readonly [words: RegExp, en: string, zh: string])[] = [
+  [/\b(?:reconnect|rejoin|unpartition|connect)s?\b|重连|连通/i, 'heal', '网络恢复'],
+  [
+    /\b(?:becomes?|is|wins?)\b.*\b(?:leader|elect)|\b(?:wins|leads|promote)\b|成为(?:领导|主| ?leader)|胜出|选为/i,
+    'elect S1',
+    'S1 当选',
+  ],
+  [
+    /\b(?:becomes?|starts?)\b.*\b(?:candidate|election)|\bcampaigns?\b|发起选举|成为候选|竞选/i,
+    'S1 times out',
+    'S1 超时',
+  ],
+  [
+    /\b(?:kill|stop|die|fail|shutdown|crashe|(?:is|goes|shuts?) down)s?\b|挂|死|故障|停机|关机|下线|杀/i,
+    'crash S1',
+    'S1 宕机',
+  ],
+  [/\b(?:start|reboot|recover|revive|(?:is|comes) (?:back|up))s?\b|启动|上线|复活/i, 'restart S1', 'S1 重启'],
+  [/\b(?:isolate|disconnect|unplug)(?:s|e?d)?\b|断网|失联|掉线|断开/i, 'cut S1', '隔离 S1'],
+  [/\b(?:partition|split)\b|脑裂/i, 'cut S1 | S2 S3', '分区 S1 | S2 S3'],
+  [/\b(?:freeze|suspend|hang)s?\b|卡住/i, 'pause S1', 'S1 暂停'],
+  [/\b(?:sleep|tick|advance)\b/i, 'wait 300 ms', '等待 300 毫秒'],
+  [/\b(?:put|set|propose|append|submit)s?\b|设置|追加/i, 'write x←3 at S1', '向 S1 写入 x←3'],
+  [/\bget\b|查询/i, 'read x at S1', '从 S1 读取 x'],
+  [/\b(?:replicate|sync)s?\b|同步/i, 'copy S1 to S2 S3', 'S1 复制给 S2 S3'],
+  [/\bjoins?\b|添加|新增/i, 'add S4', '加入 S4'],
+  [/\b(?:leave|delete)s?\b|删除|退出/i, 'remove S1', '移除 S1'],
+];
+
+/** `partition 1 2 | 3 4 5` is no row. */
+export const beginsWithVerb = (text: string): boolean =>
+  SYNONYMS.some(([words]) => words.test(/^[a-z]{1,20}(?= )/.exec(text)?.[0] ?? ''));
+
+const verbOf = (line: string) => /\b[a-z]+\b/.exec(line)?.[0] ?? '';
+
+function nearestExample(text: string): string | null {
+  const all = [...LINE_EXAMPLES, ...LESSON_EXAMPLES];
+  const verbs = all.map(({ en }) => verbOf(en));
+  const words = text.toLowerCase().split(/\s/, 2);
+  const synonym = verbs.includes(words[0]) ? undefined : SYNONYMS.find(([pattern]) => pattern.test(text));
+  if (synonym) {
+    const example = synonym[/\p{sc=Han}/u.test(text) ? 2 : 1];
+    const server = /\b[A-Z]\d?\b|[甲乙丙丁戊]/.exec(text)?.[0];
+    return server === undefined || example.includes('S2') ? example : example.replace(/S\d/, server);
+  }
+  const near = words.map((word) =>
+    verbs.includes(word) ? word : word.length > 2 && word.length < 20 ? closestSpelling(word, verbs) : null,
+  );
+  const english = all[verbs.indexOf(near.find((found) => found !== null) ?? '')]?.en;
+  const pairs = [...text.slice(0, 40).matchAll(/(?=(\p{sc=Han}{2}))/gu)].map(([, pair]) => pair);
+  const shared = ({ zh }: LineExample) => pairs.filter((pair) => zh.includes(pair)).length;
+  const [chinese] = all.filter(shared).sort((a, b) => shared(b) - shared(a));
+  return chinese?.zh ?? english ?? null;
+}
+
+/** With the example that is nearest to it, in the language of the line. */
+export function refuseLine(text: string): never {
+  return refuse({ type: 'unknownLine', text: excerpt(text), hint: nearestExample(text.slice(0, 100)) });
+}

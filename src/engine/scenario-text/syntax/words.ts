@@ -1,0 +1,102 @@
+/** What tables and instructions share: punctuation, commands and names. */
+import type { Operation, ServerId } from '../../cluster-model';
+import { excerpt, refuse, withinLimit } from '../scenario-errors';
+import type { ServerRef } from '../scenario-types';
+
+/** Text in quotes, in which a backslash keeps the next character. */
+export const QUOTED = String.raw`(?<!\\)"(?:[^"\\]|\\.)*"`;
+
+export const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
+export const unquote = (text: string): string =>
+  text.startsWith('"') ? text.slice(1, -1).replace(/\\(["\\])/g, '$1') : text;
+
+export const mapOutsideQuotes = (text: string, change: (part: string) => string): string =>
+  text
+    .split(new RegExp(`(${QUOTED})`))
+    .map((part, i) => (i % 2 === 1 ? part : change(part)))
+    .join('');
+
+/** Splits at a separator, except in quotes. */
+export function splitOutsideQuotes(text: string, separator: RegExp): string[] {
+  const parts = [''];
+  text.split(new RegExp(`(${QUOTED})`)).forEach((piece, i) => {
+    const [first, ...rest] = i % 2 === 1 ? [piece] : piece.split(separator);
+    parts[parts.length - 1] += first;
+    parts.push(...rest);
+  });
+  return parts;
+}
+
+const KEY = String.raw`[^\s,|"()[\]←<=:/;]+`;
+const VALUE = String.raw`(?:${QUOTED}|[^\s,|"()[\]/;]+)`;
+const ARROW = ' ?(?:←|<-|:?=) ?';
+/** A write, or free text. */
+export const COMMAND = `(?:${KEY}${ARROW}${VALUE}|${VALUE})`;
+const WRITE = new RegExp(`^(${KEY})${ARROW}(${VALUE})$`);
+const FREE_TEXT = new RegExp(`^${VALUE}$`);
+
+export function commandText(text: string): string {
+  withinLimit('command', text.length);
+  return text;
+}
+
+export const textOperation = (text: string): Operation => ({ type: 'text', key: '', text: commandText(text) });
+
+export function parseCommand(text: string): Operation {
+  const write = WRITE.exec(text);
+  if (write !== null) return { type: 'put', key: commandText(write[1]), value: commandText(unquote(write[2])) };
+  const isText = FREE_TEXT.test(text) && (text.startsWith('"') || !/←|<-|=/.test(text));
+  return isText ? textOperation(unquote(text)) : refuse({ type: 'badCommand', text: excerpt(text) });
+}
+
+export function printCommand(operation: Operation): string {
+  if (operation.type === 'text') return quote(operation.text);
+  if (operation.type !== 'put') return quote(`${operation.type} ${operation.key}`);
+  const { key, value } = operation;
+  if (!/^[\p{L}\p{N}_.-]+$/u.test(key)) return quote(`${key}←${value}`);
+  return `${key}←${/^[\w.-]+$/.test(value) ? value : quote(value)}`;
+}
+
+/** The server of that name, in either case; null if there is none. */
+export function findServer(names: readonly string[], name: string): ServerId | null {
+  const exact = names.indexOf(name);
+  return (exact >= 0 ? exact : names.findIndex((other) => other.toLowerCase() === name.toLowerCase())) + 1 || null;
+}
+
+export const serverNamed = (names: readonly string[], name: string): ServerId =>
+  findServer(names, name) ?? refuse({ type: 'unknownServer', text: excerpt(name), names });
+
+export function serverRef(names: readonly string[], name: string): ServerRef {
+  const bare = name.replace(/^the /i, '').replace(/^\((.+)\)$/, '$1');
+  return findServer(names, bare) ?? (/^(?:leader|领导者|领导人)$/i.test(bare) ? 'leader' : serverNamed(names, bare));
+}
+
+/** The names in a list. They may have two words, as "Server 1" has, and in Chinese no space between them. */
+export function namesIn(names: readonly string[], list: string): string[] {
+  const isKnown = (name: string) => findServer(names, name) !== null;
+  const words = list
+    .split(/[\s,]+/)
+    .flatMap((word) => (isKnown(word) ? word : word.split(/[和与]/)))
+    .flatMap((word) => (!isKnown(word) && /^\p{sc=Han}+$/u.test(word) && [...word].every(isKnown) ? [...word] : word))
+    .filter((word) => !/^(?:and|the|)$/i.test(word) || isKnown(word));
+  const found: string[] = [];
+  for (let i = 0; i < words.length; i++) {
+    const two = `${words[i]} ${words[i + 1]}`;
+    const isOfTwo = isKnown(two) || (!isKnown(words[i]) && /^(?:server|node|节点) \d$/i.test(two));
+    // "server S4" is S4.
+    if (!isOfTwo && !isKnown(words[i]) && /^(?:servers?|nodes?|节点|服务器) \p{L}+\d$/iu.test(two)) continue;
+    found.push(isOfTwo ? two : words[i]);
+    if (isOfTwo) i++;
+  }
+  return found.length > 0 ? found : [list.trim()];
+}
+
+/** Whether a list means every server. A server may also be called so. */
+export const meansAll = (names: readonly string[], list: string): boolean =>
+  /^(?:all(?: (?:the )?(?:servers|nodes))?|every(?:body|one| server| node)|(?:全部|所有)(?:节点|服务器)?都?)$/i.test(
+    list,
+  ) && findServer(names, list) === null;
+
+export const serverRefs = (names: readonly string[], list: string): ServerRef[] => [
+  ...new Set((meansAll(names, list) ? names : namesIn(names, list)).map((name) => serverRef(names, name))),
+];

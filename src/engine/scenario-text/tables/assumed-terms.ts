@@ -1,0 +1,81 @@
+/** The terms that a table does not give. */
+import type { Term } from '../../cluster-model';
+import { type HistoryBounds, HistorySearch } from '../../log-questions/history-search';
+import { contains, LogTree } from '../../log-questions/log-tree';
+import type { LogTable, TableRow } from '../scenario-types';
+
+const lastTermOf = ({ log }: Pick<TableRow, 'log'>): Term => log.at(-1)?.term ?? 0;
+
+/** The highest term that the table names. A leader has at least term 1. */
+export const highestTermOf = ({ rows }: LogTable): Term =>
+  Math.max(...rows.map(({ term, log, leader }) => term ?? log.at(-1)?.term ?? (leader ? 1 : 0)));
+
+/**
+ * The term of each server. A leader that is given none leads one in which that can be true, and a candidate stands in a
+ * term that has no leader. Any other server is in the highest term.
+ */
+export function termsOf(table: LogTable): Term[] {
+  const rows = withLeaderTerms(table);
+  const highest = highestTermOf({ ...table, rows });
+  const hasLeader = rows.some((row) => (row.leader && row.term === highest) || lastTermOf(row) === highest);
+  const ofCandidate = highest === 0 || hasLeader ? highest + 1 : highest;
+  return rows.map(({ term, candidate }) => term ?? (candidate ? ofCandidate : highest));
+}
+
+/** A table is asked for its terms many times, and a leader's takes a search. */
+const known = new WeakMap<readonly TableRow[], readonly TableRow[]>();
+
+function withLeaderTerms(table: LogTable): readonly TableRow[] {
+  let rows = known.get(table.rows) ?? table.rows;
+  const open = rows.filter(({ leader, term }) => leader && term === undefined);
+  for (const leader of open.sort((a, b) => lastTermOf(b) - lastTermOf(a) || b.log.length - a.log.length)) {
+    const at = rows.indexOf(leader);
+    rows = rows.with(at, { ...leader, term: termOfLeader(table, rows, at) });
+  }
+  known.set(table.rows, rows);
+  return rows;
+}
+
+/** The highest term if there is none that it can lead. */
+function termOfLeader(table: LogTable, rows: readonly TableRow[], at: number): Term {
+  const highest = highestTermOf({ ...table, rows });
+  const own = Math.max(1, lastTermOf(rows[at]));
+  const earlier = Array.from({ length: Math.min(highest - own, rows.length) }, (_, i) => own + i);
+  const [next, ...later] = rows.map((_, i) => highest + 1 + i);
+  // The first leader is meant as the current one. Beside it, another is more likely deposed.
+  const hasRival = rows.some((row) => row.leader && row.term === highest);
+  const terms = hasRival ? [...earlier, next, ...later] : [highest, next, ...earlier, ...later];
+  const isBound = table.rows.some(({ term, votedFor }) => term !== undefined || votedFor !== undefined);
+  const search = new HistorySearch(new LogTree(table));
+  let reports = 0;
+  for (const spare of isBound ? [0] : [0, rows.length + 1]) {
+    for (const term of terms) {
+      const bounds = boundsWith(rows.with(at, { ...rows[at], term }), Math.max(term, highest) + spare, search.tree);
+      if (bounds === null) continue;
+      const history = search.find(bounds);
+      let step = history.next();
+      while (!step.done && ++reports < MOST_REPORTS) step = history.next();
+      if (step.value !== 'none') return term;
+    }
+  }
+  return highest;
+}
+
+/** The text is read with each key that is typed. After so many reports of the search, the term at hand will do. */
+const MOST_REPORTS = 5;
+
+/** Null if a term has two leaders, or its leader lacks one of its entries. */
+function boundsWith(rows: readonly TableRow[], top: Term, tree: LogTree): HistoryBounds | null {
+  const named = rows.flatMap(({ leader, term }, i) => (leader && term !== undefined ? [[term, i] as const] : []));
+  const leaders = new Map(named);
+  const lacksEntry = named.some(([term, i]) =>
+    tree.entries.some((entry) => entry.term === term && !contains(tree.logs[i], entry)),
+  );
+  if (lacksEntry || leaders.size < named.length) return null;
+  return {
+    lastTerms: rows.map(({ term, candidate }) => (term === undefined ? top : term - (candidate ? 1 : 0))),
+    votes: rows.map(({ votedFor, candidate }) => (candidate ? undefined : votedFor && votedFor - 1)),
+    leaders,
+    committed: tree.root,
+  };
+}

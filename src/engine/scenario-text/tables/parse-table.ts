@@ -1,0 +1,258 @@
+/**
+ * Reads the table of logs, as typed or as pasted. It is judged as a whole: each line is a row, a header, a rule or a
+ * heading, or else the text is refused. What could also be read otherwise gets a note.
+ */
+import { RUN_LIMITS } from '../../share/run-limits';
+import { groupBy } from '../../utils';
+import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
+import type { LogTable, ReadingNote } from '../scenario-types';
+import { splitOutsideQuotes } from '../syntax/words';
+import { countOf, NAMELESS, type RawRow, ROLE, rowOf, splitName, tokenize } from './parse-row';
+import { byColumns, countsUp, isRule, numbersIn, type SourceLine, withoutMarkdown, withoutPairs } from './table-layout';
+
+/** What spreadsheets call the row that they add below a table. */
+const SUM_ROW = /^(?:(?:sub)?totals?|sum|average|合计|总计|小计|总和|汇总|平均值?)$/i;
+const INDEX_WORD = /(?:\b|log_?)(?:index(?:es)?|indices|idx)(?![a-z])|索引|下标/i;
+/** Numbers only, perhaps with an arrow that says what they are. */
+const BARE_INDEXES = /^[\d\s,]+(?:(?:<-|←)\D*)?$/;
+const HEADER_LABEL =
+  /^(?:(?:servers?|nodes?|replica|peer|machine|host|member|id|副本|机器|names?|log|entry|entrie|role|position|pos|slot|no\.|#|节点|服务器|日志|条目|角色|序号|位置|编号)s?[\s:,/\\]*)+(?:(?<=[\s:,])\d|\t|$)/i;
+/** Figure 2's variables. */
+const VARIABLE =
+  /^(?:(?:commit|next|match|(?:last|prev)[ _]?(?:log)?)[ _]?(?:index|idx|term)|current[ _]?term|voted[ _]?for|last[ _]?applied|leader[ _]?(?:commit|id)|提交索引|当前任期)(?![a-z])/i;
+/** What is said of a cluster. Beside enough servers, it is no name. */
+const OF_CLUSTER = /^(?:terms?|commit(?:s|ted)?|applied|majority|quorum|votes?|任期|已?提交|多数派)$/i;
+const CAPTION =
+  /^(?:exercise|question|problem|case|example|fig(?:ure|\.)?|table|scenario|situation|part|task|step|slide|page|quiz|exam|homework|lab|第|题目?|例题?|图|表|问题|练习|习题|情况|场景) ?(?:\d[\d.]*[a-z]?|(?<= )[a-z]\b)(?! ?:? ?[\d[|-]|\t|,)/i;
+
+/** Whether a line can only be meant as a part of a table. */
+export const isTableLine = (line: string): boolean =>
+  line.startsWith('|') || beginsTableLine(withoutMarkdown(line.slice(0, 100))) || isRule(line);
+
+const beginsTableLine = (text: string): boolean =>
+  /^\(?[^\s:"]+(?: [^\s:"]+)?(?: ?\([^)]*\))? ?:|^\S+\t/.test(text) ||
+  /^\S+(?: \S+)?(?: \([^)]*\))?[\s,|]+[[(<{]{0,2}(?:t|term ?)?\d/i.test(text) ||
+  /^[^\s,]+(?:, ?[^,]+){2}|^[^\s;]+;|^\S+ \| /.test(text) ||
+  [NAMELESS, INDEX_WORD, CAPTION].some((pattern) => pattern.test(text));
+
+export interface ReadTable {
+  readonly table: LogTable;
+  readonly notes: readonly ReadingNote[];
+}
+
+/**
+ * @param firstIndex what `first entry` says, or null
+ * @param count what `servers` says, or null; servers without a row are empty
+ */
+export function parseTable(typed: readonly SourceLine[], firstIndex: number | null, count: number | null): ReadTable {
+  const reader = new TableReader(firstIndex, count);
+  const table = reader.read(typed);
+  return { table, notes: reader.notes.toSorted((a, b) => a.line - b.line) };
+}
+
+export const checkedFirstIndex = (index: number): number =>
+  index === 0 ? refuse({ type: 'firstIndexZero' }) : withinLimit('firstIndex', index);
+
+/** One server's part of a line. */
+interface Part extends SourceLine {
+  readonly name: string | null;
+  readonly rest: string;
+}
+
+class TableReader {
+  readonly notes: ReadingNote[] = [];
+  private firstIndex: number | null;
+  private readonly count: number | null;
+
+  constructor(firstIndex: number | null, count: number | null) {
+    this.firstIndex = firstIndex;
+    this.count = count;
+  }
+
+  read(typed: readonly SourceLine[]): LogTable {
+    const ruled = typed.find((_, i) => isRule(typed[i + 1]?.text ?? '') && !isRule(typed[i].text));
+    // A Markdown table of two columns may have a single bar in each line, which is then no bar of a log.
+    const isMarkdown = typed.some(({ text }) => isRule(text) && /^[^|]+\|[^|]+$/.test(text));
+    const plain = typed
+      .filter(({ text }) => !isRule(text))
+      .map((one) => ({ ...one, text: withoutMarkdown(isMarkdown ? `|${one.text}` : one.text) }));
+    const layout = byColumns(this.withoutCaptions(plain));
+    const lines = this.withoutHeaders(layout.lines, ruled?.line);
+    const pairs = withoutPairs(this.serversAmong(lines.flatMap(partsOf)), this.firstIndex);
+    this.notes.push(...layout.notes, ...pairs.notes);
+    if (pairs.first !== null) this.setFirstIndex(pairs.notes[0].line, [pairs.first]);
+    const rows = pairs.lines.map(({ line, text }) => atLine(line, () => rawRowOf(line, text)));
+    checkColumns(rows);
+    return this.tableOf(rows);
+  }
+
+  private note(type: ReadingNote['type'], { line, text }: SourceLine): void {
+    this.notes.push({ type, line, text: excerpt(text) });
+  }
+
+  /** Whether so many rows make a cluster. */
+  private areEnough(rows: number): boolean {
+    return rows >= (this.count === null ? RUN_LIMITS.serversLeast : 1);
+  }
+
+  /** "Exercise 3" above the table, or "Figure 7" below it. */
+  private withoutCaptions(lines: readonly SourceLine[]): readonly SourceLine[] {
+    const isRow = ({ text }: SourceLine) => !CAPTION.test(text);
+    const rest = lines.slice(lines.findIndex(isRow), lines.findLastIndex(isRow) + 1);
+    if (!this.areEnough(rest.flatMap(({ text }) => splitOutsideQuotes(text, /[/;]/)).length)) return lines;
+    for (const line of lines) if (!rest.includes(line)) this.note('heading', line);
+    return rest;
+  }
+
+  /** A line of indexes may stand anywhere if it says that it is one, and else first or last. */
+  private withoutHeaders(lines: readonly SourceLine[], ruled: number | undefined): readonly SourceLine[] {
+    const rows = lines.flatMap(({ text }) => splitOutsideQuotes(text, /[/;]/)).length;
+    return lines.filter(({ line, text }, i) => {
+      if (VARIABLE.test(text)) refuseRow({ line, text });
+      // The line counts as a row if the table would have too few servers without it.
+      if (/^\S+: /.test(text) && !this.areEnough(rows - 1)) return true;
+      const neighbour = (lines[i + 1] ?? lines[i - 1])?.text ?? '';
+      const isEdge = i === 0 || i === lines.length - 1;
+      const numbers = numbersIn(text);
+      const isSaid =
+        INDEX_WORD.test(text.slice(0, 200).split(/[\d"]/)[0]) ||
+        (i === 0 && line === ruled && !/^\S{0,16}[a-z]\d|^\p{L}[\s:,]/iu.test(text) && !/:.*\d/.test(text));
+      const isLabelled =
+        HEADER_LABEL.test(text.slice(0, 60)) &&
+        !/^\S+ \d(?: ?[:(]|[\t,] ?[^\d\s]|$)/.test(text) &&
+        !HEADER_LABEL.test(neighbour.slice(0, 60));
+      // Above S1, S2 and so on, another word in a grid is no server.
+      const isCorner =
+        i === 0 && /^[^\d:]{2,40}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(neighbour) && !IS_ROLE.test(text);
+      const isLetterI = /^i:? 1 2/.test(text) && /^[a-z]\d/i.test(neighbour);
+      const isBare = BARE_INDEXES.test(text) && neighbour !== '' && !NAMELESS.test(neighbour);
+      if (!isSaid && !(isEdge && countsUp(numbers) && (isLabelled || isCorner || isLetterI || isBare))) return true;
+      // A single number counts as a line of indexes only if it has just a label, or if it heads a ruled table.
+      if (numbers.length === 1 && line !== ruled && !/^(?:log ?|日志)?\p{L}+:?\s?\d+$/iu.test(text))
+        refuseRow({ line, text });
+      if (!isSaid && !isLabelled) this.note('indexes', { line, text });
+      if (numbers.length === 0 && line !== ruled && !text.includes('\t')) this.note('heading', { line, text });
+      this.setFirstIndex(line, numbers);
+      return false;
+    });
+  }
+
+  private setFirstIndex(line: number, indexes: readonly number[]): void {
+    if (indexes.length === 0) return;
+    atLine(line, () => {
+      if (!countsUp(indexes) || (this.firstIndex ?? indexes[0]) !== indexes[0]) refuse({ type: 'badHeader' });
+      this.firstIndex = checkedFirstIndex(indexes[0]);
+    });
+  }
+
+  /** Judges each part by the others. Any name is a server's, unless it is also written unlike theirs. */
+  private serversAmong(parts: readonly Part[]): readonly Part[] {
+    const [family = []] = [...groupBy(parts, ({ name }) => familyOf(name)).values()].sort(
+      (a, b) => b.length - a.length,
+    );
+    const hasFamily = family.length > 1 && this.areEnough(family.length) && familyOf(family[0].name) !== '';
+    const isOneLine = parts.every(({ line }) => line === parts[0].line);
+    const hasColon = ({ rest }: Part) => rest.replace(/\d:\S/g, '').includes(':');
+    return parts.filter((part, i) => {
+      const { line, text, name, rest } = part;
+      if (name === null) return isOneLine || parts.every((other) => other.name === null) || refuseRow(part);
+      if (SUM_ROW.test(name)) atLine(line, () => refuse({ type: 'sumRow', server: name }));
+      if (OF_CLUSTER.test(name) && this.areEnough(parts.length - 1)) refuseRow(part);
+      if ((hasFamily && family.includes(part)) || IS_ROLE.test(text)) return true;
+      const others = hasFamily ? family : parts.filter((other) => other !== part);
+      const isUnlike = !hasColon(part) && others.every(hasColon) && this.areEnough(others.length);
+      const isHeading = isUnlike ? /^ ?\d*$/.test(rest) : hasFamily && rest === ':' && name.length > 2;
+      if (i === 0 && isHeading && !isOneLine) {
+        this.note('heading', part);
+        return false;
+      }
+      if (isUnlike && hasFamily) refuseRow(part);
+      if (isUnlike || hasFamily) this.note('server', { line, text: name });
+      return true;
+    });
+  }
+
+  private tableOf(typed: readonly RawRow[]): LogTable {
+    const { count } = this;
+    const raw = count === null ? typed : filledUp(typed, count);
+    const refuseCount = (row?: RawRow) =>
+      atLine(row?.line ?? 1, () => refuse({ type: 'serverCount', count: raw.length }));
+    if (raw.length > RUN_LIMITS.serversMost) refuseCount(raw[RUN_LIMITS.serversMost]);
+    if (count !== null && raw.length > count) this.note('moreRows', { line: raw[count].line, text: `${raw.length}` });
+    const names = raw.map(({ name }, i) => name ?? `S${i + 1}`);
+    const context = { names, firstIndex: this.firstIndex ?? 1, inWords: areEntriesWords(raw) };
+    const rows = raw.map(({ line, tokens }, i) =>
+      atLine(line, () => {
+        if (names.indexOf(names[i]) < i) refuse({ type: 'namedTwice', server: names[i] });
+        const row = rowOf(tokens, names[i], context);
+        const [only, more] = tokens.filter(({ type }) => type !== 'colon');
+        if (only?.type === 'term' && !more && !context.inWords) this.note('serverTerm', { line, text: only.value });
+        return row;
+      }),
+    );
+    // Last, so that one log alone is told why it cannot happen.
+    if (raw.length < RUN_LIMITS.serversLeast && raw.length !== count) refuseCount(raw.at(-1));
+    return { firstIndex: context.firstIndex, rows };
+  }
+}
+
+const refuseRow = ({ line, text }: SourceLine): never =>
+  atLine(line, () => refuse({ type: 'notRow', text: excerpt(text) }));
+
+const IS_ROLE = new RegExp(`${ROLE}|master|primary`, 'i');
+
+/** S1 and S2 are of one family, and so are A and B. Empty for a name of its own kind. */
+const familyOf = (name: string | null): string =>
+  name?.length === 1
+    ? 'letter'
+    : (/^(\D+?) ?(?:\d|(?<= )\p{L})$/u.exec(name?.slice(0, 20) ?? '')?.[1].toLowerCase() ?? '');
+
+/** Servers on one line have `/` or `;` between them. Between logs without names, nothing is an empty log. */
+function partsOf({ line, text }: SourceLine): Part[] {
+  const texts = splitOutsideQuotes(text, /[/;]/).map((part) => part.trim());
+  const isNameless = texts.every((part) => part === '' || NAMELESS.test(part));
+  return texts
+    .filter((part, i) => part !== '' || (isNameless && i > 0 && i < texts.length - 1))
+    .map((part) => ({ line, text: part || '-', ...atLine(line, () => splitName(part || '-')) }));
+}
+
+function rawRowOf(line: number, text: string): RawRow {
+  const { name, rest } = splitName(text);
+  withinLimit('name', name?.length ?? 0);
+  const tokens = tokenize(rest);
+  const lists = rest.match(/[([] ?\d+[ ,]+\d[\d ,]*[)\]]/g) ?? [];
+  if (lists.length > 1 && countOf(tokens, 'bar') === 0) refuse({ type: 'badPair', text: excerpt(lists[1]) });
+  return { line, name, tokens };
+}
+
+/** In a grid, a log begins in the column in which the others do. */
+function checkColumns(rows: readonly RawRow[]): void {
+  const starts = rows.map(({ tokens }) => {
+    const at = tokens.findIndex(({ type }) => type === 'cell');
+    const before = tokens.slice(0, Math.max(0, at));
+    const isAfterGap = before.length > 1 && before.slice(-2).every(({ type }) => type === 'column' || type === 'blank');
+    return { column: at < 0 ? Number.POSITIVE_INFINITY : countOf(before, 'column'), isAfterGap };
+  });
+  const least = Math.min(...starts.map(({ column }) => column));
+  const late = starts.findIndex(({ column, isAfterGap }) => isAfterGap && least > 0 && column > least);
+  const isAligned = (row: RawRow) =>
+    row.tokens.some(({ type }) => type === 'blank') || starts.filter(({ column }) => column === least).length > 1;
+  if (late < 0 || !isAligned(rows[late])) return;
+  atLine(rows[late].line, () => refuse({ type: 'hole', server: rows[late].name ?? `S${late + 1}` }));
+}
+
+/** A row says "Term 4" twice, or it fills the cells of a grid that has no other entries. */
+function areEntriesWords(rows: readonly RawRow[]): boolean {
+  const bare = rows.map(({ tokens }) => tokens).filter((tokens) => countOf(tokens, 'cell') === 0);
+  const isInGrid = bare.some((tokens) =>
+    tokens.some(({ type }, i) => type === 'term' && tokens[i - 1]?.value === '\t'),
+  );
+  return bare.some((tokens) => countOf(tokens, 'term') > 1) || (isInGrid && bare.length === rows.length);
+}
+
+/** Adds empty servers. Rows that are called S2 or S5 keep those places. */
+function filledUp(rows: readonly RawRow[], count: number): readonly RawRow[] {
+  const usual = Array.from({ length: count }, (_, i): RawRow => ({ line: 1, name: `S${i + 1}`, tokens: [] }));
+  const placed = usual.map((empty) => rows.find(({ name }) => name?.toUpperCase() === empty.name) ?? empty);
+  return rows.every((row) => placed.includes(row)) ? placed : [...rows, ...usual.slice(rows.length)];
+}

@@ -1,0 +1,31 @@
+import type { faqListTexts as en } from '../../en/faq/contents';
+
+export const faqListTexts: typeof en = {
+  title: '常见问题',
+  about: '大家学习和使用 Raft 时常问的问题。每个答案都配有一个集群，停在能说明问题的那一刻。',
+  topics: {
+    raft: 'Raft 概览',
+    majorities: '多数派与脑裂',
+    elections: '选举与任期',
+    logs: '日志与提交规则',
+    clients: '读请求与客户端',
+    members: '成员变更与快照',
+    paper: '论文中的性质和消息',
+    practice: '实践：运维 etcd、Consul、Kafka、ZooKeeper',
+  },
+  all: '全部问题',
+  see: '看它发生',
+  tryIt: '动手试试',
+  takeOver: '接管集群',
+  next: '继续阅读',
+  sources: '资料来源',
+  chapter: '一步一步看',
+  play: '从这里播放',
+  pause: '暂停',
+  again: '回到这一刻',
+  terms: 'Raft 术语',
+  unknown: '链接中的问题不存在。这里是全部问题。',
+  pageTitle: (question) => `${question} · Raftarium`,
+  picture: (question) => `能回答“${question}”的那一刻的 Raft 集群`,
+  open: '在可操作的集群中查看',
+};

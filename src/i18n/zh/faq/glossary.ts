@@ -1,0 +1,264 @@
+import type { glossaryTexts as en } from '../../en/faq/glossary';
+
+export const glossaryTexts: typeof en = {
+  'commit-index': {
+    name: 'commitIndex',
+    forms: ['commitIndex'],
+    says: '节点所知的最后一个已提交的条目。到它为止的条目都是安全的。',
+  },
+  'last-applied': {
+    name: 'lastApplied',
+    forms: ['lastApplied'],
+    says: '节点在自己的数据上执行过的最后一个条目。',
+  },
+  'next-index': {
+    name: 'nextIndex',
+    forms: ['nextIndex'],
+    says: '领导者接下来要发给某个跟随者的条目，每个跟随者各有一个。',
+  },
+  'match-index': {
+    name: 'matchIndex',
+    forms: ['matchIndex'],
+    says: '某个跟随者的日志已确认与领导者相同的部分到哪里为止。领导者据此计算副本数。',
+  },
+  'prev-log-index': {
+    name: 'prevLogIndex',
+    forms: ['prevLogIndex', 'prevLogTerm', '一致性检查'],
+    says: '紧挨在新条目之前的那一个。跟随者没有它，就拒绝新条目。',
+  },
+  'voted-for': {
+    name: 'votedFor',
+    forms: ['votedFor'],
+    says: '节点在当前任期投给了谁。它保存在磁盘上，以免重复投票。',
+  },
+  'current-term': {
+    name: 'currentTerm',
+    forms: ['currentTerm'],
+    says: '节点所知的最新任期，只增不减。',
+  },
+  'append-entries': {
+    name: 'AppendEntries',
+    forms: ['AppendEntries'],
+    says: '领导者发给跟随者的消息：带着新条目，或者不带条目，只作心跳。',
+  },
+  'request-vote': {
+    name: 'RequestVote',
+    forms: ['RequestVote', '投票请求', '拉票请求'],
+    says: '候选人的投票请求，同时说明自己的日志在哪里结束。',
+  },
+  'install-snapshot': {
+    name: 'InstallSnapshot',
+    forms: ['InstallSnapshot'],
+    says: '领导者发送快照的消息，用于跟随者需要的条目已从领导者日志中丢弃的情况。',
+  },
+  'pre-vote': {
+    name: 'PreVote',
+    forms: ['PreVote', '预投票'],
+    says: '参选之前先问一句“我能选上吗”，能选上才增加任期。',
+  },
+  'check-quorum': {
+    name: 'CheckQuorum',
+    forms: ['CheckQuorum'],
+    says: '领导者在一个选举超时内得不到多数派的回复，就主动退位。',
+  },
+  'read-index': {
+    name: 'ReadIndex',
+    forms: ['ReadIndex'],
+    says: '不写日志也能安全读取的办法：领导者在当前任期提交过条目之后，向多数派确认自己仍然在任，应用完已提交的条目再回复。',
+  },
+  'joint-consensus': {
+    name: '联合共识',
+    forms: ['联合共识', '共同一致', 'Cold,new'],
+    says: '两份成员名单交替的阶段，每个决定都要同时得到两边的多数派。',
+  },
+  'split-vote': {
+    name: '选票瓜分',
+    forms: ['选票瓜分', '平票'],
+    says: '几个候选人分走了选票，谁也没有过半，要到下一个任期再选。',
+  },
+  'election-timeout': {
+    name: '选举超时',
+    forms: ['选举超时', '定时器'],
+    says: '跟随者等待领导者的最长时间，超过就自己参选。这个时间是随机的。',
+  },
+  'state-machine': {
+    name: '状态机',
+    forms: ['状态机'],
+    says: '应用的数据，只按日志改变。日志相同，数据就相同。',
+  },
+  'serial-number': {
+    name: '序列号',
+    forms: ['序列号', '序号'],
+    says: '客户端给每条命令的编号，重复发送的命令因此只执行一次。',
+  },
+  'no-op': {
+    name: '空条目（no-op）',
+    forms: ['no-op', '空日志', '空条目'],
+    says: '领导者上任时写的第一个条目，内容为空。它提交之后，前面的条目也就全部提交。',
+  },
+  linearizable: {
+    name: '线性一致性',
+    forms: ['线性一致性', '线性一致'],
+    says: '就像只有一个节点，每个操作都在请求与回复之间的某一瞬间完成。',
+  },
+  'state-machine-safety': {
+    name: '状态机安全性',
+    forms: ['状态机安全性'],
+    says: '任何两个节点，都不会在同一索引上应用不同的条目。',
+  },
+  'log-matching': {
+    name: '日志匹配',
+    forms: ['日志匹配'],
+    says: '两份日志只要有一个条目的索引和任期都相同，到此为止就完全一样。',
+  },
+  'leader-append-only': {
+    name: '领导者只追加',
+    forms: ['领导者只追加'],
+    says: '节点当领导者期间，从不删除或修改自己日志里的条目。',
+  },
+  'leader-completeness': {
+    name: '领导者完整性',
+    forms: ['领导者完整性'],
+    says: '在某个任期提交的条目，以后各任期的领导者都有。',
+  },
+  'election-safety': {
+    name: '选举安全性',
+    forms: ['选举安全性'],
+    says: '一个任期最多只有一个领导者。',
+  },
+  'election-restriction': {
+    name: '选举限制',
+    forms: ['选举限制'],
+    says: '节点只投给日志至少和自己一样新的候选人。',
+  },
+  'up-to-date': {
+    name: '日志的新旧',
+    forms: ['至少一样新', '末尾条目的任期'],
+    says: '两份日志，末尾条目任期大的较新；末尾任期相同，则长的较新。',
+  },
+  'own-term': {
+    name: '本任期',
+    forms: ['本任期', '写入它的那个任期'],
+    says: '领导者收下某个条目时的任期。只有在这个任期，副本过半才算提交；过后只能随后来的条目一起提交。',
+  },
+  'figure-8': {
+    name: '图 8',
+    forms: ['图 8'],
+    says: '论文里的例子：条目已在多数派上，却仍被覆盖。',
+  },
+  conflict: {
+    name: '冲突',
+    forms: ['冲突'],
+    says: '跟随者的条目与领导者的索引相同、任期不同。它和后面的条目都要删掉。',
+  },
+  'stale-read': {
+    name: '陈旧读',
+    forms: ['陈旧读'],
+    says: '读到的结果，漏掉了读取开始前就已完成的写入。',
+  },
+  'broadcast-time': {
+    name: '广播时间',
+    forms: ['广播时间'],
+    says: '向所有节点发出消息，再收到回复所需的时间。',
+  },
+  configuration: {
+    name: '配置',
+    forms: ['配置'],
+    says: '选票和副本都算数的节点名单。它本身也是日志里的一个条目。',
+  },
+  partition: {
+    name: '网络分区',
+    forms: ['网络分区'],
+    says: '网络断开，一边的节点听不到另一边。',
+  },
+  consensus: {
+    name: '共识',
+    forms: ['共识'],
+    says: '即使有节点出故障，多个节点仍对同样的内容和顺序达成一致。',
+  },
+  index: {
+    name: '索引',
+    forms: ['索引'],
+    says: '条目在日志里的位置，从 1 数起。',
+  },
+  'multi-raft': {
+    name: 'Multi-Raft',
+    forms: ['Multi-Raft'],
+    says: '同一批节点上的多个 Raft 组，各有自己的领导者和日志，各存一部分数据。',
+  },
+  lease: {
+    name: '租约',
+    forms: ['租约'],
+    says: '不可能选出别的领导者的一段时间，领导者在此期间可以独自处理读请求。',
+  },
+  learner: {
+    name: '学习者（learner）',
+    forms: ['learner', '学习者'],
+    says: '正在复制日志、还没有投票权的新节点。',
+  },
+  snapshot: {
+    name: '快照',
+    forms: ['快照'],
+    says: '执行到某个条目为止的全部数据，用来取代该条目及其之前的日志。',
+  },
+  heartbeat: {
+    name: '心跳',
+    forms: ['心跳'],
+    says: '不带条目的 AppendEntries，告诉跟随者：领导者还在。',
+  },
+  majority: {
+    name: '多数派',
+    forms: ['多数派', '大多数', '法定人数'],
+    says: '全部成员的半数以上，宕机的也计入总数。任意两个多数派至少有一个重合。',
+  },
+  candidate: {
+    name: '候选人',
+    forms: ['候选人'],
+    says: '发起选举、向其他节点拉票的节点。',
+  },
+  follower: {
+    name: '跟随者',
+    forms: ['跟随者'],
+    says: '听从领导者、也回复候选人的节点。',
+  },
+  leader: {
+    name: '领导者',
+    forms: ['领导者', '领导人'],
+    says: '接受全部写入并复制给其他节点的那一个。一个任期至多一个。',
+  },
+  committed: {
+    name: '已提交',
+    forms: ['已提交', '提交'],
+    says: '这个条目或其后的条目，在写入的任期内就到了多数派。以后的领导者都有它，不会再丢。',
+  },
+  applied: {
+    name: '已应用',
+    forms: ['已应用', '应用'],
+    says: '命令已经执行，改变了这个节点的数据。',
+  },
+  election: {
+    name: '选举',
+    forms: ['选举', '选主'],
+    says: '选出领导者的过程：一个节点参选，得到多数票就当选。',
+  },
+  vote: {
+    name: '投票',
+    forms: ['投票', '选票'],
+    says: '每个节点每个任期只有一票，投给第一个日志足够新的候选人。',
+  },
+  entry: {
+    name: '条目',
+    forms: ['条目'],
+    says: '日志中的一格：一条命令，以及领导者接受它时的任期。',
+  },
+  log: {
+    name: '日志',
+    forms: ['日志'],
+    says: '按顺序排列的全部命令，每个节点各存一份。',
+  },
+  term: {
+    name: '任期',
+    forms: ['任期'],
+    says: '至多有一个领导者的一段时间，编号为 1、2、3……每次选举开始一个新任期。',
+  },
+};

@@ -1,0 +1,122 @@
+import type {
+  branchTexts as enBranches,
+  noticeTexts as enNotices,
+  actionRefusalTexts as enRefusals,
+  RefusedActionTextParams,
+} from '../../en/sandbox/notices';
+import { commonPhrases } from '../core/common-phrases';
+import { formatInstant } from '../core/format-times';
+
+const { server } = commonPhrases;
+
+const name = (facts: RefusedActionTextParams): string => (facts.server === undefined ? '该节点' : server(facts.server));
+const target = (facts: RefusedActionTextParams): string =>
+  facts.to === undefined || facts.to === null ? '该节点' : server(facts.to);
+const client = (facts: RefusedActionTextParams): string =>
+  facts.client === undefined ? '该客户端' : `客户端 ${facts.client}`;
+const way = (facts: RefusedActionTextParams): string => `${server(facts.from ?? 0)} 到 ${server(facts.to ?? 0)} 的链路`;
+
+export const actionRefusalTexts: typeof enRefusals = {
+  noServer: () => '集群中没有这个节点。',
+  crashed: (facts) => `${name(facts)} 已经宕机，请先重启它。`,
+  notCrashed: (facts) => `${name(facts)} 正在运行，无需重启。`,
+  paused: (facts) => `${name(facts)} 已经暂停。`,
+  notPaused: (facts) => `${name(facts)} 没有暂停，无需恢复。`,
+  noTimer: (facts) => `${name(facts)} 此刻没有正在运行的定时器。`,
+  fewTimers: () => '正在运行的选举定时器不到两个。',
+  noLink: () => '这两个节点之间没有链路。',
+  isolated: (facts) => `${name(facts)} 已经被隔离。`,
+  notIsolated: (facts) => `${name(facts)} 没有被隔离，无需重新接入。`,
+  cut: (facts) => `${way(facts)}已经切断。`,
+  notCut: (facts) => `${way(facts)}没有切断。`,
+  held: (facts) => `${way(facts)}已经被拦截。`,
+  notHeld: (facts) => `${way(facts)}没有被拦截。`,
+  healed: () => '网络本来就是完好的。',
+  oneGroup: () => '分区至少需要两个组。',
+  serverTwice: () => '一个节点不能同时属于两个组。',
+  samePartition: () => '网络已经是这样分区的。',
+  messageGone: () => '这条消息已不在途中。',
+  messageBehindCut: () => '链路已切断，这条消息无法到达：请先恢复网络。',
+  clientMessage: () => '客户端的消息不能重复投递。',
+  noClient: () => '没有这个客户端。',
+  notLeader: (facts) => `${name(facts)} 不是领导者，只有领导者才能这样做。`,
+  handingOver: (facts) => `${name(facts)} 正在移交领导权，请等移交结束。`,
+  lastServer: () => '集群至少需要一个投票成员。',
+  sameMembers: () => '投票成员已经正是这些节点。',
+  oneAtATime: () => '不用联合共识时，一次只能添加或移除一个节点。',
+  changePending: () => '成员变更正在进行，请等它提交。',
+  ownTermFirst: (facts) => `${name(facts)} 须先提交一个自己任期的条目，才能变更成员。`,
+  noSay: (facts) => `${name(facts)} 只负责询问和计票。请让某个参与者拒绝。`,
+  notVoter: (facts) => `${target(facts)} 不是投票成员，不能接管领导权。`,
+  targetDown: (facts) => `${target(facts)} 没有运行，不能接管领导权。`,
+  leadsAlready: (facts) => `${target(facts)} 已经是领导者。`,
+  nothingToCompact: (facts) => `${name(facts)} 已应用的内容都已在快照中。`,
+  tooManyServers: () => '集群最多容纳九个节点。',
+  clientCrashed: (facts) => `${client(facts)} 已经崩溃，请先重启它。`,
+  clientRuns: (facts) => `${client(facts)} 正在运行，无需重启。`,
+  onlyWrites: () => '这个协议只能写入，例如 x ← 8。',
+  outOfRange: () => '数值超出允许的范围。',
+  recorded: () => '这是一份记录：只能观看，不能操作。',
+  noChange: () => '现在已经是这样了。',
+};
+
+const PARTS = {
+  link: '链接里没有可以打开的内容',
+  run: '链接中的运行记录无法读取',
+  time: '链接中的时刻不是有效的时间',
+  servers: '链接要求的节点数量不在 3 到 9 之间',
+  seed: '链接中的随机种子不是小于 4,294,967,296 的整数',
+  scenario: '链接指定的场景不存在',
+};
+
+const RUN_FAULTS = {
+  tooLong: () => '内容太长，不可能是一次运行记录',
+  notALink: () => '其中含有运行记录不会使用的字符',
+  damaged: () => '内容已损坏，其中一部分缺失或被改动',
+  newer: () => '它来自更高版本的 Raftarium',
+  notJson: () => '它不是 JSON 格式',
+  neither: () => '它既不是保存的运行记录或链接，也不是每行一个 JSON 对象的记录',
+  noRun: () => '其中没有运行记录',
+  noTime: () => '其中的时刻不是有效的时间',
+  trace: () => '这是运行的轨迹；要打开的运行记录保存在另一个文件里',
+  invalid: (detail: string) => `内容不合规（${detail.replace(/\.$/, '')}）`,
+};
+
+export const noticeTexts: typeof enNotices = {
+  branchKept: (facts) => `你改动了之前的操作，原来的走向已存为分支 ${facts.name}。`,
+  branchOpened: (facts) => `现在打开的是：${facts.name}。`,
+  branchMade: ({ name }) => `已保留为分支 ${name}。`,
+  branchDeleted: ({ name }) => `已删除：${name}。撤销即可恢复。`,
+  noServer: () => '请先选择一个节点，之后便可逐个浏览它的事件。',
+  noStep: () => '接下来十个虚拟秒内没有这样的时刻。',
+  undone: ({ at, kept }) =>
+    `已撤销，回到了 ${formatInstant(at)}。${kept === null ? '' : `此后发生的一切已存为分支 ${kept}。`}`,
+  nothingToUndo: () => '没有可以撤销的操作。',
+  noLeader: () => '现在还没有领导者，客户端会反复请求，直到选出为止。',
+  noMoment: (facts) => (facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有关键时刻。'),
+  noEvent: () => '除非你进行操作，否则不会再发生任何事。',
+  badLink: ({ part, error }) => {
+    const what = PARTS[part] + (error === null ? '' : `：${RUN_FAULTS[error.code](error.detail)}`);
+    return part === 'time' ? `${what}，因此停在开头。` : `${what}，因此打开了一个全新的集群。`;
+  },
+  notOpened: ({ name, part, error }) => {
+    const what = name === null ? '这段文字' : `文件 ${name} `;
+    if (error !== null) return `${what}没有打开：${RUN_FAULTS[error.code](error.detail)}。`;
+    return part === null ? `${what}没有打开：无法读取。` : `${PARTS[part]}，因此什么也没有打开。`;
+  },
+  opened: ({ name }) => `已打开${name === null ? '' : ` ${name}`}。撤销即可回到之前打开的内容。`,
+  saved: ({ name }) => `已保存为 ${name}。`,
+  oneFile: ({ name }) => `只打开了 ${name}。多个节点的日志须先按时间顺序合并为一个文件。`,
+  notSaved: () => '内存不足，无法生成这个文件。',
+  offerPlay: () => '系统要求减少动态效果，所以按下“播放”之前一切静止。',
+  back: '返回该分支',
+  play: '播放',
+  dismiss: '关闭',
+};
+
+export const branchTexts: typeof enBranches = {
+  name: (letter) => `分支 ${letter}`,
+  leftAt: (at) => `离开于 ${formatInstant(at)}`,
+  actions: (count) => `${count} 个操作`,
+  none: '目前只有一种未来。回到过去做点什么，原来的未来会保留在这里。',
+};

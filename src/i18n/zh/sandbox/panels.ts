@@ -1,0 +1,168 @@
+import type { toolPanelTexts as en } from '../../en/sandbox/panels';
+import { commonPhrases } from '../core/common-phrases';
+
+const { server } = commonPhrases;
+
+export const toolPanelTexts: typeof en = {
+  apply: '应用',
+
+  panels: {
+    members: '成员',
+    options: '协议选项',
+    rules: '规则',
+    scenarios: '场景',
+    partition: '网络分区',
+    network: '网络与链路',
+    machine: (id) => (id === 0 ? '时钟与磁盘' : `${server(id)} 的时钟与磁盘`),
+    clients: '客户端负载',
+    timing: '时间参数',
+    branches: '分支',
+    bookmarks: '书签',
+    addToLecture: '加到课里',
+    stops: '单步、断点与循环',
+    legend: '图例',
+    safety: '安全性',
+    summary: '一页 Raft',
+    ask: '就这些日志提问',
+    settings: '设置',
+    newCluster: '新建集群',
+    share: '分享与保存',
+    open: '打开文件',
+    goTo: '跳到某一时刻',
+    traceFormat: '记录你自己的 Raft',
+    help: '帮助',
+    write: '写入或读取',
+    inspector: '节点详情',
+  },
+
+  partition: {
+    intro: '位于不同侧的节点彼此无法通信。',
+    side: (id) => `${server(id)} 所在侧`,
+    sides: { A: 'A', B: 'B', C: 'C' },
+    apply: '切断',
+    heal: '全部恢复',
+    draw: '在画面上划线',
+    majority: (side, shares) => {
+      const [old, next] = shares.map(({ granted, all }) => `${all} 个节点中的 ${granted} 个`);
+      return `${side} 侧有${next === undefined ? ` ${old}` : `旧配置 ${old}、新配置 ${next}`}，是多数派。`;
+    },
+    noMajority: '没有一侧是多数派，因此无法提交任何条目。',
+    whole: '所有节点都在同一侧：网络是完整的。',
+  },
+
+  network: {
+    scope: '适用于',
+    all: '所有链路',
+    one: (from, to) => `${server(from)} → ${server(to)}`,
+    latencyMin: '最小延迟',
+    latencyMax: '最大延迟',
+    shape: '分布',
+    shapes: { uniform: '均匀', triangular: '集中在中间', tail: '少数很晚到达' },
+    loss: '丢包率',
+    duplication: '重复率',
+    links: '单向链路',
+    linksHint: '每行是发送方，每列是接收方。',
+    mode: '点按的作用',
+    modes: { cut: '切断', hold: '拦截' },
+    modeHints: {
+      cut: '被切断的方向会丢失所有消息。',
+      hold: '被拦截的方向会积压消息，直到放行。',
+    },
+    direction: (from, to) => `${server(from)} 到 ${server(to)}`,
+    states: { open: '通畅', apart: '不可达', cut: '已切断', held: '已拦截', both: '已切断并拦截' },
+  },
+
+  machine: {
+    rate: '时钟速度',
+    rateUnit: '× 真实时间',
+    offset: '时钟快了',
+    diskMin: '最快写盘',
+    diskMax: '最慢写盘',
+    clock: '时钟',
+    disk: '磁盘',
+    noServer: '请先选择一个节点。',
+  },
+
+  timing: {
+    intro: '选举超时每次都在最短与最长之间随机选取。',
+    electionMin: '最短选举超时',
+    electionMax: '最长选举超时',
+    heartbeat: '心跳间隔',
+    risky: '心跳间隔太长：跟随者会不断发起选举。',
+  },
+
+  faults: {
+    number: '请输入一个数。',
+    range: (min, max) => `应在 ${min} 到 ${max} 之间。`,
+    order: '最大值不能小于最小值。',
+    above: '最大值必须大于最小值。',
+  },
+
+  clients: {
+    intro: '每个客户端自动发送请求的间隔。上一个请求还没有回复时，它就跳过这一次。填 0 就不发。',
+    custom: '每隔',
+    inVain: { one: '这个集群只选定一个值，之后的写入都会被拒绝。' },
+    usual: '新建能连续写入的集群',
+  },
+
+  settings: {
+    theme: '主题',
+    language: '语言',
+    systemLanguage: '跟随系统',
+    motion: '动态效果',
+    motions: { auto: '跟随系统', reduce: '减弱', full: '完整' },
+    shortcuts: '单键快捷键',
+    sound: '角色变化与提交的提示音',
+    on: '开启',
+    off: '关闭',
+    scale: '大小',
+    scaleValue: (scale) => `${Math.round(scale * 100)}%`,
+  },
+
+  newCluster: {
+    servers: '节点数量',
+    seed: '种子（留空则随机）',
+    seedFault: '应为 0 到 4,294,967,295 的整数。',
+    create: '开始',
+  },
+
+  share: {
+    intro: '别人打开这个链接，看到的就是此刻的集群。',
+    oneBranch: '链接和文件只含当前分支。想留下别的分支和它的书签，请切换过去再存一份。',
+    withNotes: '链接里也有你的备注；嵌入代码和二维码里没有。',
+    address: '地址',
+    preview: '带预览的地址',
+    previewIntro: '在聊天和文章里，这个地址会显示场景简介；打开后从头开始。',
+    qr: '二维码',
+    qrIntro: '用手机打开此刻，不含你的书签和备注。',
+    qrTooLong: '内容太多，放不进二维码。请分享它的地址。',
+    files: '保存为文件',
+    embed: '放进网页',
+    filesIntro:
+      '运行记录足以重现一切：随机种子、配置和操作；打开时停在哪一刻，写在文件名里。轨迹包含至今的每一次状态变化。',
+  },
+
+  open: {
+    intro:
+      '选择保存的运行记录、例子（.raft）、轨迹（raft-trace/1）或真实集群的日志（etcd、Consul、TiKV、Kafka 等），也可以把文件拖到页面上的任意位置。文件不会离开你的电脑。',
+    choose: '选择文件…',
+    text: '也可以粘贴链接、这类文件的内容，或形如 S1: 1 1 2 的日志表',
+    go: '打开',
+  },
+
+  goTo: { time: '时间', go: '跳转' },
+
+  help: {
+    intro: '这是一个真实的集群，在浏览器中模拟运行。圆形是节点，格子是它们保存的内容，在节点之间移动的是消息。',
+    steps: [
+      '点击一个节点，让它宕机、暂停，或把它隔离，看其他节点如何应对。',
+      '点击一条消息，查看它的字段，丢弃它或立即送达。',
+      '拖动时间线可以回到过去。在过去进行操作时，原来的未来会保留为分支。',
+      '地址栏指向当前的集群：暂停后复制它，就能分享你看到的这一刻。',
+    ],
+    keys: '快捷键',
+    keysOff: '单键快捷键已在设置中关闭。Esc 和带 Ctrl 的快捷键仍然可用。',
+    legend: '各种标记的含义',
+    or: '或',
+  },
+};

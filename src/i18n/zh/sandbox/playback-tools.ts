@@ -1,0 +1,147 @@
+import type { playbackToolTexts as en } from '../../en/sandbox/playback-tools';
+import { commonPhrases } from '../core/common-phrases';
+import { formatInstant } from '../core/format-times';
+
+const { server } = commonPhrases;
+
+const FACETS = {
+  status: '运行状态',
+  role: '角色',
+  term: '任期',
+  vote: '投票',
+  commit: 'commitIndex',
+  log: '日志',
+};
+
+export const playbackToolTexts: typeof en = {
+  steps: {
+    title: '单步方式',
+    event: '事件',
+    mark: '关键时刻',
+    server: (id) => (id === 0 ? '所选节点' : `${server(id)} 的事件`),
+    round: '消息：发出、到达、回复',
+    back: (what) => `${what}：后退`,
+    forward: (what) => `${what}：前进`,
+    noServer: '请先选择一个节点。',
+  },
+
+  stops: {
+    title: '何时停下',
+    above: (number) => `${number}首次高于`,
+    playsOn: '你动手之前，这个过程会一直播到它要讲的那一刻。途中有性质被破坏，只弹出提示。',
+    passed: '现在已经超过它了。请退回去，或者填一个更大的数。',
+    own: '自定义条件',
+    subject: '对象',
+    what: '情况',
+    whats: {
+      commitIndex: 'commitIndex',
+      logLength: '日志长度',
+      sent: '发出',
+      received: '收到',
+      dropped: '丢失消息',
+      client: '客户端得到回复',
+    },
+    hasNumber: (number) => number,
+    role: '角色',
+    comparison: '比较',
+    value: '数值',
+    message: '消息',
+    outcome: '结果',
+    add: '添加',
+    full: '最多十二个条件。',
+    remove: (rule) => `移除：${rule}`,
+  },
+
+  speed: {
+    title: '速度',
+    auto: '自动调速',
+    autoHint: '慢到能看清每条消息；客户端持续写入时加快。',
+  },
+
+  loop: {
+    title: '循环播放一段',
+    from: '起点',
+    to: '终点',
+    fromHere: '从此处',
+    toHere: '到此处',
+    set: '循环',
+    off: '不再循环',
+    order: '终点必须比起点至少晚一毫秒。',
+  },
+
+  watch: {
+    label: '生效的停止条件与循环',
+    stops: (rules) => `停止条件：${rules.join('；或')}`,
+    loop: (from, to) =>
+      to === null
+        ? `循环起点 ${formatInstant(from)}：请选择终点`
+        : `循环 ${formatInstant(from)} – ${formatInstant(to)}`,
+    change: '更改',
+    clearStops: '不再停下',
+    clearLoop: '结束循环',
+  },
+
+  branches: {
+    intro: '撤销操作，或在过去进行操作时，原来的未来会保留为分支，只有一瞬间的除外。',
+    none: '目前只有一种未来。回到过去做点什么，或选择“在此处分支”，就有两种了。',
+    tree: '所有分支及其分叉时刻',
+    parts: (at) => {
+      if (!Number.isFinite(at)) return '目前没有差异';
+      return at === 0 ? '从起点就不同' : `分叉于 ${formatInstant(at)}`;
+    },
+    keep: '在此处分支',
+    rename: '重命名',
+    renameOf: (name) => `重命名${name}`,
+    title: (name) => `${name}的名称`,
+    save: '保存',
+    cancel: '取消',
+    deleteOf: (name) => `删除${name}`,
+    open: '打开',
+    openOf: (name) => `打开：${name}`,
+    beside: '并排对比',
+    besideOf: (name) => `与${name}并排对比`,
+    other: '与另一个集群并排对比',
+    otherRule: '同样的操作，但关闭或开启一条规则',
+    otherScenario: '某个场景',
+    rule: '规则',
+    scenario: '场景',
+    show: '并排显示',
+    without: (rule) => `关闭规则“${rule}”`,
+    with: (rule) => `启用规则“${rule}”`,
+  },
+
+  share: {
+    text: '复制为',
+    kind: '形式',
+    kinds: { link: '链接', text: '文字', iframe: 'HTML 内嵌框架', markdown: 'Markdown' },
+    copy: '复制',
+    copied: '已复制',
+    at: (run, time) => `${run}${run.endsWith('？') ? '' : '，'}${time}`,
+    picture: '图片与视频',
+    pictureHint: '此刻的集群与日志，存成一个独立的文件，可放进 README、论文或幻灯片。',
+    captioned: '带上标题、说明和链接',
+    filmHint: (seconds) => `视频按页面当前的速度播放，最长 ${seconds} 秒。`,
+    cannotRecord: '这个浏览器在这里无法编码视频，所以下载的是逐帧的 SVG 文件。',
+    films: { next: '视频：从此刻起', past: '视频：到此刻为止', loop: '视频：循环片段' },
+    filming: '正在制作视频',
+    keepOpen: '做完之前请别关掉这个面板，关掉就取消了。',
+    cancel: '取消',
+  },
+
+  beside: {
+    region: '并排的两个分支',
+    leave: '结束对比',
+    swap: '在此操作',
+    onStage: '你在这里操作',
+    looking: (until) => `直到 ${formatInstant(until)}没有差异，继续比较…`,
+    sameAll: (until) => `直到 ${formatInstant(until)}没有差异。`,
+    first: (at) => `第一处差异在 ${formatInstant(at)}`,
+    go: '前往',
+    nothing: '那时什么也没有发生',
+    alike: (said) => `两边是同一步，但发出的消息或结果不同：${said}`,
+    differ: (servers) =>
+      servers.length === 0 ? '现在每个节点在两边都一样。' : `现在不同的节点：${commonPhrases.servers(servers)}。`,
+    facet: (facet, servers) => `${facet === null ? '只在一边' : `${facet}不同`}：${commonPhrases.servers(servers)}`,
+    facets: FACETS,
+  },
+};

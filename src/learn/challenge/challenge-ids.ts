@@ -1,4 +1,0 @@
-import { CHALLENGES } from '../../lessons/challenges/catalogue';
-
-/** All challenges in the order of the list. */
-export const CHALLENGE_IDS: readonly string[] = CHALLENGES.map(({ id }) => id);

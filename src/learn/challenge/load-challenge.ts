@@ -1,8 +1,0 @@
-import { type Language, loadChallengeTexts } from '../../i18n';
-import type { ChallengeCatalogueEntry } from '../../lessons/challenges';
-
-/** A challenge with its words. */
-export async function loadChallenge(entry: ChallengeCatalogueEntry, language: Language) {
-  const [challenge, words] = await Promise.all([entry.load(), loadChallengeTexts(language, entry.topic)]);
-  return { challenge, words: words[entry.id] };
-}

@@ -1,0 +1,312 @@
+import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { ChapterFigures } from '../activities/chapter/ChapterFigures';
+import { LECTURE_TEXTS, useTexts } from '../i18n';
+import { polylinePath } from '../picture/primitives/polyline';
+import type { StageView } from '../picture/stage/stage-view';
+import { showsStage } from '../steps/step';
+import { pictureOfRun } from '../steps/step-stage';
+import { useAppState } from '../store';
+import { lazyComponent } from '../store/loading/lazy-component';
+import { Button, Icon, IconButton, useSize } from '../ui';
+import { DisabledRulesNote } from '../views/DisabledRulesNote';
+import { LiveStage, type LiveStageProps } from '../views/LiveStage';
+import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
+import { LazyHeadline } from '../views/why/LazyExplanationPane';
+import { AskClassButtons, ClassPoll } from './ClassPoll';
+import {
+  useIsQuestionOpenOnSlide,
+  useLectureSession,
+  useLectureState,
+  useStepOfShownCaption,
+  useToldSlideStep,
+} from './lecture-hooks';
+import { type PenStroke, slidePointUnderPointer } from './overlay-state';
+import type { SlideStep } from './plan/lecture-plan';
+import { SlideFooter } from './SlideFooter';
+import { SlideLines, SlideWords } from './SlideWords';
+import { TextSlide } from './TextSlide';
+
+const WhatIfStage = lazyComponent<LiveStageProps<SlideStep>>(
+  async () => (await import('./WhatIf')).WhatIfStage,
+  ({ player, view }) => <LiveStage player={player} view={view} />,
+);
+const WhatIfAnswers = lazyComponent<object>(async () => (await import('./WhatIf')).WhatIfAnswers);
+
+/** The slide is laid out at this size and then scaled to the screen. */
+const WIDTH = 1090;
+const HEIGHT = 613;
+/** Narrower windows use the phone layout: a single column. */
+const NARROW = 640;
+/** The smallest readable scale. Low but wide frames use their own size instead. */
+const ZOOM_LEAST = 0.47;
+
+/** The audience's view: stage, caption, logs and steps. The presenter view contains a smaller copy. */
+export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const zoom = size === null ? 0 : Math.min(size.width / WIDTH, size.height / HEIGHT);
+  const words = useTexts(LECTURE_TEXTS);
+  const isNarrow = !quiet && size !== null && size.width < NARROW && zoom < ZOOM_LEAST;
+  return (
+    <div ref={box} className="lecture__box">
+      {zoom === 0 ? null : isNarrow ? (
+        <section className="slide slide--narrow" aria-label={words.picture}>
+          <Contents quiet={quiet} />
+          <StepButtons />
+        </section>
+      ) : (
+        <>
+          <section className="slide" style={{ width: WIDTH, height: HEIGHT, zoom }} aria-label={words.picture}>
+            <Contents quiet={quiet} />
+          </section>
+          {quiet ? null : <EdgeStepButtons />}
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Previous and next buttons for phones, which have no keyboard. */
+function StepButtons() {
+  const { controls } = useLectureSession();
+  const { actions } = useTexts(LECTURE_TEXTS);
+  const labels = useToldSlideStep().voice?.labels;
+  return (
+    <div className="slide__steps">
+      <Button icon={<Icon name="previous" />} onClick={controls.back}>
+        {labels?.back ?? actions.slideBack.label}
+      </Button>
+      <Button variant="primary" icon={<Icon name="next" />} onClick={controls.next}>
+        {labels?.next ?? actions.slideNext.label}
+      </Button>
+    </div>
+  );
+}
+
+/** On phones held sideways and on tablets: a button at each edge, beside the slide. */
+function EdgeStepButtons() {
+  const { controls } = useLectureSession();
+  const { actions } = useTexts(LECTURE_TEXTS);
+  return (
+    <div className="lecture__thumbs">
+      <IconButton
+        label={actions.slideBack.label}
+        icon={<Icon name="previous" />}
+        variant="outline"
+        onClick={controls.back}
+      />
+      <IconButton
+        label={actions.slideNext.label}
+        icon={<Icon name="next" />}
+        variant="primary"
+        onClick={controls.next}
+      />
+    </div>
+  );
+}
+
+function Contents({ quiet }: { readonly quiet: boolean }) {
+  const { plan } = useLectureSession();
+  const step = plan.steps[useLectureState().place.index];
+  const { picture = pictureOfRun(step.run), lines } = step;
+  // Rows need the width, unless there are options to choose from.
+  const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
+  const isWhole = isWide || !showsStage(step);
+  return (
+    <Overlays quiet={quiet}>
+      {step.heading === undefined ? (
+        <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={step.voice?.language}>
+          {showsStage(step) ? (
+            <SlideStage />
+          ) : (
+            <div className="slide__figure">
+              <ChapterFigures step={step} singleRow />
+            </div>
+          )}
+          <Caption quiet={quiet} />
+        </div>
+      ) : (
+        <div className="slide__body" aria-live={quiet ? undefined : 'polite'}>
+          <TextSlide step={step} />
+        </div>
+      )}
+      <SlideFooter quiet={quiet} />
+    </Overlays>
+  );
+}
+
+/** The caption of the current step, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
+function Caption({ quiet }: { readonly quiet: boolean }) {
+  const { explains, voice } = useToldSlideStep();
+  const { improvised } = useLectureState();
+  const { step, isPast } = useStepOfShownCaption();
+  const isWhy = explains || improvised;
+  const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
+  // Our explanations are sentences, which no label translates.
+  if (isWhy && voice?.isForeign) return null;
+  const choices =
+    step?.poll === undefined ? (
+      <SlideLines lines={step?.lines} />
+    ) : (
+      <>
+        <ClassPoll poll={step.poll} lines={step.lines ?? []} isRevealed={step.isQuestion !== true} />
+        {quiet || !step.isQuestion ? null : <AskClassButtons key={step.id} poll={step.poll} />}
+      </>
+    );
+  return (
+    <div
+      className={`slide__caption${isPast && !isWhy ? ' is-past' : ''}`}
+      data-length={isWhy ? 'long' : lengthOf([step?.sentence.text, step?.asks?.text, ...(step?.lines ?? [])].join(' '))}
+      aria-live={quiet ? undefined : 'polite'}
+    >
+      {improvised && isAtTable ? (
+        <WhatIfAnswers />
+      ) : isWhy ? (
+        <LazyHeadline />
+      ) : (
+        step && <SlideWords step={step}>{choices}</SlideWords>
+      )}
+      {explains && !improvised ? choices : null}
+    </div>
+  );
+}
+
+/** The length of a caption; a CJK character counts as two letters. */
+function lengthOf(caption: string): 'usual' | 'long' | 'longest' {
+  const width = [...caption].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0);
+  if (width > 190) return 'longest';
+  return width > 118 ? 'long' : 'usual';
+}
+
+function SlideStage() {
+  const texts = useTexts();
+  const box = useRef<HTMLDivElement>(null);
+  const { show, side, improvised } = useLectureState();
+  const { player } = useLectureSession();
+  const step = useToldSlideStep();
+  const { showsFaults, voice } = step;
+  const { isPast } = useStepOfShownCaption();
+  const isAsking = useIsQuestionOpenOnSlide();
+  const transform = useFocusTransform(box, show.focus);
+  const Stage = useAppState(({ session }) => session.run.text !== undefined) ? WhatIfStage : LiveStage<SlideStep>;
+  const viewAt = (step: SlideStep): Partial<StageView> => ({
+    ...(!isAsking && { isQuestion: false }),
+    ...((improvised || side !== 0) && { notes: undefined }),
+    ...((improvised || isPast) && { subject: undefined }),
+    ...(improvised && { without: step.picture?.without?.filter((part) => part === 'logs' || part === 'values') }),
+  });
+  return (
+    <section className="slide__stage" aria-label={texts.app.regions.stage}>
+      {showsFaults ? (
+        <div className="slide__faults">
+          <DisabledRulesNote className="slide__off" step={step} />
+          {voice?.isForeign ? null : <CurrentViolationBadge brief />}
+        </div>
+      ) : null}
+      <div ref={box} className="slide__zoom" style={{ transform }}>
+        <Stage player={player} view={viewAt} />
+      </div>
+    </section>
+  );
+}
+
+// Zooms in on one server.
+
+const SCALE = 2.3;
+
+/** The transform that centres a server on the stage; null shows the whole stage. */
+function useFocusTransform(box: RefObject<HTMLElement | null>, server: number | null): string {
+  const [transform, setTransform] = useState('none');
+  useLayoutEffect(() => {
+    const stage = box.current;
+    const mark =
+      server === null
+        ? null
+        : (stage?.querySelector(`[data-server="${server}"] .body, [data-server="${server}"]`) ?? null);
+    if (stage === null || mark === null) {
+      setTransform('none');
+      return;
+    }
+    const before = stage.style.transform;
+    stage.style.transform = 'none';
+    const whole = stage.getBoundingClientRect();
+    const part = mark.getBoundingClientRect();
+    stage.style.transform = before;
+    const x = ((part.left + part.right) / 2 - whole.left) / whole.width;
+    const y = ((part.top + part.bottom) / 2 - whole.top) / whole.height;
+    setTransform(`translate(${percent(0.5 - x * SCALE)}, ${percent(0.5 - y * SCALE)}) scale(${SCALE})`);
+  }, [box, server]);
+  return transform;
+}
+
+const percent = (share: number) => `${Math.round(share * 10_000) / 100}%`;
+
+const LectureQrOverlay = lazyComponent(async () => (await import('./LectureQrOverlay')).LectureQrOverlay);
+
+/** The picture, with the laser pointer, drawings and overlays. */
+function Overlays({ quiet, children }: { readonly quiet: boolean; readonly children: ReactNode }) {
+  const { show, ink, laser, tool } = useLectureState();
+  const box = useRef<HTMLDivElement>(null);
+  return (
+    <div ref={box} className={`slide__over${tool === null ? '' : ` has-${tool}`}`}>
+      {children}
+      <svg className="slide__ink" viewBox="0 0 1000 562" aria-hidden="true">
+        {ink.map((stroke, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: strokes have no other identity.
+          <path key={i} d={polylinePath(stroke)} />
+        ))}
+        {laser === null ? null : <circle className="slide__dot" cx={laser[0]} cy={laser[1]} r="9" />}
+      </svg>
+      {tool === null ? null : <Pad tool={tool} />}
+      {show.qr ? <LectureQrOverlay /> : null}
+      {show.black ? <BlackScreen quiet={quiet} /> : null}
+    </div>
+  );
+}
+
+/** Captures the pointer while a tool is active. */
+function Pad({ tool }: { readonly tool: 'laser' | 'ink' }) {
+  const session = useLectureSession();
+  const stroke = useRef<PenStroke | null>(null);
+  const pointOf = (event: PointerEvent) =>
+    slidePointUnderPointer(event.currentTarget.getBoundingClientRect(), event.clientX, event.clientY);
+  const onMove = (event: PointerEvent) => {
+    if (tool === 'laser') session.point(pointOf(event));
+    if (stroke.current === null) return;
+    stroke.current = [...stroke.current, pointOf(event)];
+    session.draw(stroke.current, false);
+  };
+  return (
+    <div
+      className="slide__pad"
+      onPointerDown={(event) => {
+        if (tool !== 'ink') return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        stroke.current = [pointOf(event)];
+        session.draw(stroke.current, true);
+      }}
+      onPointerMove={onMove}
+      onPointerUp={() => {
+        stroke.current = null;
+      }}
+      onPointerCancel={() => {
+        stroke.current = null;
+      }}
+      onPointerLeave={() => {
+        if (tool === 'laser') session.point(null);
+      }}
+    />
+  );
+}
+
+/** The black screen, with a visible hint for the presenter only. */
+function BlackScreen({ quiet }: { readonly quiet: boolean }) {
+  const words = useTexts(LECTURE_TEXTS);
+  return (
+    <div className="slide__black" role="status">
+      <p className={quiet ? undefined : 'unseen'}>
+        {words.black} {words.blackHint}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,83 @@
+/** What a step of a lecture shows, on paper. */
+import { lazy } from 'react';
+import { ChapterFigures } from '../activities/chapter/ChapterFigures';
+import { protocolIdOf } from '../engine/protocols/kit-registry';
+import { useTexts } from '../i18n';
+import { StageDrawing, type StageProps } from '../picture/stage/Stage';
+import { type StepMotion, showsStage } from '../steps/step';
+import { ruleOffNoteOf, stageMoveOf, stillOfStep } from '../steps/step-stage';
+import { violationAt } from '../steps/violation-at';
+import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
+import type { SlideStep } from './plan/lecture-plan';
+
+// These suspend the whole picture, unlike those of a chapter: a slide is photographed when nothing is pending.
+const Runs = lazy(async () => ({
+  default: (await import('../activities/chapter/side-by-side/ProtocolComparison')).ProtocolComparison,
+}));
+const Results = lazy(async () => ({
+  default: (await import('../activities/chapter/side-by-side/ProtocolComparisonResults')).ProtocolComparisonResults,
+}));
+
+/** A still of the stage, or a frame of a film. */
+export type StepStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'move' | 'groups'>;
+
+interface PrintedStepPictureProps {
+  readonly step: SlideStep;
+  readonly still: StepStill;
+  /** In pixels. */
+  readonly width?: number;
+}
+
+const WIDTH = 330;
+/** A smaller picture is laid out at this width, and then reduced. */
+const LEAST_WIDTH = 500;
+const HEIGHT_BY_WIDTH = 0.82;
+
+export const PrintedStepPicture = (props: PrintedStepPictureProps) => (
+  <ProtocolTextsProvider protocol={protocolIdOf(props.step.run)}>
+    <Picture {...props} />
+  </ProtocolTextsProvider>
+);
+
+function Picture({ step, still, width = WIDTH }: PrintedStepPictureProps) {
+  const { stage } = useTexts();
+  if (step.heading !== undefined) return step.heading && step.sentence.text ? <h2>{step.heading}</h2> : null;
+  if (!showsStage(step)) {
+    return (
+      <div className="handout__figure" inert={step.together !== undefined}>
+        <ChapterFigures step={step} comparisons={{ Runs, Results }} singleRow at={step.time} />
+      </div>
+    );
+  }
+  const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
+  const note = step.showsFaults && ruleOffNoteOf(step, stage);
+  const scale = Math.min(1, width / LEAST_WIDTH);
+  return (
+    <div className="handout__picture" aria-hidden="true" inert>
+      <StageDrawing
+        {...still}
+        broken={broken}
+        texts={stage}
+        size={{ width, height: Math.round(width * HEIGHT_BY_WIDTH) - (note ? NOTE_HEIGHT : 0) }}
+        scale={scale}
+      />
+      {note && <span className="handout__off">{note}</span>}
+    </div>
+  );
+}
+
+/** The line below a picture that says that a rule is off. */
+const NOTE_HEIGHT = 18;
+
+/**
+ * @param steps those of the whole lecture
+ * @param motion how far the move to the step has come, in a film
+ */
+export function stillOfSlide(
+  step: SlideStep,
+  steps: readonly SlideStep[],
+  motion?: StepMotion<SlideStep> | null,
+): StepStill {
+  const still = { ...stillOfStep(motion?.to ?? step, steps), time: step.time };
+  return { ...still, move: motion && stageMoveOf(motion, steps, still.trace) };
+}

@@ -1,0 +1,73 @@
+/** "What if S2 had one more entry?": in a scenario's lecture, a click on a log changes it, and the slide answers. */
+import { useMemo } from 'react';
+import { withoutUsualTerms } from '../activities/example/table-edits';
+import { useLogAnswers } from '../activities/example/useLogAnswers';
+import { useTableEditor } from '../activities/example/useTableEditor';
+import { candidatesOf, tableOfFrame } from '../engine/log-questions';
+import { compileScenario, type LogTable, parseLesson, printTable } from '../engine/scenario-text';
+import { frameAt } from '../engine/trace/frame-at';
+import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../i18n';
+import { useAppState, useAppStore } from '../store';
+import { LiveStage, type LiveStageProps } from '../views/LiveStage';
+import { useLecturePermissions, useLectureState } from './lecture-hooks';
+import type { SlideStep } from './plan/lecture-plan';
+
+/** The table on stage; null while it plays, or if no table can hold it. */
+function usePausedTable(): LogTable | null {
+  const { run, trace } = useAppState(({ session }) => session);
+  const time = useAppState(({ playback }) => (playback.playing ? null : playback.time));
+  return useMemo(() => {
+    const table = time === null ? '' : tableOfFrame(frameAt(trace, time));
+    if (typeof table === 'string') return null;
+    const typed = time === 0 ? parseLesson(run.text ?? '') : null;
+    return typed?.ok && typed.value.scenes.length === 1 ? typed.value.scenes[0].table : withoutUsualTerms(table);
+  }, [run, trace, time]);
+}
+
+export function WhatIfStage(props: LiveStageProps<SlideStep>) {
+  const store = useAppStore();
+  const table = usePausedTable();
+  const { improvised } = useLectureState();
+  const mayChange = useLecturePermissions()('write');
+  const show = (next: LogTable) => {
+    const compiled = compileScenario(printTable(next));
+    if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
+  };
+  // A click on a server selects it, as in every lecture.
+  const editor = useTableEditor(mayChange ? table : null, show, { servers: false });
+  const { view } = props;
+  const entries =
+    improvised && table !== null ? table.firstIndex - 1 + Math.max(...table.rows.map(({ log }) => log.length)) : null;
+  const viewAt = (step: SlideStep) => ({
+    ...(typeof view === 'function' ? view(step) : view),
+    ...(entries !== null && { entries }),
+  });
+  return (
+    <>
+      <LiveStage {...props} view={viewAt} overlay={editor.overlay} />
+      {editor.menu}
+    </>
+  );
+}
+
+/** The three answers about the changed table, short enough for a slide. */
+export function WhatIfAnswers() {
+  const texts = useTexts(ANSWER_TEXTS);
+  const words = useTexts(EXAMPLE_TEXTS).whatIf;
+  const table = usePausedTable();
+  const search = useLogAnswers(table);
+  if (table === null) return null;
+  const answers = search?.phase === 'done' ? search.answers : null;
+  const winners = candidatesOf(table).flatMap(({ name, canWin }) => (canWin ? name : []));
+  const fates = (['safe', 'open', 'doomed'] as const).flatMap((fate) => {
+    const entries = answers?.entries.filter((entry) => entry.fate === fate) ?? [];
+    return entries.length === 0
+      ? []
+      : fate === 'safe'
+        ? words.safe(entries[entries.length - 1].index)
+        : words[fate](entries);
+  });
+  const isImpossible = answers !== null && answers.possible.answer !== 'yes';
+  const rest = isImpossible ? [texts.questions.possible, texts.possibility(answers.possible)] : fates;
+  return <p>{[words.winners(winners), ...rest, words.leadsBack].join(' ')}</p>;
+}

@@ -1,0 +1,209 @@
+/** Turns a saved lecture into the plan that the lecture view plays. */
+
+import { loadChallenge } from '../../activities/challenge/load-challenge';
+import { serverNoteValues } from '../../activities/challenge/stage-overlay';
+import { storyKeyOf } from '../../activities/chapter/load-story';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
+import { loadLevel } from '../../content/levels/catalogue';
+import { protocolInLink } from '../../engine/protocols/detect-protocol';
+import { loadProtocol } from '../../engine/protocols/kit-registry';
+import type { Sentence } from '../../engine/scenario-text';
+import {
+  decodeLecture,
+  encodeLecture,
+  type Lecture,
+  type LectureChallengeStep,
+  type LectureChapterStep,
+  type LecturePartStep,
+  type LectureRunStep,
+  type LectureScenarioStep,
+  type LectureStep,
+} from '../../engine/share/lecture-file';
+import { createRaftRun, defaultRunConfig } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { CHALLENGE_LIST_TEXTS, formatInstant, type Texts } from '../../i18n';
+import { partsOf } from '../../steps/parts';
+import type { StepPicture } from '../../steps/step';
+import { pictureOfRun } from '../../steps/step-stage';
+import type { LinkCodec } from '../../store';
+import { mentionsInCaption } from '../../store/texts/caption-mentions';
+import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
+import { getSavedLectureStore } from '../saved-lectures';
+import { loadAutoCaptioner } from './auto-captions';
+import { challengeStepTexts } from './challenge-step-texts';
+import { createSlideStep, type LecturePlan, type SlideStep } from './lecture-plan';
+import { loadStoryPlan, planOfStory } from './story-plan';
+
+interface PlanContext {
+  readonly texts: Texts;
+  readonly links: Pick<LinkCodec, 'decodeRun'>;
+}
+
+/** Every step has a run. That of a text is never drawn. */
+const NO_CLUSTER = createRaftRun(0, defaultRunConfig(3));
+
+/** The plan of a lecture in a link; null if it cannot be read or has no step. Rejects when loading fails. */
+export async function loadLinkedLecturePlan(link: string, context: PlanContext): Promise<LecturePlan | null> {
+  const found = decodeLecture(link);
+  const plan = found.ok ? await loadCustomLecturePlan(found.value, context) : null;
+  if (plan === null || plan.steps.length === 0) return null;
+  const kept = getSavedLectureStore()
+    .getState()
+    .find(({ lecture }) => encodeLecture(lecture) === link);
+  return kept === undefined ? plan : { ...plan, home: `#teach=${kept.id}` };
+}
+
+/** Steps that are not known here are left out. Rejects when loading fails. */
+export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
+  const load = createLectureStepLoader(context);
+  const all = await Promise.all(steps.map(load));
+  return { title: name, steps: all.flat().map(withoutLonePrediction) };
+}
+
+/** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
+function withoutLonePrediction(step: SlideStep, i: number, steps: readonly SlideStep[]): SlideStep {
+  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = step;
+  const isPaired = steps[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
+  return asks === undefined || step.origin?.story === null || isPaired ? step : plain;
+}
+
+/** The slides of a step in a lecture file: one, two for each question, or those of a scenario. None if it is unknown. */
+type StepLoader = (step: LectureStep, index: number) => Promise<readonly SlideStep[]>;
+
+export function createLectureStepLoader(context: PlanContext): StepLoader {
+  const chapters = new Map<string, ReturnType<typeof loadStoryPlan>>();
+  const runs = new Map<string, ReturnType<typeof loadRun>>();
+  const scenarios = new Map<string, ReturnType<typeof loadScenario>>();
+  return async (step, index) => {
+    const id = String(index + 1);
+    const steps = await slidesOf(step, id);
+    const sentence = (await import('../../engine/scenario-text/syntax/sentences')).parseSentence(step.caption ?? '');
+    // A scenario or a part has steps of its own, which count.
+    const further = step.type === 'scenario' || step.type === 'part' ? {} : ({ continues: true } as const);
+    return steps.map((slide, i) => (i === 0 ? withWords(slide, step, sentence) : { ...slide, ...further }));
+  };
+
+  async function slidesOf(step: LectureStep, id: string): Promise<readonly SlideStep[]> {
+    switch (step.type) {
+      case 'chapter':
+        return slidesOfChapter(step, id);
+      case 'part':
+        return slidesOfPart(step, id);
+      case 'challenge':
+        return slidesOfChallenge(step, id, context.texts);
+      case 'run':
+        return slidesOfRun(step, id);
+      case 'scenario':
+        return slidesOfScenario(step, id);
+      case 'text':
+        return [{ ...createSlideStep(NO_CLUSTER, { at: 0, name: step.title }, 0), id, heading: step.title }];
+    }
+  }
+
+  async function loadScenario(text: string): Promise<readonly SlideStep[]> {
+    const [{ compileLesson }, { storyOfLesson }] = await Promise.all([
+      import('../../engine/scenario-text'),
+      import('../../steps/lesson-story'),
+    ]);
+    const compiled = compileLesson(text);
+    return compiled.ok ? (await planOfStory(storyOfLesson(compiled.value), context.texts.language)).steps : [];
+  }
+
+  async function slidesOfScenario({ text }: LectureScenarioStep, id: string): Promise<readonly SlideStep[]> {
+    const known = scenarios.get(text) ?? loadScenario(text);
+    scenarios.set(text, known);
+    return numbered(await known, id);
+  }
+
+  async function slidesOfStory(chapter: string, stepId: string): Promise<readonly SlideStep[]> {
+    // Steps of one run share it, so that the cluster plays from one to the next.
+    const key = storyKeyOf(chapter, stepId);
+    const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, stepId);
+    chapters.set(key, known);
+    return (await known)?.steps ?? [];
+  }
+
+  async function slidesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly SlideStep[]> {
+    return (await slidesOfStory(chapter, cue)).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
+  }
+
+  async function slidesOfPart({ chapter, cue }: LecturePartStep, id: string): Promise<readonly SlideStep[]> {
+    // A later version may begin the part with another step.
+    const part = partsOf(await slidesOfStory(chapter, cue)).find(({ steps }) => steps.some((one) => one.id === cue));
+    return numbered(part?.steps ?? [], id);
+  }
+
+  async function loadRun(link: string): Promise<ReturnType<LinkCodec['decodeRun']>> {
+    const protocol = protocolInLink(link);
+    if (protocol !== null) await loadProtocol(protocol);
+    return context.links.decodeRun(link);
+  }
+
+  async function slidesOfRun({ run: link, at, group = 1 }: LectureRunStep, id: string): Promise<readonly SlideStep[]> {
+    const known = runs.get(link) ?? loadRun(link);
+    runs.set(link, known);
+    const found = await known;
+    if (!found.ok) return [];
+    const run = found.value;
+    const said = (await loadAutoCaptioner(run, context.texts.language))(at);
+    return [{ ...createSlideStep(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
+  }
+}
+
+/** The first slide of a step has the step's number as its id, and the ids of the others begin with it. */
+const numbered = (steps: readonly SlideStep[], id: string): readonly SlideStep[] =>
+  steps.map((step, i) => ({ ...step, id: i === 0 ? id : `${id}-${step.id}` }));
+
+/** The lecturer's own words replace the caption and come before the other notes. */
+function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): SlideStep {
+  const { caption = '', notes = '', minutes = step.type === 'scenario' ? slide.minutes : undefined } = step;
+  // A question is about all servers, whichever it names.
+  const named = slide.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
+  const name = (step.type === 'run' && step.name) || slide.heading || sentence.text || slide.name;
+  return {
+    ...slide,
+    name,
+    minutes,
+    notes: [notes, slide.notes].filter((text) => text !== '').join('\n\n'),
+    ...(caption !== '' && { sentence, about: { ...slide.about, ...named }, explains: false }),
+  };
+}
+
+/** The question on a cluster that stands still, then what happened. */
+async function slidesOfChallenge(
+  { challenge: name, variant }: LectureChallengeStep,
+  id: string,
+  texts: Texts,
+): Promise<readonly SlideStep[]> {
+  const level = await loadLevel(name);
+  if (level !== null) return (await import('./level-steps')).slideStepsOfLevel(level, id, texts);
+  const exercise = exerciseOfChallengeId(name);
+  if (exercise !== null) return (await import('./exercise-steps')).slideStepsOfExercise(exercise, id, texts);
+  const entry = findChallenge(name);
+  if (entry === null) return [];
+  const [{ challenge, words }, contents] = await Promise.all([
+    loadChallenge(entry, texts.language),
+    CHALLENGE_LIST_TEXTS.load(texts.language),
+  ]);
+  const situation = challengeInstanceOf(challenge, variant);
+  const { question, answer, parts } = challengeStepTexts(situation, words, contents, texts);
+  const { run, instant, play, notes } = situation;
+  const poll = { question: `${entry.id}.${variant}`, parts };
+  const base = { poll, picture: pictureOfRun(run, challenge.logs) };
+  const serverNotes = besideServers(situation, notes?.type === 'timers' ? contents.timeLeft : contents.roundTrip);
+  const asked = { ...base.picture, notes: serverNotes, isQuestion: true };
+  return [
+    { ...base, ...question, id, run, time: instant, picture: asked, isQuestion: true },
+    { ...base, ...answer, id: `${id}-answer`, run: play.run, time: play.until },
+  ];
+}
+
+function besideServers(
+  { run, instant, notes }: ChallengeInstance,
+  word: (value: number) => string,
+): StepPicture['notes'] {
+  if (notes === undefined) return undefined;
+  const values = serverNoteValues(notes, frameAt(createTrace(run), instant));
+  return values.map((value) => (value === null ? null : word(value)));
+}

@@ -1,0 +1,77 @@
+/** A level of "Be a server" in a lecture: each decision as a question to the class, then what Raft decides. */
+
+import { decisionAnswerText, decisionPromptContent, decisionPromptLines } from '../../activities/level/decision-texts';
+import { allLevelDecisions, ruleBehindDecision } from '../../content/levels/judge-decisions';
+import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from '../../content/levels/level-types';
+import { EXPLANATION_TEXTS, LEVEL_TEXTS, type Texts } from '../../i18n';
+import { plainSentence } from '../../steps/step';
+import { pictureOfRun } from '../../steps/step-stage';
+import type { SlideStep } from './lecture-plan';
+
+export async function slideStepsOfLevel(
+  level: BeAServerLevel,
+  id: string,
+  texts: Texts,
+): Promise<readonly SlideStep[]> {
+  const [words, why] = await Promise.all([LEVEL_TEXTS.load(texts.language), EXPLANATION_TEXTS.load(texts.language)]);
+  const { run, until } = level;
+  const base = { run, notes: '' };
+  const serverNotes = Array.from({ length: run.config.servers }, (_, i) =>
+    i + 1 === USER_PLAYED_SERVER_ID ? words.you : null,
+  );
+  const all = allLevelDecisions(level);
+  const steps = all.flatMap((due, i): SlideStep[] => {
+    const asked = decisionPromptContent(due, words, texts);
+    const { question } = asked;
+    const choices = due.choices.map((choice) => decisionAnswerText(due, choice, words));
+    const answer = decisionAnswerText(due, due.raftAnswer.answer, words);
+    const rule = why.rules[ruleBehindDecision(due)].neutral;
+    const name = i === 0 ? id : `${id}-${i + 1}`;
+    return [
+      {
+        ...base,
+        id: name,
+        time: due.at - 1,
+        sentence: plainSentence(i === 0 ? `${words.goals[level.id]} ${question}` : question),
+        lines: [...decisionPromptLines(asked, texts), choices.join(' · ')],
+        notes: `${answer}. ${rule}`,
+        name: question,
+        picture: { ...pictureOfRun(run), notes: serverNotes, isQuestion: true },
+        isQuestion: true,
+      },
+      {
+        ...base,
+        id: `${name}-answer`,
+        time: (all[i + 1]?.at ?? until + 1) - 1,
+        // Shows only the reader's server's decision: another's could give the next answer away.
+        point: () => ({ type: 'server', id: USER_PLAYED_SERVER_ID }),
+        sentence: plainSentence(rule),
+        lines: [answer],
+        name: answer,
+      },
+    ];
+  });
+  const told = [...steps.slice(0, -1), { ...steps[steps.length - 1], sentence: plainSentence(words.learnt[level.id]) }];
+  return level.formerQuestionAt === undefined ? told : replacingTwoQuestions(told, level.formerQuestionAt);
+}
+
+/** The steps of a level's only question, which also stand for those of the two that it had. */
+function replacingTwoQuestions([question, answer]: readonly SlideStep[], firstAt: number): readonly SlideStep[] {
+  const { id, time } = question;
+  return [
+    {
+      ...question,
+      replaces: [
+        { cue: id, time: firstAt - 1 },
+        { cue: `${id}-2`, time },
+      ],
+    },
+    {
+      ...answer,
+      replaces: [
+        { cue: answer.id, time },
+        { cue: `${id}-2-answer`, time: answer.time },
+      ],
+    },
+  ];
+}

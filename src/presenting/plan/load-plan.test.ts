@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { resolveScenarioByName } from '../../content/scenario-registry';
+import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { loadLecturePlan } from './load-plan';
+
+test.each([
+  ['two-phase-commit/giving-up', 'Agreement is broken: two servers have decided differently.'],
+  ['zab/nothing-cut', 'Total order is broken'],
+  ['figure-8-unsafe', 'Leader Completeness is broken'],
+])('the lecture of %s stops where a promise breaks, and says so', async (id, says) => {
+  const run = resolveScenarioByName(id)?.run;
+  const source = { type: 'own', run: run ? encodeAnyRun(run) : '' } as const;
+  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
+    decodeRun: decodeAnyRun,
+  });
+  const steps = found?.plan.steps ?? [];
+  expect(steps.map(({ sentence }) => sentence.text)).toContainEqual(expect.stringContaining(says));
+  expect(steps.map(({ time }) => time)).toEqual(steps.map(({ time }) => time).sort((a, b) => a - b));
+});
+
+async function captionsOf(id: string, of: string) {
+  const run = resolveScenarioByName(id)?.run;
+  const source = { type: 'own', run: run ? encodeAnyRun(run) : '', of } as const;
+  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
+    decodeRun: decodeAnyRun,
+  });
+  return found?.plan.steps.map(({ sentence }) => sentence.text).filter((caption) => caption !== '');
+}
+
+test('the lecture of a scenario stops at what it is about, and at what comes of that', async () => {
+  expect(await captionsOf('zab/cut-history', 'zab/cut-history')).toEqual(
+    expect.arrayContaining([
+      expect.stringContaining('S5 is back.'),
+      'S5 drops what its leader does not have.',
+      expect.stringContaining('sends x=5 to S5 again'),
+    ]),
+  );
+  // The promise breaks at the same instant; the scenario's words say why.
+  expect(await captionsOf('paxos/broken-promise', 'paxos/broken-promise')).toContainEqual(
+    expect.stringContaining('S2 broke its promise'),
+  );
+  expect(await captionsOf('split-vote', 'split-vote')).toEqual([expect.stringContaining('two votes each')]);
+});
+
+test('the words of a scenario are not said about another run', async () => {
+  for (const of of ['zab/leader-dies', 'zab/none', 'none']) expect(await captionsOf('zab/cut-history', of)).toEqual([]);
+});

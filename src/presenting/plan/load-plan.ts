@@ -1,0 +1,87 @@
+/** Finds what an address presents: a chapter, a saved lecture, or a run. */
+import { protocolIdOf } from '../../engine/protocols/kit-registry';
+import type { Microseconds } from '../../engine/sim';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../i18n';
+import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
+import { plainSentence } from '../../steps/step';
+import type { LinkCodec } from '../../store';
+import type { LectureAddress } from '../lecture-address';
+import { loadAutoCaptioner, loadKeyMomentSteps } from './auto-captions';
+import {
+  automaticStepsEndTime,
+  type LecturePlan,
+  lecturePlanOfBookmarks,
+  lecturePlanOfKeyMoments,
+} from './lecture-plan';
+import { loadStoryPlan, planOfStory } from './story-plan';
+
+interface LoadedPlan {
+  readonly plan: LecturePlan;
+  /** The end of the automatic steps, or null if there are none. */
+  readonly until: Microseconds | null;
+}
+
+type Place = Pick<LectureAddress, 'source' | 'cue' | 'time' | 'until'>;
+
+/** Null if there is no such plan, or if its link is damaged. Rejects when loading fails. */
+export async function loadLecturePlan(
+  place: Place,
+  texts: Texts,
+  links: Pick<LinkCodec, 'decodeRun'>,
+): Promise<LoadedPlan | null> {
+  const found = await findPlan(place, texts, links);
+  const protocols = new Set(found?.plan.steps.map(({ run }) => protocolIdOf(run)));
+  await Promise.all([...protocols].map((protocol) => preloadProtocolPageTexts(texts.language, protocol)));
+  return found;
+}
+
+async function findPlan(
+  { source, cue, time, until }: Place,
+  texts: Texts,
+  links: Pick<LinkCodec, 'decodeRun'>,
+): Promise<LoadedPlan | null> {
+  if (source.type === 'chapter') {
+    const plan = await loadStoryPlan(source.id, texts.language, cue);
+    return plan === null ? null : { plan, until: null };
+  }
+  const words = await LECTURE_TEXTS.load(texts.language);
+  if (source.type === 'named') {
+    const { loadLinkedLecturePlan } = await import('./custom-lecture-plan');
+    const plan = await loadLinkedLecturePlan(source.steps, { texts, links });
+    return plan === null ? null : { plan: { ...plan, title: plan.title || words.own }, until: null };
+  }
+  const run = links.decodeRun(source.run);
+  if (!run.ok) return null;
+  if (run.value.text !== undefined) {
+    const typed = (await import('../../activities/chapter/load-lesson')).storyOfRun(run.value);
+    if (typed !== null) {
+      const { steps } = await planOfStory(typed, texts.language);
+      return { plan: { title: typed.title || words.own, steps, home: `#example&run=${source.run}` }, until: null };
+    }
+  }
+  const { name } = await BOOKMARK_TEXTS.load(texts.language);
+  if ((run.value.bookmarks ?? []).length > 0) {
+    const plan = lecturePlanOfBookmarks(run.value, words.own, name);
+    const happened = await loadAutoCaptioner(run.value, texts.language);
+    // Slides generate missing captions live; a handout needs them in advance.
+    const steps = plan.steps.map((step) =>
+      step.explains ? { ...step, sentence: plainSentence(happened(step.time)) } : step,
+    );
+    return { plan: { ...plan, steps }, until: null };
+  }
+  const end = until ?? automaticStepsEndTime(run.value, time);
+  const trace = createTrace(run.value);
+  extendTrace(trace, end);
+  const scenario =
+    source.of === undefined
+      ? null
+      : await (await import('./scenario-highlights')).loadLectureScenarioHighlights(
+          source.of,
+          trace,
+          end,
+          texts.language,
+        );
+  const moments = await loadKeyMomentSteps(run.value, trace.marks, [0, end], texts.language, scenario ?? {});
+  return { plan: lecturePlanOfKeyMoments(run.value, scenario?.title ?? words.own, moments), until: end };
+}

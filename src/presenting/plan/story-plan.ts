@@ -1,0 +1,98 @@
+/** A story as a lecture: each step is a slide, and each question a poll. */
+
+import { loadStory } from '../../activities/chapter/load-story';
+import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
+import { plainSentence, rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
+import { storedWord } from '../../store/stored-keys';
+import { adjacentChapters } from '../../store/texts/syllabus';
+import type { ClassPollQuestion } from '../poll';
+import type { LecturePlan, SlideStep } from './lecture-plan';
+
+/** The plan of a tour or chapter, or null if it does not exist. Rejects when loading fails. */
+export async function loadStoryPlan(
+  id: string,
+  language: Language,
+  stepId: string | null = null,
+): Promise<LecturePlan | null> {
+  const [story, contents] = await Promise.all([loadStory(language, id, stepId), CHAPTER_LIST_TEXTS.load(language)]);
+  return story && { ...(await planOfStory(story, language)), ...adjacentChapters(id, contents) };
+}
+
+/** Rejects when loading the texts fails. */
+export async function planOfStory(story: Story, language: Language, word = storedWord()): Promise<LecturePlan> {
+  const words = await STEP_QUESTION_TEXTS.load(language);
+  const slideOf = (step: Step, answer: readonly string[] = []): SlideStep => {
+    const isUnsaid = step.sentence.text === '' && !step.voice?.isForeign;
+    const sentence = isUnsaid && step.id === '0' ? plainSentence(words.start) : step.sentence;
+    const section = step.teaching?.section;
+    const source = step.source ?? (section === undefined ? undefined : { section, text: section });
+    return {
+      ...step,
+      sentence,
+      name: sentence.text || formatInstant(step.time),
+      source,
+      minutes: step.teaching?.minutes,
+      notes: [source?.text, step.notes, step.tryIt, ...answer].filter(Boolean).join('\n'),
+      showsFaults: story.lesson !== undefined,
+      explains: isUnsaid && sentence.text === '',
+      origin: { story: story.id, cue: step.id, word },
+    };
+  };
+  const answerTo = (step: Step | undefined) => {
+    if (step?.question === undefined) return null;
+    const poll = pollOf(story.id ?? story.lesson?.text ?? '', step);
+    const right = poll.parts[0].answer.map((i) => poll.parts[0].choices[i]);
+    const told = step.voice?.isForeign ? `✓ ${right.join('; ')}` : words.answerIs(right);
+    return { poll, lines: right.length === 0 ? [] : [told], asks: step.question.sentence };
+  };
+  /** What a choice brings on stage are steps, too. A second case has a poll of its own. */
+  const turnOf = (asking: Step, { detours, secondCase, goesOn }: StepTurn): StepTurn => {
+    const [again, answer] = secondCase ? slidesOf([{ ...secondCase[0], id: `${asking.id}-again` }, secondCase[1]]) : [];
+    const asked = answerTo(asking);
+    const outcomes = Object.entries(detours).map(([option, step]) => {
+      const lines = [`✕ ${asked?.poll.parts[0].choices[Number(option)]}`];
+      return [option, { ...slideOf(step), ...asked, lines }];
+    });
+    return { detours: Object.fromEntries(outcomes), secondCase: again && [again, answer], goesOn };
+  };
+  const slidesOf = (steps: readonly Step[]) =>
+    steps.flatMap((step, i): SlideStep[] => {
+      const answer = answerTo(step);
+      if (answer === null) return [{ ...slideOf(step), ...answerTo(steps[i - 1]) }];
+      const asking: SlideStep = {
+        ...slideOf(step, answer.lines),
+        ...answer,
+        lines: answer.poll.parts[0].choices,
+        isQuestion: true,
+        ...(step.question?.turn && { question: { ...step.question, turn: turnOf(step, step.question.turn) } }),
+      };
+      const runDecides = answer.asks !== undefined || (i + 1 < steps.length && steps[i + 1].question === undefined);
+      return runDecides
+        ? [asking]
+        : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
+    });
+  return { title: story.title, steps: slidesOf(stepsWithWord(story, word)) };
+}
+
+/** So that a hall can call them out. Options that are letters themselves, such as servers A and B, get no others. */
+const withLetters = (choices: readonly string[]): readonly string[] =>
+  choices.some((choice) => /^[A-Z]$/i.test(choice))
+    ? choices
+    : choices.map((choice, i) => `${String.fromCharCode(65 + i)}. ${choice}`);
+
+/** The same words may be asked about another table, so the whole story names the question. */
+function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuestion {
+  const options = question?.options ?? [];
+  // A step's name may have letters that the name of a question may not.
+  const isNumbered = /^\d+$/.test(id);
+  const hash =
+    [...(isNumbered ? story : story + id)].reduce(
+      (sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193),
+      1,
+    ) >>> 0;
+  return {
+    question: `own-${hash.toString(36)}-${isNumbered ? id : 'named'}.1`,
+    text: (question?.sentence ?? sentence).text,
+    parts: [{ label: '', choices: withLetters(options.map(({ text }) => text)), answer: rightChoicesOf(options) }],
+  };
+}

@@ -1,0 +1,81 @@
+import '../../activities/chapter/chapter.css';
+import '../handout.css';
+import './slides.css';
+import { type ReactNode, type Ref, Suspense, useLayoutEffect, useRef } from 'react';
+import { PrintedStepPicture, type StepStill } from '../PrintedStepPicture';
+import { type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+import { SlideWords } from '../SlideWords';
+import { TextSlide } from '../TextSlide';
+import { isLongCaption } from './reveal-deck';
+
+/** Pixels of a picture for each pixel of the layout, which is 640 × 360. */
+export const SLIDE_PIXEL_RATIO = 3;
+
+/** The width at which a picture is drawn before it is doubled, like the live cluster that covers it. */
+const WIDTH = 588;
+
+interface SlidePictureProps {
+  readonly ref?: Ref<HTMLDivElement>;
+  readonly step: SlideStep;
+  readonly still: StepStill;
+  /** Called when all parts are there. */
+  readonly onDrawn?: () => void;
+}
+
+/** A step as it stands on a slide: the cluster beside what there is to say. */
+export function SlidePicture({ ref, step, still, onDrawn }: SlidePictureProps) {
+  if (step.heading !== undefined) {
+    return (
+      <div ref={ref} className="slide-picture">
+        <TextSlide step={step} />
+        {onDrawn === undefined ? null : <OnRendered onDrawn={onDrawn} />}
+      </div>
+    );
+  }
+  return (
+    <div ref={ref} className={`slide-picture${stepNeedsFullWidth(step) ? ' slide-picture--figure' : ''}`}>
+      <Suspense fallback={null}>
+        <ScaledToFit>
+          <PrintedStepPicture step={step} still={still} width={WIDTH} />
+        </ScaledToFit>
+        <div className={`slide-picture__words${isLongCaption(step) ? ' is-long' : ''}`} lang={step.voice?.language}>
+          <SlideWords step={step} />
+          <small>{step.source?.text}</small>
+        </div>
+        {onDrawn === undefined ? null : <OnRendered onDrawn={onDrawn} />}
+      </Suspense>
+    </div>
+  );
+}
+
+/** Scales a picture, which is drawn at its handout size, to its box. */
+function ScaledToFit({ children }: { readonly children: ReactNode }) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const inner = box.current?.firstElementChild;
+    if (box.current === null || !(inner instanceof HTMLElement)) return;
+    const { clientWidth, clientHeight } = box.current;
+    const share = Math.min(clientWidth / inner.offsetWidth, clientHeight / inner.offsetHeight);
+    inner.style.transform = `translate(-50%, -50%) scale(${share})`;
+  });
+  return (
+    <div ref={box} className="slide-picture__stage">
+      <div>{children}</div>
+    </div>
+  );
+}
+
+/** Calls `onDrawn` once its siblings have rendered. */
+export function OnRendered({ onDrawn }: { readonly onDrawn: () => void }) {
+  useLayoutEffect(() => {
+    let isHere = true;
+    // Preact runs effects even while a sibling is suspended, and then unmounts. The microtask waits for that.
+    queueMicrotask(() => {
+      if (isHere) onDrawn();
+    });
+    return () => {
+      isHere = false;
+    };
+  }, [onDrawn]);
+  return null;
+}
