@@ -123,8 +123,10 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
       });
       const words = (edge: number, grows: 'up' | 'down', statements: readonly Statement[]) => {
         const at = edge + (grows === 'up' ? -1 : 1) * (r + 5 + sizes.line / 2);
+        // Why a majority is not enough takes more words than a small strip is wide. Left of the first one there is room.
+        const extra = grows === 'down' && count.remark !== undefined && before + half === 0 ? sizes.strip / 2 : 0;
         return labelMarks(
-          { left: x - width / 2, right: x + width / 2, x, y: at, lines: place.lines, grows },
+          { left: x - width / 2 - extra, right: x + width / 2, x, y: at, lines: place.lines, grows },
           statements,
           sizes,
         );
