@@ -62,7 +62,10 @@ export function useChallengeStageProps(
     [run, instant, play],
   );
   const isQuestion = phase !== 'running' && phase !== 'revealed';
-  const view: StageView = { ...pictureOfRun(run, hasLogs), entries, notes, isQuestion };
+  const picture = pictureOfRun(run, hasLogs);
+  // The answer needs the notes, so they get the room of the stored values.
+  const without = notes === undefined ? picture.without : [...(picture.without ?? []), 'values' as const];
+  const view: StageView = { ...picture, without, entries, notes, isQuestion };
   return { onSelect, view, overlay };
 }
 
@@ -77,7 +80,7 @@ interface ChosenServerProps {
 const CHOICE_RING_RATIO = 1.2;
 
 /** A ring around a server with what it means: dashed for the user's choice, solid for the correct answer. */
-export function ChosenServer({ layout, id, label, isTrue = false }: ChosenServerProps) {
+function ChosenServer({ layout, id, label, isTrue = false }: ChosenServerProps) {
   const place = layout.seats[id - 1];
   if (place === undefined) return null;
   const r = layout.r * CHOICE_RING_RATIO;

@@ -7,7 +7,6 @@ import { LevelDecisionPanel } from '../../activities/level/LevelDecisionPanel';
 import { LevelTimeline } from '../../activities/level/LevelTimeline';
 import { createLevelPlayer, type LevelPlayer } from '../../activities/level/level-player';
 import { levelView } from '../../activities/level/level-view';
-import { useUserServerMarker } from '../../activities/level/useUserServerMarker';
 import { levelChallengeId } from '../../content/levels/catalogue';
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { findLevel, LEVELS } from '../../content/levels/levels';
@@ -140,7 +139,7 @@ function YourStage({ view }: Pick<LiveStageProps, 'view'>) {
   const { app } = useTexts();
   return (
     <section className="story__stage challenge__stage" aria-label={app.regions.stage}>
-      <LiveStage view={view} overlay={useUserServerMarker()} />
+      <LiveStage view={view} />
     </section>
   );
 }

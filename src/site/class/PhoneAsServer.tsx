@@ -10,7 +10,7 @@ import type { ActivePollQuestion, PhoneDisplayState, PollBallot } from '../../pr
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { nextDecisionForServers } from './class-role-play';
-import { PhoneStageWithMarker, useProjectedRunState } from './PhoneStage';
+import { PhoneStage, useProjectedRunState } from './PhoneStage';
 
 export interface PhoneAsServerProps {
   readonly steering: PhoneDisplayState;
@@ -65,7 +65,7 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
           <p role="status">{question?.server === undefined ? words.wait : words.upTo(question.server)}</p>
         </div>
       )}
-      {look === null ? null : <PhoneStageWithMarker server={server} />}
+      {look === null ? null : <PhoneStage you={server || undefined} />}
     </>
   );
 }

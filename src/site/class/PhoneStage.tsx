@@ -1,6 +1,5 @@
 /** What the projector shows, on a phone. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { useUserServerMarker } from '../../activities/level/useUserServerMarker';
 import { MILLISECOND, SECOND } from '../../engine/sim';
 import {
   PHONE_UPDATE_INTERVAL_MS,
@@ -11,7 +10,7 @@ import { SentenceText } from '../../steps/SentenceText';
 import { longestLogUntil } from '../../steps/step-stage';
 import { useAppStore } from '../../store';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
-import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
+import { LiveStage } from '../../views/LiveStage';
 
 interface DisplayedRun extends ProjectedRunState {
   readonly address: string;
@@ -76,15 +75,10 @@ export function PhoneStep({ run, time, step, asked }: ProjectedRunState & { read
 }
 
 /** The class may be asked about the stage of a phone, so it gives no verdict away. */
-export function PhoneStage({ overlay }: Pick<LiveStageProps, 'overlay'>) {
+export function PhoneStage({ you }: { readonly you?: number }) {
   return (
     <div className="class__stage">
-      <LiveStage view={{ isQuestion: true }} overlay={overlay} />
+      <LiveStage view={{ isQuestion: true, you }} />
     </div>
   );
-}
-
-/** The same with a marker at the server that this phone plays. Needs the texts of levels. */
-export function PhoneStageWithMarker({ server }: { readonly server: number }) {
-  return <PhoneStage overlay={useUserServerMarker(server)} />;
 }

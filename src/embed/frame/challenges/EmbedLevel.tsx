@@ -3,7 +3,6 @@ import { LevelDecisionPanel } from '../../../activities/level/LevelDecisionPanel
 import { LevelTimeline } from '../../../activities/level/LevelTimeline';
 import type { LevelPlayer } from '../../../activities/level/level-player';
 import { levelView } from '../../../activities/level/level-view';
-import { useUserServerMarker } from '../../../activities/level/useUserServerMarker';
 import { levelChallengeId } from '../../../content/levels/catalogue';
 import type { BeAServerLevel as LevelData } from '../../../content/levels/level-types';
 import { LEVELS } from '../../../content/levels/levels';
@@ -26,11 +25,10 @@ export function EmbedLevel({ embed, level, player }: LevelProps) {
   const { app } = useTexts();
   const words = useTexts(LEVEL_TEXTS);
   const turn = useSyncExternalStore(player.subscribe, player.turn);
-  const marker = useUserServerMarker();
   const next = LEVELS[LEVELS.indexOf(level) + 1];
   const stage = (
     <section className="embed__stage" aria-label={app.regions.stage}>
-      <LiveStage view={levelView(level, turn.phase === 'over')} overlay={marker} />
+      <LiveStage view={levelView(level, turn.phase === 'over')} />
     </section>
   );
   return (

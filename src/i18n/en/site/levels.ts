@@ -29,7 +29,6 @@ export const levelTexts = {
   lost: 'This link names a level that does not exist; this is the first one.',
   done: 'Passed',
   start: (level: number): string => `Play level ${level}`,
-  you: 'You',
   titles: {
     'first-vote': 'The first who asks',
     'second-candidate': 'Two candidates',

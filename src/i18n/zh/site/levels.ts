@@ -15,7 +15,6 @@ export const levelTexts: typeof en = {
   lost: '没有链接里说的这一关，这里是第一关。',
   done: '已通过',
   start: (level) => `开始第 ${level} 关`,
-  you: '你',
   titles: {
     'first-vote': '谁先来，投给谁',
     'second-candidate': '两个候选人',
