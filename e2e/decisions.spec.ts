@@ -30,7 +30,6 @@ function overlapsIn(page: Page): Promise<string[]> {
     const kinds = {
       '.stage-text': 0.25,
       '.strip__ground': 0.15,
-      '.pick rect': 0.15,
       '.drawing text, .beside :is(th, td)': 0.15,
       '[data-server] .server__disc': 0.2,
       '.broken-mark span': 0.1,
@@ -50,8 +49,6 @@ function overlapsIn(page: Page): Promise<string[]> {
       marks
         .slice(i + 1)
         .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
-        // The reader's choice is a label on its server.
-        .filter((b) => a.kind !== '.pick rect' || !b.kind.includes('server'))
         .map((b) => `${a.name} on ${b.name}`),
     );
   });
@@ -101,10 +98,11 @@ for (const language of LANGUAGES) {
       }
 
       test('the first question of each level', async ({ page }) => {
-        await presetSettings(page, { language });
+        await presetSettings(page, { language, motion: 'reduce' });
         for (const id of LEVEL_IDS) {
           await openPage(page, `#server=${id}`);
-          await expect(page.locator('.stage-svg .pick')).toBeVisible();
+          await expect(page.getByRole('group').and(page.locator(':focus'))).toBeVisible();
+          await expect(page.locator('.stage-text', { hasText: /^(You|你)$/ })).toBeVisible();
           await waitForPaint(page);
           expect.soft(await overlapsIn(page), id).toEqual([]);
         }

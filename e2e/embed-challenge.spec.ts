@@ -45,7 +45,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   // The answer needs the times of the four that run, also at the height that the builder writes.
   for (const height of [375, 302]) {
     await page.locator('iframe').evaluate((frame, height) => Object.assign(frame, { height }), height);
-    await expect(embed.locator('.stage-text', { hasText: 'ms left' })).toHaveCount(4);
+    await expect(embed.locator('.stage-text', { hasText: /^\d+ ms/ })).toHaveCount(4);
   }
   expect(await accessibilityViolations(page)).toEqual([]);
   expect(await ask(page, 'getState')).toMatchObject({

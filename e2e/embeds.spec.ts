@@ -420,7 +420,7 @@ test('on phones all servers are in sight, also where an embed was pasted years a
   // The cluster stays where it is above a sentence of any length.
   await page.setViewportSize({ width: 390, height: 844 });
   const heights: (string | null)[] = [];
-  for (const [time, said] of Object.entries({ 110: 'S1 crashed.', 368: 'S4 neither won term 2' })) {
+  for (const [time, said] of Object.entries({ 110: 'S1 is down.', 368: 'After the split vote' })) {
     await page.goto(`${sites.build.url}embed.html?scenario=split-vote&t=${time}`);
     await expect(page.locator('.why__sentence')).toContainText(said);
     heights.push(await page.locator('#root .stage-svg').getAttribute('height'));
@@ -656,7 +656,8 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await page.getByRole('menuitem', { name: 'Restart all servers' }).click();
   await expect(page.getByRole('button', { name: /^S\d, crashed/ })).toHaveCount(0);
   await page.keyboard.press('Shift+V');
-  await expect(page.getByText('All election timers run out at this moment.').first()).toBeVisible();
+  await page.getByRole('button', { name: 'Next key moment' }).click();
+  await expect(page.getByRole('button', { name: /^S\d, candidate/ })).toHaveCount(5);
   await page.getByRole('button', { name: /^Speed/ }).click();
   await page.getByRole('menuitemradio', { name: '1/2', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Speed.*1\/2$/ })).toBeVisible();

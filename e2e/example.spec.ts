@@ -82,7 +82,7 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
 
   await button(page, 'Take over').click();
   await expect(page).toHaveURL(/#run=/);
-  await expect(page.getByRole('heading', { name: 'Or start from' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'What you can do' })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   await expect(page.getByText('B can win, with the votes of A, B and C.')).toBeVisible();
   await button(page, 'Play the story').click();
@@ -99,7 +99,7 @@ test('answers say that they ignore a cut, here and in the sandbox', async ({ pag
   await expect(note).toBeVisible();
   await button(page, 'Take over').click();
   await expect(page).toHaveURL(/#run=/);
-  await expect(page.getByRole('heading', { name: 'Or start from' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'What you can do' })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   await expect(note).toBeVisible();
 });

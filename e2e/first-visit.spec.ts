@@ -155,7 +155,7 @@ test('the first page is there before its scripts, and nothing moves when they ta
     await page.setViewportSize(size);
     const release = await holdScripts(page);
     await page.goto('./', { waitUntil: 'commit' });
-    await expect(page.locator('[inert] .server__disc')).toHaveCount(5);
+    await expect(page.locator('[inert] .hero__stage .server__disc')).toHaveCount(5);
     const before = await places();
     release();
     await expect(serverLocator(page, 1)).toBeVisible();

@@ -150,8 +150,8 @@ test.describe('with a touch screen, and without what iOS 16.4 lacks', () => {
     await page.goto('article.html');
     await page.evaluate(() => document.body.style.setProperty('--raft-leader', 'initial'));
     const leader = page.getByRole('figure', { name: 'A write' }).locator('.is-leader .server__disc').first();
-    await expect(leader).toHaveCSS('fill', 'rgb(18, 62, 178)');
+    await expect(leader).toHaveCSS('fill', 'rgb(2, 94, 196)');
     await page.emulateMedia({ colorScheme: 'dark' });
-    await expect(leader).toHaveCSS('fill', 'rgb(95, 146, 244)');
+    await expect(leader).toHaveCSS('fill', 'rgb(90, 156, 254)');
   });
 });

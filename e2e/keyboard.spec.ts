@@ -176,9 +176,9 @@ test('the legend of a mark appears on hover and on focus', async ({ page }) => {
   await openPage(page, '#scenario=split-vote&t=145');
   const sign = page.locator('.sign');
   await serverLocator(page, 2).focus();
-  await expect(sign).toHaveText(/^Candidate: asks the others/);
+  await expect(sign).toHaveText(/^Candidate: .*asks the others/);
   await serverLocator(page, 3).hover();
-  await expect(sign).toHaveText(/^Follower: the ring is its election timer/);
+  await expect(sign).toHaveText(/^Follower: .*rim is its election timer/);
   await page.mouse.move(5, 300);
   await expect(sign).toBeHidden();
 

@@ -7,6 +7,7 @@ import { extname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
 import { writeServiceWorker } from '../src/build/service-worker-plugin.ts';
+import { toggleTool } from './helpers.ts';
 
 /** Errors of the page. */
 function complaintsOf(page: Page): string[] {
@@ -50,7 +51,7 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
   await page.getByRole('button', { name: 'Open the sandbox' }).click();
   await expect(page).toHaveURL(/#run=/);
   const worker = page.waitForEvent('worker');
-  await page.getByRole('button', { name: 'Diagram' }).click();
+  await toggleTool(page, 'Diagram');
   // The diagram's worker starts from within the file.
   expect(await (await worker).evaluate(() => typeof OffscreenCanvas)).toBe('function');
   await expect(page.locator('.diagram canvas').first()).toBeVisible();
