@@ -16,9 +16,6 @@ export async function slideStepsOfLevel(
   const [words, why] = await Promise.all([LEVEL_TEXTS.load(texts.language), EXPLANATION_TEXTS.load(texts.language)]);
   const { run, until } = level;
   const base = { run, notes: '' };
-  const serverNotes = Array.from({ length: run.config.servers }, (_, i) =>
-    i + 1 === USER_PLAYED_SERVER_ID ? words.you : null,
-  );
   const all = allLevelDecisions(level);
   const steps = all.flatMap((due, i): SlideStep[] => {
     const asked = decisionPromptContent(due, words, texts);
@@ -36,7 +33,7 @@ export async function slideStepsOfLevel(
         lines: [...decisionPromptLines(asked, texts), choices.join(' · ')],
         notes: `${answer}. ${rule}`,
         name: question,
-        picture: { ...pictureOfRun(run), notes: serverNotes, isQuestion: true },
+        picture: { ...pictureOfRun(run), you: USER_PLAYED_SERVER_ID, isQuestion: true },
         isQuestion: true,
       },
       {
