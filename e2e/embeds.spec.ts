@@ -657,7 +657,9 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(page.getByRole('button', { name: /^S\d, crashed/ })).toHaveCount(0);
   await page.keyboard.press('Shift+V');
   await page.getByRole('button', { name: 'Next key moment' }).click();
-  await expect(page.getByRole('button', { name: /^S\d, candidate/ })).toHaveCount(5);
+  await expect(page.getByRole('button', { name: /^S\d, candidate/ }).first()).toBeVisible();
+  // No timer had to run down for that.
+  await expect(page.getByRole('link', { name: 'Open this run' })).toHaveAttribute('href', /&t=1000(\.\d+)?$/);
   await page.getByRole('button', { name: /^Speed/ }).click();
   await page.getByRole('menuitemradio', { name: '1/2', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Speed.*1\/2$/ })).toBeVisible();

@@ -20,13 +20,13 @@ const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, heig
 /** How large the stage is in these windows, by address or page. */
 const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size>>>> = {
   narrow: {
-    home: { width: 390, height: 510 },
+    home: { width: 390, height: 525 },
     story: { width: 390, height: 570 },
     '#story=tour': { width: 390, height: 600 },
     questions: { width: 358, height: 360 },
     play: { width: 390, height: 570 },
   },
-  wide: { home: { width: 728, height: 540 } },
+  wide: { home: { width: 728, height: 542 } },
 };
 
 /** Links that people share. Prerendered for phones, where scripts load slowly. */
