@@ -94,10 +94,12 @@ function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
   const term = r < MIN_RADIUS_FOR_TERM ? '' : firstThatFits([termText, termNumber], r * 1.62, termFont);
   const nameFont = fontOf(name, value === undefined ? Math.min(25, r * 0.64) : termFont, r * 1.6);
   const valueFont = value === undefined ? 0 : fontOf(value, Math.min(25, r * 0.5), r * 1.7);
-  const top = -(nameFont + valueFont + (term === '' ? 0 : termFont)) / 2;
+  const half = (nameFont + valueFont + (term === '' ? 0 : termFont)) / 2;
+  // The term is the longest line, so in a small disc it moves up to where the disc is wider.
+  const top = -half - (term === termText && term !== '' && value === undefined ? clamp((30 - r) / 4, 0, 2.5) : 0);
   return {
     term,
-    termAt: textAt(0, -top - termFont / 2, termFont),
+    termAt: textAt(0, top + 2 * half - termFont / 2, termFont),
     nameAt: textAt(0, top + nameFont / 2, nameFont),
     valueAt: textAt(0, top + nameFont + valueFont / 2, valueFont),
   };
