@@ -14,3 +14,6 @@ export const IS_FULL_TEST = process.env.RAFTARIUM_FULL === '1';
 
 export const sampleUnlessFull = <Item>(all: readonly Item[], count: number): readonly Item[] =>
   IS_FULL_TEST ? all : randomSample(all, count);
+
+/** The runs of a property test: all of them in the full test, and else a quarter. */
+export const runsOf = (all: number): number => (IS_FULL_TEST ? all : Math.ceil(all / 4));

@@ -12,7 +12,7 @@ import {
   type Logs,
   reachable,
 } from '../../testing/enumerate-histories';
-import { IS_FULL_TEST } from '../../testing/seeded-sample';
+import { runsOf } from '../../testing/seeded-sample';
 import { findViolations } from '../invariants';
 import { entriesBetween, termAt } from '../raft';
 import { compileScenario, type LogTable, parseScenario, printTable, termsOf } from '../scenario-text';
@@ -85,7 +85,7 @@ describe.each([
       const answers = [table, bounded].map((one) => searchToEnd(possibilityOf(one)).answer);
       expect(answers).toEqual([ever, inTime].map((states) => (isAmong(states, tables[i]) ? 'yes' : 'no')));
     });
-    fc.assert(property, { numRuns: 1000 });
+    fc.assert(property, { numRuns: runsOf(1000) });
   });
 
   test('agrees on who can win and on every fate, and the engine plays every proof', () => {
@@ -160,7 +160,7 @@ describe('assumed terms', () => {
       const terms = [1, 2, 3, 4, 5].filter((term) => term >= (rows[at].log.at(-1)?.term ?? 1));
       if (terms.some((term) => isPossible(led({ term })))) expect(isPossible(led({})), printTable(led({}))).toBe(true);
     });
-    fc.assert(property, { numRuns: 300 });
+    fc.assert(property, { numRuns: runsOf(300) });
   });
 
   test('from a table that is called possible, no continuation breaks a property', () => {
@@ -181,7 +181,7 @@ describe('assumed terms', () => {
       const compiled = compileScenario(whole);
       expect(compiled.ok && findViolations(compiled.value.run, compiled.value.end + SECOND / 2), whole).toEqual([]);
     });
-    const numRuns = IS_FULL_TEST ? 400 : 100;
+    const numRuns = runsOf(400);
     fc.assert(property, { numRuns });
     expect(judged).toBeGreaterThan(numRuns / 20);
   });

@@ -7,6 +7,7 @@ import { act, on } from '../../content/vocabulary';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/random-protocol-runs';
 import { columnEntries } from '../../picture/logs/log-table-layout';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { type AnyAction, type AnyRun, type AnyTransition, isServerToServerPacket, MILLISECOND, SECOND } from '../sim';
 import { createTraceFromSource, extendTrace, simulateRun } from '../trace/trace-operations';
 import { createProtocolKit } from './create-kit';
@@ -169,31 +170,34 @@ describe('two-phase commit', () => {
 });
 
 const KEEPING = [...PROTOCOLS, 'viewstamped-replication'] as const;
-test.each(KEEPING)('%s: the table shows all that a server has stored, also if it missed something', (id) => {
-  const chaos = chaosProtocolRun(id, 2, 5, 2 * SECOND);
-  const clients = { ...chaos.config.clients, count: 4, interval: 10 * MILLISECOND };
-  const run = { ...chaos, config: { ...chaos.config, clients } } as AnyRun;
-  let gaps = 0;
-  let most = 0;
-  const decided = new Map<number, ReadonlySet<string>>();
-  simulateRun(run, 2 * SECOND, ({ at }, cluster) => {
-    for (const host of cluster.hosts) {
-      const { log, stored } = protocolKitOf(run).viewOf(host, cluster, at);
-      const columns = Array.from({ length: log.index }, (_, i) => ({ type: 'entry', index: i + 1 }) as const);
-      const shown = columnEntries(log, columns).flatMap((entry) => entry ?? []);
-      const sure = shown.filter((entry) => stored?.get(entry)?.look === 'sure');
-      const now = new Set(sure.map(({ index, command }) => `${index} ${command.type === 'opaque' && command.text}`));
-      // Whoever writes nothing to disk loses all in a crash.
-      const before = host.status === 'crashed' ? [] : (decided.get(host.id) ?? []);
-      expect([...before].filter((one) => !now.has(one))).toEqual([]);
-      decided.set(host.id, now);
-      most = Math.max(most, shown.length);
-      gaps += log.index - shown.length;
-    }
-  });
-  expect(most).toBeGreaterThan(12);
-  if (id === 'two-phase-commit') expect(gaps).toBeGreaterThan(0);
-});
+test.each(sampleUnlessFull(KEEPING, 1))(
+  '%s: the table shows all that a server has stored, also if it missed something',
+  (id) => {
+    const chaos = chaosProtocolRun(id, 2, 5, 2 * SECOND);
+    const clients = { ...chaos.config.clients, count: 4, interval: 10 * MILLISECOND };
+    const run = { ...chaos, config: { ...chaos.config, clients } } as AnyRun;
+    let gaps = 0;
+    let most = 0;
+    const decided = new Map<number, ReadonlySet<string>>();
+    simulateRun(run, 2 * SECOND, ({ at }, cluster) => {
+      for (const host of cluster.hosts) {
+        const { log, stored } = protocolKitOf(run).viewOf(host, cluster, at);
+        const columns = Array.from({ length: log.index }, (_, i) => ({ type: 'entry', index: i + 1 }) as const);
+        const shown = columnEntries(log, columns).flatMap((entry) => entry ?? []);
+        const sure = shown.filter((entry) => stored?.get(entry)?.look === 'sure');
+        const now = new Set(sure.map(({ index, command }) => `${index} ${command.type === 'opaque' && command.text}`));
+        // Whoever writes nothing to disk loses all in a crash.
+        const before = host.status === 'crashed' ? [] : (decided.get(host.id) ?? []);
+        expect([...before].filter((one) => !now.has(one))).toEqual([]);
+        decided.set(host.id, now);
+        most = Math.max(most, shown.length);
+        gaps += log.index - shown.length;
+      }
+    });
+    expect(most).toBeGreaterThan(12);
+    if (id === 'two-phase-commit') expect(gaps).toBeGreaterThan(0);
+  },
+);
 
 test('paxos: the table of what is stored names the same promise as the picture, also while it is being written', () => {
   const run = chaosProtocolRun('paxos', 2, 5, SECOND);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { runsOf } from '../../testing/seeded-sample';
 import { decodeRun } from '../share/run-link';
 import { MILLISECOND } from '../sim';
 import { compileScenario, lessonOfRun, printTable } from '.';
@@ -123,7 +124,7 @@ describe('in random texts', () => {
       fc.pre(works(text));
       expect(endOf(text, 200 * MILLISECOND)).toMatchObject(facts);
     });
-    fc.assert(property, { numRuns: 100 });
+    fc.assert(property, { numRuns: runsOf(100) });
   });
 
   test('splitting an exchange changes no end', () => {
@@ -145,7 +146,7 @@ describe('in random texts', () => {
       fc.pre(works(whole) && works(split));
       expect(endOf(split)).toEqual(endOf(whole));
     });
-    fc.assert(property, { numRuns: 200 });
+    fc.assert(property, { numRuns: runsOf(200) });
   });
 
   test('no server appears unasked', () => {
@@ -157,6 +158,6 @@ describe('in random texts', () => {
       const text = `${LED} / write / ${[verb, ...before, 'S4', ...after].join(' ')}`;
       if (works(text)) expect(endOf(text).roles).toBe('l1 f1 f1 f1');
     });
-    fc.assert(property, { numRuns: 200 });
+    fc.assert(property, { numRuns: runsOf(200) });
   });
 });

@@ -4,6 +4,7 @@ import { scenarioExamples as englishExamples } from '../../i18n/en/scenario-text
 import { scenarioErrorTexts as english } from '../../i18n/en/scenario-text/scenario-errors';
 import { scenarioExamples as chineseExamples } from '../../i18n/zh/scenario-text/examples';
 import { scenarioErrorTexts as chinese } from '../../i18n/zh/scenario-text/scenario-errors';
+import { runsOf } from '../../testing/seeded-sample';
 import { findViolations } from '../invariants';
 import { entriesBetween, isBlankCommand } from '../raft';
 import { runFromJson, runToJson } from '../share/run-json';
@@ -426,7 +427,7 @@ describe('any text gives a run that its link and file keep, or one sentence with
       text.slice(0, place % text.length) + put + text.slice((place % text.length) + length);
     fc.assert(
       fc.property(fc.constantFrom(...EXAMPLES), edits, (text, all) => check(all.reduce(damage, text))),
-      { numRuns: 200 },
+      { numRuns: runsOf(200) },
     );
   });
 
@@ -465,7 +466,7 @@ describe('any text gives a run that its link and file keep, or one sentence with
       const { run, end } = compiled(text);
       expect(findViolations(run, end + SECOND)).toEqual([]);
     });
-    fc.assert(property, { numRuns: 30 });
+    fc.assert(property, { numRuns: runsOf(30) });
   });
 });
 

@@ -8,6 +8,7 @@ import { plannedMinutesUntil } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { importLinkCodec } from '../../store';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { embedAddressOfParts, lectureOfParts, textOfParts } from './chosen-parts';
 
 function stepsOf(text: string) {
@@ -27,16 +28,19 @@ const seenIn = (steps: readonly Step[]) =>
     hasSecondCase: question?.turn?.secondCase !== undefined,
   }));
 
-test.each(['en', 'zh-CN'])('in %s, the text of any parts has their steps and no others', async (language) => {
-  const all = await TOUR_PARTS.load(language);
-  for (const rest of [0, 1]) {
-    const parts = all.filter((_, i) => i % 2 === rest);
-    const text = textOfParts('Mine', parts);
-    expect(seenIn(stepsOf(text))).toEqual(seenIn(parts.flatMap(({ steps }) => steps)));
-    const given = stepsOf(forAudience({ text }).text);
-    expect(given.filter(({ notes, teaching }) => notes ?? teaching?.marking)).toEqual([]);
-  }
-});
+test.each(sampleUnlessFull(['en', 'zh-CN'], 1))(
+  'in %s, the text of any parts has their steps and no others',
+  async (language) => {
+    const all = await TOUR_PARTS.load(language);
+    for (const rest of [0, 1]) {
+      const parts = all.filter((_, i) => i % 2 === rest);
+      const text = textOfParts('Mine', parts);
+      expect(seenIn(stepsOf(text))).toEqual(seenIn(parts.flatMap(({ steps }) => steps)));
+      const given = stepsOf(forAudience({ text }).text);
+      expect(given.filter(({ notes, teaching }) => notes ?? teaching?.marking)).toEqual([]);
+    }
+  },
+);
 
 test('a lecture of parts has all their steps, and their minutes', async () => {
   const parts = (await TOUR_PARTS.load('en')).filter((_, i) => i % 5 === 2);
