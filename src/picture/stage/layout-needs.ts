@@ -141,7 +141,8 @@ function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
     // In rows, the strips tell who has voted for whom.
     ...(view.arrangement === 'ring' && scene.shows('tallies') && scene.shows('terms') ? [texts.voted(9)] : []),
     ...(view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? []),
-    ...(view.you === undefined ? [] : [texts.verdicts.you]),
+    // A label has no words if its place is narrower than two characters, and 你 is one.
+    ...(view.you === undefined ? [] : [texts.verdicts.you, '0000']),
     ...gaugeSamples(scene),
   ];
 }
