@@ -3,7 +3,8 @@ import { minutesOf, TOUR_PARTS } from '../activities/chapter/tour-parts';
 import { findChallenge } from './challenges';
 import { findSandboxGoalTask } from './challenges/sandbox-tasks';
 import { parseWorksheet, serializeWorksheet } from './challenges/worksheet-items';
-import { COURSES, type CourseItem, READY_LECTURE } from './courses';
+import { CHAPTERS } from './chapters';
+import { COURSES, COURSES_OF_CHAPTERS, type CourseItem, READY_LECTURE } from './courses';
 
 const parts = await TOUR_PARTS.load('en');
 const keys = parts.map(({ key }) => key);
@@ -11,13 +12,15 @@ const keys = parts.map(({ key }) => key);
 const isThere = ({ kind, id }: CourseItem): boolean => {
   if (kind === 'quiz') return serializeWorksheet(parseWorksheet(id)) === id;
   if (kind === 'part') return keys.includes(id);
+  if (kind === 'chapter') return CHAPTERS.some((chapter) => chapter.id === id);
   return { challenge: findChallenge, task: findSandboxGoalTask }[kind](id) !== null;
 };
 
 const partsIn = (items: readonly CourseItem[]) => items.flatMap(({ kind, id }) => (kind === 'part' ? id : []));
 
 it('a course names only what exists', () => {
-  expect([...COURSES.lecture, ...COURSES.weeks].filter((item) => !isThere(item))).toEqual([]);
+  const items = [COURSES, COURSES_OF_CHAPTERS].flatMap(({ lecture, weeks }) => [...lecture, ...weeks]);
+  expect(items.filter((item) => !isThere(item))).toEqual([]);
   expect(keys).toEqual(expect.arrayContaining([...READY_LECTURE]));
 });
 

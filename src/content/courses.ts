@@ -1,6 +1,6 @@
 /** The ready lecture, and courses to copy: parts of the tours, challenges, tasks for the sandbox and quizzes in order. */
 export interface CourseItem {
-  readonly kind: 'part' | 'challenge' | 'task' | 'quiz';
+  readonly kind: 'part' | 'chapter' | 'challenge' | 'task' | 'quiz';
   /** For a part: its tour and first step. For a quiz: its questions, in the format of `serializeWorksheet`. */
   readonly id: string;
   /** Minutes of a lecture, or the day of a self-study. In a lecture, a part knows its own. */
@@ -9,6 +9,7 @@ export interface CourseItem {
 
 const parts = (tour: string, ids: string, when?: number): CourseItem[] =>
   ids.split(' ').map((id) => ({ kind: 'part', id: `${tour}/${id}`, when }));
+const chapter = (id: string, when: number): CourseItem => ({ kind: 'chapter', id, when });
 const challenge = (id: string, when: number): CourseItem => ({ kind: 'challenge', id, when });
 const task = (id: string, when: number): CourseItem => ({ kind: 'task', id, when });
 const quiz = (id: string, when: number): CourseItem => ({ kind: 'quiz', id, when });
@@ -52,9 +53,53 @@ export const COURSES = {
   ],
 } as const satisfies Readonly<Record<string, readonly CourseItem[]>>;
 
+/** The same courses with chapters in place of the tours. Classes have been given these plans, so they stay. */
+export const COURSES_OF_CHAPTERS = {
+  lecture: [
+    chapter('replicated-state', 10),
+    chapter('leader-election', 15),
+    challenge('first-candidate', 5),
+    chapter('log-replication', 15),
+    chapter('election-restriction', 10),
+    task('two-leaders', 10),
+    chapter('earlier-terms', 10),
+    quiz('near-tie.1,short-log.1,whose-answer.1,healing.1,figure-8.1', 15),
+  ],
+  weeks: [
+    chapter('replicated-state', 1),
+    chapter('majorities', 1),
+    challenge('four-or-five', 1),
+    chapter('terms-and-roles', 2),
+    chapter('leader-election', 2),
+    challenge('first-candidate', 2),
+    chapter('split-votes', 3),
+    challenge('near-tie', 3),
+    chapter('log-replication', 4),
+    challenge('whose-answer', 4),
+    chapter('consistency-check', 5),
+    chapter('repairing-logs', 5),
+    challenge('possible-followers', 5),
+    quiz('first-candidate.5,near-tie.5,forgotten-vote.5,whose-answer.5,legal-logs.5', 5),
+    chapter('election-restriction', 6),
+    challenge('short-log', 6),
+    chapter('earlier-terms', 7),
+    challenge('figure-8', 7),
+    task('overwritten', 7),
+    chapter('partition', 8),
+    task('two-leaders', 8),
+    chapter('leader-crashes', 8),
+    chapter('reads', 9),
+    challenge('stale-read', 9),
+    chapter('snapshots', 9),
+    chapter('members', 10),
+    challenge('joint-majority', 10),
+    quiz('short-log.5,figure-8.5,healing.5,stale-read.5,snapshot-gap.5,joint-majority.5', 10),
+  ],
+} as const satisfies Readonly<Record<keyof typeof COURSES, readonly CourseItem[]>>;
+
 /** The URL fragment of an item. A task links to the list of challenges: its own link needs an encoded run. */
 export function courseItemAddress({ kind, id }: CourseItem): string {
   if (kind === 'task') return '#challenges';
   if (kind === 'quiz') return `#quiz=${id}`;
-  return kind === 'part' ? `#story=${id.replace('/', '&cue=')}` : `#challenge=${id}&v=1`;
+  return kind === 'challenge' ? `#challenge=${id}&v=1` : `#story=${id.replace('/', '&cue=')}`;
 }

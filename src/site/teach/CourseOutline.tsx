@@ -3,9 +3,9 @@ import { runAddress } from '../../activities/challenge/run-address';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { findSandboxGoalTask } from '../../content/challenges/sandbox-tasks';
 import { parseWorksheet } from '../../content/challenges/worksheet-items';
-import { COURSES, type CourseItem, courseItemAddress } from '../../content/courses';
+import { COURSES, COURSES_OF_CHAPTERS, type CourseItem, courseItemAddress } from '../../content/courses';
 import { escapeHtml } from '../../engine/share/text-encoding';
-import { CHALLENGE_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -26,6 +26,7 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const parts = useTexts(TOUR_PARTS);
   const partOf = ({ id }: CourseItem) => parts.find(({ key }) => key === id);
+  const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const challenges = useTexts(CHALLENGE_LIST_TEXTS);
   const [copied, setCopied] = useState(false);
   const items: readonly CourseItem[] = COURSES[id];
@@ -33,6 +34,7 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
   const titleOf = (item: CourseItem): string => {
     const part = partOf(item);
     if (part !== undefined) return common.labelled(part.tour.title, part.title);
+    if (item.kind === 'chapter') return chapters[item.id].title;
     if (item.kind === 'quiz') return texts.quizOf(parseWorksheet(item.id).length);
     return item.kind === 'challenge'
       ? titles[item.id]
@@ -44,6 +46,17 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
   };
   const whenOf = (item: CourseItem) =>
     (id === 'lecture' ? texts.minutes : texts.day)(item.when ?? partOf(item)?.minutes ?? 0);
+  const listOf = (listed: readonly CourseItem[]) => (
+    <ul className="ruled">
+      {listed.map((item) => (
+        <li key={`${item.kind} ${item.id}`}>
+          <span>{whenOf(item)}</span>
+          <span>{texts.kinds[item.kind]}</span>
+          <a href={hrefOf(item)}>{titleOf(item)}</a>
+        </li>
+      ))}
+    </ul>
+  );
   const lecture = lectureOfParts(
     texts.courseNames[id],
     items.flatMap((item) => partOf(item) ?? []),
@@ -77,15 +90,7 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
           <a href={`#course=${id}`}>{texts.courseNames[id]}</a>
         </h3>
       )}
-      <ul className="ruled">
-        {items.map((item) => (
-          <li key={`${item.kind} ${item.id}`}>
-            <span>{whenOf(item)}</span>
-            <span>{texts.kinds[item.kind]}</span>
-            <a href={hrefOf(item)}>{titleOf(item)}</a>
-          </li>
-        ))}
-      </ul>
+      {listOf(items)}
       <div className="wrap">
         <Button onClick={copy}>{copied ? texts.copied : texts.copy}</Button>
         {id === 'lecture' && (
@@ -94,6 +99,12 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
           </a>
         )}
       </div>
+      {alone && (
+        <details className="teach__fold">
+          <summary>{texts.courseOfChapters}</summary>
+          {listOf(COURSES_OF_CHAPTERS[id])}
+        </details>
+      )}
     </article>
   );
 }
