@@ -101,7 +101,8 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
 export const claimKey = ({ claim, since }: StepSubject = {}): string =>
   JSON.stringify({ ...claim, since: claim?.type === 'members' ? since : undefined });
 
-export function claimMarks(scene: StageScene): Mark[] {
+/** @param isNoteFree whether it may use the line below the picture */
+export function claimMarks(scene: StageScene, isNoteFree: boolean): Mark[] {
   const { claim } = scene.subject;
   const { layout, frame } = scene;
   const opacity = scene.progress.claimed;
@@ -115,7 +116,7 @@ export function claimMarks(scene: StageScene): Mark[] {
   const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];
   return [
     ...stripsBesideRows(scene, counts),
-    ...labelMarks(layout.note, [...inLine, ...said], layout.sizes),
+    ...labelMarks(isNoteFree ? layout.note : null, [...inLine, ...said], layout.sizes),
     ...compared.flatMap((server) =>
       outlineMarks(scene, 'claim outline', { server, index: frame.servers[server - 1].log.index }, 'named'),
     ),

@@ -113,7 +113,9 @@ function marksOf(scene: StageScene): Mark[] {
   const { view, texts } = scene;
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const tallies = talliesOf(scene);
-  const said = [...claimMarks(scene), ...verdictMarks(scene)];
+  const verdicts = verdictMarks(scene);
+  const isBroken = verdicts.some(({ key, type }) => type === 'text' && key.startsWith('violation'));
+  const said = [...claimMarks(scene, !isBroken), ...verdicts];
   const notice =
     view.notice && said.length === 0
       ? noteMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' })
