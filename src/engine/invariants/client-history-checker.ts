@@ -82,7 +82,7 @@ class Checker implements ClientHistoryChecker {
       status: 'pending',
       answer: null,
     };
-    // Client 0 stands for those who wrote the logs that a run starts with.
+    // The writes in the logs that a run starts with belong to client 0, and are not counted.
     if (client !== 0) this.begun++;
     this.pending.set(operationKey(event), begun);
     this.history(operation.key).invoke(begun, this.tick++);
@@ -94,7 +94,7 @@ class Checker implements ClientHistoryChecker {
     if (begun === undefined) return null;
     this.pending.delete(operationKey(event));
     const { value, at, seq } = event;
-    // A put does not depend on what it finds, so its refusal says nothing about the key.
+    // A put does not depend on the key's current value, so its failure says nothing about that value.
     const isRefused = event.status === 'fail' && begun.operation.type === 'put';
     const status = event.status === 'unknown' || isRefused ? 'unknown' : 'ok';
     if (event.status !== 'unknown') this.answered++;

@@ -36,8 +36,8 @@ const WINS = 200;
 const VOTES = 100;
 
 /**
- * Election Safety (Figure 3, §5.2): at most one leader can be elected in a term. Whoever takes a newer term and goes on
- * leading is a leader of it, too.
+ * Election Safety (Figure 3, §5.2): at most one leader can be elected in a term. A leader that adopts a newer term
+ * without stepping down counts as a leader of that term, too.
  */
 export class ElectionSafetyCheck implements SafetyPropertyCheck {
   private wins: RecentItems<Win> = NO_RECENT_ITEMS;

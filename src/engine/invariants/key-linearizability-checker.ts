@@ -27,11 +27,11 @@ interface Path {
   readonly start: number;
   readonly value: RegisterValueOrAny;
   readonly placed: readonly string[];
-  /** The effects of the unanswered writes that the order uses. */
+  /** The effects (`operationEffectKey`) of the unanswered writes that take effect in this order. */
   readonly doubted: ReadonlySet<string>;
 }
 
-/** The orders of earlier stretches that led to a start, newest first. */
+/** The orders of earlier stretches that led to one possible start of the current stretch, newest first. */
 interface EarlierOrders {
   readonly placed: readonly LinearizedOperation[];
   readonly before: EarlierOrders | null;
@@ -144,7 +144,10 @@ export class KeyLinearizabilityChecker {
     return findLinearizations(answeredOf(settledOf(this.stretch), doubts), doubts, startsFor(this.starts, doubts), all);
   }
 
-  /** Unanswered writes, here called doubts. Those of earlier stretches come first, in the order that the starts index. */
+  /**
+   * The unanswered writes, here called doubts. Those of earlier stretches come first and keep their positions, because
+   * `starts` refers to them by position.
+   */
   private doubts(): IndeterminateWrites[] {
     return doubtsOf(this.carried, this.stretch);
   }
@@ -211,7 +214,10 @@ export class KeyLinearizabilityChecker {
     return stretch.length === 1 && starts.length === 1 && path !== null && path.doubted.size === 0;
   }
 
-  /** Reports the operations whose order is final, and links the others to the starts. */
+  /**
+   * Keeps one order for each possible end of the stretch. Reports the operations of the first order as final once it is
+   * the only one, or too many stretches are undecided.
+   */
   private settle(
     ends: readonly LinearizationEnd[],
     doubts: readonly IndeterminateWrites[],
@@ -466,8 +472,8 @@ export interface ClientOperation {
   /** The client's serial number for it. */
   readonly serial: number;
   /**
-   * The operation it must be consistent with. A failed one returned the current value, so it proves the same as a read;
-   * a refused put, as much as a read without an answer.
+   * The operation as the checker treats it. A failed one returned the current value, so it counts as a read. A failed
+   * put counts as a read without an answer.
    */
   readonly operation: Operation;
   /** The requested operation, if it failed. */

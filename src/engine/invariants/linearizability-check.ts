@@ -36,7 +36,10 @@ export class LinearizabilityCheck implements SafetyPropertyCheck {
   }
 }
 
-/** The writes in the logs that a run starts with were asked for before it. Those that are committed were done, in order. */
+/**
+ * The history at the start of a run: the writes in the initial logs. Committed ones have completed, in log order; the
+ * outcome of the others is unknown.
+ */
 export function historyBefore({ hosts }: SimulatedCluster): ClientHistoryChecker {
   const history = createClientHistoryChecker();
   const [{ server: furthest }] = hosts.toSorted((a, b) => b.server.commitIndex - a.server.commitIndex);

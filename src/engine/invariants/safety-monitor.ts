@@ -164,7 +164,7 @@ function concernsSafety(before: Summary, after: Summary): boolean {
   );
 }
 
-/** A recorded leader that took a newer term shows by its messages that it goes on leading. */
+/** Whether a leader in a recording sends messages, which shows that it still acts as leader after adopting a term. */
 function leadsOn({ recorded, after, events }: Transition): boolean {
   return recorded === true && after?.role === 'leader' && events.some(({ type }) => type === 'send');
 }

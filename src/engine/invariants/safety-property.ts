@@ -41,11 +41,11 @@ export type ProofStepRole =
   | 'applied'
   /** The server applied a different command at the same index. */
   | 'appliedOther'
-  /** The server decided on `value`, in a protocol beside Raft. */
+  /** The server decided on `value`, in a protocol other than Raft. */
   | 'decided'
   /** With this server, a majority had accepted `value` under one number. */
   | 'chosen'
-  /** The server began to lead without what was decided. */
+  /** The server became leader although it lacks a value that was decided. */
   | 'ledWithout'
   /** The client started the operation whose answer is impossible. */
   | 'asked'

@@ -92,7 +92,8 @@ describe('the safety properties of Figure 3', () => {
         for (const rule of rules) fired.add(rule);
       });
     }
-    // Nobody decides for a server. The second needs an option of its own, and a new server that is slow for ten rounds a slower network.
+    // These three never fire here: no decision is overridden, `heartbeatsWait` needs its own option, and
+    // `giveUpCatchUp` needs a slower network.
     expect(RULE_IDS.filter((id) => !fired.has(id))).toEqual(['overruled', 'heartbeatsWait', 'giveUpCatchUp']);
   });
 
@@ -117,7 +118,7 @@ describe('the safety properties of Figure 3', () => {
     const violation = findBroken(run, property);
     const { proof } = violation;
     const found = proof.map(({ role }) => role).filter((role) => role !== 'answeredBefore');
-    // Two votes of a server may both come after the first of the two leaders was elected.
+    // The order is not compared, because both votes of a server may come after the first leader's election.
     expect(found.sort()).toEqual(roles.split(' ').sort());
     expect(proof.at(-1)).toMatchObject({ at: violation.at, seq: violation.seq });
     const transitions = transitionsOf(run, violation.at);
@@ -192,7 +193,7 @@ function proves(step: ProofStep, { server, before, after, events }: Transition):
     case 'decided':
     case 'chosen':
     case 'ledWithout':
-      // Raft's servers apply entries.
+      // Only other protocols use these roles.
       return false;
   }
 }

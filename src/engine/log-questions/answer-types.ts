@@ -1,4 +1,6 @@
-/** The answers to the three questions about a table of logs. Plain data; each language's `answers.ts` has the words. */
+/**
+ * The answers to the three questions about a table of logs, as plain data. Each language's `answers.ts` phrases them.
+ */
 import type { LogIndex, ServerId, Term } from '../cluster-model';
 import type { VoteObstacle } from '../scenario-text/scenario-errors';
 import type { LogCellRange } from '../trace/step-subject';
@@ -17,7 +19,7 @@ export type Possibility =
       readonly story: ProofStory;
       /** The index with which all logs end when the story begins. */
       readonly after: LogIndex;
-      /** The story's last term if that is later than any in the table, and none without such a term exists. */
+      /** The story's last term, if every possible story needs a term later than any in the table; otherwise null. */
       readonly laterTerm: Term | null;
     }
   | { readonly answer: 'no'; readonly reason: Impossibility; readonly cells: readonly LogCellRange[] }
@@ -46,7 +48,10 @@ export type Impossibility =
       readonly term: Term;
       readonly indexes: readonly LogIndex[];
     }
-  /** Too many servers were ahead of the log on which the leader of a term built. Null: an empty log; term 0: before the table. */
+  /**
+   * No leader of `term` can be elected: too many logs are more up to date than the one it must have had, which ends at
+   * `base`. A `base` of null is an empty log; one of term 0 is the entry before the table.
+   */
   | {
       readonly type: 'noMajority';
       readonly term: Term;
@@ -54,11 +59,11 @@ export type Impossibility =
       readonly ahead: readonly EntryId[];
       readonly servers: number;
     }
-  /** All else can happen, but no leader can bring this entry to this server, or not before it leads `toLead`. */
+  /** The rest of the table is possible, but this server cannot get this entry, or not before it leads term `toLead`. */
   | ({ readonly type: 'cannotSpread'; readonly server: string; readonly toLead: Term | null } & EntryId)
-  /** The search has tried everything, and knows no shorter argument. */
+  /** The search found no history, and there is no simpler reason to give. */
   | { readonly type: 'noHistory' }
-  /** It happens if all servers may take part in terms up to this one. */
+  /** The logs are possible only if the servers may reach this term, which is higher than the table allows. */
   | { readonly type: 'termsTooLow'; readonly term: Term }
   | { readonly type: 'twoLeaders'; readonly servers: readonly string[]; readonly term: Term }
   | { readonly type: 'cannotLead'; readonly servers: readonly string[] }
@@ -87,7 +92,7 @@ export interface Future extends ProofStory {
   readonly isIndirect: boolean;
 }
 
-/** A scenario whose sentences are still facts; see `storyText`. */
+/** A scenario whose sentences are still data (`StoryFact`). `storyText` turns it into text. */
 export interface ProofStory {
   /** The lines of its table. */
   readonly table: string;

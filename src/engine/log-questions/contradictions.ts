@@ -1,4 +1,4 @@
-/** Arguments that rule a table out without a search. */
+/** Checks that prove a table impossible without a search. */
 import type { ServerId } from '../cluster-model';
 import { type LogTable, termsOf } from '../scenario-text';
 import type { LogCellRange } from '../trace/step-subject';

@@ -1,9 +1,10 @@
 /**
- * Which entries are safe, which are doomed, which are open?
+ * Finds out which entries every later leader must have (safe), none can have (doomed), or some may have (open).
  *
- * The next election does not tell. A leader that replaces a follower's entries by older ones makes that follower less up
- * to date, and so lets others win. Nothing else lets anybody new win: new entries and longer logs only cost votes. So
- * the search tries, breadth first, every way to replace one follower's conflicting entries by one entry of a leader.
+ * Looking at the next election is not enough. A leader that replaces a follower's entries by older ones makes that
+ * follower less up to date, and so lets others win. Nothing else lets anybody new win: new entries and longer logs only
+ * cost votes. So the search tries, breadth first, every way to replace one follower's conflicting entries by one entry
+ * of a leader.
  */
 import type { Term } from '../cluster-model';
 import { type LogTable, termsOf } from '../scenario-text';
@@ -14,7 +15,7 @@ import { type FutureMove, futureStory } from './stories';
 
 interface State {
   readonly logs: readonly LogNode[];
-  /** Leaders of earlier terms have had their turn. Infinity after an election. */
+  /** Leaders of terms before this one can no longer send entries. Infinity after an election. */
   readonly term: Term;
   readonly before: State | null;
   readonly move: FutureMove | null;
@@ -44,19 +45,22 @@ export function* fatesOf(table: LogTable, tree = new LogTree(table)): Search<Ent
   });
 }
 
-/** A majority has it, and every log without it is less up to date and cannot grow. */
+/**
+ * Whether no leader can overwrite the entry: a majority has it, and every server without it is less up to date and is
+ * not a leader.
+ */
 function isBeyondReach(entry: LogNode, { rows }: LogTable, tree: LogTree): boolean {
   const isMajority = holdersOf(tree, entry).length >= majorityOf(tree.logs.length);
   return isMajority && tree.logs.every((log, i) => contains(log, entry) || !(getsVote(log, entry) || rows[i].leader));
 }
 
-/** For each log that a later leader can have, a shortest way there. */
+/** For each log that a later leader can have, the shortest sequence of moves that leads to it. */
 function* futureLeaders(table: LogTable, tree: LogTree): Search<{ wins: Win[]; isComplete: boolean }> {
   const wins = new Map<LogNode, Win>();
   const states: State[] = [{ logs: tree.logs, term: 0, before: null, move: null }];
   const seen = new Set<string>();
   const terms = termsOf(table);
-  // A leader that could not win again still reaches those who know of no later term.
+  // A leader that could not win another election can still send entries to servers that know of no later term.
   const stale = table.rows.flatMap(({ leader, down }, i) =>
     leader && !down && !isElectable(tree.logs[i], tree.logs) ? i : [],
   );

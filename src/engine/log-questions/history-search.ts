@@ -1,16 +1,16 @@
 /**
- * Searches for a history that leads to a table's logs. Any history can be sorted by term, and in a term one leader is
- * elected, appends, and copies beginnings of its log.
+ * Searches for a history that leads to a table's logs. Any history can be sorted by term. In each term one leader is
+ * elected, appends entries, and copies prefixes of its log to other servers.
  *
- * The search runs backwards, and keeps for each server the log that it must have. Whoever could get its log from the
- * leader of a term needs none before that, and an empty log votes for everybody. So little is left to choose: who led,
- * and whether the terms without entries had a leader.
+ * The search runs backwards through the terms, and keeps the log that each server must have. A server that can get its
+ * log from the leader of a term needs no entries before that term, and with an empty log it can vote for anybody. So
+ * few choices remain: who led each term, and whether the terms without entries had a leader.
  */
 import type { Term } from '../cluster-model';
 import { REPORT_EVERY, SEARCH_EFFORT, type Search } from './answer-types';
 import { beforeTerm, contains, getsVote, type LogNode, type LogTree, majorityOf, prefixOf } from './log-tree';
 
-/** What a history must respect beside the logs. Servers are counted from 0. */
+/** Constraints on a history other than the logs. Servers are counted from 0. */
 export interface HistoryBounds {
   /** The last term that each server takes part in. */
   readonly lastTerms: readonly Term[];
@@ -32,7 +32,7 @@ export interface Round {
   readonly copies: readonly (LogNode | null)[];
 }
 
-/** `none` is certain. */
+/** `none`: there is certainly no history. `unknown`: the search could not decide. */
 export type HistoryResult = readonly Round[] | 'none' | 'unknown';
 
 export const mayVote = ({ lastTerms, votes }: HistoryBounds, voter: number, term: Term, leader: number): boolean =>
@@ -45,7 +45,7 @@ const MOST_TERMS = 1500;
 type Choice = readonly [before: readonly LogNode[], round: Round];
 
 export class HistorySearch {
-  /** Counts over all searches for one table. */
+  /** The number of states visited by all searches for one table. */
   private states = 0;
   readonly tree: LogTree;
   private bounds!: HistoryBounds;
@@ -53,7 +53,9 @@ export class HistorySearch {
   private terms: readonly Term[] = [];
   /** For states that lead nowhere, the most terms without entries that were allowed. */
   private failed = new Map<string, number>();
-  /** Whether a server may lead with a log that is overwritten later, and so leaves no trace. */
+  /**
+   * Whether a server may lead with a "passing" log: one that is overwritten later, and so does not show in the table.
+   */
   private allowsPassingLogs = false;
   private isInDoubt = false;
 
@@ -61,7 +63,7 @@ export class HistorySearch {
     this.tree = tree;
   }
 
-  /** Finds the history with the fewest elections. Histories with logs that leave no trace are tried last. */
+  /** Finds the history with the fewest elections. Histories with passing logs are tried last. */
   *find(bounds: HistoryBounds): Search<HistoryResult> {
     this.bounds = bounds;
     this.terms = this.termsToTry();
@@ -85,7 +87,7 @@ export class HistorySearch {
     return !this.bounds.leaders.has(term) && !this.tree.entries.some((entry) => entry.term === term);
   }
 
-  /** Between two terms that the table names, more than two for each server are of no use. */
+  /** The terms in the table, each followed by two more terms per server. No history needs more elections in between. */
   private termsToTry(): Term[] {
     const { lastTerms } = this.bounds;
     const named = new Set([0, ...lastTerms, ...this.tree.entries.map(({ term }) => term)]);
@@ -150,7 +152,9 @@ export class HistorySearch {
     }
   }
 
-  /** The logs that could serve others: as they are, or made more up to date by an entry that is lost in the end. */
+  /**
+   * The logs that a leader might copy to others: the present ones, or those plus an entry that is overwritten later.
+   */
   private *passingLogs(at: number, logs: readonly LogNode[]): Generator<LogNode> {
     const served = this.tree.entries.filter((entry) => logs.some((log) => contains(log, entry)));
     for (const entry of served) {
@@ -173,7 +177,7 @@ export class HistorySearch {
     if (log.term !== term && !bounds.leaders.has(term) && copies.every((copy) => copy === null)) return;
     const base = beforeTerm(log, term);
     if (term > bounds.committed.term && !contains(base, bounds.committed)) return;
-    // Below an entry that is lost in the end, there may be another.
+    // The entry before one that is overwritten later may be overwritten later, too.
     const isPassing = log.term === term && !tree.entries.includes(log);
     const others = isPassing ? this.optionalTermsAfter(base, at).map((earlier) => tree.child(base, earlier)) : [];
     for (const elected of [base, ...others]) {
@@ -195,7 +199,10 @@ export class HistorySearch {
     return voters.length >= majorityOf(logs.length);
   }
 
-  /** Going back, a passing log counts as gone at once. Whether it is overwritten in time shows only going forwards. */
+  /**
+   * Replays the rounds forwards, and returns null if they do not lead to the table. The backward search only assumes
+   * that passing logs are overwritten in time.
+   */
   private checked(rounds: readonly Round[]): readonly Round[] | null {
     let logs = this.tree.logs.map(() => this.tree.root);
     const isRight = rounds.every(({ term, leader, log, copies }) => {

@@ -22,7 +22,7 @@ export function* answerLogQuestions(table: LogTable): Search<LogAnswers> {
   return { possible, candidates: candidatesOf(table), entries };
 }
 
-/** What the answers and the run take for granted. Term 0 goes without saying. */
+/** The terms that are assumed where the table gives none. Term 0 is not listed. */
 export function assumedTermsOf(table: LogTable): AssumedTerm[] {
   const terms = termsOf(table);
   const open = table.rows.flatMap(({ name, term, leader, candidate }, i) => {

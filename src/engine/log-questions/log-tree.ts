@@ -1,4 +1,4 @@
-/** The logs of a table as one tree. Log Matching makes an entry stand for the whole log that ends with it. */
+/** The logs of a table as one tree. By Log Matching, an entry identifies the whole log that ends with it. */
 import { isUpToDate } from '../raft';
 import type { LogTable } from '../scenario-text/scenario-types';
 import type { EntryId } from './answer-types';

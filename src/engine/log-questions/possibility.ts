@@ -1,4 +1,4 @@
-/** Can this happen? */
+/** Decides whether Raft can reach the state in a table, and gives a history or a reason. */
 import { type LogTable, termsOf } from '../scenario-text';
 import type { LogCellRange } from '../trace/step-subject';
 import type { Possibility, Search } from './answer-types';
@@ -16,7 +16,7 @@ import { type HistoryBounds, HistorySearch, type Round } from './history-search'
 import { beforeTerm, contains, type LogNode, LogTree, majorityOf, prefixOf } from './log-tree';
 import { historyStory } from './stories';
 
-/** What a table says beside its logs. */
+/** What a table states apart from its logs. */
 const CLAIMS = ['terms', 'leaders', 'commits'] as const;
 type Claim = (typeof CLAIMS)[number];
 
@@ -47,7 +47,7 @@ export function* possibilityOf(table: LogTable, tree = new LogTree(table)): Sear
 
 const lastTermOf = ({ rounds }: History) => rounds.at(-1)?.term ?? 0;
 
-/** Blames the first claim that no history has room for. */
+/** Why a table is impossible: adds its terms, leaders and commits to the logs until no history is left. */
 function* reasonOf(table: LogTable, tree: LogTree, search: HistorySearch): Search<No | null> {
   const ofLogs = yield* firstHistory(search, boundsOf(table, tree, []));
   if (typeof ofLogs === 'string') return ofLogs === 'none' ? yield* unreachableServer(table) : null;
@@ -67,7 +67,7 @@ function* reasonOf(table: LogTable, tree: LogTree, search: HistorySearch): Searc
 const lastCellOf = ({ logs, root }: LogTree, i: number): LogCellRange[] =>
   logs[i] === root ? [] : [{ servers: [i + 1], from: logs[i].index, to: logs[i].index }];
 
-/** Takes one thing after another out of the table. The last one before the rest can happen is blamed. */
+/** Simplifies the table step by step until it is possible. The last thing removed is given as the reason. */
 function* unreachableServer(table: LogTable): Search<No | null> {
   for (const [rest, reason] of simplifications(table)) {
     const tree = new LogTree(rest);
@@ -77,7 +77,7 @@ function* unreachableServer(table: LogTable): Search<No | null> {
   return null;
 }
 
-/** First the logs that are only copies go, then the terms, from the latest. */
+/** Ever simpler tables. Logs that another server also holds are emptied first, then terms are removed, latest first. */
 function* simplifications(table: LogTable): Generator<readonly [LogTable, No]> {
   let rest = table;
   const lacks = (i: number, entry: LogNode, toLead: number | null) => {
@@ -109,16 +109,17 @@ function* firstHistory(search: HistorySearch, all: readonly HistoryBounds[]): Se
   return result;
 }
 
-/** The ways to read the claims, those with the earliest terms first. */
+/** The constraints under which the claims can hold, those with the earliest terms first. */
 function boundsOf(table: LogTable, tree: LogTree, claims: readonly Claim[]): HistoryBounds[] {
   const { rows } = table;
   const terms = termsOf(table);
   const highest = Math.max(...terms);
   const isBound = claims.includes('terms') && rows.some((row) => row.term !== undefined || row.votedFor !== undefined);
-  // After the last entry, each election is good for one server's log at least.
+  // Each election after the last entry's term settles at least one server's log, so few more terms need trying.
   const tops = Array.from({ length: isBound ? 1 : rows.length + 2 }, (_, i) => highest + i);
   return tops.flatMap((top) => {
-    // A run starts with the leaders in their terms, so the history must end with them there. A candidate has met no leader in its own.
+    // The history must end with each leader in its own term, because a run starts that way. A candidate's term has had
+    // no leader yet, so its history ends one term earlier.
     const lastTerms = rows.map(({ leader, candidate }, i) =>
       isBound || (leader && claims.includes('leaders')) ? terms[i] - (candidate ? 1 : 0) : top,
     );
@@ -135,7 +136,10 @@ function boundsOf(table: LogTable, tree: LogTree, claims: readonly Claim[]): His
 const knownCommitted = ({ rows }: LogTable, tree: LogTree): LogNode[] =>
   rows.map(({ committed }, i) => prefixOf(tree.logs[i], tree.root.index + committed));
 
-/** The entries whose commit, in their own term, would explain the bars (§5.4.2). The root if there are no bars. */
+/**
+ * The entries whose commit in their own term (§5.4.2) would explain what the table marks as committed with `|`. The
+ * root if it marks nothing.
+ */
 function possibleCommits(table: LogTable, tree: LogTree, lastTerms: readonly number[]): LogNode[] {
   const known = knownCommitted(table, tree);
   const [last] = known.toSorted((a, b) => b.index - a.index);

@@ -10,7 +10,7 @@ import { beforeTerm, type LogNode, type LogTree } from './log-tree';
 export const storyText = ({ table, steps }: ProofStory, sentenceOf: (fact: StoryFact) => string): string =>
   [table, '', ...steps.flatMap(({ fact, lines }) => [`> ${sentenceOf(fact)}`, ...lines]), ''].join('\n');
 
-/** A leader starts no election. */
+/** A leader has no election timer, so it must crash and restart before it can be a candidate again. */
 const stepDown = (name: string) => [`crash ${name}`, `restart ${name}`];
 
 const onlyTo = (names: readonly string[]) => `only to ${names.join(' ') || 'nobody'}`;
@@ -72,7 +72,7 @@ export interface FutureMove {
   readonly leader: number;
   readonly server: number;
   readonly log: LogNode;
-  /** False: it leads in the table. */
+  /** False if the server is already a leader in the table. */
   readonly isElected: boolean;
 }
 

@@ -8,7 +8,7 @@ export type NotApplicable = 'otherProtocol' | 'ruleOff' | 'membersChange' | 'pri
 
 /** Of logs longer than this, the beginning is left out as far as it is equal and committed. */
 const LONG_LOG = 30;
-/** So many of those entries stay. */
+/** How many of those equal, committed entries are still shown. */
 const CONTEXT = 3;
 
 /** The logs, terms, votes and leaders of an instant of Raft. Messages that are under way count as lost. */

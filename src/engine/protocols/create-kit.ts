@@ -29,7 +29,7 @@ const ROLES: Readonly<Record<ServerAppearance['look'], Role>> = {
   plain: 'follower',
 };
 
-/** Marks of answers, with what they mean. */
+/** Whether a reply with this symbol means yes or no. */
 const IS_POSITIVE_REPLY: { readonly [Mark in MessageSymbol]?: boolean } = {
   granted: true,
   denied: false,
@@ -120,7 +120,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     decisionOf: (transition, view) => {
       const deleted = deletedIn(transition) ?? [];
       const decision = definition.decisionOf?.(transition, view) ?? null;
-      // A count, or the acceptance of a higher ballot, says more than the deletion that follows from it.
+      // Show the deletion as the decision, unless it only follows from a count or from accepting a higher ballot.
       if (deleted.length === 0 || decision?.evidence?.type === 'count' || decision?.question.type === 'accept')
         return decision;
       const question = { type: 'overwrite', from: deleted[0].index, to: deleted[deleted.length - 1].index } as const;

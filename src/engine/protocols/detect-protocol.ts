@@ -2,7 +2,7 @@
 import { fromBase64Url } from '../share/text-encoding';
 import { PROTOCOL_IDS } from './protocol-registry';
 
-/** Links to runs of the protocols beside Raft, without and with bookmarks. */
+/** The link versions for runs of other protocols than Raft, without and with bookmarks. */
 export const NON_RAFT_LINK_VERSIONS = { plain: 4, marked: 5 };
 
 /** The protocol that a link names; null if it is Raft's, or damaged. */
@@ -11,7 +11,7 @@ export function protocolInLink(text: string): string | null {
   return Object.values(NON_RAFT_LINK_VERSIONS).includes(version) ? (PROTOCOL_IDS[id] ?? null) : null;
 }
 
-/** The protocol beside Raft that an address, a link or a file names; null if there is none. */
+/** The non-Raft protocol that an address, a link or a file names; null if there is none. */
 export function detectProtocol(text: string): string | null {
   const head = text.slice(0, 10_000);
   const named =

@@ -44,7 +44,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('the trace of %s', (id: NonRaftProtocolId) 
     );
   });
 
-  // Just copying does not agree: that is what it is there to show.
+  // Naive replication is skipped: it exists to show servers that disagree.
   test.skipIf(id === 'copying')('has a line whenever a server learns a decision, and all servers agree', () => {
     const lines = linesOf(chaosProtocolRun(id, 7, 5, 5 * SECOND));
     const decided = lines.filter(({ kind }) => kind === 'decide');

@@ -1,4 +1,4 @@
-/** Writes a run as protocol-trace/1: JSON Lines in the manner of raft-trace/1, for protocols beside Raft. */
+/** Writes a run of a non-Raft protocol as protocol-trace/1, a JSON Lines format modelled on raft-trace/1. */
 import { RUN_LIMITS } from '../share/run-limits';
 import {
   type AnyProtocolTypes,
@@ -40,10 +40,10 @@ export function createProtocolTraceExporter(
     t: 0,
     protocol: kit.id,
     nodes: cluster.hosts.map(({ id }) => exportedServerId(id)),
-    // The other lines have only what changes.
+    // The full initial state. Later lines hold only the fields that change.
     state: Object.fromEntries(cluster.hosts.map((host) => [exportedServerId(host.id), stateOf(host)])),
     seed: run.seed,
-    // With it, the page can open the file. The runs of a whole day have no link.
+    // The page needs the link to open the file. It is left out if the run is too long for one.
     ...(link.length > RUN_LIMITS.link ? {} : { run: link }),
     ...(options.mode === null ? {} : { mode: options.mode }),
     ...(options.off.length === 0 ? {} : { off: options.off }),

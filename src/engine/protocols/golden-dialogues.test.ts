@@ -1,4 +1,4 @@
-/** Every scenario of the protocols beside Raft as a dialogue: what happened, and by which rules. */
+/** Every scenario of the non-Raft protocols as a dialogue: what happened, and by which rules. */
 import { describe, expect, test } from 'vitest';
 import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../../content/protocols';
 import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';
@@ -8,7 +8,7 @@ import { findProtocolViolations, transitionsOf } from '../../testing/protocol-ru
 import { MILLISECOND } from '../sim';
 import type { NonRaftProtocolId } from './protocol-definition';
 
-/** For what its point leads to. */
+/** How far past a scenario's climax the dialogue goes, to include its consequences. */
 const LATER = 60 * MILLISECOND;
 
 async function dialogueOf(id: NonRaftProtocolId, scenario: string): Promise<string> {

@@ -1,7 +1,7 @@
 /**
- * Why not just copy? One server stores a value, answers, and sends copies to the others. If it goes silent, the first to
- * notice takes over. Simple, fast, and wrong: an answer may be gone after a crash. It also shows how little a protocol
- * needs to live here; see docs/contributing/development.md.
+ * Naive replication, to show why copying is not enough. One server stores a value, answers, and sends copies to the
+ * others. If it goes silent, the first to notice takes over. A write that was confirmed can be lost in a crash. This is
+ * also the smallest example of a protocol; see docs/contributing/development.md.
  */
 import type { ServerId } from '../cluster-model';
 import { type ClientCommandOf, type HostStatus, hostClockTime, type Protocol, type ServerHost } from '../sim';

@@ -21,7 +21,7 @@ import type { ProtocolId } from './protocol-ids';
 
 export type { NonRaftProtocolId, ProtocolId } from './protocol-ids';
 
-/** The types of all protocols beside Raft: their runs have one form. */
+/** The types that all non-Raft protocols share. Their runs all have the same shape. */
 export interface NonRaftTypes extends ProtocolTypes {
   readonly operation: WriteRequest;
   readonly action: ParticipantVoteAction;
@@ -39,7 +39,7 @@ export interface WriteRequest {
   readonly value: string;
 }
 
-/** A run of a protocol beside Raft. Plain JSON, like a `Run`. */
+/** A run of a non-Raft protocol. Plain JSON, like a `Run`. */
 interface ProtocolRun<P extends NonRaftTypes = NonRaftTypes> extends ProtocolRunOf<P> {
   readonly version: 1;
   readonly protocol: Exclude<ProtocolId, 'raft'>;
@@ -53,13 +53,13 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   /** The memory of a server that starts with these contents of its disk. */
   serverOf(id: ServerId, durable: Readonly<P['durable']>, clock: number): P['server'];
   copyServer(server: P['server']): P['server'];
-  /** How a server can come to look. */
+  /** The styles in which a server of this protocol can be drawn. */
   readonly looks: readonly ServerAppearance['look'][];
   /** What a picture shows of a server. */
   factsOf(host: ServerHost<P>, cluster: SimulatedCluster<P>): ServerAppearance;
   /** What a server decided, and what it compared or counted. */
   readonly decisionOf?: ProtocolKit<P>['decisionOf'];
-  /** The entries that a server gave up for those of its leader, between two of its states. */
+  /** The entries that a server deleted in favour of its leader's, between two of its states. */
   deletedIn?(before: P['summary'], after: P['summary']): readonly Entry[];
   /** Where a server's log ends, so that the picture can let it grow smoothly. */
   lastIndexOf?(summary: P['summary']): number;
@@ -77,7 +77,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   };
   /** What the inspector shows of a message, by the names of the protocol's paper. */
   readonly fieldsOf: ProtocolKit<P>['fieldsOf'];
-  /** What a message says on its envelope, and what it carries. */
+  /** The label of a message in the picture, and the entries that it carries. */
   readonly labelOf: ProtocolKit<P>['labelOf'];
   /** Whom a vote is for, if not its sender. */
   candidateIn?(message: P['message']): ServerId | undefined;
@@ -85,7 +85,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
   /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
-  /** What a trace shows of a server. Embeds tell it beside `id` and `status`, which every server has. */
+  /** A server's state as exported traces show it. Embeds report the same fields, with `id` and `status`. */
   stateOf(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** The actions that only this protocol has. */
   readonly actions?: readonly string[];
@@ -120,9 +120,9 @@ interface Contradiction {
   readonly text: string;
   /** The id of an earlier decision, about something else, that this one contradicts. */
   readonly decision?: string;
-  /** What it contradicts, if nobody had decided that. */
+  /** The earlier event that this one contradicts, if that was not a decision. */
   readonly step?: ProofStep;
-  /** What this transition does against it, other than to decide. */
+  /** The part that this transition plays in the proof, if it is not a decision. */
   readonly role?: ProofStep['role'];
 }
 

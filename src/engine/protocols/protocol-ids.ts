@@ -13,5 +13,5 @@ export const PROTOCOL_IDS = [
 
 export type ProtocolId = (typeof PROTOCOL_IDS)[number];
 
-/** The built-in protocols beside Raft. */
+/** The built-in protocols other than Raft. */
 export type NonRaftProtocolId = Exclude<ProtocolId, typeof DEFAULT_PROTOCOL | 'own'>;

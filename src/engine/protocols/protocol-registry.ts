@@ -3,7 +3,7 @@ import { type NonRaftProtocolId, PROTOCOL_IDS } from './protocol-ids';
 
 export { type NonRaftProtocolId, PROTOCOL_IDS, type ProtocolId } from './protocol-ids';
 
-/** Loads each protocol beside Raft. Kits are `unknown`, so that the package's types need no protocol's messages. */
+/** Loads each non-Raft protocol. Kits are `unknown`, so that the package's types need no protocol's messages. */
 export const NON_RAFT_PROTOCOL_LOADERS: Readonly<
   Record<NonRaftProtocolId | 'own', () => Promise<{ readonly PROTOCOL_KIT: unknown }>>
 > = {

@@ -1,4 +1,4 @@
-/** The protocols beside Raft keep their promises through thousands of faults, and break them when a rule is off. */
+/** The non-Raft protocols stay safe through thousands of faults, and violate a property when a rule is off. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
@@ -17,7 +17,7 @@ const brokenBy = (
   length = 4 * SECOND,
 ) => findProtocolViolations(chaosProtocolRun(id, seed, servers, length, options), length);
 
-// Just copying keeps no promise: that is what it is there to show.
+// Naive replication is skipped: it exists to show a protocol that is not safe.
 describe.each(NON_RAFT_PROTOCOL_IDS.filter((id) => id !== 'copying'))('%s', (id) => {
   const modes = [null, ...(findProtocolKit(id)?.modes ?? [])];
 
@@ -36,7 +36,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS.filter((id) => id !== 'copying'))('%s', (id)
   }, 120_000);
 });
 
-// Each rule is there for a reason: without it, a run breaks a promise. The search begins where it once ended.
+// Without each rule, some run violates a property. The search starts at a seed that is known to find one.
 describe.each([
   ['two-phase-commit', 'persistFirst', 'agreement', 360],
   ['two-phase-commit', 'waitInDoubt', 'agreement', 1],

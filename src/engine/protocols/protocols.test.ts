@@ -1,4 +1,4 @@
-/** What the protocols beside Raft do in trouble. */
+/** How the non-Raft protocols behave under failures. */
 import { describe, expect, test } from 'vitest';
 import { raftGroupClusterAt } from '../../content/chapters/locate-steps';
 import { nonRaftScenarioById } from '../../content/protocols';
@@ -186,7 +186,7 @@ test.each(sampleUnlessFull(KEEPING, 1))(
         const shown = columnEntries(log, columns).flatMap((entry) => entry ?? []);
         const sure = shown.filter((entry) => stored?.get(entry)?.look === 'sure');
         const now = new Set(sure.map(({ index, command }) => `${index} ${command.type === 'opaque' && command.text}`));
-        // Whoever writes nothing to disk loses all in a crash.
+        // A protocol that writes nothing to disk loses its decisions in a crash.
         const before = host.status === 'crashed' ? [] : (decided.get(host.id) ?? []);
         expect([...before].filter((one) => !now.has(one))).toEqual([]);
         decided.set(host.id, now);

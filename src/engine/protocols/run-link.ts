@@ -1,6 +1,6 @@
 /**
- * Runs of the protocols beside Raft as text for a URL: the version, the protocol's place in PROTOCOL_IDS, the run as JSON
- * without what is usual, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none.
+ * Runs of non-Raft protocols as text for a URL: the version, the protocol's index in PROTOCOL_IDS, the run as JSON
+ * without default values, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none.
  */
 
 import { forAudience, hasSpeakerNotes } from '../share/for-audience';

@@ -1,10 +1,10 @@
-/** How scenarios are named where those of all protocols meet: by their id, and where it is not Raft as in `paxos/duel`. */
+/** Names that are unique among the scenarios of all protocols: the id for Raft, otherwise as in `paxos/duel`. */
 import { DEFAULT_PROTOCOL } from './default-protocol';
 
 export const qualifiedScenarioName = (protocol: string | null | undefined, scenario: string | null): string =>
   `${(protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL ? '' : `${protocol}/`}${scenario ?? ''}`;
 
-/** An empty scenario is the first one of its protocol. */
+/** An empty `scenario` in the result means the protocol's first scenario. */
 export function parseScenarioName(name: string): { readonly protocol: string; readonly scenario: string } {
   const [scenario, protocol = DEFAULT_PROTOCOL] = name.split('/').reverse();
   return { protocol, scenario };

@@ -1,4 +1,4 @@
-/** Runs as JSON, and runs with their past as JSON Lines, for every protocol. */
+/** Runs as JSON, and their traces as JSON Lines, for every protocol. */
 
 import { runFromJson, runToJson } from '../share/run-json';
 import type { AnyRun, Microseconds, Run } from '../sim';
@@ -8,7 +8,7 @@ import { createProtocolTraceExporter } from './export-trace';
 import { protocolKitOf } from './kit-registry';
 import { validateNonRaftRun } from './validate-run';
 
-/** Older versions of the page then say that the file is newer, instead of opening it as a run of Raft. */
+/** The file version of non-Raft runs. Older pages report it as too new, instead of opening it as a run of Raft. */
 const VERSION = 3;
 
 export const serializeAnyRun = (run: AnyRun): string =>
@@ -25,7 +25,7 @@ export function parseAnyRun(text: string): Result<AnyRun> {
     const run: unknown = JSON.parse(text.trim());
     if (isRecord(run)) return validateNonRaftRun({ ...run, version: 1 } as never);
   } catch {
-    // The reader of Raft's runs says what is wrong.
+    // Not JSON: `runFromJson` below reports the error.
   }
   return runFromJson(text);
 }

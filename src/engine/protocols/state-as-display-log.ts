@@ -8,7 +8,7 @@ export interface DisplayLogCell extends StoredStateView {
   /** Transaction, slot or place in the history. */
   readonly column: number;
   readonly text: string;
-  /** The epoch or view in which it got its place, if there are any: in another one, another entry may take it. */
+  /** The epoch or view in which the entry was placed, if the protocol has them. A later one may replace the entry. */
   readonly epoch?: number;
 }
 
@@ -66,7 +66,7 @@ export function createDisplayLogConverter<Element extends Linked<Element>>(
   };
 }
 
-/** The entries of a list that has lost its end, as `logOf` shows them. */
+/** The entries that were cut from the end of a list, as `logOf` shows them. */
 export function droppedEntries<Element extends Linked<Element>>(
   logOf: (last: Element | null) => Log,
   before: Element | null,

@@ -12,7 +12,7 @@ import type { RaftServer } from './server';
 
 /**
  * Increments the term, votes for itself and requests the other votes. Lost requests are not repeated: the next election
- * makes up for them (§5.2). So a lost request shows what it costs, and repetitions don't hide a split vote.
+ * makes up for them (§5.2). Repeating them would hide the cost of a lost request, and hide split votes.
  *
  * @param transfer the leader asked for this election (D§3.10)
  */

@@ -1,4 +1,4 @@
-/** What is at stake without a rule. */
+/** Which guarantees are lost when a rule is switched off. */
 import type { RuleSwitch } from './options';
 
 /** Rules that affect liveness, not safety. */

@@ -160,7 +160,7 @@ interface MessageInfo<M extends Message> {
   readonly verdict?: (message: M) => boolean;
   /** What the paper calls the sender, where it has a name for it. */
   readonly sender?: 'candidateId' | 'leaderId';
-  /** What it carries beside the envelope, as the inspector and exported traces show it. */
+  /** Its fields other than those of `Envelope`, as the inspector and exported traces show them. */
   readonly fields: readonly (keyof M & string)[];
 }
 

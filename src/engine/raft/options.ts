@@ -26,8 +26,8 @@ export interface RaftOptions {
    */
   readonly priorities: readonly number[];
   /**
-   * A leader's heartbeats leave only after a disk write. etcd does both in one loop, and its log hardly ever rests. Absent:
-   * they wait only for a write that is under way.
+   * A leader's heartbeats leave only after a disk write. This models etcd, which does both in one loop and nearly
+   * always has something to write. Absent: heartbeats wait only for a write that is under way.
    */
   readonly heartbeatsWait?: boolean;
   /** A follower asks the leader for its ReadIndex and answers the read itself (D§6.4). Absent: it redirects the client. */

@@ -1,6 +1,7 @@
 /**
- * Reads that bypass the log (D§6.4). A leader stamps its messages with its clock, and answers repeat the stamp: what a
- * majority has answered tells up to when it surely led. ReadIndex and leases ask only that.
+ * Reads that bypass the log (D§6.4). A leader stamps its requests with its clock, and responses repeat the stamp. The
+ * latest stamp that a majority has answered is a time at which it was certainly still the leader. Both ReadIndex and
+ * leases rely on that time.
  */
 import type { ClientCommand } from './command';
 import type { ServerId } from './configuration';

@@ -62,7 +62,7 @@ const isPending = ({ requests, log }: RaftServer, command: ClientCommand): boole
 const carries = (entry: Entry | null, { client, serial }: ClientCommand): boolean =>
   entry?.command.type === 'client' && entry.command.client === client && entry.command.serial === serial;
 
-/** Takes over the answer for an entry from before the leader's election. */
+/** Makes the leader answer the client when a matching entry from before its election is applied. */
 function awaitEarlierEntry(server: RaftServer, command: ClientCommand): void {
   const { log, commitIndex, requests } = server;
   const earlier = entriesBetween(log, commitIndex + 1, log.index).find((entry) => carries(entry, command));

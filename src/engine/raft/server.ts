@@ -102,7 +102,7 @@ export interface PendingRead {
   readonly stamp: number;
 }
 
-/** A read that a follower will answer. The leader owes it the index. */
+/** A read that a follower will answer, once the leader has sent the ReadIndex. */
 export interface FollowerRead extends Omit<PendingRead, 'command'> {
   readonly request: ReadIndex;
 }

@@ -13,7 +13,10 @@ export interface LessonExcerpt {
   readonly steps: readonly number[];
 }
 
-/** The words of the first text hold for all. Steps that only lead up to a wanted one are skipped, so it looks the same. */
+/**
+ * Joins excerpts into one lesson, with the settings of the first. Steps that only lead up to a wanted one are marked
+ * `skip`: they still happen, but are not shown.
+ */
 export function joinExcerpts(title: string, excerpts: readonly LessonExcerpt[]): string {
   const settings = linesOf(excerpts[0].text).filter((line) => SETTING.test(line));
   const isChinese = settings.some((line) => line.includes('语言'));

@@ -1,4 +1,4 @@
-/** Finds what a lesson says against its author's likely intent. Such texts play, so these are notes and no errors. */
+/** Finds likely mistakes in a lesson. The lesson still plays, so they are reported as notes, not as errors. */
 import { closestSpelling } from '../spelling-suggestions';
 import { stepLineOf } from './parse/parse-step';
 import { excerpt, type ScenarioError, type ScenarioProblem } from './scenario-errors';
@@ -31,20 +31,20 @@ function continues(above: string, line: string): boolean {
   return !isProse(line) && !line.startsWith('#') && !endsSentence(above) && endsSentence(line);
 }
 
-/** @param lines of the whole text, with the usual marks */
+/** @param lines of the whole text, after `withUsualMarks` */
 export const wrappedSentencesIn = (lines: readonly string[]): ReadingNote[] =>
   lines.flatMap((text, i) =>
     i > 0 && continues(lines[i - 1], text) ? { type: 'wrapped', line: i + 1, text: excerpt(text) } : [],
   );
 
-/** The cause of an error, if its line is the rest of a sentence. */
+/** A better error for a line that cannot be read because it continues a wrapped sentence; otherwise null. */
 export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError): ScenarioProblem | null {
   const [above = '', line = ''] = [lines[error.line - 2], lines[error.line - 1]];
   const isLikeNoLine = error.type === 'unknownLine' && error.hint === null && isProse(above) && !endsSentence(above);
   return !isProse(line) && (isLikeNoLine || continues(above, line)) ? { type: 'wrapped', text: excerpt(line) } : null;
 }
 
-/** `{a}` and `{S1}` are sets. */
+/** A word in braces. `{a}` and `{S1}` do not match, because they are more likely sets. */
 const PLACEHOLDER = /[{｛] ?(?:[\p{L}\p{M}]{2,20}|\p{sc=Han}) ?[}｝]/gu;
 
 /**

@@ -11,7 +11,7 @@ import { normalize } from './syntax/typography';
 /** Whether a text is meant as a scenario, faulty or not. Links, JSON and prose are not. */
 export function isScenarioText(text: string): boolean {
   const head = text.slice(0, SCENARIO_LIMITS.characters);
-  // Slashes part servers, so an address or a path would read as a table.
+  // A slash separates servers in a table, so a URL or a path would otherwise parse as one.
   if (/^(?:\w+:\/\/\S*|(?=[\d_.]*[a-z])[\w.]+(?::\d{4,})?\/[^\s:]*)$/i.test(head.trim())) return false;
   if (parseScenario(text).ok) return true;
   if (/^\s*[{[]/.test(head) || /(?:^|[#&])(?:run|scenario|seed)=/.test(linkFragmentOf(text) ?? '')) return false;

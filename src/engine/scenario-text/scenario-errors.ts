@@ -1,4 +1,4 @@
-/** What can be wrong with a scenario, as data. `scenario-errors.ts` of each language has the words. */
+/** What can be wrong with a scenario, as data. Each language's `scenario-errors.ts` phrases it. */
 import type { LogIndex, Term } from '../cluster-model';
 import { RUN_LIMITS } from '../share/run-limits';
 
@@ -112,7 +112,9 @@ export type ScenarioProblem =
       readonly term: Term;
       readonly later: Term;
     }
-  /** What a line was to end with does not happen; in a wait, not within `seconds`. Null: nobody, or the client. */
+  /**
+   * The event that `until` waits for does not happen (in a wait: within `seconds`). `server` is null if it names none.
+   */
   | {
       readonly type: 'never';
       readonly what: 'answers' | 'hears' | 'leads' | 'timesOut' | 'sent' | 'clientHears';
@@ -131,7 +133,7 @@ export type ScenarioProblem =
 /** `line` is from 1. */
 export type ScenarioError = ScenarioProblem & { readonly line: number };
 
-/** Whether the row is well written, and only cannot happen in Raft. That answers "Can this happen?". */
+/** Whether the row's syntax is valid, but its state is impossible in Raft. That answers "Can this happen?". */
 export const isImpossibleRow = ({ type }: ScenarioProblem): boolean =>
   ['termsFall', 'hole', 'termBehindLog', 'notCandidate'].includes(type);
 
@@ -177,11 +179,11 @@ export function attempt<T>(work: () => T): ScenarioResult<T> {
   }
 }
 
-/** Without the characters that would steer a terminal or turn a line around. */
+/** Without control characters and bidirectional overrides, which could garble a terminal. */
 export const printable = (text: string): string =>
   text.replace(/[^\P{Cc}\t\n]|[\u202a-\u202e\u2066-\u2069]/gu, '\ufffd');
 
-/** Somebody's words, short enough for an error. */
+/** A piece of the user's text, shortened for an error message. */
 export function excerpt(text: string): string {
   const letters = [...printable(text.trim().slice(0, 200))];
   return letters.length > 40 ? `${letters.slice(0, 40).join('')}…` : letters.join('');

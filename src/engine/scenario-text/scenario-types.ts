@@ -17,7 +17,7 @@ export interface LogTable {
 export interface TableRow {
   readonly name: string;
   readonly log: readonly TableEntry[];
-  /** How many entries are left of the bar. */
+  /** How many entries are committed: those left of the `|` in the row. */
   readonly committed: number;
   readonly leader: boolean;
   /** It has voted for itself, and its requests are on their way. */
@@ -34,7 +34,7 @@ export interface TableEntry {
   readonly command: Operation | null;
 }
 
-/** Where a line could also have been meant in another way, or is passed over. */
+/** A remark on a line that is ambiguous or was ignored. */
 export interface ReadingNote {
   readonly type:
     | 'heading'
@@ -60,7 +60,7 @@ export interface ReadingNote {
   readonly hint?: string | undefined;
 }
 
-/** `leader`: whoever leads when the line's turn comes. */
+/** `leader`: whichever server leads when the line is carried out. */
 export type ServerRef = ServerId | 'leader';
 
 /** What ends a line early, or a wait. A server of null is anybody. */
@@ -132,7 +132,7 @@ export type Instruction =
       readonly to: readonly ServerRef[];
     }
   | { readonly type: 'heal' }
-  /** In place of Raft, the next time that the server has this to decide. */
+  /** Overrides Raft's answer the next time that the server makes this decision. */
   | { readonly type: 'decide'; readonly server: ServerRef; readonly decision: DecisionAnswer }
   | { readonly type: 'without'; readonly rule: RuleSwitch }
   | { readonly type: 'wait'; readonly duration: Microseconds }
@@ -141,7 +141,7 @@ export type Instruction =
 
 export type InstructionOf<T extends Instruction['type']> = Instruction & { readonly type: T };
 
-/** What the view lines have said up to a step. It goes before what the line `figure` or a host says. */
+/** The view set by the view lines up to a step. It overrides the line `figure` and the options of the host page. */
 export interface ScenarioView<Server = ServerId> {
   /** Who is drawn; null: all. */
   readonly focus: { readonly servers: readonly Server[]; readonly client: boolean } | null;
@@ -181,7 +181,7 @@ export interface QuestionOption extends Sentence {
 export interface PartTeaching {
   /** Where the paper says it, such as `§5.3, Figure 7`. */
   readonly section?: string;
-  /** How long it takes in a hall. */
+  /** How long the part takes in a lecture. */
   readonly minutes?: number;
   /** A question to answer in writing, and the points that an answer should make. */
   readonly exercise?: string;
@@ -192,7 +192,7 @@ export interface PartTeaching {
 export interface ScenarioTurn<Detour> {
   /** Who the reader is; null: the client. */
   readonly server: ServerId | null;
-  /** What comes of each wrong option. */
+  /** The outcome of each wrong option. */
   readonly detours: readonly (Detour & { readonly option: number })[];
 }
 
@@ -207,9 +207,9 @@ export interface StepDetails {
   /** For the lecturer. */
   readonly note?: string;
   readonly teaching?: PartTeaching;
-  /** In place of what its sentence names. */
+  /** What to highlight instead of the servers and entries that its sentence names. */
   readonly about?: StepSubject;
-  /** What the next step begins with, and the reader may do by hand. */
+  /** The action that begins the next step, which the reader is invited to do by hand. */
   readonly invites?: 'write' | 'crash' | 'cut';
   /** What the button to the next step says. */
   readonly next?: string;
@@ -222,7 +222,7 @@ export interface StepDetails {
 export interface ParsedStep extends StepDetails {
   /** Of its `>` or `?`, from 1. */
   readonly line: number;
-  /** Where its details stand. */
+  /** The line number of each detail. */
   readonly detailLines: Readonly<Partial<Record<keyof StepDetails, number>>>;
   /** The sentence or the question; may be empty. */
   readonly sentence: Sentence;
@@ -245,7 +245,7 @@ export interface ParsedScenario {
   /** Where the scene begins, from 1. */
   readonly line: number;
   readonly title: string | null;
-  /** Another case of the turn before it, for a reader who missed that. It is no part of the sequence of steps. */
+  /** A second try at the turn before it, for a reader who got that wrong. It is not in the sequence of steps. */
   readonly isSecondCase?: true;
   readonly table: LogTable;
   readonly notes: readonly ReadingNote[];
@@ -256,7 +256,7 @@ export interface ParsedScenario {
   readonly options: RaftOptions;
   /** The delays and timeouts that stand before anything happens. */
   readonly timing: readonly NumberedInstruction[];
-  /** Of the start. */
+  /** The view at the start. */
   readonly view: ScenarioView<ServerRef>;
   /** What happens before the picture begins. */
   readonly setup: readonly NumberedInstruction[];
@@ -274,7 +274,7 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
   readonly view: ScenarioView;
   /** If it ends with `until sent` or `until S2 answers`: since when those messages are on their way. */
   readonly sentSince: Microseconds | null;
-  /** Each detour is the scene once more, up to this step, and then the step of its option. */
+  /** Each detour is the outcome of a wrong option: the scene up to this step, followed by that option's step. */
   readonly turn?: ScenarioTurn<CompiledScenario>;
 }
 
@@ -285,7 +285,7 @@ export interface CompiledScenario
   readonly isTimed: boolean;
   /** The keys of the flights that `elect` and `copy` lose in order to stop. The text has not asked for that. */
   readonly unaskedLosses: readonly number[];
-  /** Of the start. */
+  /** The view at the start. */
   readonly view: ScenarioView;
   /** As in a step, for the lines above the first one. */
   readonly sentSince: Microseconds | null;
@@ -305,7 +305,7 @@ export interface Lesson<Scene = CompiledScenario> {
   /** A language tag. */
   readonly language: string | null;
   readonly labels: Readonly<Partial<Record<LessonLabel, string>>>;
-  /** What the runs write for the reader's word. Sentences keep the placeholder. */
+  /** The value that the runs use for the placeholder `{word}`. Sentences keep the placeholder. */
   readonly word: string | null;
   readonly scenes: readonly Scene[];
 }

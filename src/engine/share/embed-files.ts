@@ -1,4 +1,4 @@
-/** What a site needs for embeds and figures alone. `embed-files.json` lists the rest, whose names change. */
+/** The files needed to host only embeds and figures. `embed-files.json` lists the others, whose names change. */
 export const EMBED_FILES = [
   'embed.html',
   'embed.js',
@@ -12,7 +12,7 @@ export const EMBED_FILES = [
   'licences.txt',
 ];
 
-/** Stands in for the site there: a link out of an embed opens the same step in a window of its own. */
+/** The index page of a host that has only embeds. A link out of an embed then opens the same step in `embed.html`. */
 export const EMBED_INDEX_PAGE = `<!doctype html>
 <meta charset="utf-8">
 <title>Raftarium</title>

@@ -110,9 +110,9 @@ const optionsArbitrary: fc.Arbitrary<EmbedOptions> = fc.record({
     fc.record({ type: fc.constant('time' as const), at: fc.nat(1_000_000_000) }),
     fc.record({ type: fc.constant('cue' as const), id: fc.stringMatching(/^[a-z][a-z0-9-]{0,20}$/) }),
   ),
-  // Five servers are the same as none named.
   from: fc.option(fc.integer({ min: 0, max: 999_999 })),
   to: fc.option(fc.integer({ min: 1_000_000, max: 9_000_000 })),
+  // Without 5, which is the default and is read back as null.
   servers: fc.constantFrom(null, 3, 4, 6, 7, 8, 9),
   seed: fc.option(fc.nat(0xffffffff)),
   autoplay: fc.boolean(),
@@ -185,9 +185,9 @@ test("every snippet contains the address, and escapes the author's text", () => 
     expect(embedSnippet(kind, parts)).toContain('aspect-ratio:640/302');
     expect(embedSnippet(kind, parts)).toContain('https://host.example/raftarium/#run=abc');
   }
-  // Themes leave the margins of a figure as they are.
+  // The margin is set inline, because themes do not reset a figure's default margins.
   expect(embedSnippet('iframe', parts)).toContain('<figure style="margin:1em 0">');
-  // A question needs more height in a narrower column, so its frame keeps what it has.
+  // A challenge needs more height in a narrower column, so its frame never shrinks below its own height.
   const asking = { ...parts, height: 560, options: { challenge: 'healing' } };
   for (const kind of ['iframe', 'element', 'mdx'] as const) {
     expect(embedSnippet(kind, asking)).toMatch(/min-?height: ?'?max\(560px,/i);

@@ -18,19 +18,19 @@ export type EmbedInstant =
   | { readonly type: 'time'; readonly at: Microseconds }
   | { readonly type: 'cue'; readonly id: string };
 
-/** Microseconds, which are milliseconds in links, or a step. */
+/** A time in microseconds (milliseconds in links), or a step, written as `cue:NAME`. */
 export type EmbedBound = Microseconds | `cue:${string}`;
 
 export interface EmbedOptions {
   /** Null: none is named. */
   readonly protocol: ProtocolId | null;
   readonly scenario: string | null;
-  /** `own`: the lesson in `run`. */
+  /** The id of a tour or chapter; `own` means the lesson in `run`. */
   readonly story: string | null;
   /** The reader's word in a tour or lesson, until they type their own. */
   readonly word: string | null;
   readonly challenge: string | null;
-  /** What an exercise begins with, as in links. */
+  /** The code that an exercise starts with, compressed as in links. */
   readonly code: string | null;
   /** A whole run, in the format of links. */
   readonly run: string | null;

@@ -5,8 +5,8 @@ interface EmbedSize {
   readonly width: number;
   readonly height: number;
   /**
-   * In CSS, for an embed of this height. On phones, one that shrank in proportion would have no room, and would scroll
-   * instead of the page.
+   * The minimum height as a CSS value, for an embed of this height. On a phone, an embed that shrank in proportion
+   * would be too small, and would scroll inside its frame.
    */
   least(height: number): string;
 }

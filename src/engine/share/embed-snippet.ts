@@ -22,7 +22,7 @@ export const EMBED_SNIPPET_KINDS = [
 ] as const;
 export type EmbedSnippetKind = (typeof EMBED_SNIPPET_KINDS)[number];
 
-/** These bring a script that tells the frame the colours of the page. A frame alone cannot see them. */
+/** These snippets include a script that sends the page's colours to the frame, which cannot read them itself. */
 export const THEME_AWARE_SNIPPETS: readonly EmbedSnippetKind[] = ['element', 'reveal', 'quarto', 'slidev'];
 
 /**
@@ -111,7 +111,7 @@ function figure({ caption, link }: SnippetParts, frame: string): string {
   return `<figure style="margin:1em 0">\n  ${frame}\n  <figcaption>${escapeHtml(caption)} ${anchor}</figcaption>\n</figure>`;
 }
 
-/** The address without its parameters, for display. A mere path would say nothing. */
+/** The address without its parameters, for display. A relative address is shown as the product's name. */
 const displayUrl = (link: string): string => /^https?:\/\/([^?#]*)/.exec(link)?.[1] ?? 'Raftarium';
 
 function element(parts: SnippetParts): string {

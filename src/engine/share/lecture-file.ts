@@ -1,7 +1,6 @@
 /**
- * A lecture with a name: steps from chapters, challenges, runs and scenarios, and texts, in the order of the telling.
- * Files are JSON of the
- * format `raftarium-lecture`; a link holds the same JSON, packed. Both are read strictly.
+ * A named lecture: a list of steps from chapters, challenges, runs, scenarios and plain texts. Files are JSON of the
+ * format `raftarium-lecture`; a link holds the same JSON, compressed. Both are validated strictly.
  */
 import { checkRunLink, linkWithoutSpeakerNotes } from '../protocols/run-link';
 import type { Microseconds } from '../sim';
@@ -101,7 +100,7 @@ export const LECTURE_LIMITS = {
   notes: RUN_LIMITS.bookmarkNotes,
   variants: 99,
   title: 120,
-  /** Characters. More than a scenario may have, so that its own error can say so. */
+  /** In characters. Above the limit for scenarios, so that a text that is too long gets the scenario's own error. */
   scenario: RUN_LIMITS.scenario + 5000,
 } as const;
 
@@ -180,9 +179,9 @@ export function withoutSpeakerNotes({ name, steps }: Lecture): Lecture {
   };
 }
 
-// What a step may hold.
+// Validators for the fields of a step.
 
-/** As in addresses. */
+/** An id as it appears in addresses. */
 const id: Validator = (value, name) =>
   typeof value === 'string' && /^[a-z0-9-]{1,60}$/.test(value)
     ? null

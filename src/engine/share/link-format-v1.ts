@@ -251,7 +251,10 @@ const request = recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), opera
 type Request = Extract<Action, { type: 'clientRequest' }>;
 type RequestOnce = Omit<Request, 'type'> & { readonly type: 'clientRequestOnce' };
 
-/** A request that is sent once has an entry of its own, since that of a request has no room for another field. */
+/**
+ * Writes a request with `once` as an action type of its own, because the frozen entry for requests cannot get a new
+ * field.
+ */
 function withRequestsOnce<A extends Action>(table: BitCodec<A | RequestOnce>): BitCodec<A> {
   return {
     write: (out, action) =>

@@ -22,7 +22,7 @@ const ADDRESS = 2000;
  * `run=…`, also with what mails and sentences add to them.
  */
 export function linkFragmentOf(text: string): string | null {
-  // Lines of a broken link are at least this long on average.
+  // Allows for line breaks and quote marks in a link that a mail has wrapped: at most as many as its own characters.
   if (text.length > 2 * (RUN_LIMITS.link + ADDRESS)) return null;
   const line = bareLink(text);
   if (line.length > RUN_LIMITS.link + ADDRESS || /[\s"]/.test(line)) return null;

@@ -36,7 +36,7 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
   held: Flight<P>[];
   /** Decisions that somebody made for a server before they are due. Absent if there are none; replaced as a whole. */
   decided?: readonly DecidedFor[] | undefined;
-  /** Of the servers that do not follow `timing`. Absent if there are none; replaced as a whole. */
+  /** The election timeouts of servers that do not follow `timing`. Absent if there are none; replaced as a whole. */
   electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
   electionMins?: Readonly<Record<ServerId, Microseconds>>;
 }

@@ -74,7 +74,7 @@ describe('a decision made by an action', () => {
     expect(told(1)).toEqual([1, 1, 1, 1]);
     // Nobody can commit entries that the leader does not have.
     expect(told(99)).toEqual([1, 1, 1, 1]);
-    // Nobody can keep entries that it does not have either: the leader's follow.
+    // An answer beyond the end of the log keeps only the entries that exist, and the leader's entries follow them.
     const keeper = simulateTestRun(
       quietTestRun({
         actions: [

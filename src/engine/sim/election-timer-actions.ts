@@ -14,7 +14,7 @@ export function hostsWithElectionTimer({ hosts }: Pick<SimulatedCluster, 'hosts'
     .sort((a, b) => a.electionAt - b.electionAt);
 }
 
-/** From one expiry to the next. */
+/** The time between one server's timeout and the next server's. */
 export function timerExpirySpacing({ hosts, network }: SimulatedCluster, type: TimerMove): Microseconds {
   if (type === 'alignTimers') return 0;
   // The longest round trip of a vote request, including disk writes.

@@ -203,7 +203,7 @@ describe("the content of a server's messages", () => {
   test('is on its disk: term, vote and log (Figure 2, State)', () => {
     fc.assert(
       fc.property(runArbitrary, (anyRun) => {
-        // Whoever decides in a server's place may leave something off its disk.
+        // An overridden decision may skip a disk write, so such actions are removed.
         const run = { ...anyRun, actions: anyRun.actions.filter(({ action }) => action.type !== 'decide') };
         simulateRaftRun(run, END, ({ events }, { hosts }) => {
           for (const event of events) {

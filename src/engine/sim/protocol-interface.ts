@@ -125,7 +125,7 @@ export interface Protocol<P extends ProtocolTypes> {
   act(action: P['action'], host: ServerHost<P> | null): void;
   /** Sends before the disk write is done; only for a broken rule. */
   sendsEarly(host: ServerHost<P>): boolean;
-  /** Whether a client that knows no better may ask this server. */
+  /** Whether a client that knows no leader may send its request to this server. */
   takesRequests(host: ServerHost<P>): boolean;
   /** The operation that a client begins by itself, chosen by a random number. */
   operation(number: number, client: SimulatedClient<P>): P['operation'];

@@ -52,7 +52,7 @@ export interface RunConfig {
   readonly names?: readonly string[];
   /** The index of the first entry of `initial`. All before it is equal, committed and in a snapshot. Absent: 1. */
   readonly firstIndex?: LogIndex;
-  /** While timers stand still, in order of time; see timer-stops.ts. */
+  /** The periods in which timers are stopped, in order of time; see timer-stops.ts. */
   readonly timerStops?: readonly TimerStop[];
 }
 
@@ -246,7 +246,7 @@ export type RaftAction =
   | { readonly type: 'spreadTimers' }
   /** The server draws its election timeouts from this range, and restarts its timer. */
   | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
-  /** For how long the server trusts a silent leader, or as the leader a silent majority (D§6.2, D§9.6). */
+  /** Sets how long the server waits for a silent leader, or as leader for a silent majority (D§6.2, D§9.6). */
   | { readonly type: 'setElectionMin'; readonly server: ServerId; readonly electionMin: Microseconds }
   /** The client sends its latest unanswered request to this server, with the same serial (§8). */
   | { readonly type: 'retryRequest'; readonly client: number; readonly to: ServerId }

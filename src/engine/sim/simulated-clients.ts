@@ -149,7 +149,7 @@ function sendRequest<P extends ProtocolTypes>(
   world.transmit({ type: 'ClientRequest', id: ++cluster.messageCount, from: client.id, to: target, command });
   const { pinned, once, attempts, invokedAt } = pending;
   const { clients, timerStops } = run.config;
-  // What was asked while timers stood still is not asked again: the client waits, and then gives up.
+  // A request that was made while timers were stopped is not retried: the client waits, and then gives up.
   const wait = once || areTimersStopped(timerStops, invokedAt) ? clients.patience : clients.timeout;
   const retryAt = timerExpiry(timerStops, now, wait);
   const sent = { serial, operation, target, pinned, attempts, invokedAt, retryAt, cause: cluster.transitions };

@@ -1,4 +1,6 @@
-/** Nobody waits long for the next event, and every election can be followed: in all scenarios and chapters. */
+/**
+ * In all scenarios and chapters, playback never waits long for the next event, and elections are slow enough to follow.
+ */
 import { describe, expect, test } from 'vitest';
 import { stepOfLocated } from '../../activities/chapter/chapter-steps';
 import { CHAPTERS, locateSteps, raftGroupOfStep, runOfChapterAct } from '../../content/chapters';
@@ -16,7 +18,7 @@ import { createTrace, extendTrace, simulateRun } from './trace-operations';
 /** In real milliseconds. */
 const FRAME = 16;
 const SILENCE_MOST = 1500;
-/** Where a step is about timers, that they run down is what happens. */
+/** The longest wait in a step that is about timers, where watching them run down is the point. */
 const TIMERS_MOST = 2300;
 const ELECTION_LEAST = 3000;
 const SENTENCE_LEAST = 1400;
@@ -32,7 +34,7 @@ interface Period {
 function whatHappens(run: AnyRun, until: Microseconds, countsHeartbeats = false) {
   const busy: Period[] = [];
   const elections: Period[] = [];
-  /** When the first of the candidates that are at it stood. */
+  /** When the first candidate of the current election stood. */
   let stood: Microseconds | null = null;
   let since: Microseconds | null = null;
   const kit = protocolKitOf(run);
@@ -114,7 +116,7 @@ test.each(Object.entries(SCENARIO_PLANS))('%s is told in rounds that can be read
       if (told.length === 0 || told[told.length - 1].round?.seq !== round?.seq) told.push({ round, frames: 0 });
       told[told.length - 1].frames++;
     }
-    // The first may have begun before, and the last one stays. A script may also let a server crash at once.
+    // The first round may have begun earlier, and the last one never ends. A scripted crash may also cut a round short.
     for (const [i, { round, frames }] of told.slice(1, -1).entries()) {
       const isCutShort = (told[i + 2].round?.at ?? 0) - (round?.at ?? 0) < 10;
       if (!isCutShort) expect(frames * FRAME, `${id} at ${round?.at}`).toBeGreaterThan(SENTENCE_LEAST);
@@ -138,13 +140,13 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       expect(clock(time), `the way to ${step.id}`).toBeLessThanOrEqual(STEP_MOST);
       const { elections } = whatHappens(runOfRaftGroup(run, group), time);
       const { busy } = whatHappens(runOfRaftGroup(run, group), time, step.about?.heartbeats);
-      // Where several protocols are shown, another one is busy meanwhile.
+      // Where several protocols are shown side by side, another one may be busy while this one waits.
       if (chapter.acts[act].sideBySide !== undefined) continue;
       const shown = [...busy.filter(({ to }) => to > before.time), { from: time, to: time }];
       const most = step.about?.timers ? TIMERS_MOST : SILENCE_MOST;
       expect(longestSilence(shown, before.time, clock), `the way to ${step.id}`).toBeLessThanOrEqual(most);
       const own = elections.filter(({ from }) => from > before.time);
-      // Where one leader follows another, that is the story, and not how each was elected.
+      // A step with several elections is about the change of leaders, so each election may be quick.
       for (const { from, to } of own.length > 1 ? [] : own) {
         expect(clock(to) - clock(from), `the way to ${step.id}`).toBeGreaterThanOrEqual(ELECTION_LEAST);
       }

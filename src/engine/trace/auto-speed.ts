@@ -31,22 +31,27 @@ interface DecisiveMoment {
   readonly round: AnyTransition | null;
 }
 
-/** Virtual time per real time, far from all events and at the most decisive moments, with the usual heartbeats. */
+/**
+ * Playback speeds in virtual time per real time, for the default heartbeat interval: `calm` far from all events,
+ * `decisive` at the most decisive moments.
+ */
 interface Gear {
   readonly calm: number;
   readonly decisive: number;
-  /** During an election that nobody wins. By default, that is as slow as any other. */
+  /** The speed during an election that nobody wins. Absent: as slow as in any other election. */
   readonly inVain?: number;
 }
 
 const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100 };
 const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50 };
-/** From the end of a split vote until somebody wins. */
+/** Used from the end of a split vote until somebody wins. */
 const TIED: Gear = { ...WATCHING, calm: 1 / 3, inVain: 1 / 20 };
 const MIN_SPEED = 1 / 200;
 const MAX_SPEED = 10;
 
-/** An election is at least this slow, and takes at least so many real milliseconds, so that one can count the votes. */
+/**
+ * An election plays at most this fast, and lasts at least ELECTION real milliseconds, so that one can count the votes.
+ */
 const VOTING = 1 / 75;
 const ELECTION = 3200;
 /** The same for a request that somebody sends, until it is answered. */
@@ -68,7 +73,7 @@ const LATENCY: Microseconds = 15 * MILLISECOND;
 
 /** Minimum display time of a round's caption, in real milliseconds. */
 const SENTENCE = 1500;
-/** Longer rounds last long enough by themselves. */
+/** A round that is longer than this shows its caption long enough without slowing down. */
 const LONG: Microseconds = SENTENCE * HURRYING.calm * MILLISECOND;
 
 const WEIGHTS: Record<KeyMomentType, number> = {
@@ -90,7 +95,7 @@ const WEIGHTS: Record<KeyMomentType, number> = {
 };
 const CONFLICT = 1;
 const REFUSAL = 0.7;
-/** A majority stores an entry that its leader may not commit: the point of Figure 8. */
+/** The weight of the moment when a majority stores an entry that its leader may not commit, as in Figure 8. */
 const HELD_BACK = 0.9;
 const COMMIT = 0.5;
 
@@ -110,7 +115,7 @@ export function autoSpeedSlowdownWeight(kit: ProtocolKit, transition: AnyTransit
   return refuses ? REFUSAL : 0;
 }
 
-/** A cluster that begins with clients this slow can be watched write by write. */
+/** If a run starts with at least this much time between a client's requests, each write can be watched separately. */
 const OCCASIONAL: Microseconds = 300 * MILLISECOND;
 
 function hasSteadyLoad({ run }: Trace, time: Microseconds): boolean {
@@ -120,13 +125,16 @@ function hasSteadyLoad({ run }: Trace, time: Microseconds): boolean {
   return interval > 0 && interval < OCCASIONAL;
 }
 
-/** Recordings last for minutes, and rounds have a pace of their own. */
+/** Runs with a steady load, recordings and protocols narrated in rounds play fast between events. */
 function gearAt(trace: Trace, time: Microseconds): Gear {
   if (hasSteadyLoad(trace, time) || isImportedRecording(trace) || isNarratedInRounds(trace.kit)) return HURRYING;
   return isTiedAt(trace, time) ? TIED : WATCHING;
 }
 
-/** Whether several servers have stood since the last leader was elected, in vain, although they reach a majority. */
+/**
+ * Whether the vote is split: since the last leader, several servers that reach a majority have been candidates and
+ * lost.
+ */
 function isTiedAt(trace: Trace, time: Microseconds): boolean {
   const led = trace.marks.findLast(({ type, at }) => type === 'leader' && at <= time)?.at ?? -1;
   const over = time - MAX_ELECTION_ROUND * grainOf(trace);
@@ -201,7 +209,7 @@ function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, tra
     if (round === null) continue;
     if (last === null || !isSameRound(trace, last, round)) {
       if (round.at > time) {
-        // No step passes the start of a round.
+        // Slow enough that one STEP of playback does not jump past the start of the round.
         const arrival = (round.at - time) / MILLISECOND / STEP;
         return begun === null ? arrival : Math.min(arrival, (round.at - begun) / MILLISECOND / SENTENCE);
       }
@@ -218,7 +226,7 @@ function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly Decisiv
     // An earlier answer is that of another request.
     const isOwn = (other: DecisiveMoment) => other.at > at + LATENCY * grain && other.at <= at + MAX_REQUEST * grain;
     const done = moments.find((other) => (other.mark === 'answer' || other.mark === 'commitAlone') && isOwn(other));
-    // While a leader commits alone, nothing travels.
+    // A leader that commits alone sends no messages, so there is nothing to slow down for after this moment.
     if (done?.mark !== 'answer') return { until: at, slowest: VOTING * grain };
     const slowest = clamp((done.at - at) / MILLISECOND / REQUEST, leastOf(grain), WRITING * grain);
     return { until: done.at, slowest };
@@ -317,7 +325,7 @@ export function autoSpeedAt(
   );
 }
 
-/** How long a part of a frame uses one speed, in real milliseconds; less if that would skip the braking. */
+/** The speed is recomputed after this many real milliseconds, or sooner if playback would otherwise skip a slowdown. */
 const STEP = 4;
 const STRIDE: Microseconds = 4 * MILLISECOND;
 

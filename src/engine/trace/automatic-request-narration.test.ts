@@ -74,10 +74,10 @@ test('what becomes of a request that somebody sends is news at once, though the 
   const after = transitionsBetween(trace, 1010 * MS, 1600 * MS);
   const taken = after.find(({ rules }) => rules.includes('acceptCommand'));
   expect(latestNotableEventAt(trace, (taken?.at ?? 0) + MS)).toBe(taken);
-  // Whoever stops where the client asks again reads that.
+  // Pausing at the client's retry shows the caption for that retry.
   const again = after.find(({ kind }) => kind === 'client');
   expect(latestNotableEventAt(trace, again?.at ?? 0)).toBe(again);
-  // What a new leader commits by itself is no stream of requests.
+  // A new leader's own commits are not narrated as automatic requests.
   const own = after.filter((one) => one.after?.role === 'leader' && commitIndexAdvance(one) !== null);
   expect(own.length).toBeGreaterThan(0);
   expect(own.some((one) => isCommitOfAutomaticRequests(trace, one))).toBe(false);

@@ -37,7 +37,7 @@ export type DecisionSubject =
   | { readonly type: 'compact' | 'install'; readonly from: LogIndex; readonly to: LogIndex }
   /** Whether to answer a read, and whether to change the members. */
   | { readonly type: 'read' | 'changeMembers' }
-  /** Whether to pass its lead on; without an heir, to give that up. */
+  /** Whether to transfer its leadership to `heir`; if that is null, whether to abort the transfer. */
   | { readonly type: 'handOver'; readonly heir: ServerId | null }
   /** Whether to propose a value that others have accepted, in place of its own. */
   | { readonly type: 'adopt'; readonly value: string; readonly own: string }

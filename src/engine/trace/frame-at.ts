@@ -93,7 +93,7 @@ function repliesIn({ flights, held, hosts }: AnyCluster): ClientResponse[] {
   return replies;
 }
 
-/** Role, number and status of each server, for those who need no more of the frame. */
+/** Role, term and status of each server, for callers that do not need the whole frame. */
 export function serverViewsAt(
   trace: Trace,
   time: Microseconds,

@@ -1,5 +1,5 @@
 /**
- * A Frame is everything visible at one instant: the cluster's state, messages with their progress, and afterglows of
+ * A Frame is everything visible at one instant: the cluster's state, messages with their progress, and highlights of
  * recent events. Pictures, descriptions and panels use nothing else.
  */
 import type { Configuration, Entry, Log, LogIndex, Role, ServerId, Term } from '../cluster-model';
@@ -47,7 +47,7 @@ export type AnyProtocolOptions = Partial<Omit<RaftOptions, 'off'>> & {
   readonly mode?: string | null;
 };
 
-/** A server: what the world knows of it, and what its protocol shows. */
+/** A server: what the simulator knows of it, and what its protocol shows. */
 export interface ServerView extends ProtocolServerView {
   readonly id: ServerId;
   /** S1, S2 and so on, unless the run has names of its own. */
@@ -76,7 +76,7 @@ export interface ProtocolServerView {
   readonly leader: ServerId | null;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
-  /** The last entry of its log; see raft/log. A crashed server shows the log on its disk. */
+  /** The last entry of its log; see `engine/raft/log.ts`. A crashed server shows the log on its disk. */
   readonly log: Log;
   /** The contents of its disk. */
   readonly durable: Readonly<PersistentState>;
@@ -102,7 +102,9 @@ export interface ProtocolServerView {
   readonly snapshotValues?: ReadonlyMap<string, string>;
   /** The label of its state, such as "preparing". */
   readonly stateLabel: ServerStateLabel;
-  /** The number that it has promised to respect, 0 before the first; null if its protocol has none. */
+  /**
+   * The number below which it has promised to ignore others; 0 before its first promise; null if its protocol has none.
+   */
   readonly promisedNumber: number | null;
   /** What the entries of its log are, where that is not a matter of term and commitIndex; null for Raft. */
   readonly stored: { get(entry: Entry): StoredStateView | undefined } | null;
@@ -169,7 +171,7 @@ export interface MessageView extends MessageAppearance {
   readonly minor: boolean;
 }
 
-/** How long an afterglow is visible, in virtual time. */
+/** How long the highlight of an event is visible, in virtual time. */
 export const EVENT_HIGHLIGHT_DURATION: Microseconds = 200_000;
 
 /** How long a delivery is visible, in virtual time. Shorter, because there are many. */

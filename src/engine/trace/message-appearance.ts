@@ -18,12 +18,12 @@ export type RequestSummary = { readonly index: LogIndex; readonly term: Term } &
   | { readonly type: 'append'; readonly entries: readonly Entry[]; readonly commitIndex: LogIndex }
 );
 
-/** What a message says on its envelope, and what it carries in it. */
+/** The label of a message in the picture, and the entries or the snapshot that it carries. */
 export interface MessageLabel {
-  /** Names its words in the texts, which put `numbers` in. */
+  /** The key of the label in the protocol's texts. `numbers` are its arguments. */
   readonly says: string;
   readonly numbers: readonly (number | string)[];
-  /** As they stand in a log. */
+  /** The entries that it carries, as a log shows them. */
   readonly cells?: readonly { readonly text: string; readonly note: string; readonly look: 'sure' | 'open' | 'void' }[];
   /** The values of a snapshot, and its last entry. */
   readonly snapshot?: { readonly last: Entry; readonly values: ReadonlyMap<string, string> };

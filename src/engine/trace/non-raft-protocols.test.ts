@@ -1,4 +1,4 @@
-/** The tools of the sandbox on runs of the protocols beside Raft. */
+/** The tools of free play on runs of the non-Raft protocols. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
 import { act } from '../../content/vocabulary';
@@ -64,7 +64,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
       const { run, climax } = nonRaftScenarioById(id, plan.id);
       const steps = transitionsOf(run, climax + SECOND);
       const first = steps.find(({ events }) => events.some(({ type }) => type === 'decide'));
-      // Whoever refuses has decided for itself, before anybody counts.
+      // A participant that votes no decides before the coordinator has counted, so such scenarios are skipped.
       if (first === undefined || (protocolKitOf(run).refusal !== undefined && first.server !== 1)) return [];
       const isStop = firstBreakpointHit(createTrace(run), [{ type: 'commit' }], 0, climax + SECOND)?.seq === first.seq;
       return { id: plan.id, isFound: isStop && keyMomentOf(protocolKitOf(run), first) !== null };

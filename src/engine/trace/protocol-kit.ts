@@ -29,7 +29,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   copy(cluster: SimulatedCluster<P>): SimulatedCluster<P>;
   /** A fingerprint. Equal digests mean equal histories. */
   digest(cluster: SimulatedCluster<P>): string;
-  /** What a picture shows of a server beside what the world knows of it. */
+  /** The protocol's own part of a server's view. The simulator adds timers, disk writes and the like. */
   viewOf(host: ServerHost<P>, cluster: SimulatedCluster<P>, time: Microseconds): ProtocolServerView;
   /**
    * What a server decided when it handled a message or a timer; null if nothing.
@@ -48,7 +48,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** The servers that vote at first, in ascending order. */
   firstVoters(run: P['run']): readonly ServerId[];
   appearanceOf(message: P['message']): MessageAppearance;
-  /** Null for a message that the picture tells by `summarizeRequest`, and for its answer. */
+  /** Null for a message that the picture labels with `summarizeRequest`, and for its response. */
   labelOf(message: P['message']): MessageLabel | null;
   /** Whether what a leader sends in this transition asks if it still leads, so that it can answer a read. */
   confirmsRead?(transition: Transition<P>): boolean;
@@ -56,7 +56,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   summarizeRequest?(message: P['message']): RequestSummary | undefined;
   /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
-  /** What a message says field by field, if its sentence leaves anything out. */
+  /** The fields of a message, for the inspector. */
   fieldsOf(message: P['message']): readonly MessageField[];
   /** Whether a message changes little for its receiver, so that others stand out. */
   isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
@@ -112,7 +112,7 @@ export interface AnySafetyMonitor extends TraceObserver {
 
 export interface MessageField {
   readonly name: string;
-  /** Text stays as it is; all else is put in words. */
+  /** A string is shown as it is; other values are phrased in the reader's language. */
   readonly value:
     | string
     | number

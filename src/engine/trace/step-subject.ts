@@ -36,7 +36,7 @@ export interface LogCellRange {
 /** The parts of a frame that a step is about. If it names servers or cells, the picture dims the others. */
 export interface StepSubject {
   readonly servers?: readonly ServerId[];
-  /** Exactly these are highlighted where the logs are the stage. */
+  /** Exactly these cells are highlighted in pictures that show the logs. */
   readonly cells?: readonly LogCellRange[];
   /** No cell is dimmed. */
   readonly allLogs?: boolean;
@@ -44,16 +44,16 @@ export interface StepSubject {
   readonly disk?: boolean;
   /** Draws the client, with its latest request or reply. */
   readonly client?: boolean;
-  /** Timers and heartbeats recede unless a step is about them. */
+  /** Timers and heartbeats are dimmed unless a step is about them. */
   readonly timers?: boolean;
   readonly heartbeats?: boolean;
   /**
-   * When the event happened that the step is about. The step then rests with only the messages that left or ended
-   * since; with all of them if `messages` is true, and with none if it is false.
+   * When the event happened that the step is about. The step's final picture shows only the messages that were sent or
+   * ended since then; all messages if `messages` is true, and none if it is false.
    */
   readonly since?: Microseconds;
   readonly messages?: boolean;
-  /** The keys of flights that are no part of the story. Neither they nor the decisions to send them are drawn. */
+  /** The keys of flights to hide. Neither they nor the decisions to send them are drawn. */
   readonly untold?: readonly number[];
   /** Says which servers do not know yet that their last entry is committed. */
   readonly commitIndex?: boolean;

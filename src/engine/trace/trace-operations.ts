@@ -180,7 +180,7 @@ export function extendTrace<P extends ProtocolTypes>(trace: Trace<P>, upTo: Micr
 /** The trace of another run. Reuses the part that both runs share. */
 export function forkTrace<P extends ProtocolTypes>(trace: Trace<P>, run: P['run']): Trace<P> {
   const { kit } = trace;
-  // Where nothing was simulated, there is nothing to reuse, and the start may not have been known.
+  // A trace that has simulated nothing has nothing to reuse, and its initial state may have been incomplete.
   if (isImportedRecording(trace) || trace.horizon === 0)
     return createTraceFromSource(kit, run, null, trace.createCompanion);
   const end = Math.min(trace.horizon, earliestDivergenceTime(trace.run, run) - 1);
@@ -270,7 +270,8 @@ function partOf<P extends ProtocolTypes>(
   if (next === 0 || isWhole || cache.segments.has(k) || cache.partlyRead.has(k)) return segmentOf(trace, k);
   if (cache.partlyRead.size >= SEGMENTS_MAX) cache.partlyRead.clear();
   cache.partlyRead.add(k);
-  // A user who jumps around sees one instant per segment, and recording takes eight times as long as simulating.
+  // Records only the requested part. A user who jumps around sees one instant per segment, and recording transitions
+  // takes eight times as long as simulating them.
   const cluster = kit.copy(keyframes[k]);
   if (after > cluster.time) source.advance(cluster, after);
   const part: Transition<P>[] = [];

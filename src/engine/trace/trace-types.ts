@@ -51,7 +51,7 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly cache: TraceCache<P>;
 }
 
-/** The past of a run of Raft, for what only Raft can tell. */
+/** The trace of a Raft run, for code that works only with Raft. */
 export type RaftTrace = Trace<RaftTypes>;
 
 /** Where transitions come from: a simulated run, or a recording of another Raft implementation. */
@@ -119,7 +119,7 @@ export const RECORDING_CAVEAT_TYPES = [
 export type RecordingCaveatType = (typeof RECORDING_CAVEAT_TYPES)[number];
 
 export interface TraceCache<P extends ProtocolTypes = AnyProtocolTypes> {
-  /** Keyframes of whose segment only a part was requested so far. */
+  /** The indexes of the keyframes whose segment has been requested only in part so far. */
   readonly partlyRead: Set<number>;
   /** The transitions between a keyframe and the next, by the keyframe's index. */
   readonly segments: Map<number, readonly Transition<P>[]>;

@@ -28,7 +28,7 @@ export function paxosDecisionOf(
     if (!rules.includes('adoptValue')) return { question: { type: 'propose' }, answer, evidence };
     const value = formatSlotValue(after.counted.running.findLast((one) => one.value !== null)?.value ?? null);
     const own = formatSlotValue(before.counted.waiting.at(0) ?? null);
-    // A leader proposes its own value as well, in the next slot.
+    // A leader's own value is not displaced: it proposes that in the next slot.
     const isDisplaced = after.isProposing && value !== '' && own !== '' && own !== value;
     return { question: isDisplaced ? { type: 'adopt', value, own } : { type: 'propose' }, answer, evidence };
   }

@@ -97,7 +97,7 @@ function awaitedBy({ server }: ServerHost<PaxosTypes>, { hosts }: SimulatedClust
   return all.filter((id) => !answered.includes(id) && !refusals.includes(id));
 }
 
-/** Once a value is chosen, it no longer matters under which number. */
+/** A chosen value is shown without its ballot number, which no longer matters. */
 const chosenCell = ({ slot, value }: PaxosProposal): DisplayLogCell => ({
   column: slot,
   text: formatSlotValue(value),

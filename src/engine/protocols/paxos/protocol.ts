@@ -261,7 +261,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     else this.world.setTimer('election');
   }
 
-  /** The proposal is over. The next request begins with phase 1. */
+  /** Ends the proposal. The next request begins with phase 1. */
   private rest(host: Node): void {
     const { server } = host;
     server.phase = 'idle';
@@ -311,7 +311,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
       server.waiting = server.waiting.filter((command) => !isRequestObsolete(command, [value]));
     }
     if (this.world.cluster.options.mode === 'one') {
-      // There is no other slot: whoever wanted something else is told what was chosen.
+      // There is only one slot, so clients that asked for another value are told which one was chosen.
       for (const command of server.waiting) this.reply(host, command, slot, isSameSlotValue(command, value), value);
       server.waiting = [];
       return;
@@ -398,8 +398,8 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
   }
 
   /**
-   * With a leader, everybody else waits for its next message. Without one, a server waits only if it knows of a value
-   * whose fate is open; then it proposes, to learn it.
+   * With a leader, the other servers time out if they do not hear from it. Without one, a server sets its timer only if
+   * it knows of a value that may or may not be chosen. On a timeout it proposes, to find out.
    */
   private waitForOthers(host: Node): void {
     const { server } = host;
@@ -408,7 +408,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     else if (host.electionAt === Number.POSITIVE_INFINITY) this.world.setTimer('election');
   }
 
-  /** Another proposer has shown that it is there: the wait begins anew. */
+  /** Restarts the timer, because another proposer is active. */
   private wait(host: Node): void {
     const { server } = host;
     if (server.phase === 'idle' && (this.hasLeader() || this.hasWork(server))) this.world.setTimer('election');
@@ -440,7 +440,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     return { status, isProposing: phase === 'proposing', phase, ballot, promised, accepted, chosen, counted };
   }
 
-  // Shorthands.
+  // Helpers.
 
   private hasLeader(): boolean {
     return this.world.cluster.options.mode === null;
@@ -454,6 +454,6 @@ function withHighest(found: readonly AcceptedProposal[], one: AcceptedProposal):
   return known.ballot >= one.ballot ? found : found.map((other) => (other === known ? one : other));
 }
 
-/** The server takes some value for the one chosen in the slot. */
+/** Whether the server knows which value was chosen for the slot. */
 const knows = (server: PaxosServer, slot: number): boolean =>
   slot <= lastChosenSlot(server) || server.early.some((one) => one.slot === slot);

@@ -63,7 +63,7 @@ function validity(): ProtocolSafetyCheck<PaxosTypes> {
   };
 }
 
-/** What a server takes for chosen is on the disks of a majority. */
+/** A value that a server believes to be chosen is on the disks of a majority. */
 function majority(): ProtocolSafetyCheck<PaxosTypes> {
   return {
     id: 'majority',

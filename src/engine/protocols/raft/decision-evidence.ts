@@ -28,7 +28,7 @@ export function raftDecisionOf(
   const { fired } = step;
   const packet = flight?.packet;
   const isRead = kind === 'deliver' && packet?.type === 'ClientRequest' && packet.command.operation.type === 'read';
-  // Only a leader that skips its check answers a read by no rule.
+  // A read is answered without any rule firing only if the leader skips confirming its leadership.
   if (rules.length === 0) return isRead && after.role === 'leader' ? answersRead({ type: 'unasked' }) : null;
   const other = snapshot(step) ?? read(step, view) ?? change(step) ?? transfer(step, view);
   if (other !== null) return other;
@@ -45,7 +45,7 @@ export function raftDecisionOf(
     const evidence = { type: 'mismatch', index: packet.prevLogIndex } as const;
     return { question: { type: 'stepBack', follower: packet.from }, answer: 'open', evidence };
   }
-  // A count is the server's present one, so it ends with the role in which it counted.
+  // Counts are read from the server's current state, so they are valid only while its role and term are the same.
   if (view.role !== after.role || view.term !== after.currentTerm) return null;
   if (fired('winElection', 'beginElection', 'electAgain', 'askPreVote', 'countVote', 'countPreVote', 'countRefusal')) {
     return election(step, view);

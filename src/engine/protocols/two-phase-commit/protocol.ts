@@ -62,7 +62,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     const { server } = host;
     const hasVoted =
       this.isOver(server, transaction) || server.promised.some((each) => each.transaction === transaction);
-    // Nobody can have been told to commit without its yes, so it calls the transaction off.
+    // The transaction cannot have committed without this participant's yes, so it is safe to abort it.
     if (host.id !== COORDINATOR_ID && !hasVoted) {
       this.world.rule('callOff');
       this.refuse(host, transaction, null);
@@ -242,7 +242,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.inquire(host);
   }
 
-  /** Asks everybody how the transactions ended that it has promised. */
+  /** Asks everybody for the outcome of the transactions that this participant voted yes on. */
   private inquire(host: Node): void {
     const { promised } = host.server;
     for (const { transaction } of promised) {
@@ -274,7 +274,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     this.setTimers(host);
   }
 
-  /** The coordinator waits for votes by the one timer, and repeats decisions by the other. */
+  /** The coordinator uses the election timer to wait for votes, and the heartbeat timer to repeat decisions. */
   private setTimers(host: Node): void {
     const { asked } = host.server;
     if (asked.every(({ decision }) => decision !== null)) this.world.clearTimer('election');
@@ -334,7 +334,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     return { status, isAppointed: id === COORDINATOR_ID, records: log, asked, promised, values };
   }
 
-  // Shorthands.
+  // Helpers.
 
   private participants(): readonly ServerId[] {
     return this.world.cluster.hosts.filter(({ id }) => id !== COORDINATOR_ID).map(({ id }) => id);

@@ -12,7 +12,7 @@ export interface RecordedProtocolCalls {
   readonly promises: readonly string[];
 }
 
-/** In order of time. All servers begin at time 0. */
+/** Sorts calls by time, then by server, because all servers start at time 0. */
 export const recordedCallSortKey = (server: number, at: Microseconds): number =>
   at * DIRECTED_LINK_INDEX_STRIDE + server;
 

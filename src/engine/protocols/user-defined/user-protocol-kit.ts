@@ -1,4 +1,4 @@
-/** Servers that follow a script. */
+/** Builds the kit of a user protocol. Its servers do whatever a `UserProtocolBehavior`, the "script", returns. */
 import { EMPTY_LOG, type Log, type MessageSymbol } from '../../cluster-model';
 import {
   type ClientCommandOf,
@@ -59,7 +59,7 @@ class OwnProtocol extends NonRaftProtocolBase<UserProtocolTypes> implements Prot
   }
 
   interval(_: ServerHost<UserProtocolTypes>): void {
-    // There is one timer.
+    // User protocols have only one timer, which calls `timeout`.
   }
 
   begin(host: ServerHost<UserProtocolTypes>, isRestart: boolean): void {

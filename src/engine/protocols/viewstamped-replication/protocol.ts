@@ -101,7 +101,7 @@ class ViewstampedReplicationProtocol
     this.commitPrepared(host);
   }
 
-  /** Sends the latest request. Who lacks an earlier one asks for it. */
+  /** Sends the latest request. A backup that lacks an earlier one asks for it. */
   private sendPrepare({ id, server }: Node, to: ServerId): void {
     if (server.log === null) return;
     const { op, command } = server.log;
@@ -303,7 +303,7 @@ class ViewstampedReplicationProtocol
     this.world.send({ type: 'NewState', id: 0, from: id, to: from, view, after: last, log, commit: server.commit });
   }
 
-  /** Until now it has kept its own log, which a view change might need. */
+  /** A replica replaces its log only when the new state arrives, because a view change might need the old one. */
   private takeState(host: Node, { view, after: last, log, commit }: NewState): void {
     const { server } = host;
     const isSameView = view === server.view && server.status === 'normal';
@@ -420,7 +420,7 @@ class ViewstampedReplicationProtocol
     return { status, phase, view, entries, commit, prepared, heard, counted };
   }
 
-  // Shorthands.
+  // Helpers.
 
   private primaryOf(view: number): ServerId {
     return primaryOf(view, this.world.cluster.hosts.length);

@@ -59,7 +59,7 @@ function confirmed(servers: number): Check {
   };
 }
 
-/** A view has one primary, which begins it once. Whoever begins it again has forgotten what it did there. */
+/** Each view is started once, by one primary. A primary that starts it again has lost its state in a crash. */
 function onePrimary(servers: number): Check {
   const begun = new Map<number, ServerId>([[0, primaryOf(0, servers)]]);
   return {

@@ -1,7 +1,7 @@
 /**
  * Viewstamped Replication (Liskov and Cowling, "Viewstamped Replication Revisited", 2012). The primary of a view puts
- * requests in order, its backups copy them, and when it fails they move to the next view. Nothing is written to disk:
- * who was down asks the others for everything.
+ * requests in order, its backups copy them, and when it fails they move to the next view. Nothing is written to disk: a
+ * replica that restarts recovers its whole state from the others.
  */
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, HostStatus } from '../../sim';
@@ -11,8 +11,8 @@ import type { NonRaftTypes } from '../protocol-definition';
 export interface ViewstampedTypes extends NonRaftTypes {
   readonly server: ViewstampedReplica;
   /**
-   * Nothing. A recovery needs a nonce that was never used before. The paper allows a counter on disk or the time on
-   * the replica's clock, which a crash does not set back. This is the time.
+   * Nothing is stored. A recovery needs a nonce that was never used before. The paper allows a counter on disk or the
+   * time on the replica's clock, which a crash does not set back. We use the clock.
    */
   readonly durable: Readonly<Record<string, never>>;
   readonly message: ViewstampedMessage;

@@ -68,7 +68,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     }
   }
 
-  /** A leader's proposals count in their order, but messages can overtake each other. */
+  /** Followers must handle proposals in order, but the network can reorder them. One that comes too early waits. */
   isEarly({ server }: Node, packet: Packet<ZabTypes>): boolean {
     if (packet.type !== 'Proposal' || server.state !== 'following' || packet.session !== server.session) return false;
     return server.phase === 'synchronization' || packet.after > lastZxidOf(server.history);
@@ -297,7 +297,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     for (const each of server.followers) if (each.last !== null) this.synchronize(host, each.id);
   }
 
-  /** Brings a follower to the leader's history: what it has more is cut, what it lacks is sent. */
+  /** Brings a follower to the leader's history: its extra transactions are cut, and the missing ones are sent. */
   private synchronize({ id, server }: Node, to: ServerId): void {
     const { session, last } = server.followers.find((each) => each.id === to) as ZabFollowerProgress;
     const common = lastZxidOf(transactionsUpTo(server.history, last ?? 0));
@@ -535,7 +535,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     return { status, isElect, state, phase, leader, acceptedEpoch, currentEpoch, history, delivered, counted };
   }
 
-  // Shorthands.
+  // Helpers.
 
   private replace(server: ZabServer, follower: ZabFollowerProgress): void {
     server.followers = server.followers.map((each) => (each.id === follower.id ? follower : each));

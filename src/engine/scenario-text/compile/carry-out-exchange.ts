@@ -1,4 +1,4 @@
-/** Carries out the lines that send messages, with what they lose and where they stop. */
+/** Carries out the lines that send messages, including their clauses for lost messages and for stopping early. */
 import { membersOf, type ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
 import { isMembershipChanging, isRuleDisabled } from '../../raft';
@@ -11,7 +11,7 @@ import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
 
 export class ExchangeRunner {
-  /** If the latest line has ended on purpose with messages under way: when the first of them left. */
+  /** If the latest line stopped on purpose with messages in flight: when the first of them was sent. */
   sentSince: Microseconds | null = null;
   /** If it has ended with `until sent`: when those messages will be half way. */
   halfWay: Microseconds | null = null;
@@ -19,7 +19,7 @@ export class ExchangeRunner {
   private readonly servers: ScenarioServers;
   private readonly ends: LineEnds;
   private readonly isExact: boolean;
-  /** What the latest exchange loses. That holds while it goes on. */
+  /** Which messages the latest exchange loses. It also applies to later lines that continue the exchange. */
   private loses: Watch['loses'];
   /** The rest of a request that has ended early, for `go on`. Returns whether that ends early, too. */
   private rest: ((watch: Watch) => boolean) | null = null;
@@ -31,7 +31,7 @@ export class ExchangeRunner {
     this.isExact = isExact;
   }
 
-  /** Forgets what of the latest exchange does not last into this line. */
+  /** Resets the state of the latest exchange, except what this line continues. */
   beginLine(instruction: Instruction): void {
     this.sentSince = null;
     this.halfWay = null;
@@ -55,7 +55,7 @@ export class ExchangeRunner {
     if (line.until?.type !== 'sent') return;
     const sent = this.ends.justSent();
     this.sentSince = Math.min(recorder.now, ...sent.map(({ sentAt }) => sentAt));
-    // Half way, but before any of them is lost.
+    // Stop with the messages half way, or earlier if one of them would be lost before that.
     const stops = sent.map(({ key, sentAt, arrivesAt, due }) =>
       Math.min(Math.floor((sentAt + arrivesAt) / 2), recorder.lossTimeOf(key) - 1, due - 1),
     );
@@ -71,10 +71,12 @@ export class ExchangeRunner {
     this.halfWay = null;
   }
 
-  /** Does what comes before the part of a line that its `until` is about, and returns that part. */
+  /**
+   * Carries out what must happen before `until` applies, such as all writes but the last. Returns the rest of the line.
+   */
   private prepare(line: Exchange, senders: readonly ServerId[]): Exchange {
     if (line.type === 'add' || line.type === 'remove') {
-      // `elect` stops before the no-op is copied.
+      // A membership change needs the leader's no-op committed, and `elect` stops before it is copied.
       const { log, currentTerm, commitIndex, options } = this.servers.host(senders[0]).server;
       const awaitsNoop = log.command.type === 'noop' && log.term === currentTerm && commitIndex < log.index;
       if (awaitsNoop && !isRuleDisabled(options, 'configBeforeNoop')) this.recorder.fire(senders[0], {});
@@ -91,7 +93,7 @@ export class ExchangeRunner {
       case 'heartbeats':
         return [this.servers.leading(line.server)];
       case 'request':
-        // A client cannot tell that a server is not running.
+        // A client may send to a server that is not running, because it cannot know that.
         return [
           this.servers.host(this.servers.id(line.server)).status === 'up'
             ? this.servers.leading(line.server)
@@ -200,7 +202,7 @@ export class ExchangeRunner {
     return false;
   }
 
-  /** Whether a majority has no leader to hear from. */
+  /** Whether there is no leader that reaches a majority. */
   private isLeaderGone(): boolean {
     return this.recorder.isLegacy
       ? this.servers.currentLeader() === null

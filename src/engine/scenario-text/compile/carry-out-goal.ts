@@ -23,7 +23,7 @@ export class GoalRunner {
     this.isExact = isExact;
   }
 
-  /** Makes these servers candidates, whose requests are on their way. */
+  /** Makes these servers candidates, and stops with their vote requests in flight. */
   nominate(ids: readonly ServerId[]): void {
     if (ids.length === 0) return;
     this.withoutPreVote(() => {
@@ -55,7 +55,7 @@ export class GoalRunner {
     refuse({ type: 'cannotWin', server: this.servers.name(id), obstacles });
   }
 
-  /** Times out unheard until its next election is for `term`. */
+  /** Isolates the server and lets it time out until its next election will be for `term`. */
   private raiseTerm(id: ServerId, term: Term, hears: (id: ServerId) => boolean): void {
     const { recorder } = this;
     if (this.servers.leads(id))
@@ -76,7 +76,7 @@ export class GoalRunner {
     });
   }
 
-  /** Pre-votes are there to keep a server from raising its term unasked. */
+  /** Switches PreVote off during `work`, because it would keep a server from raising its term. */
   private withoutPreVote(work: () => void): void {
     const { recorder } = this;
     const { options } = recorder.cluster;
@@ -116,7 +116,7 @@ export class GoalRunner {
         packet.type === 'AppendEntries' && packet.entries.some(({ index }) => index > last) && hasEnough(packet.to),
     };
     const { options } = recorder.cluster;
-    // One entry a message, so that the copy can stop at any.
+    // Send one entry per message, so that the copy can stop at any index.
     if (last < log.index) recorder.act({ type: 'setOptions', options: { ...options, batchMax: 1 } });
     this.recorder.fire(id, watch);
     if (last < log.index) recorder.act({ type: 'setOptions', options });

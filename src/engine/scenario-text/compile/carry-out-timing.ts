@@ -30,7 +30,7 @@ export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, s
   }
 }
 
-/** Servers grant pre-votes only once they have not heard from a leader for a timeout. */
+/** Lets an election timeout pass, because servers that have just heard from a leader refuse votes and pre-votes. */
 export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
   const { options, timing, hosts } = recorder.cluster;
   if (!options.preVote && !options.stickyLeader) return;
@@ -40,6 +40,6 @@ export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
       server.role === 'leader' ? server.electionMin : server.leaderHeardAt + server.electionMin - recorder.now,
     );
   if (recorder.isLegacy) recorder.idle(timing.electionMin);
-  // Messages under way are a race that the text has set up.
+  // With exact times, the text may have set up a race between the messages in flight, so no time may pass.
   else if (recorder.isQuiet || !isExact) recorder.idle(Math.max(0, ...trusts));
 }

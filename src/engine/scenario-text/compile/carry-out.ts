@@ -11,7 +11,7 @@ import { LineEnds } from './line-ends';
 import { type RunRecorder, TIE } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
 
-/** Between two lines, so that each can be seen by itself. */
+/** The pause between two lines, so that the effect of each can be seen separately. */
 const GAP = 8 * MILLISECOND;
 
 type StatusChange = 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot';
@@ -37,7 +37,7 @@ export class InstructionRunner {
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
   private readonly ends: LineEnds;
-  /** The text gives its times in milliseconds, so none passes between its lines. */
+  /** The text gives exact times in milliseconds, so there is no pause between its lines. */
   private readonly isExact: boolean;
 
   constructor(recorder: RunRecorder, names: readonly string[], isExact = false) {
@@ -110,7 +110,7 @@ export class InstructionRunner {
     }
   }
 
-  /** The view with the servers that it means now. */
+  /** The view with references such as `leader` replaced by the servers that they mean now. */
   resolve({ focus, ...view }: ScenarioView<ServerRef>): ScenarioView {
     const servers =
       focus?.servers.flatMap((ref) => (ref === 'leader' ? (this.servers.currentLeader() ?? []) : ref)) ?? [];
@@ -143,7 +143,7 @@ export class InstructionRunner {
     if (!hasHappened) this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
   }
 
-  /** If none can, the first, which then says why. */
+  /** The servers whose status can change in this way. If there are none, S1, so that the line fails with a reason. */
   private allThatCan(change: StatusChange): ServerId[] {
     const able = this.servers.named().filter(({ status }) => STATUS_BEFORE[change].includes(status));
     return able.length > 0 ? able.map(({ id }) => id) : [1];
@@ -152,7 +152,7 @@ export class InstructionRunner {
   private changeStatus(wanted: StatusChange, id: ServerId): void {
     const { status } = this.servers.host(id);
     const server = this.servers.name(id);
-    // Chinese has one word for both.
+    // Chinese has one word for "resume" and "restart".
     const type = wanted === 'resume' && status === 'crashed' ? 'restart' : wanted;
     if (type === 'crash' && status === 'crashed') refuse({ type: 'down', server });
     if (type === 'restart' && status !== 'crashed') refuse({ type: 'running', server });

@@ -88,13 +88,15 @@ function withTurns(scene: ParsedScenario, play: (steps: readonly ParsedStep[]) =
 
 const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
 
-/** No line looks past a turn, so that its question rests at the same instant whatever is chosen. */
+/**
+ * Lines look ahead only as far as the next turn, so that its question is asked at the same instant for every option.
+ */
 function instructionsUpToTurn(steps: readonly ParsedStep[]): Instruction[] {
   const count = steps.findIndex(({ turn }) => turn) + 1 || steps.length;
   return linesOfSteps(steps.slice(0, count)).map(({ instruction }) => instruction);
 }
 
-/** With those of detours, so that all options of a turn begin with the same cluster. */
+/** Includes the lines of wrong options, so that all options of a turn begin with the same cluster. */
 const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
   ...timing,
   ...setup,
@@ -146,7 +148,7 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   });
   const { unaskedLosses, now: end } = recorder;
   const run = recorder.finish();
-  // Where `until sent` took no time, its picture still rests with the messages on their way, before the next line acts.
+  // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
     if (halfWay === null) return now;
     const next = stops.find((stop) => stop.now > now)?.now ?? end;
@@ -205,7 +207,7 @@ function runOf(scene: ParsedScenario): Run {
   const { table, names, options, timing } = scene;
   const clients = linesOfScene(scene).map(({ instruction }) => ('lost' in instruction && instruction.client) || 1);
   const { rows, firstIndex } = table;
-  // A run has three hosts or more. Beside a single server, the others wait to be added.
+  // A run has at least three hosts. If the table has a single server, the other hosts are spares.
   const servers = Math.max(rows.length, RUN_LIMITS.serversLeast);
   // With a rule off, any server can lead the highest term.
   const term = highestTermOf(table);

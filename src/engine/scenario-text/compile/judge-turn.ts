@@ -1,4 +1,4 @@
-/** Holds a lesson's decisions against Raft's own, so that no turn marks the wrong option as right. */
+/** Compares a lesson's decisions with Raft's own, so that no turn marks the wrong option as right. */
 import type { Microseconds, Run } from '../../sim';
 import { isRaftsAnswer, nextDueDecision } from '../../sim/due-decision';
 import { refuse } from '../scenario-errors';
@@ -9,7 +9,9 @@ interface Outcome {
   readonly at: Microseconds;
 }
 
-/** The first decision in the step of an option is the reader's. It has to come due there. */
+/**
+ * The first decision in an option's step is the reader's choice. The server must face that decision within the step.
+ */
 export function judgeOption({ run, from, at }: Outcome, isRight: boolean, names: readonly string[]): void {
   const made = run.actions.find((one) => one.action.type === 'decide' && one.at >= from && one.at <= at);
   if (made?.action.type !== 'decide') return;

@@ -1,4 +1,4 @@
-/** What `until` waits for, and why it does not come. */
+/** Detects the event that `until` waits for, and gives the reason if it never happens. */
 
 import { entryAt, type LogIndex, type ServerId } from '../../cluster-model';
 import { responseSuccessOrNull } from '../../raft';
@@ -25,7 +25,7 @@ export class LineEnds {
     );
   }
 
-  /** Whether there is nothing to wait for. A leader that reaches no majority is not "somebody". */
+  /** Whether the condition is already met. "Somebody leads" counts only a leader that reaches a majority. */
   holds(until: Until): boolean {
     const { hosts } = this.recorder.cluster;
     if (until.type === 'commits') return hosts.some(({ server }) => server.commitIndex >= until.index);

@@ -30,7 +30,7 @@ type Loss = (packet: Packet) => boolean;
 export interface Watch {
   /** Whether a message that is being sent gets lost on its way. That holds for all that follows from it, too. */
   readonly loses?: Loss;
-  /** Whether it gets lost only so that the line can stop where it should. */
+  /** Whether it is lost only so that the line can stop where it should, although the text does not ask for a loss. */
   readonly losesUnasked?: Loss;
   /** Whether the line ends with this transition. */
   readonly ends?: (transition: Transition) => boolean;
@@ -38,23 +38,23 @@ export interface Watch {
 
 export class RunRecorder {
   /**
-   * Carries lines out as versions up to 536c8a58 did, mistakes included. Their links hold such runs, and this finds the
-   * steps in them.
+   * Carries lines out as versions up to 536c8a58 did, bugs included. Links from those versions hold such runs, and
+   * finding their steps needs the same behaviour.
    */
   readonly isLegacy: boolean;
   readonly cluster: SimulatedCluster;
   /** The requests whose answer gets lost, whenever it is sent. */
   unanswered: { readonly client: number; readonly serial: number }[] = [];
   now: Microseconds;
-  /** The keys of their flights. */
+  /** The keys of the flights that were lost through `Watch.losesUnasked`. */
   readonly unaskedLosses: number[] = [];
   private run: Run;
   private readonly actions: RecordedAction[];
   /** The drops that are still to come, in order of time. */
   private drops: RecordedAction[] = [];
-  /** What the consequences of a transition lose, by its number. */
+  /** For each transition, by its number, the tests that decide which messages caused by it are lost. */
   private readonly losses = new Map<number, ReadonlySet<Loss>>();
-  /** When the last message arrives whose consequences lose something. */
+  /** The arrival time of the last message that is still subject to such a test. */
   private lossesEnd = 0;
   private readonly transitionsBefore: number;
   private readonly actionsBefore: number;
@@ -80,7 +80,7 @@ export class RunRecorder {
     return this.drops.find(({ action }) => action.type === 'drop' && action.message === key)?.at ?? OPEN_END;
   }
 
-  /** From now on, what earlier lines have set going loses nothing more. */
+  /** Messages caused by earlier lines are no longer dropped from now on. */
   endLosses(): void {
     this.losses.clear();
   }
@@ -90,7 +90,7 @@ export class RunRecorder {
     return this.record({ at: this.now + 1, action }, watch);
   }
 
-  /** Lets the server's timer expire, and all follow from it. Returns whether the line ended early. */
+  /** Expires the server's timer and simulates the consequences. Returns whether the line ended early. */
   fire(id: ServerId, watch: Watch): boolean {
     return this.act({ type: 'expireTimer', server: id }, watch) || this.settle(watch);
   }
@@ -130,7 +130,7 @@ export class RunRecorder {
     return hasEnded;
   }
 
-  /** The run, whose timers go on from now. It still loses what its last lines were to lose. */
+  /** The finished run. Its timers run from now on, and the losses that its last lines asked for still happen. */
   finish(): Run {
     const timerStops = timerStopsBefore(this.run.config.timerStops, this.now + 1);
     while (this.now < this.lossesEnd) this.wait(this.lossesEnd - this.now);

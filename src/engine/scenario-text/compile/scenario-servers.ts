@@ -1,4 +1,4 @@
-/** The servers that a line names, as they are when its turn comes. Refuses one that cannot do what is asked. */
+/** Resolves the servers that a line names, when the line is carried out. Refuses one that cannot do what is asked. */
 import type { ServerId, Term } from '../../cluster-model';
 import { mayStartElection } from '../../raft';
 import { isLinkCut, type ServerHost } from '../../sim';
@@ -54,7 +54,7 @@ export class ScenarioServers {
     return ref <= this.recorder.cluster.hosts.length ? ref : refuse({ type: 'notAdded', server: this.name(ref) });
   }
 
-  /** Beside a single server, a run has hosts that the text never names. */
+  /** The hosts that the text names. A scenario with a single server has spare hosts besides. */
   readonly named = (): ServerHost[] => this.recorder.cluster.hosts.slice(0, this.names.length);
   readonly ids = (refs: readonly ServerRef[]): ServerId[] => [...new Set(refs.map((ref) => this.id(ref)))];
   readonly host = (id: ServerId): ServerHost => this.recorder.cluster.hosts[id - 1];

@@ -26,7 +26,7 @@ export type ViewMark = (typeof VIEW_MARKS)[number];
 export interface FigureOptions {
   readonly arrangement: 'rows' | 'ring';
   readonly play: 'steps' | 'loop' | 'still';
-  /** The reader may do anything, and gets a link to the sandbox. */
+  /** The reader may do anything, and gets a link to free play. */
   readonly sandbox: boolean;
   /** How many times as fast as usual it moves; 1 if not given. */
   readonly speed?: number;

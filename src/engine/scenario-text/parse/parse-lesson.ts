@@ -157,7 +157,7 @@ class LessonReader {
   }
 }
 
-/** The reader can do by hand only what the next step does. */
+/** An invitation lets the reader do the next step's action by hand, so that step must contain such an action. */
 function checkInvitations(steps: readonly ParsedStep[]): void {
   for (const [i, { invites, line }] of steps.entries()) {
     const type = invites === 'write' ? 'request' : invites;

@@ -41,13 +41,15 @@ const RULE_OFF = /^without\s+(\S+)$/i;
 
 const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
 
-/** A spreadsheet leaves nothing but the name of a server whose log is empty. */
+/** Matches a row with only a name and perhaps a role, as a spreadsheet gives for a server with an empty log. */
 const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅])\)?)*[\s,]*$/iu;
 
-/** In front of a name or a word, and so no empty log and no entry. */
+/** A list bullet. A dash or number counts only before a word, where it cannot be an empty log or an entry. */
 const BULLET = new RegExp(`^(?:[${BULLETS}]\\s?|(?:[-–—+*]|\\d[.)]) (?=[\\p{L}(*\`])(?!t\\d|term))`, 'iu');
 
-/** A row may begin with a dash or a number of its own, so other marks of a list go only in front of an instruction. */
+/**
+ * Removes a list mark, but only before an instruction or a step's line: a row may begin with its own dash or number.
+ */
 function withoutListMark(line: string): string {
   const item = line.replace(LIST_MARK, '');
   return item !== line && (isInstruction(inEnglish(normalize(item))) || stepLineOf(item)) ? item : line;
@@ -110,7 +112,7 @@ export class SceneReader {
     this.isEmpty = false;
     const { step } = this;
     const options = step?.prediction?.options ?? step?.options;
-    // Elsewhere, empty brackets are an empty log.
+    // Outside a list of options, `[ ]` without a bullet is an empty log.
     const option = options || /^[-*] ?\[/.test(typed) ? optionOf(typed) : null;
     const { turn, prediction } = this.steps.at(-1) ?? {};
     const detour = turn && prediction && detourLineOf(typed, prediction.options);
@@ -250,7 +252,7 @@ export class SceneReader {
       const detours = turn.detours.map((detour) => {
         const outcome = { ...stepOf(detour), option: detour.option };
         if (outcome.prediction) atLine(detour.line, () => refuse({ type: 'twoQuestions' }));
-        // The scene goes on from the question.
+        // A wrong option's view lines do not carry over: the scene continues with the view of the question.
         latest = parsed.view;
         return outcome;
       });
@@ -295,7 +297,7 @@ function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceL
   const teaching = teachingWith(step.teaching, { keyword, rest });
   if (teaching !== null) step.teaching = teaching;
   else if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
-  // A button's words without quotes around them keep their own punctuation.
+  // An unquoted button label is taken as typed, so that its punctuation is not normalized.
   else if (keyword === 'next' && !/^\p{Quotation_Mark}|\/\/| # /u.test(rest)) step.next = rest;
   else if (keyword !== 'predict' && keyword !== 'turn') step.details.push(source);
   else if (step.options || step.prediction) refuse({ type: 'twoQuestions' });
@@ -311,7 +313,10 @@ function checkedCount(count: number): number {
   return isPossible ? count : refuse({ type: 'serverCount', count });
 }
 
-/** `server 7` is a row only beside others of its kind. Chinese has no plural, so there it counts the servers. */
+/**
+ * Reads a lone `节点 7` as the number of servers, because Chinese has no plural. A lone `server 7` is refused with the
+ * hint `servers 7`. Among similar lines, both are rows.
+ */
 function singularCountIn(rows: readonly SourceLine[]): { readonly line: number; readonly count: number } | null {
   const [only, more] = rows.filter(({ text }) => /^(?:server |node |节点|服务器)/i.test(text));
   const [, english, count] = (!more && /^(?:(\w+) |(?:节点|服务器):? ?)(\d+)$/.exec(only?.text ?? '')) || [];

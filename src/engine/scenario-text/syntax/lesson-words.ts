@@ -21,7 +21,7 @@ export const STAGE_LABELS = [
   'members',
 ] as const;
 
-/** With those on buttons and phones. */
+/** The labels of the picture, and those on buttons and phones. */
 export const LESSON_LABELS = [
   ...STAGE_LABELS,
   'next',

@@ -108,7 +108,7 @@ export const CLAUSE_EXAMPLES = {
   ]),
 };
 
-/** What people write in place of a line. The first that fits is offered. */
+/** Words that people write instead of a keyword, with the line to suggest. The first match is offered. */
 const SYNONYMS: readonly (readonly [words: RegExp, en: string, zh: string])[] = [
   [/\b(?:reconnect|rejoin|unpartition|connect)s?\b|重连|连通/i, 'heal', '网络恢复'],
   [
@@ -138,7 +138,7 @@ const SYNONYMS: readonly (readonly [words: RegExp, en: string, zh: string])[] = 
   [/\b(?:leave|delete)s?\b|删除|退出/i, 'remove S1', '移除 S1'],
 ];
 
-/** `partition 1 2 | 3 4 5` is no row. */
+/** Whether the text begins with a verb, so that a line such as `partition 1 2 | 3 4 5` is not taken for a row. */
 export const beginsWithVerb = (text: string): boolean =>
   SYNONYMS.some(([words]) => words.test(/^[a-z]{1,20}(?= )/.exec(text)?.[0] ?? ''));
 
@@ -164,7 +164,7 @@ function nearestExample(text: string): string | null {
   return chinese?.zh ?? english ?? null;
 }
 
-/** With the example that is nearest to it, in the language of the line. */
+/** Refuses an unknown line, and suggests the most similar example in the line's language. */
 export function refuseLine(text: string): never {
   return refuse({ type: 'unknownLine', text: excerpt(text), hint: nearestExample(text.slice(0, 100)) });
 }

@@ -1,4 +1,7 @@
-/** The engine calls a rule's switch after the fault that it lets in. After "without", the rule needs its own name. */
+/**
+ * The names of rules in scenarios. A `RuleSwitch` is named after the resulting fault, which reads wrongly after
+ * "without".
+ */
 import { RULE_SWITCHES, type RuleSwitch } from '../../raft';
 
 export const RULE_NAMES: Readonly<Record<RuleSwitch, string>> = {

@@ -1,4 +1,4 @@
-/** The sentences of steps: their few marks, and the servers and entries that they name. */
+/** The sentences of steps: their inline Markdown, and the servers and entries that they name. */
 import type { StepSubject } from '../../trace/step-subject';
 import type { Sentence, SentenceSpan } from '../scenario-types';
 
@@ -51,7 +51,7 @@ export function subjectOf(sentence: string, names: readonly string[]): StepSubje
   return { ...(servers.length > 0 && { servers }), ...(cells.length > 0 && { cells }) };
 }
 
-/** `s1` is S1, but `a` is not the server A. A server that is called 2 is not every 2. */
+/** Whether a sentence names the server. `s1` names S1, but `a` does not name A, and a mere 2 does not name server 2. */
 function isNamed(sentence: string, name: string): boolean {
   if (/^\d+$/.test(name)) return false;
   const literal = name.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');

@@ -4,7 +4,7 @@ import { QUOTED, quote } from './words';
 
 const INVISIBLE = String.raw`[\u00ad\u200b\u200e\u200f\u2060\ufeff]`;
 
-/** The last two are Word's, as they are pasted. */
+/** The last two are the private-use characters that bullets pasted from Microsoft Word become. */
 export const BULLETS = String.raw`•·◦▪■●○‣▸►➢⁃・∙\uf0b7\uf0a7`;
 
 /** What begins an item of a list: a bullet, a dash, or a number. */
@@ -13,7 +13,10 @@ export const LIST_MARK = new RegExp(
   'u',
 );
 
-/** A line with the usual mark at its start. Its words stay as typed, since they may be a sentence. */
+/**
+ * Replaces a variant of the mark that starts a line, such as `＞`, by its ASCII form. The rest stays as typed, since it
+ * may be a sentence.
+ */
 export function withUsualMarks(typed: string): string {
   const line = typed
     .replace(new RegExp(String.raw`^(?:\s|${INVISIBLE})+`), '')
@@ -42,7 +45,7 @@ const ANY_QUOTES = new RegExp(
     '『[^『』]*』',
     '«[^«»]*»',
     '»[^«»]*«',
-    // Not the apostrophes of two words.
+    // Single quotes, unless they are apostrophes inside words.
     String.raw`(?<![\p{sc=Latin}\d])(?:[‘‚][^‘’]*[‘’]|(?<= )'[^']*')(?![\p{sc=Latin}\d])`,
   ].join('|')})`,
   'u',
@@ -59,7 +62,7 @@ const inAscii = (text: string): string =>
     .replace(/[‐‑−]/g, '-')
     .replace(/[¦∣]|(?<!\p{sc=Han})丨|丨(?!\p{sc=Han})/gu, '|')
     .replace(/<[–—]|《[-–—]|[⟵⬅\uf0df]\ufe0f?/g, '←')
-    // Around a log or a role. In a command they are its text.
+    // `【】` around a log or a role become brackets. In the value of a command they stay.
     .replace(/(?<![←=] ?)【([\d\s,|]*|leader|follower|领导者|跟随者)】/gi, '[$1]')
     .replace(/\s+/g, (space) => (space.includes('\t') ? space.replace(/[^\t]/g, '') : ' '));
 

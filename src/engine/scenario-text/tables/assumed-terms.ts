@@ -11,8 +11,8 @@ export const highestTermOf = ({ rows }: LogTable): Term =>
   Math.max(...rows.map(({ term, log, leader }) => term ?? log.at(-1)?.term ?? (leader ? 1 : 0)));
 
 /**
- * The term of each server. A leader that is given none leads one in which that can be true, and a candidate stands in a
- * term that has no leader. Any other server is in the highest term.
+ * The term of each server. A leader without a given term gets one that it can lead, and a candidate gets one that has
+ * no leader. Any other server is in the highest term.
  */
 export function termsOf(table: LogTable): Term[] {
   const rows = withLeaderTerms(table);
@@ -22,7 +22,7 @@ export function termsOf(table: LogTable): Term[] {
   return rows.map(({ term, candidate }) => term ?? (candidate ? ofCandidate : highest));
 }
 
-/** A table is asked for its terms many times, and a leader's takes a search. */
+/** Cached, because `termsOf` is called often and finding a leader's term takes a search. */
 const known = new WeakMap<readonly TableRow[], readonly TableRow[]>();
 
 function withLeaderTerms(table: LogTable): readonly TableRow[] {
@@ -36,13 +36,13 @@ function withLeaderTerms(table: LogTable): readonly TableRow[] {
   return rows;
 }
 
-/** The highest term if there is none that it can lead. */
+/** A term that the leader in row `at` can lead; the highest term if there is none. */
 function termOfLeader(table: LogTable, rows: readonly TableRow[], at: number): Term {
   const highest = highestTermOf({ ...table, rows });
   const own = Math.max(1, lastTermOf(rows[at]));
   const earlier = Array.from({ length: Math.min(highest - own, rows.length) }, (_, i) => own + i);
   const [next, ...later] = rows.map((_, i) => highest + 1 + i);
-  // The first leader is meant as the current one. Beside it, another is more likely deposed.
+  // The first leader is taken to be the current one. A second leader is more likely a deposed one, of an earlier term.
   const hasRival = rows.some((row) => row.leader && row.term === highest);
   const terms = hasRival ? [...earlier, next, ...later] : [highest, next, ...earlier, ...later];
   const isBound = table.rows.some(({ term, votedFor }) => term !== undefined || votedFor !== undefined);
@@ -61,7 +61,10 @@ function termOfLeader(table: LogTable, rows: readonly TableRow[], at: number): T
   return highest;
 }
 
-/** The text is read with each key that is typed. After so many reports of the search, the term at hand will do. */
+/**
+ * The editor parses on every keystroke, so the search stops after this many progress reports and keeps its current
+ * term.
+ */
 const MOST_REPORTS = 5;
 
 /** Null if a term has two leaders, or its leader lacks one of its entries. */

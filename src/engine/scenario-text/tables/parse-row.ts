@@ -83,7 +83,7 @@ interface RowContext {
   readonly inWords: boolean;
 }
 
-/** Tells each "Term 4" to be an entry or the server's term. */
+/** Decides for each "Term 4" whether it is an entry or the server's term. */
 function withTermsTold(tokens: readonly Token[], inWords: boolean): Token[] {
   const colon = tokens.findIndex(({ type }) => type === 'colon');
   const places = tokens.flatMap(({ type }, i) => (type === 'term' ? i : []));
@@ -106,7 +106,9 @@ function withTermsTold(tokens: readonly Token[], inWords: boolean): Token[] {
   });
 }
 
-/** The entries stand together: all behind the colon, in brackets or not, and nothing but a bar among them. */
+/**
+ * Checks that the entries are contiguous: all after the colon, all inside or outside brackets, with only `|` between.
+ */
 function checkEntries(tokens: readonly Token[], server: string): void {
   const colon = tokens.findIndex(({ type }) => type === 'colon');
   let depth = 0;

@@ -1,6 +1,6 @@
 /**
- * Reads the table of logs, as typed or as pasted. It is judged as a whole: each line is a row, a header, a rule or a
- * heading, or else the text is refused. What could also be read otherwise gets a note.
+ * Reads the table of logs, as typed or as pasted. Each line must be a row, a header, a separator or a heading, or else
+ * the text is refused. Lines are classified by comparing them with each other, and an ambiguous one gets a note.
  */
 import { RUN_LIMITS } from '../../share/run-limits';
 import { groupBy } from '../../utils';
@@ -20,7 +20,7 @@ const HEADER_LABEL =
 /** Figure 2's variables. */
 const VARIABLE =
   /^(?:(?:commit|next|match|(?:last|prev)[ _]?(?:log)?)[ _]?(?:index|idx|term)|current[ _]?term|voted[ _]?for|last[ _]?applied|leader[ _]?(?:commit|id)|提交索引|当前任期)(?![a-z])/i;
-/** What is said of a cluster. Beside enough servers, it is no name. */
+/** Words that describe the cluster. They are refused as server names if the table has enough servers without them. */
 const OF_CLUSTER = /^(?:terms?|commit(?:s|ted)?|applied|majority|quorum|votes?|任期|已?提交|多数派)$/i;
 const CAPTION =
   /^(?:exercise|question|problem|case|example|fig(?:ure|\.)?|table|scenario|situation|part|task|step|slide|page|quiz|exam|homework|lab|第|题目?|例题?|图|表|问题|练习|习题|情况|场景) ?(?:\d[\d.]*[a-z]?|(?<= )[a-z]\b)(?! ?:? ?[\d[|-]|\t|,)/i;
@@ -90,7 +90,7 @@ class TableReader {
     this.notes.push({ type, line, text: excerpt(text) });
   }
 
-  /** Whether so many rows make a cluster. */
+  /** Whether this many rows are enough for a cluster. */
   private areEnough(rows: number): boolean {
     return rows >= (this.count === null ? RUN_LIMITS.serversLeast : 1);
   }
@@ -104,7 +104,7 @@ class TableReader {
     return rest;
   }
 
-  /** A line of indexes may stand anywhere if it says that it is one, and else first or last. */
+  /** Removes the lines of indexes. One that is labelled as such may stand anywhere, any other only first or last. */
   private withoutHeaders(lines: readonly SourceLine[], ruled: number | undefined): readonly SourceLine[] {
     const rows = lines.flatMap(({ text }) => splitOutsideQuotes(text, /[/;]/)).length;
     return lines.filter(({ line, text }, i) => {
@@ -121,7 +121,7 @@ class TableReader {
         HEADER_LABEL.test(text.slice(0, 60)) &&
         !/^\S+ \d(?: ?[:(]|[\t,] ?[^\d\s]|$)/.test(text) &&
         !HEADER_LABEL.test(neighbour.slice(0, 60));
-      // Above S1, S2 and so on, another word in a grid is no server.
+      // Above rows S1, S2 and so on, another word in the top left cell of a grid is a label, not a server.
       const isCorner =
         i === 0 && /^[^\d:]{2,40}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(neighbour) && !IS_ROLE.test(text);
       const isLetterI = /^i:? 1 2/.test(text) && /^[a-z]\d/i.test(neighbour);
@@ -145,7 +145,7 @@ class TableReader {
     });
   }
 
-  /** Judges each part by the others. Any name is a server's, unless it is also written unlike theirs. */
+  /** Decides which parts are servers. A part counts as one unless it is written differently from the others. */
   private serversAmong(parts: readonly Part[]): readonly Part[] {
     const [family = []] = [...groupBy(parts, ({ name }) => familyOf(name)).values()].sort(
       (a, b) => b.length - a.length,
@@ -190,7 +190,7 @@ class TableReader {
         return row;
       }),
     );
-    // Last, so that one log alone is told why it cannot happen.
+    // Checked last, so that a table with a single impossible log gets that error instead of "too few servers".
     if (raw.length < RUN_LIMITS.serversLeast && raw.length !== count) refuseCount(raw.at(-1));
     return { firstIndex: context.firstIndex, rows };
   }
@@ -201,13 +201,13 @@ const refuseRow = ({ line, text }: SourceLine): never =>
 
 const IS_ROLE = new RegExp(`${ROLE}|master|primary`, 'i');
 
-/** S1 and S2 are of one family, and so are A and B. Empty for a name of its own kind. */
+/** The pattern of a name, which S1 and S2 share, and so do A and B. Empty if the name follows no pattern. */
 const familyOf = (name: string | null): string =>
   name?.length === 1
     ? 'letter'
     : (/^(\D+?) ?(?:\d|(?<= )\p{L})$/u.exec(name?.slice(0, 20) ?? '')?.[1].toLowerCase() ?? '');
 
-/** Servers on one line have `/` or `;` between them. Between logs without names, nothing is an empty log. */
+/** Splits a line at `/` or `;` into servers. Between logs without names, an empty part is an empty log. */
 function partsOf({ line, text }: SourceLine): Part[] {
   const texts = splitOutsideQuotes(text, /[/;]/).map((part) => part.trim());
   const isNameless = texts.every((part) => part === '' || NAMELESS.test(part));
@@ -225,7 +225,7 @@ function rawRowOf(line: number, text: string): RawRow {
   return { line, name, tokens };
 }
 
-/** In a grid, a log begins in the column in which the others do. */
+/** Checks that in a grid all logs begin in the same column. */
 function checkColumns(rows: readonly RawRow[]): void {
   const starts = rows.map(({ tokens }) => {
     const at = tokens.findIndex(({ type }) => type === 'cell');
@@ -241,7 +241,7 @@ function checkColumns(rows: readonly RawRow[]): void {
   atLine(rows[late].line, () => refuse({ type: 'hole', server: rows[late].name ?? `S${late + 1}` }));
 }
 
-/** A row says "Term 4" twice, or it fills the cells of a grid that has no other entries. */
+/** Whether "Term 4" means an entry: a row has it twice, or it fills the cells of a grid that has no other entries. */
 function areEntriesWords(rows: readonly RawRow[]): boolean {
   const bare = rows.map(({ tokens }) => tokens).filter((tokens) => countOf(tokens, 'cell') === 0);
   const isInGrid = bare.some((tokens) =>

@@ -21,7 +21,7 @@ export function withoutCsvMarks(text: string): string {
     : bare.replace(/^,(?= ?\d)/, '');
 }
 
-/** Between servers on one line, a semicolon parts rows. Below a header that has them, it parts cells. */
+/** A semicolon usually separates servers on one line. If the header has semicolons, they separate cells instead. */
 export function withSemicolonsAsCommas(lines: readonly SourceLine[]): readonly SourceLine[] {
   const heads = lines[0]?.text.split(';') ?? [];
   if (lines.length < 2 || heads.length < 2 || !heads.every(columnOf) || heads.every((head) => /\d/.test(head)))
@@ -29,11 +29,11 @@ export function withSemicolonsAsCommas(lines: readonly SourceLine[]): readonly S
   return lines.map((one) => ({ ...one, text: mapOutsideQuotes(one.text, (part) => part.replaceAll(';', ',')) }));
 }
 
-/** A line that is only drawn, such as `|---|:-:|`. A single dash is an empty log. */
+/** Whether a line is only a separator, such as `|---|:-:|`. A single dash is not one: it is an empty log. */
 export const isRule = (text: string): boolean =>
   /^[-|:+=\s\u2500-\u257f]+$/.test(text) && /--|==|[\u2500-\u257f]|\|[\s:]{0,3}-|-[\s:]{0,3}\|/.test(text);
 
-/** Markdown's bars become tabs, and its emphasis goes. A bar of the log is written `\|` there. */
+/** Turns Markdown's column bars into tabs and removes emphasis. A log's own bar is written `\|` in Markdown. */
 export function withoutMarkdown(typed: string): string {
   const text = mapOutsideQuotes(typed, (part) => part.replace(/\*\*|`/g, '').replace(/[│┃║]/g, '|'));
   const columns = splitOutsideQuotes(text, /(?<!\\)\|/);
@@ -63,7 +63,7 @@ const columnOf = (cell: string) =>
 const isBlank = (cell: string) => /^(?:[-–—_∅]*|n\/a)$/i.test(cell);
 
 export interface Layout {
-  /** A header has become a line of indexes, or has gone. */
+  /** The lines, with the header turned into a line of indexes or removed. */
   readonly lines: readonly SourceLine[];
   readonly notes: readonly ReadingNote[];
 }
@@ -87,7 +87,7 @@ export function byColumns(lines: readonly SourceLine[]): Layout {
   const hasWords = kinds.some(isWord) || (kinds[0] === 'name' && heads.some((cell, i) => i > 0 && !/\d/.test(cell)));
   if (!hasWords && !(kinds[0] === 'name' && rows.every((row) => /^\d+$/.test(cellsOf(row)[0]))))
     return { lines, notes: [] };
-  // The corner may be empty, or say anything.
+  // The top left cell may be empty or hold any text.
   const hasCorner = kinds[0] === 'name' || kinds[0] === undefined;
   const columns = ['name', ...kinds.slice(hasCorner ? 1 : 0)] as const;
   const unknown = kinds.findIndex((kind, i) => i > 0 && (kind === undefined || kind === 'name'));

@@ -1,4 +1,4 @@
-/** What a table means where it is silent, and a table as text again. */
+/** Fills in what a table leaves out, and prints a table as text. */
 import type { ServerId, Term } from '../../cluster-model';
 import type { InitialServerState } from '../../sim';
 import { linesOf, parseLesson } from '../parse/parse-lesson';
@@ -6,7 +6,7 @@ import type { LogTable, TableRow } from '../scenario-types';
 import { printCommand, splitOutsideQuotes } from '../syntax/words';
 import { termsOf } from './assumed-terms';
 
-/** The table as a run starts from it. A candidate is about to time out. */
+/** The initial server states for a table. A candidate starts just before its timeout. */
 export function initialStatesOf(table: LogTable): InitialServerState[] {
   const { rows } = table;
   const terms = termsOf(table);

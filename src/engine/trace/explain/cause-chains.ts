@@ -220,7 +220,7 @@ function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): re
   if (reset === null) return [];
   if (reset.kind === 'electionTimeout') {
     const before = depth > 0 ? beforeTimeout(trace, reset, depth - 1) : [];
-    // The first of several failed elections explains enough.
+    // Of several failed elections in a row, only the first is listed.
     const isToldAlready = before.at(-1)?.topic === 'electionTimer';
     return isToldAlready ? before : [...before, { transition: reset, topic: 'electionTimer' }];
   }
@@ -355,7 +355,7 @@ function withCommit(
   if (before === null || after === null) return chain.map(asTransitionCause);
   const committed = entriesBetween(before.log, before.commitIndex + 1, after.commitIndex);
   const entry = committed.findLast(({ command }) => command.type === 'configuration');
-  // With that rule off, a leader may leave before the commit.
+  // With `removeSelfEarly`, a leader steps down before the configuration is committed.
   if (entry === undefined) return chain.map(asTransitionCause);
   const members = membersOf(before.configuration);
   const copies = copiesOf(trace, transition, entry.term, members, entry.index);

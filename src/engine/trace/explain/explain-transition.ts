@@ -19,7 +19,7 @@ export interface TransitionExplanation {
   readonly at: Microseconds;
   readonly topic: ExplanationTopic;
   readonly facts: TransitionFacts;
-  /** The section, as in raft/rules; null if no rule applies. */
+  /** The section of the paper, as in `RAFT_RULES`; null if no rule applies. */
   readonly section: string | null;
   /** All rules that fired, in order. */
   readonly rules: readonly RuleId[];

@@ -411,7 +411,7 @@ test('only a run without a rule is said to lack it', async () => {
   const wrong = new Set<string>();
   for (const { run, until } of [...SCENARIOS, ...ofRaft]) {
     const trace = createTrace(run);
-    // Readers take a run over, and see what comes after its end.
+    // Goes past the end of the scenario, because readers can take a run over and continue it.
     for (const transition of transitionsBetween(trace, 0, until + ms(500))) {
       const topic = explanationTopicOf(transition);
       const cluster = clusterAt(trace, transition.at);

@@ -64,7 +64,7 @@ function silencesFor(past: TimeoutContext, server: ServerId, asked: Set<ServerId
   const others = awaitedBy(past, server).filter((other) => other !== server);
   const stops = others.flatMap((other) => stopOf(past, other, server) ?? []);
   if (stops.length > 0) return stops;
-  // Beside a crash or a cut, a message lost by chance explains nothing.
+  // Lost messages count as the cause only if there was no crash or cut.
   const losses = others.flatMap((other) => lossBetween(past, other, server) ?? []);
   if (losses.length > 0) return losses;
   // A server that is reachable may itself be waiting for others.
@@ -88,7 +88,9 @@ function awaitedBy({ trace, cluster }: TimeoutContext, server: ServerId): readon
   return packet !== undefined && isServerToServerPacket(packet) ? [packet.from] : [];
 }
 
-/** When a server sent the last message that reached the other, or at least could do so again. */
+/**
+ * When the last message that reached `to` was sent; if there is none, when `from` last came back or the network healed.
+ */
 function lastContact({ marks, recent }: TimeoutContext, from: ServerId, to: ServerId): Microseconds {
   const heard = recent.findLast(
     ({ kind, flight }) => kind === 'deliver' && flight !== null && isOnWay(flight, from, to),
@@ -110,7 +112,9 @@ function stopOf(past: TimeoutContext, from: ServerId, to: ServerId): AnyTransiti
   return past.recent.findLast((step) => step.at >= since && step.server === from && leaderSteppedDown(step));
 }
 
-/** How a message was lost between two servers since; rather one to the server that waits. */
+/**
+ * The last loss of a message between the two servers since their last contact, preferring one to the waiting server.
+ */
 function lossBetween(past: TimeoutContext, from: ServerId, to: ServerId): AnyTransition | undefined {
   const since = lastContact(past, from, to);
   const lost = (a: ServerId, b: ServerId) =>

@@ -249,7 +249,7 @@ export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microsec
   sawSnapshot: 60_000,
   sawRestart: 100_000,
   appendEntries: 0,
-  // Usually nothing new: only if there is nothing else to say.
+  // Negative: this is routine, and becomes the headline only if there is nothing else to say.
   keepEntries: -300_000,
   countVote: 0,
   countPreVote: 0,

@@ -82,7 +82,7 @@ export interface TransitionFacts {
   /** The decision that went against Raft's rules. */
   readonly decision: DecisionAnswer | null;
   readonly changes: readonly OptionChange[];
-  /** What an action set, under the names that it has there. */
+  /** The values that an action set, under the action's own field names. */
   readonly quality: LinkQuality;
   readonly timing: Timing;
   readonly latency: DurationRange;
@@ -106,7 +106,7 @@ export type RuleReason =
   | 'lost'
   /** For a repeated election: too few servers are reachable to win. If too many have newer logs, it is 'log'. */
   | 'minority'
-  /** For the same: election timeouts differ by less than a message takes. */
+  /** For a repeated election: the servers' timeouts differ by less than a message takes. */
   | 'tie'
   /** For a server that starts no election: its priority is 0, or it is no voter. */
   | 'priority'

@@ -96,7 +96,7 @@ const BY_HAND: Microseconds = 60_000;
 /**
  * The transition that a reader would call "what just happened"; null if all are trivial.
  *
- * @param trace what became of a request that somebody sent from outside in it is news at once
+ * @param trace if given, the outcome of a request that the user sent replaces the headline at once
  */
 export function mostNotableTransition(
   transitions: readonly Transition[],
@@ -129,7 +129,8 @@ const LOOKBACK: readonly Microseconds[] = [500_000, 4_000_000, FARTHEST];
 const OWN_HOLD: Microseconds = 300_000;
 
 /**
- * What just happened at an instant; after long quiet, what did before it. Null if nothing notable has happened yet.
+ * What just happened at an instant; after a long quiet period, the last notable event before it. Null if nothing
+ * notable has happened yet.
  *
  * @param server only events that concern this server, its own actions first; null: all
  */
