@@ -45,7 +45,7 @@ const KNOWN: readonly (readonly [off: RuleSwitch, most: number, seed: number])[]
   ['noDedup', 12, 8],
 ];
 
-/** The findings of the first round in Raft's corners that has any. */
+/** The findings of the first round of the corner-case search that has any. */
 function search(seed: number, off: readonly RuleSwitch[], rounds = 30): readonly ViolatingRun[] {
   for (let round = ROUNDS_BEFORE_CORNER_CASE_SEARCH; round < rounds; round++) {
     const { findings } = runGeneratorToEnd(guidedViolationSearch, { seed, off, round, moves: 20_000 });

@@ -57,7 +57,7 @@ test('a round that finds nothing makes as many moves as it announces', async () 
   const round = { protocol: 'two-phase-commit', off: [], seed: 1, round: 0, moves: 250 };
   const [{ moves }] = await pool.start('explore', [round]).result;
   pool.close();
-  // The last walk is finished.
+  // The search finishes its last series of moves, so the count may differ slightly.
   expect(Math.abs(moves - searchMovesPerRound(round))).toBeLessThan(10);
 });
 

@@ -55,7 +55,7 @@ export function* guidedViolationSearch(
   return yield* exploreSearchSpace(raftCornerCaseSpace({ ...task, off, round: corner }), { ...task, round: corner });
 }
 
-/** How many corner-case moves take as long as one generic move. */
+/** How many moves of Raft's corner-case search take as long as one move of the generic search. */
 const COST = 5;
 
 const isPlain = ({ protocol = DEFAULT_PROTOCOL, round }: GuidedSearchInput): boolean =>

@@ -58,7 +58,7 @@ export class MonitoredRun {
     this.world.advance(until, null);
   }
 
-  /** Whether clients turn to this server by themselves. */
+  /** Whether a client that knows no leader may send its request to this server. */
   takesRequests(host: AnyCluster['hosts'][number]): boolean {
     return this.world.protocol.takesRequests(host);
   }
@@ -69,7 +69,7 @@ export class MonitoredRun {
 
   broken(): ViolatingRun | null {
     const [violation] = this.monitor.violations();
-    // The runs and violations of all protocols have the same form.
+    // Runs and violations of all protocols have the same shape, so the cast is safe.
     return violation === undefined ? null : ({ run: this.run, violation } as ViolatingRun);
   }
 }
@@ -78,7 +78,7 @@ const PROTOCOLS_BY_ID = new Map<string, MonitoredProtocol>([
   [RAFT_KIT.id, { kit: RAFT_KIT as unknown as ProtocolKit, begin: createSafetyMonitor as never }],
 ]);
 
-/** Loads a protocol between two slices of a thread's work. */
+/** Loads a protocol from within a task, yielding until it has arrived. */
 export function* loadMonitoredProtocol(protocol: string): Generator<void, MonitoredProtocol, void> {
   let isLost = false;
   if (!PROTOCOLS_BY_ID.has(protocol)) {

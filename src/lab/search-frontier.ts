@@ -7,7 +7,10 @@ export interface SearchCheckpoint {
   visits: number;
 }
 
-/** Runs that lead into the same situation are equally good, so only the shortest is kept. */
+/**
+ * Identifies a situation (`cell`) and the group of similar ones (`region`). Runs that reach the same cell are equally
+ * good, so only the shortest is kept.
+ */
 export interface SearchStateKey {
   readonly cell: string;
   /** What the servers have stored, and who leads. */
@@ -19,10 +22,10 @@ interface Region {
   visits: number;
 }
 
-/** How many cells of a region are visited before it is as well known as one cell. */
+/** A new region starts with this many visits for each visit of its first cell. */
 const CELLS = 4;
 
-/** All regions are continued equally often, however many cells they have; otherwise cuts and crashes would dominate. */
+/** Chooses all regions equally often, however many cells they have; otherwise cuts and crashes would dominate. */
 export class SearchFrontier<P extends SearchCheckpoint> {
   private readonly places = new Map<string, P>();
   private readonly regions = new Map<string, Region>();

@@ -29,7 +29,7 @@ interface Moment extends SearchCheckpoint {
 
 type ReachedState = readonly [SearchStateKey, Moment];
 
-/** How long the last action may take effect: about two timeouts. */
+/** How long to simulate after the last action: about two timeouts. */
 const HORIZON = 700 * MILLISECOND;
 
 export function searchSpaceOf(
@@ -89,7 +89,7 @@ function firstRun({ id }: ProtocolKit, seed: number, { isEven }: Style, options:
 
 const CONSTANT_LATENCY = { min: 15 * MILLISECOND, max: 15 * MILLISECOND };
 
-// What is done. Each move is one recorded action, and what follows goes on by itself.
+// Kinds of moves. Each move is one recorded action, whose consequences are then simulated.
 
 type MoveKind = 'write' | 'isolate' | 'crash' | 'cut' | 'expire';
 
@@ -101,7 +101,7 @@ interface Style {
   readonly isEven?: true;
 }
 
-/** None suits every rule, so they take turns. */
+/** No style finds the violations of every rule, so the rounds cycle through them. */
 const STYLES: readonly Style[] = [
   { kinds: ['write', 'isolate', 'crash'], requests: 2 },
   { kinds: ['write', 'cut'], requests: 2, isEven: true },

@@ -21,7 +21,7 @@ export class SearchStateCollector {
     this.since = cluster.time;
   }
 
-  /** Sees a transition. Before the beginning, nothing is noted. */
+  /** Observes a transition. Nothing is recorded until collecting has begun. */
   readonly see = ({ server, client, action, at }: AnyTransition, cluster: AnyCluster): void => {
     if (this.now === null) return;
     this.end(at);

@@ -183,7 +183,7 @@ function moved(actions: readonly RecordedAction[], from: number, by: number): Re
   return actions.map(({ at, action }, i) => ({ at: i >= from ? at + by : at, action }));
 }
 
-/** How the cluster of a run is set up if nothing special is needed. Clients that wait patiently make it clearer. */
+/** Creates the default configuration of a cluster, which a shrunk run uses where it can. */
 type DefaultConfigFactory = (seed: number, servers: number) => AnyRun['config'];
 
 const usualFor =

@@ -1,4 +1,4 @@
-/** What servers commit because a leader says so, apply, and put into snapshots (§5.3, §7). */
+/** Mistakes in what followers commit, in what servers apply, and in their snapshots (§5.3, §7). */
 import { entryAt, type LogIndex, type ServerId } from '../../engine/cluster-model';
 import type { Microseconds, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
 import type { FoundMistake, MistakeDetector, MistakeDetectorContext } from './mistake-types';

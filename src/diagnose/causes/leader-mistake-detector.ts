@@ -1,4 +1,4 @@
-/** Who leads, and what leaders commit (§5.1 to §5.4.2). */
+/** Mistakes in who becomes leader, and in what leaders commit (§5.1 to §5.4.2). */
 import {
   type Entry,
   entryAt,

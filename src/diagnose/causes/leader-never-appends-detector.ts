@@ -3,7 +3,10 @@ import type { ServerId, Term } from '../../engine/cluster-model';
 import type { Microseconds, Transition } from '../../engine/sim';
 import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
 
-/** The tests of MIT's course wait ten seconds for a command. Its election tests never keep one leader this long. */
+/**
+ * The tests of MIT's Raft course wait ten seconds for a command. Its election tests, which send none, never keep one
+ * leader this long.
+ */
 const MIN_EMPTY_LEADERSHIP: Microseconds = 7_000_000;
 
 export class LeaderNeverAppendsDetector implements MistakeDetector {
@@ -13,7 +16,10 @@ export class LeaderNeverAppendsDetector implements MistakeDetector {
   private hasEntries = false;
   private leader: { server: ServerId; term: Term; since: Microseconds; askedAt: Microseconds | null } | null = null;
 
-  /** @param isLab whether the tracer of the course made the recording. It cannot see calls of Start. */
+  /**
+   * @param isLab whether the tracer for MIT's Raft lab made the recording. It cannot see clients' commands (calls of
+   * `Start`).
+   */
   constructor(notes: MistakeDetectorContext, patience: Microseconds, isLab: boolean) {
     this.notes = notes;
     this.patience = patience;

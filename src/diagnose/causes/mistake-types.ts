@@ -20,7 +20,10 @@ export type ImplementationMistake =
   | MistakeOf<'keptVote', { term: Term; candidate: string; votedFor: string }>
   /** It took back its vote within a term, on a message of this type. */
   | MistakeOf<'clearedVote', { term: Term; candidate: string; message: MessageType | null }>
-  /** `oldTerm`: votes of this term would explain it; `refusals`: so many refusals would. Null and 0: it remains open. */
+  /**
+   * `oldTerm` is set if counting votes of that older term would explain it, `refusals` if counting that many refusals
+   * as votes would. Null and 0: no explanation was found.
+   */
   | MistakeOf<'tooFewVotes', { term: Term; votes: number; voters: number; oldTerm: Term | null; refusals: number }>
   /** It adopted a newer term but remained leader, or did not adopt it at all. `leader` leads the newer term, if known. */
   | MistakeOf<'keptLeading' | 'ignoredTerm', { term: Term; newer: Term; leader: string | null }>
@@ -54,7 +57,7 @@ export type ImplementationMistake =
     >
   /** A candidate went on while the leader of its term sent it messages. */
   | MistakeOf<'ignoredLeader', { leader: string; term: Term }>
-  /** It stored an entry that no leader had sent, without being one. */
+  /** It stored an entry that no leader had sent, although it was not a leader itself. */
   | MistakeOf<'appendedAlone', { index: LogIndex; entryTerm: Term }>
   /** It stored an entry of the leader with another term. */
   | MistakeOf<'changedTerm', { leader: string; index: LogIndex; entryTerm: Term; ownTerm: Term }>
@@ -99,7 +102,7 @@ const ELECTION_TRIGGERS: ReadonlySet<string> = new Set(['PreVoteResponse', 'Time
 /** A server's state before and after a message arrived. */
 type Receipt = Pick<Transition, 'before' | 'after'>;
 
-/** History shared by all watchers, and the mistakes that they have found. */
+/** History shared by all detectors, and the mistakes that they have found. */
 export class MistakeDetectorContext {
   readonly found: FoundMistake[] = [];
   /** Messages that were sent or received, by id. */

@@ -64,7 +64,7 @@ export class ShortTimeoutDetector implements MistakeDetector {
       if (packet.type !== 'AppendEntries') continue;
       const key = `${server} ${packet.to} ${packet.term}`;
       const last = this.sent.get(key);
-      // Clients' commands are sent at once, and heartbeats only when it is time.
+      // Only heartbeats show the interval: messages with entries are sent as soon as a client's command arrives.
       if (last !== undefined && packet.entries.length === 0) this.intervals.push(at - last);
       this.sent.set(key, at);
     }

@@ -1,4 +1,4 @@
-/** Recordings that leave out a kind of line or field: what is not there proves nothing, and the rest still does. */
+/** Recordings that omit a kind of line or field: the omission causes no false report, and the rest is still checked. */
 import { expect, test } from 'vitest';
 import { createSafetyMonitor, type SafetyMonitor } from '../../engine/invariants/safety-monitor';
 import { defaultRaftOptions, type RuleSwitch } from '../../engine/raft';
@@ -37,7 +37,7 @@ function judge(lines: readonly Line[]): string[] {
   return [...findImplementationMistakes(recording).map(({ type }) => type), ...broken];
 }
 
-/** What changed when a message arrived is still told. */
+/** Hides the arrival of a message, but keeps the state change that it caused. */
 const arrives = (line: Line): Line => (line.kind === 'recv' ? { ...line, kind: 'change' } : line);
 
 const messages =
@@ -119,7 +119,7 @@ const CUTS: Readonly<Record<string, Cut>> = {
   'the commits of one server': fields(['commitIndex', 'lastApplied'], 'S1'),
 };
 
-/** With failures, without, and with all that Raft has beside elections and logs. */
+/** Correct runs: with failures, without, and with all of Raft's extensions. */
 const SOUND = [1, 2, 3].flatMap((seed) => [
   record(chaosRun(seed, seed === 3 ? 5 : 3, 8 * SECOND), 8 * SECOND),
   record(faultFreeRun(seed, 3), 5 * SECOND),

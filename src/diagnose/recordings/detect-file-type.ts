@@ -8,7 +8,7 @@ const TRACE = /^\uFEFF?\s*\{[^\n]{0,400}?"(?:v"\s*:\s*"raft-trace|kind"\s*:\s*")
 /** @param head the first FILE_SNIFF_LENGTH characters of the text, or all of a shorter one */
 export const looksLikeRecording = (head: string): boolean => TRACE.test(head);
 
-/** Chats put files and logs into blocks between such lines. */
+/** Removes Markdown code fences, which surround files and logs that were copied from a chat. */
 export const stripCodeFences = (text: string): string =>
   text.includes('```') ? text.replace(/```(?:[a-z]+(?=\s*\n))?/g, '') : text;
 

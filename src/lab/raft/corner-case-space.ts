@@ -53,7 +53,7 @@ export function raftCornerCaseSpace(
       const moves = possibleSearchMoves(place.cluster, style);
       if (moves.length === 0) return null;
       const move = moves[pick(moves.length)];
-      // How long it may take effect: until the cluster is quiet, or less.
+      // How long to simulate after the action: until the cluster is quiet, or sometimes less.
       const patience = style.hurry && pick(2) === 0 ? GRID * (1 + pick(9)) : SETTLE;
       const { next, suspicious } = play(base, place, move, patience, deciding);
       const until = next.cluster.time + SETTLE;

@@ -1,8 +1,8 @@
-/** Searches that only Raft has, beside the guided search of all protocols. */
+/** Searches that only Raft has, in addition to the guided search of all protocols. */
 
 import { RAFT_KIT } from '../../engine/protocols/raft';
 
-/** Raft's first rounds are like those of other protocols. Then its corners are searched. */
+/** Raft's first rounds use the generic search. Later rounds use the search for its corner cases. */
 export const ROUNDS_BEFORE_CORNER_CASE_SEARCH = 2;
 
 export const isCornerCaseRound = (protocol: string, round: number): boolean =>

@@ -124,7 +124,7 @@ function changes(
     .filter((action) => action.type !== 'changeMembers' || action.voters.length > 0);
 }
 
-// Styles of the guided search. None suits every rule, so they take turns.
+// Styles of the guided search. No style finds the violations of every rule, so the rounds cycle through them.
 
 const PLAIN: SearchRoundConfig = {
   kinds: ['expire', 'write', 'isolate'],
@@ -177,7 +177,7 @@ const SIZES = [
   { logMost: 3, termMost: 4 },
 ];
 
-/** Styles for rules that the general ones reach late. */
+/** Extra styles for rules whose violations the general styles find slowly. */
 const ROUNDS_BY_RULE: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> = {
   quorumHalf: [FOUR],
   commitOldTerm: [PLAIN],

@@ -1,4 +1,7 @@
-/** The situations of Raft. Two are the same if only the names of servers differ, or the numbers of terms but not their order. */
+/**
+ * Keys that identify situations in the search. Two situations are the same if they differ only in the names of servers,
+ * or in the numbers of terms but not their order.
+ */
 import type { Log, ServerId } from '../../engine/raft';
 import {
   directedLinkIndex,

@@ -66,7 +66,7 @@ function* search({ source, code, seed, runs }: ProtocolFuzzInput): Generator<num
   const judge = (run: AnyRun, until: Microseconds): ViolatingRun | null => {
     const found = judgeOwn({ run, source }, until);
     answers += found.answers;
-    // The violation of any protocol has the same form.
+    // Violations of all protocols have the same shape, so the cast is safe.
     return found.violation === null ? null : { run: run as Run, violation: found.violation };
   };
   const calm = judge(fresh(seed, 3), FIRST_RESPONSE_TIMEOUT);

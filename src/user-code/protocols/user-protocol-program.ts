@@ -57,7 +57,7 @@ export class UserProtocolProgram {
   }
 
   /**
-   * The script for the servers of one run, from its start.
+   * The behaviour of the servers of one run, from its start.
    *
    * @param isShown whether the run is displayed
    */

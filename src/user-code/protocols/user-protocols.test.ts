@@ -60,7 +60,7 @@ test('a page replays a run from what it was told, and knows no more than that', 
   const trace = createTrace(run);
   expect(statesAt(trace, SECOND)[2]).toMatchObject({ id: 3, leader: 1, log: [{ id: 'C1-1' }, {}, {}] });
 
-  // What the reader does to it is known once it is told, and the past stays.
+  // After an action, the run is known only up to that action until the worker has recorded the rest.
   const crashed = withRecordedAction(run, SECOND / 2, { type: 'crash', server: 1 });
   const branch = forkTrace(trace, crashed);
   expect(statesAt(branch, SECOND)).toEqual(statesAt(trace, SECOND / 2 - 1));

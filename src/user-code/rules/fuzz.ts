@@ -38,7 +38,7 @@ export interface FunctionFuzzInput extends UserFunctionSource {
 }
 
 /** A run in which the function deviates from Raft. `because`: the deviation to blame. */
-type Finding = { readonly run: Run; readonly because: DeviationFromRaft } /** A promise of Raft is broken. */ & (
+type Finding = { readonly run: Run; readonly because: DeviationFromRaft } & (
   | { readonly type: 'broken'; readonly violation: Violation }
   /** No progress, although a majority is available. */
   | { readonly type: 'stuck'; readonly what: 'leader' | 'commit' }

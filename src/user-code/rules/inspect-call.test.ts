@@ -54,7 +54,7 @@ test.each([
   ['me.term > 0', 'Line 2 reads me.term, which does not exist. Did you mean me.currentTerm?'],
   ['request.votedFor === null', 'Line 2 reads request.votedFor, which does not exist. Did you mean me.votedFor?'],
   ['me.log.size > 0', 'Line 2 reads me.log.size, which does not exist.'],
-  // The browser's own error follows from it.
+  // The missing field is reported instead of the TypeError that it causes.
   ['me.logs.length > 0', 'Line 2 reads me.logs, which does not exist. Did you mean me.log?'],
 ])('%s names the field that does not exist', (answer, sentence) => {
   const call = callOf('grantVote', `function grantVote(me, request) {\n  return ${answer};\n}`);

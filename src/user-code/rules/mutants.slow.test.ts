@@ -1,4 +1,4 @@
-/** The clusters of a search are varied enough: no small change of a right function passes as Raft. */
+/** The fuzzer's clusters are varied enough that no small change to a correct function goes undetected. */
 import { parser } from '@lezer/javascript';
 import { describe, expect, test } from 'vitest';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';

@@ -58,7 +58,9 @@ export function userFunctionDecisionOverride(written: UserFunctionSource): Decis
   return (decision, own, server, message) => (ask(decision, server, message) ?? own).answer;
 }
 
-/** Asks like `askOnce`, and reports what is printed. A function that makes several decisions in one step prints once. */
+/**
+ * Calls the user's function and reports what it prints. If one step needs several decisions, only the first one prints.
+ */
 function askAloud(
   written: UserFunctionSource,
   cluster: SimulatedCluster,

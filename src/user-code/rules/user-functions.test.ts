@@ -58,7 +58,7 @@ describe('a mistake is found, with the rule that it breaks', () => {
     const found = hunt(id, `function ${id}(me, request) { ${body} }`, 30);
     expect(found).toMatchObject({ type: 'broken', violation: { property }, because: { rule } });
     if (found.type !== 'broken') return;
-    // The run replays without the function, and what others did to the cluster is short.
+    // The run replays without the function, and has few actions other than the function's decisions.
     const { at, text } = found.violation;
     expect(findViolations(found.run, at)).toMatchObject([{ property, at, text }]);
     expect(found.run.actions.filter(({ action }) => action.type !== 'decide').length).toBeLessThan(14);

@@ -82,7 +82,7 @@ export const USER_FUNCTION_SPECS = {
 export type UserFunctionId = keyof typeof USER_FUNCTION_SPECS;
 export const USER_FUNCTION_IDS = Object.keys(USER_FUNCTION_SPECS) as readonly UserFunctionId[];
 
-/** What the function returns if it is Raft's. */
+/** What a correct function would return. */
 export function referenceReturnValue(
   id: UserFunctionId,
   server: Readonly<RaftServer>,

@@ -1,9 +1,10 @@
 /**
- * Servers that looked for a leader in vain, and what the others answered.
+ * Finds servers that asked for votes without success, and what the others answered.
  *
- * 1. A search is a row of requests in one log, so one clock measures it. The server's own log is preferred.
- * 2. It ends at any sign that the server had a leader or was down, and at a pause that nothing explains.
- * 3. Its outcomes are the lines about its requests in that time. Each says what happened at least once.
+ * 1. A "search" is a series of vote requests seen in one log, so one clock measures it. The server's own log is
+ *    preferred.
+ * 2. It ends at any sign that the server had a leader or was down, and at an unexplained pause.
+ * 3. Its outcomes are the lines about its requests in that time. Each shows that something happened at least once.
  */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import {
@@ -117,7 +118,8 @@ function searchesOf(seeker: string, events: readonly LoggedEvent[], news: Readon
       if ((event.until ?? 0) >= (search.last.at ?? 0)) search.last = lastLineOf(event);
     } else if (news.has(event) || endsSearch(event, seeker)) {
       for (const [witness, open] of openByWriter) {
-        // etcd logs the loss of a leader after the first request, and repeated requests outlast the lines between them.
+        // Two cases do not end the search: etcd logs the loss of a leader just after the first request, and merged
+        // repeats of a request may go on past this line.
         if (
           kind === 'lostLeader'
             ? isSameStep(open.requests[0], event)
@@ -147,7 +149,7 @@ function endsSearch({ kind, server, writer, isOwn }: LoggedEvent, seeker: string
   );
 }
 
-/** Takes back the requests that the loss of a leader caused. */
+/** Removes the last requests from a search if the loss of a leader caused them. */
 function dropLastRound(search: Search, loss: LoggedEvent): void {
   search.last = lastLineOf(search.requests.findLast((request) => !isSameStep(request, loss)) ?? search.requests[0]);
 }

@@ -1,7 +1,7 @@
 /**
- * Terms for lines that name a leader but not its term. Only the writer's own log is used, so clocks do not matter. Its
- * term never falls: lines before and after give a range, whatever is missing in between. Only a line of the same step
- * gives an exact term.
+ * Infers terms for lines that name a leader but not its term. Only the writer's own log is used, so clocks do not
+ * matter. A server's term never decreases, so the lines before and after give a range even if lines are missing. Only a
+ * line logged at the same moment (`isSameStep`) gives an exact term.
  */
 import { groupBy } from '../../../engine/utils';
 import { type LogFactKind, REQUEST_RETRY_WINDOW_MS } from '../parse/log-facts';
@@ -77,7 +77,7 @@ function inferTermsInLog(log: readonly LoggedEvent[]): LoggedEvent[] {
 function termsOfLostLeader(loss: LoggedEvent, reached: number, departures: readonly LoggedEvent[]): TermRange {
   const last = departures.at(-1);
   if (last?.term !== reached) return { min: 0, max: reached };
-  // Given time, the writer may have had a leader in the term that it entered.
+  // If time passed between the two lines, the writer may have had a leader in the term that it entered.
   const max = isSameStep(last, loss) ? (termLeftBy(last) ?? reached) : reached;
   return { min: termLeftBy(departures[0]) ?? 0, max };
 }

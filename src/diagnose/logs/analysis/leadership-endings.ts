@@ -1,10 +1,11 @@
 /**
- * How a leadership ended.
+ * Determines how a leadership ended.
  *
- * 1. It is over by the first line in which its leader is something else, or by the election of a successor. A candidacy
- *    or a lost contact ends nothing: the other server may be the one that is cut off.
+ * 1. It has ended by the first line that shows the leader in another role, or by the election of a successor. Another
+ *    server's candidacy or lost connection does not end it: that server may be the one that is cut off.
  * 2. Only the leader's own lines give a reason.
- * 3. A line tells what came next only if terms tie it to this leadership. Otherwise it tells what came later.
+ * 3. A line counts as the direct cause only if its term ties it to this leadership. Otherwise it is reported as
+ *    something that happened later.
  */
 import type { LogFactKind } from '../parse/log-facts';
 import {
@@ -55,7 +56,7 @@ export type LeadershipEndReason =
   | 'unknown';
 
 export interface ElectedLeader extends LoggedLeader {
-  /** A line of its election, close to its first line as leader. Without one it may have led for long by then. */
+  /** A line of its election, close to its first line as leader. Without one, it may have been elected much earlier. */
   readonly election: LoggedEvent | null;
 }
 
@@ -83,7 +84,7 @@ export interface LeadershipEnding {
   readonly isExact: boolean;
   /** Whether only the times of two servers link a transfer to the election. */
   readonly comparesClocks: boolean;
-  /** The first line by which another server gave it up, after the last sign of it. */
+  /** The first line in which another server reports losing this leader, after the last sign that it led. */
   readonly doubt: LoggedEvent | null;
   /** The restart of a leader that was replaced without logging it. */
   readonly restart: LoggedEvent | null;
@@ -135,14 +136,14 @@ export function findLeadershipEnding(context: LeadershipEndContext): LeadershipE
   const isLate = exit !== null && successor !== null && isAfter(exit, successor, CLOCK_SKEW_TOLERANCE_MS);
   const linesAtExit = aboutLeader.filter((one) => exit !== null && one.writer === exit.writer && isNear(one, exit));
   const sign = linesAtExit.find((one) => LEADER_ONLY_LOG_FACTS.has(one.kind) && isOfTerm(one, leader)) ?? null;
-  // A recording has no gaps.
+  // A recording has no gaps, so its leader is known to have led until its exit.
   const ledUntilExit = sign !== null || leader.program === 'trace';
   const isExitDirect =
     ledUntilExit ||
     (Number.isInteger(leader.term)
       ? exit !== null && (exit.formerTerm ?? possibleTermsOf(exit).max) <= leader.term
       : linesAtExit.some(({ kind }) => LEADER_ONLY_LOG_FACTS.has(kind)));
-  // The line with which a leader leaves may be about an election several terms on.
+  // The line in which a leader steps down may be about an election several terms later.
   const isNextTerm = (event: LoggedEvent) => possibleTermsOf(event).max <= possibleTermsOf(leader).min + 1;
   const ending = (
     end: LeadershipEndReason,
@@ -174,7 +175,7 @@ export function findLeadershipEnding(context: LeadershipEndContext): LeadershipE
   if (stated === 'lostQuorum') return ending(stated, exit, { lines: [sign] });
   if (stated !== undefined) {
     const next = successor && (transfer?.other ?? null);
-    // A leader that is told to go may lead on for a while.
+    // A leader that is asked to leave may go on leading for a while, so a line must show that it stopped.
     const hasLeft =
       leader.program === 'trace' || linesAtExit.some(({ kind }) => kind === 'resigned' || NOT_LEADING.has(kind));
     const isExact = ledUntilExit && hasLeft;
@@ -261,7 +262,7 @@ function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): Logge
   return NOT_LEADING.has(exit.kind) && next?.kind === 'began' && isNear(exit, next) ? next : exit;
 }
 
-/** The lines by which others gave up the leader, after the last sign that anybody had of it. */
+/** The lines in which other servers report losing the leader, after the last sign that anybody had of it. */
 function doubtsOf(leader: ElectedLeader, meanwhile: readonly LoggedEvent[]): LoggedEvent[] {
   let signAt = Number.NEGATIVE_INFINITY;
   let doubts: LoggedEvent[] = [];

@@ -111,7 +111,7 @@ export function findLeadershipPeriods(
     const end = (ending.end === 'open' || ending.end === 'challenged') && !isLast ? 'anew' : ending.end;
     const logsEnd = end === 'open' ? unchangedUntil(leader, all, context) : null;
     const { reason, moment, restart } = ending;
-    // A leader that was paused reads of its successor's election long after it.
+    // A leader that was paused logs its successor's election long after it happened.
     const isElectionKnown =
       leader.election !== null &&
       (leader.election.isOwn || leader.election.writer !== leaders[i - 1]?.server || wasHandedOver);
@@ -124,7 +124,7 @@ export function findLeadershipPeriods(
         : worstTroublesBefore(troubles.get(server) ?? [], leader.at, until)
     ).filter(({ kind }) => kind !== 'lostPeer' || end !== 'restarted');
     const isLeaving = (end === 'stopped' || end === 'crashed' || end === 'removed') && !ending.isExact;
-    // Downtime is no leading: a bound that may include much of it would mislead.
+    // Time in which the leader was down must not count as leading, so no bound is given that may include much of it.
     const doubt = mayIncludeDowntime(ending) ? ending.doubt : null;
     const hasBound = !isLeaving && doubt === null && end !== 'restarted' && ending.end !== 'challenged';
     const sinceElection = (event: LoggedEvent | null) => (isElectionKnown && event ? timeBetween(leader, event) : null);
@@ -230,7 +230,7 @@ function linesAboutLeader(
   return first < 0 ? lines : [...ofProcess.slice(first), ...lines];
 }
 
-/** The winner's candidacy, or its own word that it won. */
+/** The winner's candidacy, or its own line that says that it won. */
 function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedEvent | null {
   const { server, at, isOwn } = leader;
   if (at === null) return null;
@@ -252,7 +252,7 @@ function mayIncludeDowntime({ end, doubt, moment }: LeadershipEnding): boolean {
   );
 }
 
-/** No more precise than the lines. */
+/** The time between two lines, rounded to the precision of their timestamps. */
 function timeBetween(from: LoggedEvent, to: LoggedEvent): number | null {
   if (from.at === null || to.at === null) return null;
   const ms =

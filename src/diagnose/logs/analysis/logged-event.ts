@@ -37,7 +37,7 @@ export interface LoggedEvent {
   /** The file and the writer. */
   readonly log: string;
   readonly writer: string;
-  /** The same for writers whose clocks are shown to agree. */
+  /** Identifies the writer's clock. Writers whose clocks are shown to agree have the same value. */
   clock: string;
   /** Whether the event comes from the log of the server that it is about. */
   readonly isOwn: boolean;

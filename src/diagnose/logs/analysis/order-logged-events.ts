@@ -32,7 +32,7 @@ export interface LoggedEventOrder {
   readonly happenings: readonly LoggedEvent[];
   /** The clocks that differ from most others. */
   readonly clocks: readonly WrongClock[];
-  /** Servers that led a group of their own and deleted it. That is not among the events. */
+  /** Servers that led a one-server group and later deleted it. The events of such groups are left out. */
   readonly ledAlone: readonly string[];
   clockOf(writer: string): string;
   /** The time of a line, corrected for its clock. */
@@ -64,7 +64,10 @@ export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIde
   };
 }
 
-/** In a pasted file only one copy of a nameless line may get a writer, so the copies would differ as events. */
+/**
+ * Drops duplicate lines that name no writer. In a pasted file only one copy may be attributed to a writer, so
+ * `withoutCopies` would not recognize them.
+ */
 function withoutNamelessCopies(facts: readonly ParsedLogFact[], { pasted }: ServerIdentities): ParsedLogFact[] {
   const seen = new Set<string>();
   return facts.filter(({ section, server, at, isCoarse, group, kind, other, term }) => {
@@ -229,7 +232,10 @@ function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: nu
   return subject === UNKNOWN_LOG_WRITER && !REFLEXIVE.has(kind) ? [] : [implied];
 }
 
-/** What the other server of a line did before, in the same term. One that stands for a term was not in it earlier. */
+/**
+ * For a fact in a server's own log, what the other server must have done earlier in the same term. A candidate cannot
+ * have been in that term before it stood.
+ */
 const CAUSE_OF_OWN_FACT: Partial<Record<LogFactKind, LogFactKind>> = {
   voted: 'stood',
   refused: 'stood',

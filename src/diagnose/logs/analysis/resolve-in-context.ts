@@ -1,8 +1,11 @@
-/** Lines that mean something only with others of their log. A file may have its newest line first, so order comes first. */
+/**
+ * Resolves lines whose meaning depends on other lines of the same log. This runs after sorting, because a file may have
+ * its newest line first.
+ */
 import { groupBy } from '../../../engine/utils';
 import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 
-/** An agent announces a win of its Raft within this time. */
+/** The program around Raft announces an election win within this time. */
 const MAX_ANNOUNCEMENT_DELAY_MS = 120_000;
 /** What a process logs this shortly before its banner may be part of the same start. */
 const MAX_BOOT_MS = 10_000;

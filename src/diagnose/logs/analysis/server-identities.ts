@@ -82,7 +82,9 @@ export class ServerIdentities {
     return name;
   }
 
-  /** Whether time turns around in a file, or its lines contradict each other about their writer. */
+  /**
+   * Whether a file's timestamps jump against their direction, or its lines contradict each other about their writer.
+   */
   private showsSeveralWriters(sections: readonly LogFileSection[]): boolean {
     const isSplit = new Set(sections.map(({ lacks }) => lacks)).size < sections.length;
     return (
@@ -275,7 +277,7 @@ const turnsBack = ({ first, last, steps, trend }: LogFileSection): boolean =>
 /** A leader's threads log for a moment after it has stepped down. */
 const STEP_DOWN_MS = 1000;
 
-/** Whether a nameless line is a leader's, among those of a server that neither wins an election nor steps down. */
+/** Whether a line without a writer comes from a leader, although the other lines show no win and no step-down. */
 function leadsUnelected(facts: readonly ParsedLogFact[]): boolean {
   const sign = facts.find(({ kind, server, other }) => kind === 'leads' && server === null && other === null);
   if (sign?.program !== 'hashicorp') return false;

@@ -28,7 +28,7 @@ const CAUSE_WINDOW_AFTER_MS = 5000;
 /** Followers wait no longer than this for a leader that they cannot reach. */
 const LOST_PEER_WINDOW_MS = 10_000;
 
-/** Causes come before their effects. */
+/** The kinds of trouble, ordered so that causes come before their effects. */
 const ORDER: readonly TroubleKind[] = ['slowDisk', 'lateHeartbeat', 'slowWork', 'slowApply', 'lostPeer'];
 
 /** Groups trouble by server. A lost connection is attributed to the peer that was lost. */

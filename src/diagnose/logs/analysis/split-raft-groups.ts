@@ -232,7 +232,7 @@ function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
     if (kind === 'heard' ? term < back.former : term <= back.former && ELECTION_FACTS.has(kind)) back.isNew = true;
     else if (term >= back.former && !back.isNew) returns.delete(server);
     const anew = new Map([...returns].filter(([, { isNew }]) => isNew));
-    // A single server that lost its state stands in old terms, too, but nobody leads them.
+    // A single server that lost its state is a candidate in old terms, too, but no leader is elected in them.
     if (anew.size * 2 <= writers.size || (writers.size === 1 && kind !== 'led' && kind !== 'heard')) continue;
     const begun = Math.min(...[...anew.values()].map(({ at }) => at));
     const isAfter = (index: number) => index >= (returns.get(writerOf(all[index]))?.at ?? begun);

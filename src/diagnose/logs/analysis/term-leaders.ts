@@ -13,7 +13,7 @@ import { isUnknownWriterId } from './server-identities';
 
 /** The first line about a leadership, with the leader as its server. It has no time if the leader was long in office. */
 export interface LoggedLeader extends LoggedEvent {
-  /** Not whole if it is unknown: then it only gives the order. */
+  /** A fraction if the term is unknown: then it only gives the order. */
   readonly term: number;
   /** That line, with its own time. */
   readonly mention: LoggedEvent;
@@ -92,7 +92,7 @@ function statedLeaders(events: readonly LoggedEvent[], previous: LoggedLeader | 
     ...events.filter(({ kind }) => kind === 'lostLeader'),
   ]);
   const leaders = [...wins];
-  // Whoever else is named as leader of this term is told too.
+  // Other servers that are named as leader of this term are reported too.
   for (const one of named) if (!leaders.some((known) => mayBeSameServer(known, one))) leaders.push(one);
   if (wins.length > 0 || leaders.length > 1) return leaders.sort((a, b) => a.place - b.place);
   // When a term begins, RabbitMQ may name the previous leader once more: only votes would prove that it was elected again.
@@ -131,7 +131,7 @@ function addUnstatedLeaders(run: readonly LoggedEvent[], leaders: LoggedLeader[]
     if (leadersNear(mention, leaders).some((one) => one.term === term)) continue;
     const known = knownLeadership(mention, leadersNear(mention, leaders));
     if (known === undefined) add(mention, term);
-    // A win without a term takes this one as a guess. Its possible terms stay as they are.
+    // A win that was logged without a term gets this term as a guess. Its range of possible terms does not change.
     else if (
       known.server === mention.server &&
       !Number.isInteger(known.term) &&
@@ -151,7 +151,7 @@ function leadersNear(mention: LoggedEvent, leaders: readonly LoggedLeader[]): Lo
   return leaders.slice(Math.max(0, index - MAX_NEIGHBOURS), index + MAX_NEIGHBOURS);
 }
 
-/** The threads of a deposed leader go on logging. */
+/** The threads of a deposed leader may still log as leader for a moment. */
 const mayBeLoggedLate = ({ isOwn, kind }: LoggedEvent): boolean => isOwn && kind === 'leads';
 
 const lineOf = (event: LoggedEvent | LoggedLeader): LoggedEvent => ('mention' in event ? event.mention : event);

@@ -196,7 +196,7 @@ function recordFacts(
         index && logterm ? { index: Number(index), term: Number(logterm), commit: Number(slots.commit ?? 0) } : null,
     };
     if (isTrouble(says)) evidence.trouble(says, parseGoDuration(slots.took ?? null), fields);
-    // A leader may name itself, long after its election.
+    // If a leader names itself, that shows only that it leads: its election may be long past.
     else if (says !== 'names') evidence.tell(says === 'heard' && named === me ? 'leads' : says, fields);
     else if (fields.other !== null) evidence.isOther(fields.other);
   }

@@ -181,7 +181,7 @@ export interface LogFileSection {
   direction: 1 | -1 | 0;
   /** How many more lines are newer than the line before than older. */
   trend: number;
-  /** The directions in which time moves from line to line, by more than threads explain. */
+  /** The directions in which time moves from line to line, ignoring steps small enough to come from threads. */
   readonly steps: Set<number>;
   lacks: LogTimestamp['lacks'];
   readonly zone: number;
@@ -189,7 +189,9 @@ export interface LogFileSection {
   last: number | null;
   /** Its newest line. */
   latest: { readonly line: number; readonly at: number } | null;
-  /** A time in whole seconds only seems older than a precise one, so each is compared with its like. */
+  /**
+   * The last time of each precision. Whole seconds are rounded down, so each time is compared only with its own kind.
+   */
   readonly lastByPrecision: { coarse?: number; precise?: number };
   /** The servers that wrote its lines, by program and group. */
   readonly writers: Map<string, Set<string>>;

@@ -1,4 +1,7 @@
-/** Separates records that stand in one line, because a ticket lost the line ends or a power cut left zeros between them. */
+/**
+ * Separates records that were joined into one line, because pasting lost the line ends or a power cut left zeros
+ * between them.
+ */
 
 const TIME = String.raw`\d\d:\d\d:\d\d`;
 const LEVEL = String.raw`\[?(?:TRACE|DEBUG|INFO|WARN|ERR|FATAL|info|warn|error|debug|notice)|[DINWEC] \| |\[ \d+ \]`;

@@ -37,7 +37,10 @@ export interface LogReport {
   readonly ledAlone: readonly string[];
   /** Whether lines of several servers are mixed, and some do not tell which one wrote them. */
   readonly isMixed: boolean;
-  /** Whether nameless lines of the only log count as one server's. Excerpts pasted in order of time may look the same. */
+  /**
+   * Whether the lines of the only log that name no writer are assumed to be from one server. Excerpts of several
+   * servers, pasted in order of time, would look the same.
+   */
   readonly assumesOneWriter: boolean;
 }
 

@@ -203,7 +203,9 @@ function isSpentSearching(searches: readonly FailedElections[], from: number, to
   return to <= reached + REQUEST_RETRY_WINDOW_MS;
 }
 
-/** Refusals that an ordinary election has, too. Several without a reason may be anything. */
+/**
+ * Whether an ordinary election could have these refusals. Several without a stated reason are not taken as ordinary.
+ */
 const isOrdinary = ({ servers, reason }: FailedElections['refusals'][number]): boolean =>
   reason === null ? servers.length < 2 : reason !== 'logBehind' && reason !== 'notMember' && reason !== 'notVoter';
 

@@ -1,4 +1,4 @@
-/** Lines that state why a server has no leader, in their program's own words. */
+/** Lines in which a program itself states why a server has no leader. */
 import { groupBy } from '../../../engine/utils';
 import { UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
 import type { LoggedEventOrder } from '../analysis/order-logged-events';
@@ -17,7 +17,10 @@ export interface ReportedNotice extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** @param hasLeaders whether any leadership is known. Then only a foreign cluster is news: every new server lacks peers. */
+/**
+ * @param hasLeaders whether any leadership is known. Then only `otherCluster` is reported, because every new server
+ * logs that it lacks peers.
+ */
 export function reportNotices(
   { notices }: LogFactCollector,
   servers: ServerIdentities,

@@ -46,7 +46,10 @@ const PROGRAMS: readonly OtherProgram[] = [
   { name: 'Zeebe', sign: /\bio\.(?:atomix|zeebe)\.raft\b/, ask: 'zbctl status' },
 ];
 
-/** The programs that can be read, by lines that need not be about Raft. CockroachDB needs a flag, and stands above. */
+/**
+ * The supported programs, recognized by lines that need not be about Raft. CockroachDB is listed above, because it
+ * needs a flag.
+ */
 const READABLE_PROGRAMS: Readonly<Record<string, RegExp>> = {
   Nomad: /\bnomad(?:\[\d+\]|\.[a-z.]+)?: |"@module":"nomad|\bNomad agent\b/,
   Consul:

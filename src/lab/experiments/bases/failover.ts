@@ -26,7 +26,7 @@ import {
   trialLinkQuality,
 } from '../trial-setup';
 
-/** Not used by the simulation. */
+/** A random stream that the simulation does not use. */
 const CRASH_STREAM = 81;
 
 /** One-way latency until the leader is elected. */

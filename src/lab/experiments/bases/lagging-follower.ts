@@ -12,7 +12,7 @@ import { seededRandomBetween } from '../../../engine/utils';
 import type { ExperimentSettings } from '../experiment-parameters';
 import { secondsToMicroseconds, type TrialSetup, trialConfig, trialHeartbeatInterval } from '../trial-setup';
 
-/** Not used by the simulation. */
+/** A random stream that the simulation does not use. */
 const RESTART_STREAM = 84;
 
 /** Number of entries common to all logs. */
@@ -62,14 +62,14 @@ function actionsOf(settings: ExperimentSettings, seed: number): RecordedAction[]
     { at: 2, action: { type: 'expireTimer', server: 1 } },
   ];
   if (snapshot === 1) actions.push({ at: COMPACT, action: { type: 'compact', server: 1 } });
-  // At a random time of the heartbeat interval, because the next heartbeat finds the server.
+  // The restart is at a random point of the heartbeat interval, because catching up begins with the next heartbeat.
   const restart = RESTART + seededRandomBetween(seed, RESTART_STREAM, 0, 1, trialHeartbeatInterval(settings));
   return [...actions, { at: restart, action: { type: 'restart', server: servers } }];
 }
 
 // Servers that crash and are repaired independently.
 
-/** Not used by the simulation; one stream per server. */
+/** The first of the random streams for faults, one per server. The simulation does not use them. */
 const FAULT_STREAM = 820;
 
 export const logRepairTrialSetup: TrialSetup = {

@@ -10,7 +10,7 @@ import { secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-se
 /** Ways to read, by index: through the log (§8), or bypassing it (D§6.4). */
 export const READ_STRATEGIES = ['log', 'readIndex', 'lease', 'stale'] as const satisfies readonly ('log' | ReadMode)[];
 
-/** Not used by the simulation. */
+/** A random stream that the simulation does not use. */
 const READ_STREAM = 83;
 
 const WRITE_EVERY = 20 * MILLISECOND;

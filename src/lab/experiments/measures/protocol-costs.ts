@@ -1,4 +1,6 @@
-/** What a decision costs in each of the four protocols, and what the loss of the one in charge costs. */
+/**
+ * What a decision costs in each of the four protocols, and how long a crash of the leader or coordinator stops them.
+ */
 
 import type { LeaderCrashRun } from '../../../content/protocols/comparison-runs';
 import { nextMatchingTransition } from '../../../content/protocols/scenario-plan';
@@ -6,7 +8,7 @@ import { type AnyTransition, isServerToServerPacket } from '../../../engine/sim'
 import { transitionsBetween } from '../../../engine/trace/trace-operations';
 import type { TrialMeasurement } from '../trial-setup';
 
-/** Counts what a request led to before the crash. Timers would also run without it. */
+/** Counts the transitions that a request caused before the crash. Those caused by timers would happen anyway. */
 function count({ trace, moments }: LeaderCrashRun, worth: (step: AnyTransition) => number): TrialMeasurement {
   if (moments === null) return { value: null, at: 0 };
   const { asked, crashed } = moments;
