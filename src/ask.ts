@@ -31,7 +31,7 @@ import { answerTexts as chineseAnswers } from './i18n/zh/scenario-text/answers';
 import { scenarioErrorTexts as chineseErrors } from './i18n/zh/scenario-text/scenario-errors';
 
 export interface AskOptions {
-  /** Of the sentences. English by default. */
+  /** The language of the sentences. English by default. */
   readonly language?: 'en' | 'zh';
   /** Asks about the cluster after this step of a scenario, from 1, or after its last line. By default, about its table. */
   readonly step?: number | 'last';
@@ -39,13 +39,13 @@ export interface AskOptions {
 
 /** What `raftarium ask --json` prints. */
 export interface AskReport extends AnswerReport {
-  /** Which table is judged. */
+  /** Describes which table the answers are about. */
   readonly about: string;
   /** That table, as a scenario's text. Empty if a row of it cannot happen. */
   readonly table: string;
-  /** What was passed over, read in one of two ways, or assumed. */
+  /** Notes on what was ignored, ambiguous or assumed. */
   readonly notes: readonly string[];
-  /** Up to the step or instant, or else to the end. A table alone has none. */
+  /** The events up to the step or instant, or else to the end. A text with only a table has none. */
   readonly happened?: readonly Happening[];
 }
 
@@ -57,8 +57,8 @@ export const ASK_TEXTS = {
 type Texts = typeof ASK_TEXTS.en;
 
 /**
- * Can these logs happen, who can win the next election, and which entries are safe? Judges a scenario's text, or the
- * instant of a link. Throws a RangeError if the text is invalid or there is nothing to tell.
+ * Answers three questions about a scenario's text or the instant of a link: can these logs happen, who can win the next
+ * election, and which entries are safe? Throws a RangeError if the text is invalid or the questions do not apply.
  */
 export function ask(text: string, { language = 'en', step }: AskOptions = {}): AskReport {
   if (!Object.hasOwn(ASK_TEXTS, language)) throw new RangeError('language must be en or zh');

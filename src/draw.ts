@@ -15,7 +15,7 @@ export interface DrawOptions {
   readonly theme?: 'auto' | 'light' | 'dark';
   /** The room that the picture may take, from 320 to 2000 pixels; 680 by default. */
   readonly width?: number;
-  /** Of the marks and of errors. English by default. */
+  /** The language of labels and errors. English by default. */
   readonly language?: 'en' | 'zh';
 }
 
@@ -37,7 +37,7 @@ export function drawSteps(
   given: Omit<DrawOptions, 'step'> = {},
 ): readonly { readonly step: number; readonly svg: string }[] {
   const { steps: all, stillOf, options } = prepare(text, given);
-  // The opening of a later scene has no number.
+  // The start of a later scene is not a numbered step, so it is left out.
   const steps = all.filter(({ line }, i) => i === 0 || line !== null);
   return drawEachStill(
     steps.map((one) => stillOf(one)),

@@ -53,7 +53,7 @@ async function buildLibrary(entry: Record<string, string>, format: 'es' | 'cjs',
       },
     },
   });
-  // Figures and drawings have the styles of the stage as text.
+  // The style sheet is not needed: figures and drawings include the stage's styles as text.
   rmSync(join(FOLDER, 'unused.css'), { force: true });
 }
 
@@ -102,8 +102,8 @@ const EMBED_GROUP = {
 const FIGURE_GROUP = { name: 'figure', test: /\/src\/embed\/react\/Figure\.tsx$/ };
 
 /**
- * Files with what they import: the engine, what it loads later, and what
- * commands share. Worker threads load a second copy of the file with `node-worker-pool.ts`.
+ * The chunks of the package, each with what it imports. Worker threads load a second copy of the chunk that holds
+ * `node-worker-pool.ts`.
  */
 const GROUPS = [
   { name: 'engine', test: /\/src\/index\.ts$/, priority: 3 },
@@ -112,12 +112,12 @@ const GROUPS = [
   { name: 'commands', test: /\/src\/(engine|diagnose|lab|user-code|workers|cli\/node-worker-pool)/ },
 ];
 
-/** Writes the type declarations. They are those of CommonJS, which `import` takes, too. */
+/** Writes the type declarations. They are CommonJS declarations, which work for `import` too. */
 function writeTypes(): void {
   const made = mkdtempSync(join(tmpdir(), 'raftarium-types-'));
   try {
     const command = ['node_modules/typescript/bin/tsc', '-p', 'src/tsconfig.package.json', '--outDir', made];
-    // It also complains of inner modules whose types have no names. That matters only if a declaration is missing.
+    // tsc also reports errors about unnamed types in inner modules. They matter only if a declaration is missing.
     const { stdout: complaints } = spawnSync(process.execPath, command, { encoding: 'utf8' });
     for (const [name, source] of Object.entries(MODULES)) {
       const entry = source.replace(/^src\/|\.tsx?$/g, '');

@@ -19,9 +19,9 @@ const CORE_TEXTS: Rolldown.CodeSplittingGroup = {
 
 export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'entry', tags: ['$initial'] },
-  // All styles are one sheet. In another group, a style would make its importers load that group.
+  // All styles go into one sheet. A style in another group would make its importers load that whole group.
   { name: 'entry', test: /\.css$/ },
-  // These do without React, so a page fetches its content while React downloads.
+  // These modules do not need React, so a page can fetch its content while React downloads.
   {
     name: 'engine',
     test: modules(
@@ -53,7 +53,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   },
   { name: 'questions', test: modules('load-faq-content') },
   CORE_TEXTS,
-  // Every page.
+  // Loaded by every page.
   { name: 'react', test: /node_modules.react(-dom)?[\\/]/ },
   {
     name: 'app',
@@ -75,7 +75,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'mark-overflowing-text',
     ),
   },
-  // Every page that shows a cluster.
+  // Loaded by every page that shows a cluster.
   {
     name: 'player',
     test: modules(
@@ -95,7 +95,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'caption-mentions',
     ),
   },
-  // Several pages.
+  // Loaded by several pages.
   {
     name: 'reading',
     test: modules(
@@ -168,12 +168,13 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'levels/catalogue',
     ),
   },
-  // After the first picture. `e2e/weight.spec.ts` fails if one of these takes a module that the first picture needs.
+  // Loaded after the first picture. `e2e/weight.spec.ts` fails if one of these takes a module that the first picture
+  // needs.
   { name: 'links', test: modules('link-codec', 'saved-branches', 'run-address') },
   { name: 'background', test: modules('invariants/index', 'NewVersionPrompt') },
   { name: 'log-table', test: modules('LogPane') },
   { name: 'explain', test: modules('ExplanationPane', 'Headline', 'StepAnnouncer') },
-  // Pages that need some of the above at once.
+  // Loaded by pages that need some of the groups above before their first picture.
   { name: 'run-files', test: modules('parse-run-text', 'load-detected-protocol') },
   { name: 'challenge', test: modules('ChallengePage') },
   {
@@ -204,7 +205,7 @@ export const EMBED_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     debugName: 'first texts',
     name: (id) => /src.i18n.(\w+).(core.startup-texts|embed.embed)\.ts/.exec(id)?.[1].concat('-startup-texts') ?? null,
   },
-  // After the first picture.
+  // Loaded after the first picture.
   CORE_TEXTS,
   {
     name: 'controls',

@@ -32,7 +32,7 @@ export const siteCsp = (scripts: readonly string[]): string[] => [`script-src 's
 
 /**
  * The single-file page runs only the scripts that were built into it. The frame for readers' code inherits this policy,
- * and needs `eval`. A blob script instead would gain nothing: the page would then run any text that is made a blob.
+ * and needs `eval`. Allowing blob scripts instead would be no safer, because any text can be made into a blob.
  */
 export const singleFileCsp = (scripts: readonly string[]): string[] => [
   "default-src 'none'",
@@ -57,9 +57,10 @@ export const withCspMeta = (page: string, policy: readonly string[]): string =>
   insertAfter(/<meta charset="utf-8" \/>/, cspMetaTag(policy), page);
 
 /**
- * The page of the embed. Its first script runs the first of the scripts that are named before the policy: browsers look no further than
- * a policy for what to load. In a sandbox it also replaces the policy, up to the end of the next comment. Its query
- * changes with each build, so that none comes from an older one.
+ * Builds `embed.html`. The preload links come before the policy, because browsers do not scan past a policy for files
+ * to load early. `embed-start.js` runs the first preloaded script. In a sandboxed frame or from `file://` it also
+ * writes its own policy, and comments out this one up to the empty comment. Its query changes with each build, so that
+ * it is never taken from the cache of an older build.
  */
 export const embedPageWithCsp = (source: string, scripts: readonly string[], sheets: readonly string[]): string => {
   const preload = [

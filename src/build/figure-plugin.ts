@@ -6,7 +6,10 @@ import { PREACT_ALIAS } from './build-options.ts';
 import { bundleScript } from './bundle-script.ts';
 import { ARTICLE_CSP, withCspMeta } from './content-security-policy.ts';
 
-/** Without splitting, the styles that components import stay out of the script, which would add them to the page. */
+/**
+ * Without CSS splitting, the styles that components import stay out of the script, which would add them to the host
+ * page.
+ */
 const ON_PREACT: Plugin = {
   name: 'raftarium:figure-script',
   config: () => ({ resolve: { alias: PREACT_ALIAS }, build: { cssCodeSplit: false } }),
@@ -24,7 +27,7 @@ async function figureScript(): Promise<string> {
   );
 }
 
-/** As any author would publish it: Markdown, a style sheet of its own, and the one script. */
+/** Builds the article as any author would publish it: from Markdown, with its own style sheet and `figure.js`. */
 function articlePage(source: string, language: string): string {
   const markdown = readFileSync(source, 'utf8');
   const page = `<!doctype html>

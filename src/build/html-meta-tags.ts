@@ -57,5 +57,5 @@ export function socialCardTags({ type, language, title, about, picture, alt }: C
   ];
 }
 
-/** Names the page itself, whatever follows in the address. */
+/** The page's canonical address, without the query or hash that a shared link may add. */
 export const canonicalLink = (address: string): string => `<meta property="og:url" content="${escapeHtml(address)}" />`;

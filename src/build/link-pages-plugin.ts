@@ -20,7 +20,7 @@ export const linkPagesPlugin = ({
   writeBundle: {
     sequential: true,
     async handler({ dir = 'dist' }) {
-      // Imported late, because it loads all lessons, and every test run reads the Vite configuration.
+      // Imported late, because it loads all tours and chapters, and every test run reads the Vite configuration.
       const { module } = await runnerImport<typeof import('./link-preview-pages')>(
         './src/build/link-preview-pages.ts',
         {

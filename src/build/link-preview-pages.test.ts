@@ -105,7 +105,7 @@ test('the oEmbed file exists and contains a frame', () => {
 
 test("without the site's address there are no absolute links", () => {
   const all = linkPreviewPages(null, pictures);
-  // Answers name their sources.
+  // FAQ answers link to their sources, so those links are ignored.
   const own = all.map(({ text, path }) => path + text.replace(/<a href="https[^>]*>/g, ''));
   expect(own.filter((text) => /https?:|og:url|og:image|oembed/.test(text))).toEqual([]);
 });

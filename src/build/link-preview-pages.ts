@@ -65,8 +65,8 @@ export function linkPreviewPages(site: string | null, pictures: ReadonlySet<stri
 const rootOf = (site: string | null) => (site === null ? null : site.replace(/\/*$/, '/'));
 
 /**
- * The first page in every language. They differ in what search engines read, and name one another. Links to runs show
- * its picture, so it does not name its own address: that would lead away from the run.
+ * The home page in every language. The pages differ in their meta tags, and link to one another. They have no canonical
+ * address: links to runs use the same page, and it would lead a preview away from the run.
  *
  * @param english the page as Vite wrote it
  */

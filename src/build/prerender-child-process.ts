@@ -87,7 +87,7 @@ export async function main([folder, deepLinks]: readonly string[]): Promise<numb
   for (const form of ['narrow', 'wide'] as const) {
     const happyDOM = { url: 'https://localhost/', ...WINDOWS[form] };
     const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, { happyDOM });
-    // A fresh cluster is the same in each build.
+    // Without random numbers, a new cluster is the same in every build.
     globalThis.crypto.getRandomValues = (numbers) => numbers;
     const { prerenderPageHtml } = await import('./prerender-to-html');
     for (const address of addresses[form]) {

@@ -1,4 +1,7 @@
-/** Reads the file of a class: a header at each start of the server, and one event a line. Saves what damage has left. */
+/**
+ * Reads the file of a class: a header for each start of the server, and one event per line. Recovers as much as
+ * possible from a damaged file.
+ */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -87,10 +90,14 @@ export function readClassFile(path: string): Result<ClassFile> {
 
 const isDamaged = ({ header, event }: Line): boolean => header === null && event === null;
 
-/** The length of a line with an answer, for a file that has none left to measure. */
+/** The usual length of a line with an answer, used if the file has no readable one. */
 const USUAL_VOTE_LENGTH = 160;
 
-/** @param orphans answers that can be read, but whose question cannot. What cannot be read is judged by its length. */
+/**
+ * Describes how many answers were lost. Their number in unreadable lines is estimated from the lines' length.
+ *
+ * @param orphans answers that can be read, but whose question cannot
+ */
 function countLost(lines: readonly Line[], orphans: number): string {
   const vote = lines.find(({ event }) => event?.type === 'vote')?.text.length ?? USUAL_VOTE_LENGTH;
   const unread = lines.filter(isDamaged).map(({ text }) => Math.max(1, Math.round(text.length / (vote + 1))));
@@ -154,7 +161,7 @@ function parseEvent(value: Record<string, unknown>): ClassRoomEvent | null {
   return type === 'leave' ? { type, phone, connection } : null;
 }
 
-/** Takes what is left of a header. The name of the file may have the code, too. */
+/** Reads what is left of a damaged header. The class code may also be in the file's name. */
 function salvageHeader(text: string, path: string) {
   const code = /"code":"(\w+)"/.exec(text)?.[1] ?? /^\d{4}-\d\d-\d\d-(\w+)\.jsonl$/.exec(basename(path))?.[1];
   const key = /"key":"([\w-]+)"/.exec(text)?.[1];
@@ -169,14 +176,14 @@ function salvageHeader(text: string, path: string) {
 }
 
 /**
- * Only votes that counted were written. So if one would not count now, the line with its question or with its phone's
- * arrival is gone, and is put back.
+ * Replays the readable events. Only accepted votes were written, so if one is not accepted now, the line that asked its
+ * question or that connected its phone is lost. That event is then reconstructed.
  */
 function recoverEvents(lines: readonly Line[]) {
   const room = new ClassRoomModel();
   const events: ClassRoomEvent[] = [];
   const apply = (event: ClassRoomEvent) => room.applyEvent(event) && events.push(event) > 0;
-  /** Set from a damaged line, which may have asked a question, to the next instruction. */
+  /** Set from a damaged line, which may have asked a question, until the lecturer's next instruction. */
   let gap: { readonly question: ActivePollQuestion | null; readonly answered: ReadonlySet<string> } | null = null;
   let answered = new Set<string>();
   let lost = 0;
@@ -204,7 +211,9 @@ function recoverEvents(lines: readonly Line[]) {
   return { events, saved: room.answerCount(), lost };
 }
 
-/** For votes that do not name their question: what the damaged line still shows, or the one that is closed next. */
+/**
+ * The question for votes that do not name theirs: the one still readable in the damaged line, or the one closed next.
+ */
 function questionAtGap(lines: readonly Line[], at: number): ActivePollQuestion | null {
   const shown = parsePollQuestion(parseJson(/\{"id":[^}]*\}/.exec(lines[at].text)?.[0] ?? ''));
   if (shown !== null) return shown;

@@ -22,7 +22,7 @@ const PLAUSIBLE_ANSWERS_PER_PHONE = 1.1;
 export type ClassRoomEvent =
   | { readonly type: 'join'; readonly phone: string; readonly connection: string; readonly server: number }
   | { readonly type: 'leave'; readonly phone: string; readonly connection: string }
-  /** With its `question`, a vote cannot count for another, and outlasts the loss of other events. */
+  /** With its `question`, a vote cannot count for another one, and can be recovered if other events are lost. */
   | { readonly type: 'vote'; readonly phone: string; readonly ballot: unknown; readonly question?: ActivePollQuestion }
   | { readonly type: 'steer'; readonly steering: unknown }
   /** The server has started again, so no phone is connected. */
@@ -65,7 +65,7 @@ export class ClassRoomModel {
     }
   }
 
-  /** Whether an event would count now. What does not is not worth passing on. */
+  /** Whether the event would be accepted now. Other events need not be written to the log. */
   accepts(event: ClassRoomEvent): boolean {
     switch (event.type) {
       case 'join':

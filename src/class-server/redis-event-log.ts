@@ -83,7 +83,10 @@ class RedisLog implements ClassEventLog {
   private onTrouble: StorageTroubleListener = () => undefined;
   /** The process through which each phone is connected. */
   private readonly phones = new Map<string, { readonly connection: string; readonly process: string }>();
-  /** Begins the ids of this process's events. Its phones leave when Redis does, so each connection has a new one. */
+  /**
+   * The prefix of this process's event ids. It changes with each connection to Redis, because its phones are
+   * disconnected whenever Redis is.
+   */
   private process = '';
   private readonly presenceSeconds: number;
   private checkedPresenceAt = 0;
@@ -149,12 +152,12 @@ class RedisLog implements ClassEventLog {
     return `${this.stream}:process:${process}`;
   }
 
-  /** Says that this process lives, and lets the phones of dead ones leave. */
+  /** Renews this process's presence key, and disconnects the phones of processes whose key has expired. */
   private async checkPresence(writer: Client): Promise<void> {
     if (performance.now() - this.checkedPresenceAt < (this.presenceSeconds * 1000) / 4) return;
     this.checkedPresenceAt = performance.now();
     const own = this.presenceKey(this.process);
-    // A full Redis still takes the first. The second finds out whether it is full.
+    // EXPIRE works even if Redis is out of memory. The SET after it detects whether it is.
     await writer.expire(own, this.presenceSeconds);
     const expiration = { type: 'EX', value: this.presenceSeconds } as const;
     await this.watchWrite(writer, writer.set(own, '', { expiration })).catch(() => undefined);

@@ -20,7 +20,9 @@ const MAX_CONTROL_BYTES = 30_000;
 /** The minimum time between two votes of a phone, and between two updates of the lecturer's counts. */
 const THROTTLE_MS = 150;
 
-/** New names from one network address. A whole hall may share one, and arrives at once. */
+/**
+ * The rate limit for new phones from one network address. A whole lecture hall may share an address and join at once.
+ */
 export const NEW_NAMES = { burst: 1000, perSecond: 5 };
 
 export interface ClassRoomOptions {
@@ -200,7 +202,10 @@ function isOwnPage({ headers: { origin, host } }: IncomingMessage, address: stri
   return origin === undefined || own.includes(origin);
 }
 
-/** An HTTPS address means a proxy in front, which names the client last. Without one, anybody could write the header. */
+/**
+ * The client's network address. With HTTPS there is a proxy in front, which appends the client to X-Forwarded-For.
+ * Without a proxy that header could be forged, so it is ignored.
+ */
 function clientAddress({ headers, socket }: IncomingMessage, address: string): string {
   const forwarded = address.startsWith('https:') ? String(headers['x-forwarded-for'] ?? '') : '';
   return forwarded.split(',').at(-1)?.trim() || (socket.remoteAddress ?? '');

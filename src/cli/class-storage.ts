@@ -11,7 +11,7 @@ import type { CliFlags } from './arguments';
 export interface ClassStorage {
   /** The port of the class that is resumed. */
   readonly port?: number;
-  /** @param base the address of the page, which a second command is told */
+  /** @param base the address of the page, which is shown to a second command that tries to use the same class */
   open(port: number, base: string): { readonly log: ClassEventLog; readonly notes: readonly string[] };
   close(): void;
 }
@@ -30,7 +30,7 @@ export async function chooseClassStorage(flags: CliFlags, isRehearsal: boolean):
     return fileStorage(newClassFile(secrets, room), []);
   }
   const recent = isNew ? [] : recentClassPaths().map(readClassFile);
-  // A port names the class that had it, so that one computer can serve several.
+  // With a port given, only the class that had that port is resumed, so that one computer can serve several classes.
   const resumed = recent.find((file) => file.ok && (port === undefined || file.value.port === Number(port)));
   const passed = recent.slice(0, resumed === undefined ? undefined : recent.indexOf(resumed));
   const notes = passed.map((file) =>

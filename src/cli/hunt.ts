@@ -1,8 +1,8 @@
 /**
- * `npm run --silent hunt`: searches for a run that violates a property. With rules switched off, and for protocols beside
- * Raft, it starts with a guided search in rounds. For Raft it then tries random runs full of failures. These include membership
- * changes, snapshots, transfers and all kinds of reads; with `--plain` only what Figure 2 has, with timers that expire
- * early.
+ * `npm run --silent hunt`: searches for a run that violates a property. With rules switched off, and for protocols
+ * other than Raft, it starts with a guided search in rounds. For Raft it then tries random runs full of failures. These
+ * include membership changes, snapshots, transfers and all kinds of reads; with `--plain` only what Figure 2 has, with
+ * timers that expire early.
  */
 
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';

@@ -53,7 +53,7 @@ export async function main(argv: string[]): Promise<number> {
     const scenario = compileLesson(file.value);
     if (!scenario.ok) return printUsageError('open', `${first}: ${scenarioErrorTexts.error(scenario.error)}`);
     const [{ run, start }, second] = scenario.value.scenes;
-    // The sandbox holds one cluster.
+    // Free play shows one cluster, so a text with several scenes opens on the page `#example` instead.
     const hash = second ? `#example&run=${encodeRun(run)}` : `#run=${encodeRun(run)}&t=${formatLinkTime(start)}`;
     return serveSite(options, () => ({ hash }));
   }

@@ -9,7 +9,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 const cache = join(root, 'node_modules/.cache/raftarium');
 
-/** A reader such as `head` may leave early; that is no failure of ours. */
+/** A reader such as `head` may close the pipe early, which is not an error. */
 const leaveQuietly = (error) => {
   if (error?.code === 'EPIPE') process.exit(0);
   throw error;
@@ -43,7 +43,7 @@ const writeAtomically = (path, text) => {
 
 const bundle = async (entry, recordPath) => {
   const { build } = await import('vite');
-  // Every module that was read counts, also those of which only an inlined constant is left.
+  // Every parsed module counts as a source, even one of which only an inlined constant remains in the bundle.
   const sources = new Set([fileURLToPath(import.meta.url)]);
   const noteSource = {
     name: 'note-source',

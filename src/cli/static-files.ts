@@ -1,4 +1,7 @@
-/** Serves the files of a folder, compressed and with validators: a hall of phones loads them through one Wi-Fi. */
+/**
+ * Serves the files of a folder, compressed and with ETags, because all phones in a lecture hall load them over one
+ * Wi-Fi.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -82,7 +85,7 @@ export function createStaticFileHandler(folder: string) {
 function readFile(name: string, stamp: string): CachedFile {
   const bytes = readFileSync(name);
   const type = TYPES[extname(name)] ?? 'application/octet-stream';
-  // Not from the date: npm gives the files of all versions the same one.
+  // The ETag is a hash, not the file's date: npm gives the files of all versions the same date.
   const etag = `"${createHash('sha256').update(bytes).digest('base64url').slice(0, 22)}"`;
   return { stamp, type, etag, bytes, gzipped: COMPRESSIBLE.test(type) ? gzipSync(bytes) : null };
 }

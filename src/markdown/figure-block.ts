@@ -1,4 +1,7 @@
-/** What the plugins for Markdown make of a fenced block: a still and the sentences, which `figure.js` brings to life. */
+/**
+ * Turns a fenced block into HTML for the Markdown plugins: a static picture and the sentences. `figure.js` makes it
+ * interactive.
+ */
 import { draw } from '../draw';
 import { compileLesson } from '../engine/scenario-text';
 import { stepsOfFigure, wordsOf } from '../figure/figure-content';
@@ -9,9 +12,9 @@ export const FENCE_LANGUAGE = 'raft';
 
 export interface FencedBlock {
   readonly text: string;
-  /** The path of its file, if the tool tells it. */
+  /** The path of the Markdown file, if the tool provides it. */
   readonly file: string | undefined;
-  /** Of its opening fence, from 1, as the tool counts. */
+  /** The line of its opening fence, from 1, as the tool counts. */
   readonly line: number;
 }
 
@@ -26,7 +29,7 @@ export interface HtmlElement {
 const element = (tagName: string, properties: HtmlElement['properties'], ...children: HtmlElement['children']) =>
   ({ type: 'element', tagName, properties, children }) as const;
 
-/** Tools cut off front matter or split a deck before they count lines, so the file itself is asked. */
+/** Finds the fence in the file itself, because tools cut off front matter or split a deck before they count lines. */
 function fenceLineOf({ text, file, line }: FencedBlock): number {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (file === undefined || !fs?.existsSync(file)) return line;
@@ -55,7 +58,7 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   const all = stepsOfFigure(compiled.value);
   const steps = figure.play === 'still' ? all.slice(-1) : all;
   const svg = draw(text, { step: steps[0].number, language });
-  // Feeds and Vue's templates drop the styles of an inline SVG.
+  // An <img> is used, because feeds and Vue's templates drop the styles of an inline SVG.
   const still = element('img', {
     src: `data:image/svg+xml,${encodeURIComponent(svg)}`,
     alt: title ?? texts.stage.name,

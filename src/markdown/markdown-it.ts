@@ -17,7 +17,7 @@ interface Environment {
 
 type Rule = (tokens: readonly Token[], index: number, options: unknown, env?: Environment, self?: unknown) => unknown;
 
-/** Braces and line breaks too, which template languages and further Markdown would read. */
+/** Also escapes braces and line breaks, which template languages and later Markdown passes would interpret. */
 const escaped = (text: string) => text.replace(/[&<>"{}\n]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 const attributesOf = ({ properties }: HtmlElement) =>

@@ -15,7 +15,10 @@ import { isNewCluster, stageMoveOf, stillOfStep } from '../steps/step-stage';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
-/** A chapter that shows several protocols at once has no stage of its own, and a test beside its component. */
+/**
+ * Chapters that show several protocols at once are left out: they have no single stage, and are tested with their
+ * component.
+ */
 export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 1200, height: 480 };
 export const PHONE_STAGE: Size = { width: 374, height: 420 };

@@ -258,7 +258,7 @@ function sinceOf({ __compat }: DataEntry): Versions {
   const of = (browser: string) => {
     const all = [__compat?.support[browser] ?? []].flat() as readonly Support[];
     const plain = all.filter((one) => !one.prefix && !one.flags && !one.alternative_name && !one.version_removed);
-    // The data counts what only iPads have for iOS.
+    // The compatibility data lists iPad-only features under iOS, so these are left out.
     const onPhones = plain.filter(({ notes }) => !/not on iPhone/.test(String(notes)));
     return Math.min(...onPhones.map(({ version_added: added }) => versionOf(added)));
   };

@@ -19,7 +19,7 @@ const shrunk = ({ x, y, width, height }: Box, across: number, down: number): Box
   height: height - 2 * down,
 });
 
-/** Without the corners and the leading, which are empty. */
+/** The areas that a mark covers, without its empty corners and line spacing. */
 function shapesOf(mark: Mark): Shape[] {
   const box = boxOfMark(mark);
   const key = mark.key.replace(/ of \{.*/, '');
@@ -67,7 +67,7 @@ export function findCoveredMarks({
 }: Pick<StagePicture, 'marks' | 'layout' | 'cuts'>): string[] {
   const shapes = marks.flatMap(shapesOf);
   const line = cuts.flatMap((cut) => range(0, 1.001, 0.004).map((t) => boxAround(pointOnCurve(cut, t), 3)));
-  // In rows, a strip counts across a cut.
+  // In the row layout, a vertical counting strip may cross the line of a network cut.
   const mayBeCut = ({ key }: Shape) =>
     marks.some((mark) => mark.type === 'strip' && mark.key.startsWith(key) && mark.height > mark.width);
   return shapes.flatMap((shape, i) => {

@@ -46,7 +46,8 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
     before = now;
     for (const [key, mark] of now) seen.set(key, mark);
   }
-  // A server that was down in between, or in another role or term, has rightly been without its timer, tally or labels.
+  // A server that was down during the move, or changed its role or term, may lose its timer, tally and labels
+  // meanwhile.
   const isOfChanged = (key: string) =>
     changed.has(
       /^(?:timer|lease|tally|state|standing|value|waits|commitIndex|leading row|row name) (\d+)/.exec(key)?.[1] ?? '',
@@ -55,7 +56,7 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
 }
 
-/** Words may be set on another line meanwhile, and a server's caption may leave its one line to its strip. */
+/** A text still counts as present if it has moved to another line, or if a server's tally has replaced its caption. */
 function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: readonly Mark[]): boolean {
   if (visible.has(key)) return true;
   const [name] = key.split(' @');
@@ -66,7 +67,7 @@ function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: reado
   );
 }
 
-/** A word gives way to a message that passes over it. */
+/** A text may be hidden while a message passes over it. */
 function isUnderMessage(key: string, marks: readonly Mark[], places: ReadonlyMap<string, Mark>): boolean {
   const word = marks.find((mark) => mark.key === key) ?? places.get(key);
   const box = word?.type === 'text' ? boxOfMark(word) : null;
@@ -84,13 +85,13 @@ const contentOf = (mark: Mark) =>
 const saysTheSame = (one: Mark, other: Mark | undefined): boolean =>
   other !== undefined && contentOf(one) === contentOf(other);
 
-/** Indexes and terms give way to each other while the columns move. */
+/** Index and term labels may be hidden while the log's columns move. */
 function hasNoRoom(key: string, marks: readonly Mark[], first: ReadonlyMap<string, Mark>): boolean {
   const hasMoved = (mark: Mark) => mark.key.startsWith('cell ') && (first.get(mark.key) ?? mark).x !== mark.x;
   return /^(term cell|index) /.test(key) && marks.some(hasMoved);
 }
 
-/** Tells a jump from speed, by halving the time until the way is short, or the time cannot be. */
+/** Distinguishes a jump from fast motion, by halving the interval until either the distance or the time is tiny. */
 function jumps(film: Film, [from, start]: readonly [number, Mark], [to, end]: readonly [number, Mark]): boolean {
   if (distance(start, end) <= JUMP) return false;
   if (to - from < 0.001) return true;
@@ -102,7 +103,7 @@ function jumps(film: Film, [from, start]: readonly [number, Mark], [to, end]: re
     : jumps(film, [at, middle], [to, end]);
 }
 
-/** Copies of an entry leave on top of each other, so one of them has to be legible. */
+/** Copies of an entry start on top of each other, so it is enough that one of them is legible. */
 function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
   const entries = marks.filter((mark) => mark.type === 'entry').filter(({ opacity }) => opacity > 0.5);
   const isLegible = (mark: EntryMark, i: number) => {
@@ -110,7 +111,7 @@ function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
     if (width > mark.width) return false;
     const box = boxAround(mark, width * 0.8, mark.font * 0.5);
     const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height;
-    // Ways cross in a ring, so one entry may pass over another. It may not travel on top of it.
+    // Paths cross in the ring layout, so one entry may pass over another, but must not travel along on top of it.
     const passes = (over: EntryMark) =>
       over.look === 'travelling' && Math.abs(over.y - mark.y) > 2 && over.x !== mark.x;
     const covers = (over: EntryMark) =>

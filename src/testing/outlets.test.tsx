@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** Every outlet shows what the page shows: the same marks, sentence and question. */
+/** Every other output (embed, slide, export and so on) shows the same marks, sentence and question as the page. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, describe, expect, test } from 'vitest';
 import { loadTour } from '../activities/chapter/load-lesson';
@@ -150,6 +150,6 @@ test.each(TOURS)('with labels, no word of ours is left in the pictures of $id', 
     svg.replace(/<(title|desc|style)>.*?<\/\1>|&\w+;/gs, '').split(/<[^>]*>/),
   );
   expect(written.join()).toContain('λέξη');
-  // The paper's names stay.
+  // Names from the paper, such as commitIndex, are not translated.
   expect(new Set(written.filter((text) => /[a-z]{3}/.test(text.replace(/\w+Index/g, ''))))).toEqual(new Set());
 });

@@ -1,7 +1,7 @@
-/** A lecture of single steps, which earlier versions offered to copy. Lecturers have it on their devices. */
+/** A saved lecture made of single steps, as earlier versions offered it for copying. Lecturers still have it stored. */
 import type { LectureStep } from '../engine/share/lecture-file';
 
-/** Steps that follow each other in a tour. The first has the minutes of all. */
+/** Consecutive steps of a tour. The first one holds the planned minutes of all. */
 const scene = (chapter: string, minutes: number, steps: string): readonly LectureStep[] =>
   steps.split(' ').map((cue, i) => ({ type: 'chapter', chapter, cue, ...(i === 0 && { minutes }) }));
 

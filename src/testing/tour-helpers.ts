@@ -14,7 +14,7 @@ const CHINESE_WORDS: Readonly<Record<string, string>> = {
   honey: '蜂蜜',
 };
 
-/** With the words that the Chinese tours write. */
+/** Replaces the example values of the English tours by those of the Chinese ones. */
 export const withChineseWords = (text: string): string =>
   text.replace(/\b(?:tea|milk|cake|jam|honey)\b/g, (word) => CHINESE_WORDS[word]);
 

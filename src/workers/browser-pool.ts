@@ -1,4 +1,7 @@
-/** Where a pool's workers run. It is apart from the pool, because without workers it needs the code of every task. */
+/**
+ * Creates the pool in a browser. This is a separate file because its fallback without workers imports every task's
+ * code.
+ */
 import { createWorkerHandler, type WorkerPort, type WorkerRequest, type WorkerResponse } from './message-handler';
 import { WORKER_TASKS } from './task-registry';
 import { createWorkerPool, type WorkerPool } from './worker-pool';

@@ -46,9 +46,9 @@ type tracer struct {
 	enabled map[interface{}]bool
 	// The last entry of each AppendEntries under way, by its id.
 	ends map[int]int64
-	// Whether logs begin with an entry that stands for what is before them. Only a log without a snapshot shows it.
+	// Whether logs begin with a dummy entry. This can be detected only in a log without a snapshot.
 	hasRoot bool
-	// 1 where indexes are counted from 0.
+	// Added to indexes: 1 if the server counts them from 0.
 	shift int
 	// The one server of this process, since 2026; -1: all servers are in the tester's process.
 	own int
@@ -202,7 +202,7 @@ func (t *tracer) service(receiver interface{}) {
 	go t.watch(one)
 }
 
-// Looks at a server again and again: much changes without a message, such as the role.
+// Polls a server, because some of its state, such as the role, changes without a message.
 func (t *tracer) watch(one *traced) {
 	state := one.raft.Addr().MethodByName("GetState")
 	for {
@@ -339,7 +339,7 @@ func short(command interface{}) string {
 	return text
 }
 
-// What Figure 2 names, by the names that it usually has. The server's lock is held, or the server is new.
+// The state of Figure 2, found by its usual field names. The server's lock is held, or the server is new.
 func (one *traced) state() fields {
 	state := fields{}
 	if term, ok := find(one.raft, isNumber, 2, "currentTerm", "curTerm", "term"); ok {
@@ -434,7 +434,7 @@ func (one *traced) changes() fields {
 	return changes
 }
 
-// What the last entry that a message speaks of is called, by type.
+// For each message type, the fields that hold the index and the term of the entry that it refers to.
 var nameOf = map[string][2]string{
 	"RequestVote":     {"lastLogIndex", "lastLogTerm"},
 	"AppendEntries":   {"prevLogIndex", "prevLogTerm"},
@@ -455,7 +455,8 @@ func typeOf(method string) string {
 // The id of a message goes behind its bytes, where the decoder does not look.
 const mark, digits = "raft-trace:", 12
 
-// Each server that is a process of its own has this many ids, and begins at the time, so that a restart repeats none.
+// The number of message ids of a server that is its own process. It takes the first from the clock, so that a restart
+// repeats none.
 const idsOfServer = 1e11
 
 func idOf(bytes []byte) int {

@@ -1,7 +1,7 @@
 /**
  * An independent checker for raft-trace/1: JSON Lines in, violations out. It knows the format, the paper and the
  * dissertation, and shares no code with the engine: when the two disagree, either may be wrong. How long a server must
- * keep to its leader is judged only if the trace names the `electionTimeout`. The feature `delayedAcks` is not checked.
+ * keep to its leader is judged only if the trace names the `electionTimeout`.
  */
 import { CheckerCluster } from './checker-cluster';
 import { TraceLinearizabilityChecker } from './linearizability-checker';

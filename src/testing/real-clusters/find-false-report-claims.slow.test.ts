@@ -20,7 +20,7 @@ const SHOWN: Readonly<Record<string, readonly [end: string, ...findings: string[
   'removed-follower': ['open'],
   learner: ['lostQuorum', 'searched'],
   wiped: ['open', 'lostData'],
-  // With hashicorp/raft, a leader that wakes up first misses its majority.
+  // With hashicorp/raft, a leader that resumes after a pause first notices that it has lost its majority.
   'consul/pause': ['lostQuorum'],
   'nomad/pause': ['lostQuorum'],
   // At level info, Nomad logs no transfer that fails.

@@ -8,7 +8,7 @@ type Leadership = RaftGroupReport['leaderships'][number];
 const TOLERANCE_MS = 1400;
 const LEARNER = 'm4';
 
-/** What was done to the logs. A claim that states the opposite as its condition is not judged. */
+/** What was done to the logs. A claim that states as its condition that this did not happen is not checked. */
 export interface LogDistortion {
   readonly lacksLines?: boolean;
   readonly isSkewed?: boolean;

@@ -19,7 +19,7 @@ export function loadScenario(scenario: string): { truth: RealClusterGroundTruth;
   return { truth: { ...truth, leaderships: [...truth.leaderships, ...brief].sort((a, b) => a.term - b.term) }, logs };
 }
 
-/** A leadership may be over before anybody asks. Then its leader's own word counts. */
+/** The wins that a member logged itself. They are needed because a leadership may end before it is polled. */
 function victoriesIn({ name, lines }: MemberLog): RealClusterGroundTruth['leaderships'] {
   return lines.flatMap((line) => {
     const [, date, time, term] = /(\d{4}.\d\d.\d\d).([\d:.]+).* became leader at term (\d+)/.exec(line) ?? [];

@@ -1,4 +1,4 @@
-/** What the code imports is declared, and what it ships has its notice. */
+/** Every imported package is declared, and every bundled one has its licence notice. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { licences } from '../../build/licences';

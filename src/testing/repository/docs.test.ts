@@ -1,4 +1,4 @@
-/** What the docs point at is there: pages, their headings, files and folders. Their scenarios play. */
+/** Every page, heading, file and folder that the docs refer to exists, and their scenarios compile. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';

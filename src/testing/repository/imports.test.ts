@@ -44,7 +44,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
 /** The folders of `site` that pages build on. All others are pages, and none imports another. */
 const SITE_PARTS = ['shell', 'activity', 'overlays'];
 
-/** Raft itself knows no network, no time and no past. */
+/** Raft's own code imports nothing of the simulator or of traces. */
 const RAFT = ['engine/raft', 'engine/utils'];
 
 const PACKAGES = /^(react|react-dom|zustand|framer-motion|d3|node:.*)$/;

@@ -1,4 +1,4 @@
-/** What works on Linux, but fails or does harm on Windows or macOS. */
+/** Finds code and file names that work on Linux, but fail or do harm on Windows or macOS. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 

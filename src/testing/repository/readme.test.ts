@@ -1,4 +1,4 @@
-/** What the README counts is what there is. */
+/** The counts in the README match the code. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CHALLENGES } from '../../content/challenges/catalogue';

@@ -1,14 +1,14 @@
-/** A name that stands for two types misleads whoever searches for it. */
+/** Two exported types with the same name would mislead anyone who searches for it. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const DECLARED = /^export (?:type|interface|class|enum) (\w+)/gm;
 
-/** The messages of a protocol have the names of its paper, as those of others do. */
+/** Exempt: a protocol's messages keep the names of its paper, which other protocols may use too. */
 const PAPERS = /engine.protocols.[\w-]+.server\.ts$/;
 
-/** The package's entry names types of its files again. */
+/** Exempt: the package's entry exports internal types under public names. */
 const ENTRY = 'index.ts';
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
   (path) => /\.tsx?$/.test(path) && !path.includes('.test.') && path !== ENTRY && !PAPERS.test(path),
