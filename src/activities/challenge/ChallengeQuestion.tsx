@@ -95,7 +95,7 @@ function SubmitAnswer({ situation, words, wording, prediction, onChange, vote }:
 function LockedAnswer({ situation, wording, prediction, phase, onUnlock, vote }: QuestionProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const button = useRef<HTMLButtonElement>(null);
-  // The focused button disappears, so the next one takes the focus. The run stays in sight.
+  // The focused button disappears, so the next one takes the focus, without scrolling the picture out of view.
   useEffect(() => button.current?.focus({ preventScroll: true }), []);
   const isAnswered = phase !== 'predict' && unansweredQuestionParts(prediction, situation.parts).length === 0;
   const said = situation.parts.flatMap((part) =>

@@ -36,7 +36,7 @@ export interface ChallengeResultProps {
   readonly onWatch: (stretch: ChallengeInstance['play']) => void;
   /** The links to what comes next; defaults to those of the page. */
   readonly nextSteps?: ReactNode;
-  /** As an exercise of a tour, it leads on to the next of them. */
+  /** Set if the challenge is an exercise of a tour. `next` links to the tour's next exercise. */
   readonly tour?: { readonly id: string; readonly next: ReactNode } | undefined;
   /** An embed links to the full page, and has a button of its own for another variant. */
   readonly embedded?: { readonly urlOf: (address: string) => string; readonly another: ReactNode };

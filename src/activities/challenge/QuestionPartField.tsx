@@ -120,7 +120,7 @@ interface ChoiceFaceProps {
   readonly wording: ChallengeTextFormatter;
 }
 
-/** The face of a choice: entries and logs as cells, everything else as text. */
+/** What a choice shows: entries and logs as cells, everything else as text. */
 export function AnswerChoiceContent({ choice, wording }: ChoiceFaceProps) {
   if (choice.type === 'entry') {
     return (

@@ -63,7 +63,7 @@ export function useChallengeStageProps(
   );
   const isQuestion = phase !== 'running' && phase !== 'revealed';
   const picture = pictureOfRun(run, hasLogs);
-  // The answer needs the notes, so they get the room of the stored values.
+  // The reader needs the notes to answer, so they are shown in place of the servers' stored values.
   const without = notes === undefined ? picture.without : [...(picture.without ?? []), 'values' as const];
   const view: StageView = { ...picture, without, entries, notes, isQuestion };
   return { onSelect, view, overlay };
@@ -119,7 +119,7 @@ function useNotesOf(notes: ChallengeServerAnnotation | undefined): readonly (str
   return notes === undefined ? undefined : shown;
 }
 
-/** The same for one frame. */
+/** The notes of the servers in one frame. */
 export function serverNotesAt(
   notes: ChallengeServerAnnotation | undefined,
   frame: Frame,

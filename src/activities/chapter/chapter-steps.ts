@@ -14,7 +14,7 @@ import { type ChapterCaptions, fillCaptionPlaceholders, type Texts, tryItTextAtS
 import { plainSentence, SILENCE, type Step } from '../../steps/step';
 import { pictureOfChapterStep } from './chapter-picture';
 
-/** What a chapter's script says about a step, without its words. */
+/** Converts a step of a chapter's script to a `Step`, without its texts. */
 export function stepOfLocated(chapter: Chapter, position: LocatedStep): Step {
   const { step, time, since, act } = position;
   const { run, id: scenario } = runOfChapterAct(chapter, act);

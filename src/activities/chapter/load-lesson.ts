@@ -1,4 +1,4 @@
-/** Stories that are texts. They need the compiler, which chapters do without. */
+/** Loads the stories that are written as text. Unlike chapters, they need the scenario compiler. */
 import { compileLesson, lessonOfRun } from '../../engine/scenario-text/compile/compile-scenario';
 import type { AnyRun } from '../../engine/sim';
 import { type Language, languageFolder } from '../../i18n/language';
@@ -12,7 +12,7 @@ export async function loadTour(language: Language, id: string): Promise<Story> {
   const fileIn = (folder: string) => FILES[`../../content/tours/${id}.${folder}.raft`];
   const lesson = compileLesson(await (fileIn(languageFolder(language)) ?? fileIn('en'))());
   if (!lesson.ok) throw new Error(`Line ${lesson.error.line} of ${id} is faulty.`);
-  // Its id stands for its text, so links to its runs stay short.
+  // A tour is identified by its id, so its runs need not carry its text. That keeps links to them short.
   const scenes = lesson.value.scenes.map((scene) => ({ ...scene, run: { ...scene.run, text: undefined } }));
   return storyOfLesson({ ...lesson.value, scenes }, id);
 }

@@ -7,7 +7,10 @@ import type { Story } from '../../steps/step';
 import { CHAPTER_CACHE } from './chapter-cache';
 import { stepsOfChapter } from './chapter-steps';
 
-/** Tells a chapter from its retired version, which `cue` may name. Empty if there is no such story. */
+/**
+ * The cache key of a story: that of a chapter's retired version if `stepId` is one of its steps. Empty if there is no
+ * such story.
+ */
 export function storyKeyOf(id: string, stepId: string | null): string {
   const entry = findChapter(id, stepId);
   return entry !== null ? chapterTextsId(entry) : isTour(id) ? id : '';

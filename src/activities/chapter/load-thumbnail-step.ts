@@ -4,7 +4,10 @@ import { THUMBNAIL_STEPS } from '../../content/thumbnail-steps';
 import type { Step } from '../../steps/step';
 import { stepOfLocated } from './chapter-steps';
 
-/** The step that stands for a chapter. A list has many, so it is simulated only up to that step, and has no words. */
+/**
+ * The step for a chapter's thumbnail. A list shows many, so the run is simulated only up to that step, and no texts are
+ * loaded.
+ */
 export async function loadThumbnailStep(id: string): Promise<Step | null> {
   const entry = findChapter(id);
   if (entry === null) return null;

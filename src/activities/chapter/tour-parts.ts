@@ -11,7 +11,7 @@ export interface TourPart extends Part {
   readonly key: string;
   readonly tour: Story & { readonly id: string };
   readonly section: string;
-  /** In a hall. */
+  /** How long the part takes in a lecture. */
   readonly minutes: number;
 }
 

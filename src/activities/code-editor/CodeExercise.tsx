@@ -1,4 +1,4 @@
-/** A function to write: the editor, what runs it, and what came of it. On the page and in embeds. */
+/** A coding exercise: the editor, the buttons that run the function, and the result. Used on the site and in embeds. */
 import './code-editor.css';
 import { type ComponentType, type ReactNode, useMemo } from 'react';
 import { USER_FUNCTION_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';

@@ -44,7 +44,7 @@ const EDITOR_THEME = [
   ),
 ];
 
-/** Marks a change that came from `source`. */
+/** Marks a change that came from the `source` prop, and was not typed. */
 const GIVEN = Transaction.remote.of(true);
 
 /** @param props.language called once */

@@ -1,4 +1,4 @@
-/** What came of the reader's function, in a sentence or two. */
+/** The result of running the reader's function, in a sentence or two. */
 import { type ReactNode, useEffect, useRef } from 'react';
 import { NOTICE_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
@@ -33,7 +33,7 @@ interface OutcomeProps {
 export function UserFunctionOutcomeMessage({ id, result, texts, next, hasProof, onWatch }: OutcomeProps) {
   const notes = useTexts(NOTICE_TEXTS);
   const store = useAppStore();
-  // The notice on the stage would say the same.
+  // The notice on the stage would repeat this message, so it is dismissed.
   const isTwice = useAppState(({ view }) => view.notice?.type === 'broken') && result?.type === 'broken';
   useEffect(() => {
     if (isTwice) store.dismissNotice();

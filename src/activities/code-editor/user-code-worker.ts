@@ -16,7 +16,7 @@ const UNLOADED = 'unloaded';
 export const userCodeWorkerFaultOf = ({ message }: Error): UserCodeError | 'lost' =>
   message === STUCK || message === UNLOADED ? { type: message, line: null, detail: '' } : 'lost';
 
-/** The page in one file has the sandboxed frame in it. Other pages load it within `own-code.html`. */
+/** The single-file build has the sandboxed frame as a template. Other builds load it through `own-code.html`. */
 function createFrame(): HTMLIFrameElement {
   const built = document.querySelector<HTMLTemplateElement>('template#own-code')?.content.querySelector('iframe');
   if (built != null) return document.importNode(built);

@@ -17,7 +17,7 @@ export interface LineCompletions {
 type Spelling = keyof LineExample;
 
 /**
- * Offers the page's language, and the other one once only that fits what is typed.
+ * Suggests lines in the page's language, or in the other language if none of those match what is typed.
  *
  * @param typed the line up to the cursor
  */
@@ -46,7 +46,9 @@ const LINES: readonly LineExample[] = [
   ...Object.values(RULE_NAMES).map((rule) => ({ en: `without ${rule}`, zh: `关闭 ${rule}` })),
 ];
 
-/** Each example with each server in the place of S1. S4 is one that is not there yet. */
+/**
+ * Repeats each example for each server, with its name in place of S1. S4 stands for a server that does not exist yet.
+ */
 function castWith(examples: readonly LineExample[], spelling: Spelling, names: readonly string[]): string[] {
   const lines = examples.flatMap((example) =>
     names.map((name) => {

@@ -17,20 +17,20 @@ import { traceOfStep } from '../../steps/step-stage';
 import { stepsBehindTurn } from '../../steps/turns';
 
 export interface PreviewStep extends TextStep {
-  /** The cursor belongs to it from this line on, if that is above its sentence. */
+  /** The first line at which the cursor selects this step, if that is above its sentence. */
   readonly from?: number;
-  /** It shows the table before the lines above the first step. The reader has no such step. */
+  /** The step shows the table as typed, before any other line is carried out. It exists only in the editor. */
   readonly isTable?: true;
 }
 
 export interface ScenarioPreview {
   readonly lesson: Lesson;
-  /** The first of each scene shows its table as it is typed. */
+  /** The first step of each scene shows the scene's table as it was typed. */
   readonly steps: readonly PreviewStep[];
 }
 
 export interface ReadText {
-  /** If a line cannot be carried out, what happens before it. Null if the text cannot be read. */
+  /** If a line cannot be carried out, the preview ends before it. Null if the text cannot be parsed. */
   readonly preview: ScenarioPreview | null;
   readonly error: ScenarioError | null;
 }
@@ -91,7 +91,7 @@ export function placeOfLine(
   return passed.sort((a, b) => b.from - a.from)[0] ?? { index, step: steps[index] };
 }
 
-/** The questions ignore cuts, which must be said where the picture shows one. */
+/** The three questions ignore cut links, so the page must say so when the picture shows one. */
 export const hasCutLink = ({ servers, network }: Frame): boolean =>
   servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));
 

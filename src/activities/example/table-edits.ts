@@ -48,7 +48,7 @@ export function withLeader(table: LogTable, at: number | null): LogTable {
   return at === null ? { ...table, rows } : withRow({ ...table, rows }, at, { leader: true, down: false });
 }
 
-/** Leaves out the terms and votes that go without saying, so that they follow later edits. */
+/** Leaves out the terms and votes that equal their defaults, so that they adapt to later edits. */
 export function withoutUsualTerms(table: LogTable): LogTable {
   const meaning = (one: LogTable) => JSON.stringify(initialStatesOf(one));
   let plain = table;

@@ -42,7 +42,7 @@ export function useTableEditor(
   const [wanted, setWanted] = useState<Place>({ row: 0, column: -1 });
   const [open, setOpen] = useState<(Place & { readonly anchor: DOMRect }) | null>(null);
   const group = useRef<SVGGElement>(null);
-  /** The keyboard is here, so the focus stays even if an edit removes its cell. */
+  /** Whether the table has the keyboard focus. It is restored if an edit removes the focused cell. */
   const hasKeys = useRef(false);
   useEffect(() => {
     const { activeElement, body } = document;

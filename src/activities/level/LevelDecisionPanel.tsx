@@ -71,7 +71,7 @@ export function LevelDecisionPanel({ level, turn, player, head, foot = null, aft
           ) : last === undefined ? (
             words.goals[level.id]
           ) : (
-            // The goal tells how it began.
+            // The goal describes the start of the level, so it is outdated after the first decision.
             waiting
           ))}
       </PageHeading>

@@ -41,7 +41,7 @@ export function nextStepOf(reading: ReadingProgress, answers: SavedAnswers): Nex
   if (isTested && count > 0) return { type: 'mistakes', count, address: MISTAKES_ADDRESS };
   const isBegun = ({ id }: SyllabusChapter) => id in reading.places && !isLastChapterStep(id, reading.places[id]);
   const chapter = CHAPTER_SYLLABUS.find(({ id }) => id === reading.last);
-  // A reader of the tours has only looked something up in a chapter.
+  // Once a tour is begun, an opened chapter was probably only looked up, so it is not suggested here.
   if (chapter !== undefined && isBegun(chapter) && !TOURS.some(isBegun)) return read(chapter);
   const core = chapterToRead(reading, CORE_CHAPTERS);
   const readsOnlyChapters = chapter !== undefined && TOURS.every(({ id }) => !(id in reading.places));

@@ -15,11 +15,11 @@ interface ReaderControlsProps {
   readonly autoplay: Autoplay;
   /** What follows the last step. */
   readonly end: { readonly label: string; go(): void };
-  /** At the end of the row. It makes room for a question's answers. */
+  /** Shown at the end of the row, unless a question's answers need the space. */
   readonly children?: ReactNode;
 }
 
-/** For whatever goes on and then disappears, so that the keyboard keeps its place. */
+/** Moves the focus to Next. Call it from a control that disappears when used, or the keyboard focus is lost. */
 export const focusNext = (): void =>
   document.querySelector<HTMLElement>('.controls__next')?.focus({ preventScroll: true });
 
@@ -92,11 +92,11 @@ export function TakeOverButton({ player, onClick }: { readonly player: StepPlaye
 interface ReaderMenuProps {
   readonly player: StepPlayer;
   readonly autoplay: Autoplay;
-  /** What follows the ways to play. */
+  /** Further items, listed after those for playback. */
   readonly items: () => readonly MenuItem[];
 }
 
-/** What most readers never press. */
+/** The menu of rarely used controls. */
 export function ReaderMenu({ player, autoplay, items }: ReaderMenuProps) {
   const { story } = useTexts().pages;
   const texts = useTexts(TOUR_TEXTS);
@@ -133,7 +133,7 @@ const GUESSING_MS = 3000;
 
 export type Autoplay = ReturnType<typeof useAutoplay>;
 
-/** Goes on when a sentence has been read. It stops at the end, and for a reader who types. */
+/** Goes to the next step after the sentence's reading time. Stops at the end, and while a text field has the focus. */
 export function useAutoplay(player: StepPlayer) {
   const position = useSyncExternalStore(player.subscribe, player.position);
   const [isOn, setOn] = useState(false);

@@ -2,7 +2,10 @@ import type { Microseconds } from '../../engine/sim';
 import type { Step, Story } from '../../steps/step';
 import { localizeRunValues } from './localize-run';
 
-/** The run of a step for a reader who takes over: with the words that it showed, and without the story's future. */
+/**
+ * The run that a reader takes over at a step: its values are translated as the step showed them, and later actions are
+ * dropped.
+ */
 export function runToTakeOver(
   { lesson }: Story,
   { run, picture }: Step,

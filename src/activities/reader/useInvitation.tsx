@@ -33,7 +33,7 @@ export function useInvitation({ steps, position }: StepPlayer, onDone: () => voi
       onSelect: (target) => target?.type === 'server' && victims.includes(target.id) && onDone(),
     };
   }
-  // Rows have no gap to draw through: there the button cuts.
+  // Only a ring has space to draw a cut through. In rows, the reader cuts with the button.
   if (step.invites !== 'cut' || step.picture?.arrangement !== 'ring') return {};
   const { network } = frameOf(next);
   const sides = partitionGroups(network);
