@@ -45,7 +45,7 @@ interface PosedSituation {
   readonly play: RunSegment;
   /** The same situation with one change, to open in the sandbox. */
   readonly change: RunInstant;
-  /** Delays or timeouts that are not yet drawn have a say in the answer. The question admits it. */
+  /** The answer depends on random delays or timeouts that the reader cannot see yet. The question says so. */
   readonly needsLuck?: boolean;
   /** Shown beside the servers instead of their votes. */
   readonly notes?: ChallengeServerAnnotation;

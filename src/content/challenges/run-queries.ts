@@ -78,7 +78,7 @@ export function runningElectionTimers(instant: ClusterAtStep): { readonly id: Se
     .sort((a, b) => a.at - b.at);
 }
 
-/** Whether the timers of those who can win tell who does: the winner's runs out first, as they are shown. */
+/** Whether the timers, as they are shown, predict the winner: of the servers that can win, its timer runs out first. */
 export function timersDecide(instant: ClusterAtStep, able: readonly ServerId[], winner: ServerId | null): boolean {
   const [first, second] = runningElectionTimers(instant).filter(({ id }) => able.includes(id));
   return first?.id === winner && (second === undefined || second.at - first.at >= ms(1));

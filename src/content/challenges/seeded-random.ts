@@ -16,7 +16,10 @@ export class SeededRandom {
     this.variant = variant;
   }
 
-  /** Whether a test asks this variant. Then it must not need luck; the others only have to say so. */
+  /**
+   * Whether a self-test uses this variant. If so, its answer must not depend on luck. Other variants may, if they say
+   * so.
+   */
   get isForTest(): boolean {
     return this.variant > MAX_CHALLENGE_VARIANTS - SELF_TESTS;
   }

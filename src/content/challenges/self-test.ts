@@ -6,9 +6,9 @@ import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
 
 /**
- * The questions of a test; successive tests go through each row. Four are always asked, for the beliefs that the first
- * tour may leave: the longer log wins, on a majority means committed, no answer means lost, an old leader is harmless.
- * The last three rows ask for the remedies of the third tour.
+ * The questions of a test; successive tests go through each row. Four are always asked, to catch misconceptions that
+ * the first tour may leave: the longer log wins, on a majority means committed, no answer means lost, an old leader is
+ * harmless. The last three rows ask for the remedies of the third tour.
  */
 const QUESTIONS: readonly (readonly string[])[] = [
   ['four-or-five', 'first-candidate', 'short-log'],
@@ -23,7 +23,7 @@ const QUESTIONS: readonly (readonly string[])[] = [
   ['joint-majority'],
 ];
 
-/** The variants in which such a belief gives the wrong answer, and which need no more than the tours. */
+/** The variants in which such a misconception gives the wrong answer, and which the tours suffice to solve. */
 const TELLING: Readonly<Record<string, (variant: number) => boolean>> = {
   'figure-8': (variant) => variant % 3 !== 0,
   twice: (variant) => variant % 2 === 0,

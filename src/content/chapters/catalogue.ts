@@ -91,7 +91,7 @@ export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | 
 export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogueEntry, 'id' | 'captions'>): string =>
   captions;
 
-/** The chapter with this id; as it was released, if `cue` is a step that it had then. */
+/** The chapter with this id, or its released version if `stepId` is one of that version's steps. */
 export function findChapter(id: string, stepId: string | null = null): ChapterCatalogueEntry | null {
   const entry = CHAPTERS.find((chapter) => chapter.id === id) ?? null;
   const isReleased = stepId !== null && entry?.released?.steps.split(' ').includes(stepId);

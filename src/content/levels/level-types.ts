@@ -21,7 +21,7 @@ export interface BeAServerLevel {
   readonly until: Microseconds;
   /** What the reader decides. Raft decides everything else. */
   readonly decides: readonly LevelDecisionKind[];
-  /** When a question was due that released links still name. It came before the level's only question, which replaces it. */
+  /** The time of a removed question that released links still name. They now lead to the level's only question. */
   readonly formerQuestionAt?: Microseconds;
 }
 

@@ -68,7 +68,7 @@ export const slowDiskScenario: Scenario = {
   until: 1500 * MILLISECOND,
 };
 
-// For the chapters about practice.
+// Scenarios for the chapters about practice.
 
 /** A follower's disk is equally slow, which does no harm. */
 export const slowFollowerScenario: Scenario = {
@@ -283,7 +283,7 @@ export const sevenServersScenario: Scenario = {
   until: 500 * MILLISECOND,
 };
 
-// For questions.
+// Scenarios for the FAQ.
 
 /** S3 stores and votes, but never leads. */
 const witness: Scenario = {
@@ -303,7 +303,7 @@ const witness: Scenario = {
   until: 1200 * MILLISECOND,
 };
 
-/** As `check-quorum`, but in Raft as the paper has it. */
+/** Like the scenario `check-quorum`, but without CheckQuorum, as in the paper. */
 const sendOnly: Scenario = {
   id: 'send-only',
   about: 'The leader can send but hears nobody: it commits nothing, and its heartbeats prevent an election.',

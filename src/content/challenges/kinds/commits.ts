@@ -40,7 +40,7 @@ export const replyBeforePersistChallenge: Challenge = {
     const wanted = random.cycle(['gone', 'kept', 'luck'] as const);
     const isOff = wanted !== 'kept';
     const slow = wanted === 'luck' ? [one_] : [one_, two];
-    // The others' timers have a head start. For a server with the entry to come first, they must begin anew.
+    // The others' timers started earlier. They must be restarted for a server that has the entry to time out first.
     const late = wanted === 'luck' && random.isForTest ? others : [];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] })),

@@ -242,7 +242,7 @@ function repairSituation(
     howManyQuestion('refusals', 0, 5, refusals),
     yesOrNoQuestion('deletes', deletes),
   );
-  // A heartbeat that crosses a refusal is refused as well, which nobody can foresee.
+  // A heartbeat that is sent while a refusal is on its way is refused too, which the reader cannot foresee.
   const common = start.log(follower).filter((term, i) => start.log(leader)[i] === term).length;
   const needsLuck = refusals !== Math.max(0, next - 1 - common);
   if (needsLuck && isForTest) return null;

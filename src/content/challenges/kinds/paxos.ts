@@ -246,7 +246,8 @@ export const paxosDuelingProposersChallenge: Challenge = {
     const steps: Steps = [
       { when: 30, act: act.put('x', a, { to: early }) },
       { when: 30 + later, act: act.put('x', b, { client: 2, to: late }) },
-      // Cut the link between the proposers: promises arrive together, so whether the early one's counts would be luck.
+      // Cut the link between the proposers. Promises arrive together, so it would be luck whether the early proposer's
+      // promise counts.
       { when: on.rule('prepare', late), after: 1, act: act.cut(early, late) },
     ];
     const posed = runFromPlanSteps({

@@ -125,7 +125,7 @@ const TIMEOUTS = [
   [1500, 3000],
 ] as const;
 
-/** Broadcast times that lie in none of these ranges, so that chance has no say. */
+/** Broadcast times outside all of these ranges, so that the outcome does not depend on chance. */
 const BROADCAST_TIMES = [400, 120, 1200, 20, 340, 40];
 
 /** A candidate's votes race its own timer. */

@@ -62,7 +62,7 @@ export const chapter: Chapter = {
         }),
         defineStep('bread', on.append(3, 2), '§5.3', {
           part: 'sides',
-          // By now the client waits for the plums of the next step.
+          // The client is hidden, because it is already waiting for the next step's write ("plums").
           without: ['client'],
           facts: (at) => ({
             old: fact.servers(1),
