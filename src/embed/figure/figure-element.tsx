@@ -15,7 +15,10 @@ export function defineFigureElement(base: string): void {
       #root: Root | null = null;
       /** A figure that is moved stays at its step. */
       readonly #kept: KeptPlayer = {};
-      /** The text may still be on its way when the element is made. What a translator makes of it is no scenario. */
+      /**
+       * Renders again when the content changes, since it may be parsed after the element is created. Ignores changes by
+       * a browser's translator, which adds `<font>` elements.
+       */
       readonly #changes = new MutationObserver(() => this.querySelector('font') ?? this.#render());
 
       connectedCallback(): void {

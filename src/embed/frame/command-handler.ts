@@ -185,7 +185,7 @@ async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { typ
   }
   if (to.type === 'time') return void embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
   if (!embed.goToStep(to.id)) {
-    // The step may be one of the chapter's other version.
+    // The step may belong to the chapter's other version, released or rewritten.
     const { what, story } = embed.state().content;
     const other = story && (await fetchEmbedContent({ ...what, t: to }));
     if (other?.fault !== null) throw new Error('There is no such cue.');

@@ -71,7 +71,7 @@ export function createEmbedModel(
       const { player, exercisePlayer } = state();
       // Looking ahead would reveal the answer.
       if (exercisePlayer !== null) return false;
-      // Bookmarks do not lead away from what the reader has changed.
+      // Once the reader has changed the run, stepping ignores the bookmarks, which would discard those changes.
       if (player !== null && (state().content.story !== null || isUntouched()))
         return direction > 0 ? player.next() : player.back();
       const before = store.time();

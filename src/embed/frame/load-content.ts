@@ -59,7 +59,10 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   return named === undefined ? part : { ...part, time: named.time, fault: null };
 }
 
-/** One timeline cannot show several scenes, the reader's word, or what the reader does. */
+/**
+ * Whether the story needs the reader's controls: one timeline cannot show several scenes, stored words, invitations to
+ * act, or a language that we have no texts for.
+ */
 const needsReader = ({ steps }: Story): boolean =>
   steps.some(
     ({ run, picture, invites, voice }) => run !== steps[0].run || picture?.words || invites || voice?.isForeign,

@@ -1,4 +1,4 @@
-/** The entry of `embed.html`. */
+/** The entry point of `embed.html`. */
 import './preact-tabindex';
 import { startEmbed } from './start-embed';
 

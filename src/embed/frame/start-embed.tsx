@@ -71,7 +71,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   unfetched.forEach(embed.fail);
   watchOwnErrors((error) => embed.fail(error));
   keepPageScrolling();
-  // A host that gives the frame other parameters changes only what follows the `#`, which loads nothing.
+  // If a host changes the parameters after the `#`, the browser does not reload the frame by itself.
   window.addEventListener('hashchange', () => window.location.reload());
   import('./keyboard-shortcuts')
     .then(({ listenToEmbedShortcuts }) => listenToEmbedShortcuts(embed, bridge))

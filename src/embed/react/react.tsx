@@ -144,8 +144,8 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
     remote.current = here;
     const listen = ({ source, data }: MessageEvent) => {
       if (source === null || source !== element.contentWindow || data?.raftarium !== 1) return;
-      // On a server-rendered page the embed may have been ready before this listener. Then only the greeting gets a
-      // reply.
+      // On a server-rendered page, the embed may have sent `ready` before this listener existed. So a reply to our
+      // greeting also counts as `ready`.
       const isGreeting = data.type === 'reply' && data.id === GREETING;
       const event = here.handleMessage(isGreeting && !here.ready ? { raftarium: 1, type: 'ready' } : data);
       if (event !== null) callEventHandler(latest.current, event);

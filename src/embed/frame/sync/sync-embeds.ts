@@ -126,7 +126,7 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     if (changed.includes('run')) joined = true;
     if (changed.includes('place')) place.follow(sync.value('place') as SyncedPosition);
     if (!changed.includes('time') || audience !== null) return;
-    // The time may come from an audience, which never stops by itself: this embed was hidden, or fell behind.
+    // The time may come from an audience embed, which never stops by itself, if this one was hidden or fell behind.
     store.stopIfArrived();
     for (const listener of copies.positionListeners) listener();
   });

@@ -12,7 +12,7 @@ export interface EmbedBookmarkCaptionProps {
   readonly otherwise: ReactNode;
 }
 
-/** A bookmark's caption stands from the move to it until the next bookmark, and the last one for a virtual second. */
+/** A bookmark's caption is shown from the move to it until the next bookmark, and the last one for a virtual second. */
 export function EmbedBookmarkCaption({ player, otherwise }: EmbedBookmarkCaptionProps) {
   const { steps } = player;
   const { index, goal } = useSyncExternalStore(player.subscribe, player.position);

@@ -27,7 +27,7 @@ export function useEmbedView(): LiveStageProps['view'] {
   const usual: StepPicture = isFreePlay ? { arrangement: 'ring', expectsClient: true } : pictureOfRun(run);
   const viewAt = ({ picture = usual }: Partial<Step>): Partial<StageView> => {
     const without = (picture.without ?? []).filter(
-      // Once the reader acts in a story that stores words, the marks that show their fate are no longer hidden.
+      // In a story that stores words, most hidden marks return once the reader acts: they show what happens to a word.
       (part) =>
         picture.words && !isUntouched
           ? part === 'indexes' || part === 'keys'
@@ -77,7 +77,7 @@ export function InteractiveEmbedCluster() {
           </button>
         ) : null}
       </section>
-      {/* The stage would clip it. */}
+      {/* The menu is outside the stage, which would clip it. */}
       {menu === null ? null : (
         <EmbedErrorBoundary>
           <EmbedContextMenu state={menu} onClose={() => setMenu(null)} />

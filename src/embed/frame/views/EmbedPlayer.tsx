@@ -75,7 +75,7 @@ export function EmbedPlayer() {
   );
 }
 
-/** What a lesson asks of its host, in pixels. */
+/** The height that a lesson requests from the host page, in pixels. */
 const LESSON_HEIGHT = 580;
 
 /** The cluster with its caption, the other views, and the controls. */

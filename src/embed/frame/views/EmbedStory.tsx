@@ -26,7 +26,7 @@ import { stepsInRange } from '../step-range';
 import { useEmbedView } from './EmbedCluster';
 import { FullPageLink } from './EmbedControlBar';
 
-/** What a story puts into the embed's layout in place of the usual. */
+/** The parts of the embed's layout that a story replaces. */
 export interface StoryParts {
   readonly className?: string;
   readonly words?: ReactNode;

@@ -28,11 +28,11 @@ const MIN_MAIN_HEIGHT = 265;
 const MIN_VIEW_HEIGHT = 135;
 const CHOICE = 33;
 
-/** The stage has the logs, so they are a view of their own only without it. */
+/** The views that get a pane of their own. The stage shows the logs, so they get one only if there is no stage. */
 export const separateViews = (views: readonly EmbedView[]): readonly EmbedView[] =>
   views.includes('cluster') ? views.filter((view) => view !== 'log') : views;
 
-/** How much higher the stage would like to be for its logs, in pixels. */
+/** The extra height that the stage needs for its logs, in pixels. */
 export const logsOnStageHeight = (views: readonly EmbedView[], servers: number): number =>
   separateViews(views).length < views.length ? minViewHeight('log', servers) : 0;
 
@@ -46,7 +46,7 @@ export function stackedViewsHeight(views: readonly EmbedView[], servers: number,
     (hasBar ? BAR : 0) +
     (hasStage && width < NARROW_EMBED_WIDTH ? NARROW_CAPTION_HEIGHT_PX : 0);
   return {
-    // Alone, the stage makes do with what there is.
+    // If the stage is the only view, its minimum includes no extra height for the logs.
     least:
       rest + (others.length > 0 ? logsOnStageHeight(views, servers) : 0) + (hasStage ? MIN_VIEW_HEIGHTS.cluster : 0),
     wanted: rest + logsOnStageHeight(views, servers) + (hasStage ? PREFERRED_STAGE_HEIGHT : 0),
