@@ -14,7 +14,7 @@ interface FigureButtonsProps {
   /** The address of the sandbox. */
   readonly base: string;
   readonly texts: FigureWords;
-  /** Then it needs no Back and Next. */
+  /** A slide deck steps through the figure, so it needs no Back and Next buttons. */
   readonly isSteppedByDeck: boolean;
 }
 

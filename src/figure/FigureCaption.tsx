@@ -4,7 +4,7 @@ import { SentenceText } from '../steps/SentenceText';
 import type { TextStep } from '../steps/scenario-steps';
 
 interface FigureCaptionProps {
-  /** All that may come to stand here. */
+  /** All steps, so that room can be reserved for the longest caption. */
   readonly steps: readonly TextStep[];
   readonly step: TextStep;
   /** Whether screen readers say each new sentence. */

@@ -1,4 +1,4 @@
-/** A scenario's text as a figure: what stands in the shadow root. */
+/** A scenario's text as a figure: the content of the shadow root. */
 import {
   Component,
   type CSSProperties,
@@ -102,7 +102,7 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
   const onKeyDown = (event: KeyboardEvent) => {
     if (play !== 'steps' || isSteppedByDeck || event.altKey || event.ctrlKey || event.metaKey) return;
     if (!/^Arrow(Left|Right)$/.test(event.key)) return;
-    // Some pages turn on the same keys.
+    // Some host pages use the same keys to go to their next or previous page.
     event.preventDefault();
     event.stopPropagation();
     if (event.key === 'ArrowLeft') player.back();
@@ -149,7 +149,7 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
   );
 }
 
-/** For screen readers: the number of a step, and where a silent one leaves the servers. */
+/** For screen readers: the number of a step and, if it has no sentence, the state of the servers. */
 function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords): string {
   const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
   if (step.sentence.text !== '' || step.id === '0') return place.join();
@@ -171,7 +171,10 @@ interface FigureStageProps {
 /** A narrower stage is laid out at this width, and shrunk. */
 const LEAST_WIDTH = 320;
 
-/** On a slide the stage is magnified until it has only this much room: a part of its usual height, and its logs' width. */
+/**
+ * On a slide, the stage is magnified until its layout has only this size left: most of its usual height, and the width
+ * that its logs need.
+ */
 const SLIDE_ROOM = {
   height: (usual: number) => Math.min(usual, Math.max(250, 0.85 * usual)),
   width: (entries = 0) => clamp(380 + 50 * entries, 560, 860),

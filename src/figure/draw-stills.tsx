@@ -14,7 +14,7 @@ import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
 
 export interface Still extends StageMoment {
   readonly broken: Violation<string> | null;
-  /** Written below it. Without one, nothing recedes: nobody could tell why. */
+  /** Written below the picture. Without a sentence nothing is dimmed, because nothing would explain why. */
   readonly sentence?: string;
   /** Written above it. */
   readonly warning?: string;
@@ -29,7 +29,7 @@ export interface DrawingOptions {
   readonly width?: number;
   /** Names the picture for screen readers. */
   readonly title?: string | null;
-  /** A picture that adapts always has one, since the page around it may not. */
+  /** A picture with the theme `auto` always has a background, since the page around it may not change its theme. */
   readonly hasBackground?: boolean;
 }
 
@@ -44,7 +44,7 @@ const FONTS = "Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFan
 const MARGIN = 6;
 const SENTENCE = { font: 15, leading: 21, gap: 26 };
 
-/** Arial is a little wider than the font that the layout reckons with. */
+/** Arial is a little wider than the font that the layout assumes. */
 const WIDER = 1.08;
 
 const boxesOf = (mark: Mark): Box[] => [boxOfMark(mark) ?? []].flat();

@@ -43,7 +43,7 @@ export function wordsOf({ sentence, question }: TextStep, isAnswered = false): s
   return [sentence.text, question?.sentence?.text ?? [], options].flat().join('\n');
 }
 
-/** A text that names its language goes before the page around it. */
+/** The figure's own texts. The language that a scenario names takes precedence over that of the host page. */
 export function figureWordsFor(lesson: Lesson, usual: FigureWords): FigureWords {
   const { language, labels, isForeign } = voiceOf(lesson);
   const texts = language === undefined || isForeign ? usual : figureTextsIn(language);

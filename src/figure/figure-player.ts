@@ -10,7 +10,7 @@ import { stepsOfFigure, wordsOf } from './figure-content';
 import { stepAfterAction } from './reader-action';
 
 export interface FigureState {
-  /** Of the author's step whose sentence stands, or that the reader has left. */
+  /** The index of the author's current step, which stays the same while the reader acts. */
   readonly index: number;
   /** The step on stage: the author's, or the one that the reader has made. */
   readonly step: TextStep;

@@ -19,7 +19,7 @@ function palette(): string {
   }`;
 }
 
-/** A mix with a property that is not set is invalid, so the usual colour stands in. */
+/** `color-mix` with an unset property is invalid, so our default colour applies unless the host sets the term's. */
 const termColours = (term: string) => `
   --own-${term}-fill: color-mix(in srgb, var(--raft-term-${term}) 16%, var(--surface));
   --own-${term}-full: color-mix(in srgb, var(--raft-term-${term}) 45%, var(--surface));

@@ -37,13 +37,13 @@ export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: rea
 /** More steps than these cannot be read on one slide. */
 const MOST_ON_A_SLIDE = 4;
 
-/** The steps for a slide that gets only one page: the last few, and none that answers a question. */
+/** The steps for a slide that is printed on one page: its first question if it has one, or else the last few. */
 export function stepsForOnePage(steps: readonly TextStep[]): readonly TextStep[] {
   const question = steps.find((step) => step.question?.options.length);
   return question === undefined ? steps.slice(-MOST_ON_A_SLIDE) : [question];
 }
 
-/** A copy of a slide as it looks now. Its figures are plain elements, which no script brings to life again. */
+/** A copy of a slide as it looks now. Its figures become plain elements, so that no script starts them again. */
 function stillCopyOf(slide: Element): Element {
   const copy = slide.cloneNode(true) as Element;
   const copies = copy.querySelectorAll('raftarium-figure');

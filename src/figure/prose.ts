@@ -3,7 +3,7 @@
 export interface DrivenFigure {
   readonly host: Element;
   readonly title: string | null;
-  /** @param isPressed the figure is brought into view, and plays even a step that stands already */
+  /** @param isPressed the reader clicked: scroll the figure into view, and replay the step even if it is current */
   play(step: string, isPressed: boolean): void;
 }
 
@@ -53,7 +53,7 @@ const heightOf = (page: Document) => page.defaultView?.innerHeight ?? 0;
 /** A paragraph is reached at this part of the window: low enough to be read under a figure that sticks to the top. */
 const READING_LINE = 0.7;
 
-/** All that is above the line. A paragraph that jumps over a thin line would never touch it. */
+/** The observed area is everything above that line, because fast scrolling can skip over a thin strip. */
 const READ = `1000000px 0px ${Math.round((READING_LINE - 1) * 100)}% 0px`;
 
 /** A figure shows the step of its last paragraph that was reached. Above the first one, it is at its start. */

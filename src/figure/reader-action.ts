@@ -18,7 +18,10 @@ function restOf(run: Run, from: Microseconds): Microseconds {
   return last;
 }
 
-/** The silent step that carries out a line at an instant of another step's run, and ends when the cluster rests. */
+/**
+ * A step without a sentence that carries out a line at an instant of another step's run, and ends when the cluster has
+ * settled.
+ */
 export function stepAfterAction(
   { run: before, picture, scene, voice, number }: TextStep,
   time: Microseconds,

@@ -77,7 +77,7 @@ const kebab = (props: object): Style =>
     ),
   );
 
-/** Holds words to the width that the layout has reckoned with, in whatever font the viewer has. */
+/** Fixes a text to the width that the layout has assumed, whatever font the viewer has. */
 function lengthOf(words: ReactNode, style: Style): string {
   const size = Number.parseFloat(style['font-size']);
   if (typeof words !== 'string' || words.length < 4 || Number.isNaN(size)) return '';

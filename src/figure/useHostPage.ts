@@ -10,7 +10,10 @@ import { fillSlide, hasPageForEachStep, isExportOfSlidev, letDeckDrive, slideOf 
 
 export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-/** The step that scrolling last chose. A figure that is moved hears it again, though the reader has not scrolled. */
+/**
+ * The step that scrolling last chose. Moving a figure in the DOM reports it again, although the reader has not
+ * scrolled.
+ */
 const scrolledTo = new WeakMap<FigurePlayer, string>();
 
 /** Lets the page around a figure drive it, size it and print it. */

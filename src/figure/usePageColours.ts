@@ -27,7 +27,7 @@ function pageColoursAt(element: Element): CSSProperties {
   const backgrounds = [...outwardsFrom(element)].map((at) => getComputedStyle(at).backgroundColor);
   const background = backgrounds.find((colour) => channelsOf(colour)[3] > 200);
   const text = lightnessOf(getComputedStyle(element).color);
-  // A picture or a gradient may cover the background colour. Then text and colour need not differ.
+  // An image or a gradient may cover the background colour. So it counts only if it contrasts with the text.
   const isBehindText = background !== undefined && Math.abs(lightnessOf(background) - text) > 60;
   const isDark = text > (isBehindText ? lightnessOf(background) : 128);
   return {
