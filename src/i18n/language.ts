@@ -63,7 +63,10 @@ export function negotiateLanguage(choice: 'auto' | Language, preferred: readonly
   return 'en';
 }
 
-/** The languages of the reader, best first. The first page has an address of its own in each, which counts before them. */
+/**
+ * The reader's languages, best first. The home page has an address for each language, which takes precedence over the
+ * browser's list.
+ */
 export function preferredLanguages(): readonly string[] {
   const own = document.querySelector('meta[name="language"]')?.getAttribute('content');
   return own == null ? navigator.languages : [own, ...navigator.languages];

@@ -5,7 +5,7 @@ export interface LazyCache<Value> {
   load(...of: string[]): Promise<Value>;
   /** What was loaded; undefined until then. */
   peek(...of: string[]): Value | undefined;
-  /** For React's `use`: returns a recent failure again, because a suspended component would ask forever. */
+  /** For React's `use`: returns a recent failure again, because a suspended component would otherwise retry forever. */
   wait(...of: string[]): Promise<Value>;
 }
 

@@ -26,7 +26,7 @@ interface SituationFacts {
   heartbeats: { readonly leader: ServerId };
   /** Clients keep asking by themselves. */
   stream: { readonly leader: ServerId };
-  /** Followers that the leader can do without. */
+  /** Followers that are down or cut off, while the leader still has a majority. */
   away: { readonly servers: readonly ServerId[]; readonly areDown: boolean; readonly leader: ServerId };
   catchingUp: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   caughtUp: { readonly servers: readonly ServerId[] };
@@ -46,7 +46,10 @@ interface SituationFacts {
   noMajority: unknown;
   /** It starts elections, because no leader has told it. */
   removed: { readonly server: ServerId; readonly remedy: Action };
-  /** It has a remedy if no option keeps its elections from the leader. */
+  /**
+   * A server that can send but receives nothing. `remedy` is set unless an option already keeps its elections from
+   * disturbing the leader.
+   */
   deaf: { readonly server: ServerId; readonly remedy?: Action };
   /** `unled`: the end that the leader cannot reach. */
   brokenLink: {
@@ -72,7 +75,7 @@ export type Situation = {
 }[keyof SituationFacts];
 
 export interface SituationText {
-  /** About 14 words at most. It describes, so it holds with a rule off, too. */
+  /** About 14 words at most. It only describes what is visible, so it is also true with a rule off. */
   readonly says: string;
   /** What follows from it by Raft's rules. */
   readonly more?: string;
@@ -88,7 +91,10 @@ export type SituationTexts = {
 export const situationText = (texts: SituationTexts, situation: Situation, isOwn: boolean): SituationText =>
   texts[situation.type](situation as never, isOwn);
 
-/** How far the reader has come with losing a committed word. From `repair` on, a rule is off, and each is the next move. */
+/**
+ * The reader's progress in the dare to lose a committed word. From `repair` on, a rule is off, and each type names the
+ * action to suggest next.
+ */
 export type Dare =
   | { readonly type: 'open' }
   | { readonly type: 'survived'; readonly word: string; readonly crashes: number; readonly cuts: number }

@@ -63,7 +63,7 @@ export const appTexts = {
     now: 'Current virtual time',
   },
 
-  /** The few tools that the sandbox begins with. */
+  /** The row of buttons that the sandbox shows at first. */
   few: {
     label: 'What you can do',
     crash: (id: number) => `Crash ${server(id)}`,

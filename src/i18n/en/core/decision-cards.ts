@@ -195,14 +195,14 @@ export const decisionCardTexts = {
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
   entries,
   you: 'You',
-  /** While one cluster gives way to another. */
+  /** Shown while the stage fades from one cluster to another. */
   notices: { newExample: 'A new example', byTheRules: 'Once more, by Raft’s rules' },
   /** At an entry that was overwritten. */
   lost: 'committed, yet lost',
   /** What a leader notes about a follower. */
   progress: (leader: number, next: number, match: number): string =>
     `${server(leader)}’s nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
-  /** What a strip counts, how far it has come, and what that means. */
+  /** The texts of a strip, which counts towards a majority: what is counted, how many so far, and what that means. */
   counts: {
     votes: 'votes',
     prevotes: 'pre-votes',
@@ -223,7 +223,7 @@ export const decisionCardTexts = {
   asks: (what: string): string => `${what}?`,
   endsAt: ({ index, term }: IndexAndTerm): string =>
     index === 0 ? 'its log is empty' : `last: entry ${index}, term ${term}`,
-  /** The lines on a message, by what its protocol says of it. */
+  /** The lines of text on a message, by the kind of label that its protocol gives it. */
   envelopes: {
     preVote: ([id, term]) => [`would you vote for ${server(Number(id))}?`, `pre-vote for term ${term}`],
     wouldVote: () => ['I would'],
@@ -247,7 +247,7 @@ export const decisionCardTexts = {
   slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `disk writes: ${time}` : `slow disk: ${time}`),
   stuck: (areHeartbeats: boolean, count: number): string =>
     `${count} ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? ' waits' : 's wait'}`,
-  /** After a read that missed a write. */
+  /** Follows the result of a stale read, and names the value that it missed. */
   butIs: (value: string): string => `but ${value}`,
   insteadOf: (word: string): string => `not ${word}`,
   /** On a configuration entry. */

@@ -27,7 +27,7 @@ export type TimelineMarkerTextParams = {
   readonly from: number;
   readonly to: number;
   readonly at: number;
-  /** Other words for it. */
+  /** Describes the moment in place of the usual text for its type. */
   readonly said?: ((server: string) => string) | undefined;
   /** How many more moments this mark stands for. */
   readonly others: number;
@@ -37,7 +37,7 @@ type EntryFacts = {
   readonly index: number;
   readonly term: number;
   readonly command: string;
-  /** In protocols without terms, what became of it. */
+  /** In protocols without terms, the state of the entry. */
   readonly note: string;
   readonly committed: boolean;
   readonly durable: boolean;
@@ -104,7 +104,7 @@ export const logAndTimelineTexts = {
         : `entries ${formatNumber(from)} to ${formatNumber(to)} not shown`,
     cell: ({ index, term, command, committed, durable }: EntryFacts) =>
       `entry ${formatNumber(index)}, term ${term}, ${command}, ${committed ? 'committed' : 'not committed'}${durable ? '' : ', not on disk yet'}`,
-    /** What a cell with room for one line shows: the term says more than the command. */
+    /** The text of a cell that has room for one line: the term, which matters more than the command. */
     narrowCell: (note: string, _command: string): string => note,
     empty: 'empty',
     /** The snapshot block in a cell; `snapshot` is for screen readers. */

@@ -45,7 +45,7 @@ const stage = {
   role: roles,
   /** What a server does, or has promised. Empty while the words of its protocol still load. */
   says: ({ state }: ServerStateLabel): string => roles[state as Role] ?? '',
-  /** All that it can be said to do: there has to be room for it. */
+  /** Every text that `says` can return, so that the layout can reserve room for the longest. */
   states: Object.values(roles),
   usualStates: [roles.follower, roles.candidate, roles.leader],
   crashed: 'Crashed',

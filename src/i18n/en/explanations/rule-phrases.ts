@@ -14,7 +14,7 @@ export const defineExplanation = (
   question,
   why,
   step,
-  /** The rule without its actors. */
+  /** A statement of the rule that names no particular server. */
   neutral,
 });
 

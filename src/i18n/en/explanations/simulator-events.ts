@@ -45,7 +45,7 @@ const parted = ({ groups }: TransitionFacts): string =>
     ? `${servers(groups[0])} ${groups[0].length === 1 ? 'is' : 'are'} cut off from ${servers(groups[1])}`
     : `The network is cut into ${groups.length} sides: ${groups.map((group) => servers(group)).join('; ')}`;
 
-/** Who has what a client was told is done. A snapshot no longer shows it. */
+/** Which servers store a write that a client was told is done. Empty if that is unknown, as after a snapshot. */
 const storedBy = ({ members, servers: all }: TransitionFacts): string => {
   if (members.length === 0) return '';
   return members.length === all ? ' Every server stores it.' : ` ${servers(members)} store it: a majority.`;

@@ -59,7 +59,7 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): Situation
 
 const are = (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'}`;
 
-/** Many names would be most of the sentence. */
+/** Names up to three servers, and only counts more, to keep the sentence short. */
 const few = (ids: readonly number[]): string =>
   ids.length > 3 ? `${capital(number(ids.length))} servers are` : are(ids);
 

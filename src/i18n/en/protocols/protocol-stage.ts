@@ -21,7 +21,7 @@ export const nonRaftStageTexts = {
     'viewstamped-replication': (n) => `view ${n}`,
     own: (n) => `term ${n}`,
   } as Readonly<Record<string, (n: number) => string>>,
-  /** Above what servers have promised, in the table. */
+  /** The heading of the table's column that shows what servers have promised. */
   pledges: { paxos: 'promised', zab: 'its epoch' } as Readonly<Record<string, string>>,
   messageMarks: {
     vote: 'A question',
@@ -40,7 +40,7 @@ export const nonRaftStageTexts = {
     readindex: 'What did I miss?',
     readable: '',
   } as Readonly<Record<MessageSymbol, string>>,
-  /** The lines on an envelope. What it carries stands below them. */
+  /** The lines of text on a message. The values that it carries are drawn below them. */
   envelopes: {
     heartbeat: () => ['heartbeat'],
     copy: () => ['copy'],

@@ -52,8 +52,7 @@ export const nonRaftProtocolTexts = {
   writing: { open: 'Write…', title: 'Write', more: 'More choices for a write' },
   /** Instead of Raft's key moments, in the legend. */
   momentKinds: { election: 'asks the others', leader: 'leads', commit: 'something is decided' },
-  /** Instead of the words for Raft in the legend; empty: these protocols have no such mark. */
-  /** What the dotted look of a server means, in the protocols that have it. */
+  /** What a dashed edge of a server means, in the protocols that use it. */
   doubts: {
     'two-phase-commit': 'Has promised, and waits for the decision',
     'viewstamped-replication': 'Has forgotten all, and asks the others',
@@ -290,25 +289,28 @@ export const nonRaftProtocolTexts = {
         : `The client hears that ${value} comes too late: only one request is chosen here, and that was another, with the value ${description}.`,
     unknown: ({ value }: ProtocolStepTextParams) =>
       `The client has waited long enough and gives up. It can’t know whether ${value} will still be stored.`,
-    /** Somebody named the server, or the one that sent the client on. */
+    /** The client was told which server to ask, by the reader or by a redirect. */
     waits: ({ value, to }: ProtocolStepTextParams) =>
       `The client has no answer yet, and sends ${value} to ${to} again. It was told whom to ask, so it tries nobody else.`,
     again: ({ value, to }: ProtocolStepTextParams) => `The client has no answer yet, and sends ${value} to ${to}.`,
   },
   /** A message of a protocol that the reader wrote. */
   sends: ({ from, to, value }: ProtocolMessageTextParams) => `${from} sends ${to}: ${value}.`,
-  /** They say what a server has heard, not how things are elsewhere: without a rule, or after a crash, the two differ. */
+  /**
+   * These sentences say only what a server has heard. With a rule off, or after a crash, the other servers may be in a
+   * different state.
+   */
   rules: {
-    // What readers wrote, and what no rule is about.
+    // User protocols, and events that no rule covers.
     ownSays: ({ s, description }) => `${s} says: ${description}.`,
     ownRequest: ({ s, value }) => `A client asks ${s} to store ${value}.`,
     ownTimeout: ({ s, description }) => `${s} has waited long enough. ${description}.`,
     ownStart: ({ s }) => `${s} is back. Only what was on its disk is left.`,
-    // Just copying.
+    // The protocol "Just copying".
     answerAtOnce: ({ s, value }) => `${s} stores ${value} and says “done” at once. The copies are still on their way.`,
     takeCopy: ({ s }) => `${s} stores the copy.`,
     takeOver: ({ s }) => `${s} has not heard from the one in charge. Now it is in charge itself.`,
-    // All others.
+    // Shared by the other protocols.
     movedOn: ({ s, value }) => `${s} ignores ${value}. Its client has long moved on, and may have written since.`,
     // Two-phase commit.
     askAll: ({ s, value }) => `${s} asks everybody: can you store ${value}?`,

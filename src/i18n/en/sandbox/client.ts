@@ -77,7 +77,10 @@ export const clientTexts = {
   none: 'Nobody has asked for anything.',
   noClients: 'This run has no clients.',
   target: 'Server to ask',
-  /** Whom a client asks if nobody tells it: anybody, who answered before, or after that one's crash who leads, once somebody does. */
+  /**
+   * Whom a client asks by default: any server, the one that answered last or, if that has crashed, the leader once
+   * there is one.
+   */
   toAnybody: 'To any server',
   toLast: (id: number) => `To ${server(id)} again`,
   toCrashed: (id: number) => `To ${server(id)}, which is down`,

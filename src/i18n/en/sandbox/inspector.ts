@@ -179,7 +179,10 @@ const app = {
     peers: 'In memory: what the leader knows of each server',
     store: 'State machine, in memory',
     storeEmpty: 'empty',
-    /** What servers of other protocols remember, by its name in their traces. The title and the table say the rest. */
+    /**
+     * Labels for the state of other protocols' servers, by the field's name in their traces. The inspector's title and
+     * the log table show the remaining fields.
+     */
     fields: {
       open: 'open transactions, by number',
       inDoubt: 'promised writes, by number',

@@ -103,7 +103,7 @@ export const toolPanelTexts = {
     intro:
       'How often each client sends a request on its own. While it waits for a reply, it skips its turn. 0 means never.',
     custom: 'Every',
-    /** Ways of running a protocol in which more requests lead nowhere. */
+    /** Explains why further requests are useless, by the mode that the protocol runs in. */
     inVain: {
       one: 'This cluster chooses one value, once, and refuses every write after that.',
     } as Readonly<Record<string, string>>,

@@ -142,7 +142,7 @@ export const playbackToolTexts = {
     first: (at: number): string => `First difference at ${formatInstant(at)}`,
     go: 'Go there',
     nothing: 'nothing at that moment',
-    /** The same sentence is about both. */
+    /** For when the events of both branches have the same description. */
     alike: (said: string): string => `The same step in both, but its messages or results differ: ${said}`,
     differ: (servers: readonly number[]): string =>
       servers.length === 0

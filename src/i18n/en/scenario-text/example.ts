@@ -94,7 +94,7 @@ export const exampleTexts = {
   },
   grammar: {
     title: 'What you can write',
-    /** Of the lines that the editor suggests. */
+    /** The language of the lines that the editor suggests. */
     spelling: 'en' as 'en' | 'zh',
     lines: [
       ['S1: 1 1 2', 'A server, and the terms of its entries. Three to nine, with any short names'],

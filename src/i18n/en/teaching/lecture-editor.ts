@@ -47,7 +47,7 @@ export const lectureEditorTexts = {
   withNotes: 'Slides with notes',
   hasNotes: 'They contain the notes: S shows them, to anybody who has the files.',
   hasNoNotes: 'They contain no notes.',
-  /** Beside the two. */
+  /** Shown beside the buttons for slides and pictures. */
   slidesAbout:
     'Slides for reveal.js work offline, with live clusters. Pictures are for PowerPoint and Keynote, 1920 × 1080.',
   making: (done: number, count: number) => `Drawing ${done} of ${count}…`,

@@ -45,7 +45,7 @@ const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFa
 
 const LOST = { cut: '链路切断', loss: '途中丢失', dropped: '人为丢弃', crashed: '接收方已宕机' };
 
-/** Who has what a client was told is done. A snapshot no longer shows it. */
+/** Which servers store a write that a client was told is done. Empty if that is unknown, as after a snapshot. */
 const storedBy = ({ members, servers: all }: TransitionFacts): string => {
   if (members.length === 0) return '';
   return members.length === all ? '每个节点都存有它。' : `${servers(members)} 存有它，已是多数派。`;
