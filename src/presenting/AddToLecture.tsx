@@ -111,7 +111,7 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
   const shelf = getSavedLectureStore();
   const all = useStoreSelector(shelf);
   const [chosen, setWhat] = useState(0);
-  // The bookmarks may be gone by now, with the run that had them.
+  // The offer to add all bookmarks may have disappeared, if the run has changed.
   const what = chosen < offers.length ? chosen : 0;
   const [where, setWhere] = useState(() => all[0]?.id ?? NEW);
   const [said, say] = useState('');

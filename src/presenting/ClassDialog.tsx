@@ -7,7 +7,7 @@ interface ClassDialogProps {
   readonly title: string;
   /** What `raftarium class` presents. */
   readonly file: { readonly text: string; readonly ending: 'raft' | 'lecture.json' };
-  /** Of the same as a lecture. */
+  /** The address of the same content as a lecture. */
   readonly address: string;
   readonly onClose: () => void;
 }

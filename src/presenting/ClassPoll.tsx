@@ -21,7 +21,7 @@ interface HallProps {
   readonly isRevealed: boolean;
 }
 
-/** The hall sees these, so they follow the labels of a lesson. */
+/** The audience sees these texts, so a lesson's own labels replace them. */
 function usePollWords(): ClassPollTexts {
   const words = useTexts(CLASS_POLL_TEXTS);
   const { labels = {}, isForeign = false } = useToldSlideStep().voice ?? {};
@@ -107,7 +107,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   );
 }
 
-/** At a turn, for a hall that calls its choice out. */
+/** Buttons that play each option of a turn, for an audience that calls out its choice. */
 function PlayOptionButtons({ poll, words }: Pick<BarsProps, 'poll' | 'words'>) {
   const session = useLectureSession();
   const { place, improvised } = useLectureState();

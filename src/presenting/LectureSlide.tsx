@@ -142,7 +142,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
   const { step, isPast } = useStepOfShownCaption();
   const isWhy = explains || improvised;
   const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
-  // Our explanations are sentences, which no label translates.
+  // Our explanations are whole sentences, which the labels of a lesson in another language cannot translate.
   if (isWhy && voice?.isForeign) return null;
   const choices =
     step?.poll === undefined ? (

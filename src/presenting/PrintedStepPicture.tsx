@@ -10,7 +10,7 @@ import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
 import type { SlideStep } from './plan/lecture-plan';
 
-// These suspend the whole picture, unlike those of a chapter: a slide is photographed when nothing is pending.
+// Unlike in a chapter, these suspend the whole picture, because a slide is captured as soon as nothing is suspended.
 const Runs = lazy(async () => ({
   default: (await import('../activities/chapter/side-by-side/ProtocolComparison')).ProtocolComparison,
 }));

@@ -12,7 +12,7 @@ import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { useLecturePermissions, useLectureState } from './lecture-hooks';
 import type { SlideStep } from './plan/lecture-plan';
 
-/** The table on stage; null while it plays, or if no table can hold it. */
+/** The logs on stage as a table; null during playback, or if a table cannot express the cluster's state. */
 function usePausedTable(): LogTable | null {
   const { run, trace } = useAppState(({ session }) => session);
   const time = useAppState(({ playback }) => (playback.playing ? null : playback.time));

@@ -56,8 +56,8 @@ function wordingOf(
 }
 
 /**
- * In a class, the next step first closes the QR code. At a question it asks, then shows the bars, and only then goes on.
- * At a turn it goes on with the choice of the hall, also where hands were counted.
+ * In a class, Next first closes the QR code. At a question it opens the vote, then shows the bars, and only then goes
+ * on. At a turn it plays the option that the audience chose, by phone or by a show of hands.
  */
 export function usePollRemoteControl(session: LectureSession): void {
   const desk = useLecturerState();

@@ -36,14 +36,17 @@ interface CurrentStep {
 export function useCurrentStep(): CurrentStep {
   const { plan } = useLectureSession();
   const { place, side, improvised } = useLectureState();
-  // A rewind belongs to the step that it goes to.
+  // During a rewind, the step that it leads to already counts as the current one.
   if (place.goal !== null && place.goal < place.index)
     return { step: plan.steps[place.goal], reached: place.goal + 1, isPast: true };
   const isAhead = side < 0 && !improvised;
   return { step: isAhead ? null : plan.steps[place.index], reached: place.index + (isAhead ? 0 : 1), isPast: side > 0 };
 }
 
-/** The step that is being played to, if its caption comes first. An answer waits until the run has given it. */
+/**
+ * The step that is being played to, whose caption is shown in advance. Null after a question, so that the answer is not
+ * shown before the run has played.
+ */
 function useAnnouncedStep(): SlideStep | null {
   const { steps } = useLectureSession().plan;
   const { index, goal } = useLectureState().place;
@@ -57,14 +60,14 @@ export function useStepOfShownCaption(): Pick<CurrentStep, 'step' | 'isPast'> {
   return announced === null ? current : { step: announced, isPast: false };
 }
 
-/** The step that the slide is about, even before its instant. */
+/** The step that the slide is about, even if playback has not reached it yet. */
 export function useToldSlideStep(): SlideStep {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
   return useAnnouncedStep() ?? plan.steps[place.index];
 }
 
-/** The props of the way out, which the hall sees whenever the pointer moves. */
+/** The props of the link that leaves the lecture. The audience sees it whenever the pointer moves. */
 export function useLeaveProps({ plan }: LectureSession) {
   const { leave } = useTexts(LECTURE_TEXTS);
   return { className: 'lecture__leave', 'aria-label': leave, children: plan.steps[0].voice?.isForeign ? '✕' : leave };
@@ -86,14 +89,14 @@ export const useLecturePermissions = () => useContext(AllowsContext);
  */
 export function useLectureKeys(session: LectureSession, allows: (id: string) => boolean = always): void {
   const store = useAppStore();
-  // Before the slide is painted, so that no key comes too early.
+  // A layout effect, so that keys work from the first paint of the slide.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const found = lectureCommandForKey(event, store.getState().settings.shortcuts);
       if (found === null || !allows(found.entry.id)) return;
       const isPress =
         event.key === 'Enter' && event.target instanceof Element && event.target.closest('button, a[href]');
-      // An open panel has the keys, but for those of a remote.
+      // While a panel is open, only Escape and the keys of a presenter's remote reach the lecture.
       const isInPanel = store.getState().view.panel !== null && !/^(Escape|Page)/.test(found.key);
       if (isPress || isInPanel) return;
       const context = { ...uiCommandContextOf(store), toggleFullScreen: fullScreen, lecture: session.controls };

@@ -139,7 +139,7 @@ export class LectureSession {
     this.save();
   }
 
-  /** In a turn, with the steps of the hall's choice. */
+  /** The plan. During a turn, it has the steps of the option that the audience chose. */
   get plan(): LecturePlan {
     const { steps } = this.player;
     if (steps !== this.planOnStage.steps) this.planOnStage = { ...this.planOnStage, steps };
@@ -187,9 +187,9 @@ export class LectureSession {
 
   private addressNow(role = this.address.role): string {
     const { index, goal } = this.current.place;
-    // A reload does not go on with a rewind.
+    // A reload does not resume a rewind, so the address names the step that it leads to.
     const rewound = goal !== null && goal < index ? this.player.written[goal] : null;
-    // Nor with what only a choice has brought on stage.
+    // A reload also forgets the option chosen in a turn, so the address names the step as it was written.
     const written = this.player.written[index];
     const unchosen = written.run === this.plan.steps[index].run ? null : written;
     return serializeLectureAddress({

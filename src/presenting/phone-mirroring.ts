@@ -40,7 +40,10 @@ export async function writeLook({ run, time, step }: ProjectedRunState): Promise
   return whole.length <= LOOK_MAX ? whole : look;
 }
 
-/** Only the lecturer's key can send a step. The words of the picture are a function, which JSON has dropped. */
+/**
+ * The JSON is trusted, since sending it needs the lecturer's key. It lacks `wording`, a function, which is rebuilt
+ * here.
+ */
 async function parseStep(json: string | null): Promise<ProjectedStep | undefined> {
   if (json === null) return undefined;
   const step: ProjectedStep = JSON.parse(json);

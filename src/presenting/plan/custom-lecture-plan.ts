@@ -40,7 +40,7 @@ interface PlanContext {
   readonly links: Pick<LinkCodec, 'decodeRun'>;
 }
 
-/** Every step has a run. That of a text is never drawn. */
+/** Every step needs a run. This one is for slides with only text, and is never drawn. */
 const NO_CLUSTER = createRaftRun(0, defaultRunConfig(3));
 
 /** The plan of a lecture in a link; null if it cannot be read or has no step. Rejects when loading fails. */
@@ -79,7 +79,7 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     const id = String(index + 1);
     const steps = await slidesOf(step, id);
     const sentence = (await import('../../engine/scenario-text/syntax/sentences')).parseSentence(step.caption ?? '');
-    // A scenario or a part has steps of its own, which count.
+    // The slides of a scenario or a part each count as a step. Other slides count together with the first.
     const further = step.type === 'scenario' || step.type === 'part' ? {} : ({ continues: true } as const);
     return steps.map((slide, i) => (i === 0 ? withWords(slide, step, sentence) : { ...slide, ...further }));
   };
@@ -158,7 +158,7 @@ const numbered = (steps: readonly SlideStep[], id: string): readonly SlideStep[]
 /** The lecturer's own words replace the caption and come before the other notes. */
 function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): SlideStep {
   const { caption = '', notes = '', minutes = step.type === 'scenario' ? slide.minutes : undefined } = step;
-  // A question is about all servers, whichever it names.
+  // A question highlights none of the servers that its sentence names.
   const named = slide.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
   const name = (step.type === 'run' && step.name) || slide.heading || sentence.text || slide.name;
   return {

@@ -136,7 +136,7 @@ export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: rea
 /** The limit of the messages between windows. */
 const MOMENTS_MOST = 1000;
 
-/** The start, and the first that is named at each later instant. */
+/** The start, followed by the named instants after it. Of several at the same time, only the first is kept. */
 export function distinctNamedInstants(named: readonly NamedInstant[], from: Microseconds): readonly NamedInstant[] {
   const moments = [{ at: from, name: formatInstant(from) }];
   for (const moment of named) if (moment.at > moments[moments.length - 1].at) moments.push(moment);

@@ -52,7 +52,7 @@ export async function slideStepsOfLevel(
   return level.formerQuestionAt === undefined ? told : replacingTwoQuestions(told, level.formerQuestionAt);
 }
 
-/** The steps of a level's only question, which also stand for those of the two that it had. */
+/** The steps of a level's only question. They also replace the steps of the two questions that released links name. */
 function replacingTwoQuestions([question, answer]: readonly SlideStep[], firstAt: number): readonly SlideStep[] {
   const { id, time } = question;
   return [

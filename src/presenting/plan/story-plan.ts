@@ -45,7 +45,7 @@ export async function planOfStory(story: Story, language: Language, word = store
     const told = step.voice?.isForeign ? `✓ ${right.join('; ')}` : words.answerIs(right);
     return { poll, lines: right.length === 0 ? [] : [told], asks: step.question.sentence };
   };
-  /** What a choice brings on stage are steps, too. A second case has a poll of its own. */
+  /** Converts the outcomes of a turn to slides, too. A second case gets a poll of its own. */
   const turnOf = (asking: Step, { detours, secondCase, goesOn }: StepTurn): StepTurn => {
     const [again, answer] = secondCase ? slidesOf([{ ...secondCase[0], id: `${asking.id}-again` }, secondCase[1]]) : [];
     const asked = answerTo(asking);
@@ -74,16 +74,19 @@ export async function planOfStory(story: Story, language: Language, word = store
   return { title: story.title, steps: slidesOf(stepsWithWord(story, word)) };
 }
 
-/** So that a hall can call them out. Options that are letters themselves, such as servers A and B, get no others. */
+/**
+ * Gives each option a letter, so that an audience can call it out, unless the options are letters themselves, such as
+ * servers A and B.
+ */
 const withLetters = (choices: readonly string[]): readonly string[] =>
   choices.some((choice) => /^[A-Z]$/i.test(choice))
     ? choices
     : choices.map((choice, i) => `${String.fromCharCode(65 + i)}. ${choice}`);
 
-/** The same words may be asked about another table, so the whole story names the question. */
+/** The poll's id includes a hash of the whole story, because another story may ask the same words about other logs. */
 function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuestion {
   const options = question?.options ?? [];
-  // A step's name may have letters that the name of a question may not.
+  // A step's name is hashed, because it may have characters that a poll's id may not.
   const isNumbered = /^\d+$/.test(id);
   const hash =
     [...(isNumbered ? story : story + id)].reduce(

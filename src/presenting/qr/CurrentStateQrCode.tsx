@@ -86,7 +86,7 @@ export function PublicUrlPrompt({ onKnown }: { readonly onKnown: () => void }) {
   );
 }
 
-/** The run plays the same without a text that is too long for a code. */
+/** If the link is too long for a QR code, it leaves out the run's scenario text, which playback does not need. */
 function linkOfInstant(page: string, run: AnyRun, time: Microseconds): string {
   const linkOf = (given: AnyRun) => `${page}#run=${encodeAnyRun(given)}&t=${formatLinkTime(time)}`;
   const bare = forAudience(withBookmarks(run, []));

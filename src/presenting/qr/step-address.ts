@@ -8,10 +8,10 @@ import { chapterAddress } from '../../store/route';
 import type { SlideStep } from '../plan/lecture-plan';
 
 /**
- * Opens the step in the reader. Of a lesson that is too long, it has only the step's scene. Null if no story has the
- * step, or if even that is too long.
+ * The address that opens the step in the reader. If the whole lesson is too long, it holds only the step's scene. Null
+ * if the step belongs to no story, or if even the scene is too long.
  *
- * @param most its length
+ * @param most the maximum length of the address
  */
 export function readerAddressOf({ origin, run }: Pick<SlideStep, 'origin' | 'run'>, most: number): string | null {
   if (origin === undefined) return null;

@@ -27,7 +27,7 @@ interface Shot {
   readonly done: () => void;
 }
 
-/** The size of the video, before its own scale of 4 : 3, and of its frames. */
+/** The size at which the video's frames are laid out. The video is `FILM_SCALE` times as large. */
 const FILM = { width: 960, height: 540 };
 const FILM_SCALE = 2;
 

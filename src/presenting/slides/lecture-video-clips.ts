@@ -25,7 +25,7 @@ export function lectureVideoClipsOf(steps: readonly SlideStep[]): readonly Lectu
   });
 }
 
-/** One frame each. */
+/** The move from one step to the next, as clips of one frame each. */
 function wayTo(next: SlideStep, step: SlideStep): readonly LectureVideoClip[] {
   const move = planMove(step, next);
   // An answer waits until the run has given it.

@@ -7,7 +7,7 @@ import { subscribeToSharedEventStream } from './shared-event-stream';
 
 /** The latest state from the server. */
 export interface LecturerState extends ServerToLecturerMessage {
-  /** Why that may be outdated, and nothing can be asked now. */
+  /** Why this state may be outdated and the class cannot be asked now; null while the connection works. */
   readonly outage: 'away' | 'gone' | 'redisAway' | 'redisFull' | null;
 }
 

@@ -151,7 +151,8 @@ export function syncStoreAcrossWindows(
     }
     if (changed.includes('time') && !store.getState().playback.playing) sync.announce();
   };
-  // In each frame, not only when the time changes: a window that waits before a step has not fallen silent.
+  // Sends in each frame, even if the time is unchanged, so that others do not take over while this window waits before
+  // a step.
   let stopSending = () => {};
   const sendWhilePlaying = () => {
     stopSending();
