@@ -160,7 +160,7 @@ interface PageProps {
   readonly initial: Texts;
   readonly route: Route;
   readonly isMissing: boolean;
-  /** After the error page. */
+  /** Called when the reader leaves the error page. */
   readonly onResume: () => void;
 }
 

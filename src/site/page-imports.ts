@@ -78,7 +78,7 @@ export const PAGE_IMPORTS = {
   levels: page(async () => (await import('./be-a-server/LevelsPage')).LevelsPage, [LEVEL_TEXTS]),
   summary: page(async () => (await import('./summary/SummaryPage')).SummaryPage, [SUMMARY_TEXTS, GLOSSARY_TEXTS]),
   embed: page(async () => {
-    // The first draft names a scenario.
+    // The builder opens with a scenario selected, so it needs the scenarios at once.
     const [{ EmbedBuilderPage }] = await Promise.all([import('./embed-builder/EmbedBuilderPage'), loadAllScenarios()]);
     return EmbedBuilderPage;
   }, [EMBED_BUILDER_TEXTS, FIGURE_TEXTS, SCENARIO_TEXTS, CHAPTER_LIST_TEXTS, PROTOCOL_TEXTS]),

@@ -5,7 +5,7 @@ import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironmen
 import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../store/loading/preload-for-address';
 import { parseRoute, type Route, withoutSandboxOrigin, withSandboxOrigin } from '../store/route';
 
-/** Each taken-over run has its own store, keyed by its back target, so that undo never leads to another task. */
+/** Each taken-over run has its own store, keyed by where it came from, so that undo never leads to another task. */
 type StoreId = 'home' | 'story' | 'challenge' | 'lecture' | 'example' | `play${string}`;
 
 export interface PageStores {

@@ -45,7 +45,7 @@ export interface ChallengePageProps {
   readonly tour?: string | undefined;
 }
 
-/** How long the answer stands on the stage before the explanation, in real milliseconds. */
+/** How long the answer is shown on the stage before the explanation, in real milliseconds. */
 const RESULT_DELAY_MS = 1000;
 
 interface PlayedChallenge {
@@ -175,7 +175,7 @@ function useChallenge(
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const narrow = usePageLayout().form === 'narrow';
   const { id, logs: hasLogs } = challenge;
-  // Readers of the tours have not met the diagram, the list of operations, or keys.
+  // The tours do not introduce the diagram, the list of operations, or keys, so their challenges leave these out.
   const followsTours = coreTopicOf(id) !== undefined;
   const { phase, prediction, setPrediction, wording, stage, panel } = useChallengeFrame({
     id,
@@ -252,7 +252,7 @@ function isBrief(asked: string, { parts }: ChallengeInstance, language: Language
   );
 }
 
-/** Otherwise it does not matter what the entries say. */
+/** Whether the question depends on the values in the entries. */
 const asksAboutValues = ({ parts, run }: ChallengeInstance): boolean =>
   parts.some(({ choices }) => choices.some(({ type }) => type === 'text')) ||
   run.actions.some(({ action }) => action.type === 'clientRequest' && action.operation.type !== 'put');
@@ -275,7 +275,7 @@ function ChallengeStage({ isInWords, ...props }: ChallengeStageProps & { readonl
   const { view, ...own } = useChallengeStageProps(props, useAppStore().select);
   const words = useMemo(() => Object.fromEntries(values.map((word, i) => [i + 1, word])), [values]);
   const box = useRef<HTMLElement>(null);
-  // On phones the button to continue is below.
+  // On phones the button that starts the run is below the stage, so the stage is scrolled back into view.
   useEffect(() => {
     if (props.phase === 'running') box.current?.scrollIntoView({ block: 'nearest' });
   }, [props.phase]);

@@ -39,7 +39,7 @@ export function ChallengeBreadcrumb({ id, variant, lost, tour }: NumberingProps)
   );
 }
 
-/** From an exercise of a tour to the list that it is in. */
+/** The link from an exercise of a tour back to the list of tours. */
 export const BackToPathLink = () => <BackToListLink href="#learn">{useTexts(PROGRESS_TEXTS).next.path}</BackToListLink>;
 
 /** Saves the answer once the outcome is known. */

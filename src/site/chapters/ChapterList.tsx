@@ -30,7 +30,7 @@ const PARTS = [
 ] as const;
 const STARTS = PARTS.map(([, first]) => chapterNumberOf(first) - 1);
 
-/** The chapters whose pictures stand for the tours and the test. */
+/** The chapter whose picture is the cover of each tour. */
 const COVERS: Readonly<Record<string, string>> = {
   tour: 'replicated-state',
   'tour-2': 'earlier-terms',
@@ -81,7 +81,7 @@ interface PathProps {
   readonly contents: ChapterListTexts;
 }
 
-/** Where to begin, or to go on. */
+/** Where the reader should begin or continue. */
 function NextOnPath({ reading, contents }: PathProps) {
   const { list } = useTexts().pages;
   const words = useTexts(PROGRESS_TEXTS);

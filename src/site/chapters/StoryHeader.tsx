@@ -73,7 +73,7 @@ function PartMenu({ story, player, contents }: StoryHeaderProps) {
   );
 }
 
-/** The other outlets of a story, and the rest of the site. */
+/** The menu with the other ways to use a story, such as a lecture or a handout, and the rest of the site. */
 function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: StoryHeaderProps) {
   const { pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);

@@ -97,7 +97,8 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
   const tour = TOURS.find(({ id }) => id === story.id);
-  // A wrong answer leads to a step of a finished story, and that leads back.
+  // A wrong answer to a challenge links to a step of a story. If that story is already finished, the step offers a link
+  // back to where the reader had got to.
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
   const isLookedUp = wasFinished && index === wanted && index > 0 && index + 1 < player.steps.length;
   const linkTo = (place: string | undefined, label: (title: string) => string, from?: string) => {
@@ -165,7 +166,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   );
 }
 
-/** The chapter that was named last in the part of a step. */
+/** The chapter that tells more about a step: the one named last within the step's part. */
 const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
   steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
 

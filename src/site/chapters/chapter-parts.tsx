@@ -1,4 +1,4 @@
-/** What a chapter adds to the reader: figures, words that explain themselves, sources, and things to try. */
+/** What a chapter adds to the reader: figures, glossary terms, sources, and things to try. */
 import { Fragment, useMemo, useRef, useSyncExternalStore } from 'react';
 import { ChapterFigures } from '../../activities/chapter/ChapterFigures';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
@@ -60,10 +60,10 @@ export function ChapterPicture({ player, onOpen }: ChapterPictureProps) {
   );
 }
 
-/** A lower window needs all its room for the clusters. */
+/** The least window height at which the clients' lanes are shown. Lower windows need the room for the clusters. */
 const LANES_HEIGHT = 700;
 
-/** A term of the glossary opens its line, and pointing at a server's name highlights that server on the stage. */
+/** A glossary term opens its definition, and pointing at a server's name highlights that server on the stage. */
 export function ChapterWords({ sentence: { text } }: { readonly sentence: Sentence }) {
   const parts = useMemo(() => splitCaption(text), [text]);
   const marked = useGlossaryTerms(parts.map((part) => (part.type === 'text' ? part.text : '')));
@@ -77,7 +77,7 @@ export function ChapterWords({ sentence: { text } }: { readonly sentence: Senten
   ));
 }
 
-/** In a tour, only the terms in bold open their line. */
+/** In a tour, only the terms in bold open their definition. */
 export const TourWords = ({ sentence }: { readonly sentence: Sentence }) => (
   <SentenceText sentence={sentence} target="_blank" Term={GlossaryText} />
 );

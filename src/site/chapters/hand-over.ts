@@ -17,8 +17,8 @@ export interface HandedScene {
 }
 
 /**
- * A scene stops timers, leaves requests open and may break a rule. This cluster has all of Raft, and of the scene only
- * its size, its leader and its committed words.
+ * A normal Raft cluster with the scene's size, leader and committed words. The scene's own run is unsuitable, because
+ * it stops timers, leaves requests open and may have a rule off.
  */
 export function ordinaryRun({ run, time, words = {} }: HandedScene): Run {
   const frame = frameAt(createTrace(run), time);

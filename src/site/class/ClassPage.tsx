@@ -143,7 +143,7 @@ function PollQuestionForm({ question, look, words, undelivered, given, onAnswer 
   const shown = useProjectedRunState(wording === undefined ? null : look);
   if (wording !== undefined) {
     const voice = shown?.step?.voice;
-    // Trouble is told in the phone's own language.
+    // For a lesson in a language that we have no texts for, only delivery problems are shown, in the phone's language.
     const status = voice?.isForeign ? (undelivered ?? '') : message;
     return (
       <OwnQuestion

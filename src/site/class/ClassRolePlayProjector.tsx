@@ -162,7 +162,8 @@ function Turn({ rolePlay, store }: TurnProps) {
         </div>
       )}
       {last === null ? null : due !== null ? (
-        // The next group often has the same question. The last one reads the reason on its phones.
+        // No reason is shown, since the next group often has the same question. The group that decided sees it on its
+        // phones.
         <p role="status">{words.groups.earlier(last.due.by, last.isRight)}</p>
       ) : (
         <LastLevelDecision

@@ -43,7 +43,7 @@ function groupRow(name: string, chosen: string, { levels, texts }: AnswerWords):
   return [texts.common.server(Number(server.slice(1))), answer];
 }
 
-/** @param csv as the server writes it: `Room.csv` */
+/** @param csv as `ClassRoomModel.csv` writes it on the server */
 export async function readableAnswersCsv(csv: string, all: AnswerWords, links: LinkCodec): Promise<string> {
   const { words, texts, wordings = {} } = all;
   const load = createLectureStepLoader({ texts, links });

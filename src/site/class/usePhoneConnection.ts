@@ -67,7 +67,7 @@ export function usePhoneConnection(code: string): PhoneConnection {
       const body = JSON.stringify({ phone: name, ballot: unsent.ballot, round: unsent.round });
       const response = await fetch(addressOf(code, 'vote'), { method: 'POST', body }).catch(() => null);
       if (response?.ok) {
-        // Also if the vote has ended meanwhile, but not for an answer that was given since.
+        // Marks it as delivered even if the vote has ended meanwhile, unless a newer answer has replaced it.
         remember((memory) => (memory.answer === unsent ? { answer: { ...unsent, isDelivered: true } } : {}));
       } else if (isWanted) {
         // The room may think that this phone has left, because another of its tabs was closed.

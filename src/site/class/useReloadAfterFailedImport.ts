@@ -7,7 +7,7 @@ import { canReload } from '../../store/loading/retry-download';
 const KEY = 'raftarium.reloaded';
 
 const RETRY_MS = 1000;
-/** A file that never loads must leave the student time to answer. */
+/** Limits reloads, so that the student has time to answer even if a file never loads. */
 const MIN_RELOAD_INTERVAL_MS = 20_000;
 
 export function useReloadAfterFailedImport(): void {

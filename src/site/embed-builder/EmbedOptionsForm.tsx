@@ -89,7 +89,7 @@ function ContentFields({ draft, faults, onChange, onTake }: ChoicesProps) {
           aria-invalid={faults.includes('link')}
           onChange={(text) => onChange(draftFieldsFromPastedRunLink(text))}
           onPaste={(event) => {
-            // The field would join the lines of a scenario.
+            // A pasted scenario is handled here, because the single-line field would remove its line breaks.
             const scenario = compileScenario(event.clipboardData.getData('text/plain'));
             if (!scenario.ok) return;
             event.preventDefault();

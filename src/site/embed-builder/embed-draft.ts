@@ -114,7 +114,10 @@ export interface EmbedPreviewHeight {
   readonly height: number;
 }
 
-/** As long as a preview shows the same, its height only grows: the answer to a question may need less room. */
+/**
+ * While a preview shows the same content, its height only grows, because an answer may need less room than its
+ * question.
+ */
 export const growEmbedPreviewHeight = (
   before: EmbedPreviewHeight | null,
   now: EmbedPreviewHeight,
@@ -252,7 +255,7 @@ function runOfLink(link: string): string | null {
   return run !== null && parseEmbedOptions([['run', run]]).faults.length === 0 ? run : null;
 }
 
-/** A scenario is about its logs. */
+/** Whether the link's run was made from a scenario's text. Its embed then needs the logs. */
 function isTypedScenario({ content, link }: EmbedDraft): boolean {
   const run = content === 'link' ? decodeAnyRun(runOfLink(link) ?? '') : null;
   return run?.ok === true && run.value.text !== undefined;
@@ -362,7 +365,7 @@ export function draftFromPageLink(draft: EmbedDraft, link: string | null): Embed
     return { ...draft, content: 'challenge', challenge: exerciseChallengeId(exercise.id), variant: '', code };
   }
   if (fields.has('run')) {
-    // Times still hold for another instant of a run; the steps of a story do not.
+    // A range of times also applies to another instant of the run, but a range of a story's steps does not.
     const keepsTrim = storyOfDraft(draft) === null && story === null;
     return { ...draft, content: 'link', link, ...(keepsTrim ? { instant } : placeIn(fields)) };
   }

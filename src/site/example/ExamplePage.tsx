@@ -24,7 +24,7 @@ import { type ExampleText, useExampleAddress, useExampleText } from './useExampl
 
 const STORY_IDS = [...TOURS, ...CHAPTERS].map(({ id }) => id);
 
-/** From this many characters on, carrying a text out takes longer than a key may wait. */
+/** From this many characters on, running the text is too slow to repeat after each key press. */
 const LONG_TEXT = 4000;
 const TYPING_PAUSE_MS = 300;
 
@@ -42,12 +42,12 @@ function Example({ example }: { readonly example: ExampleText }) {
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const examples = useTexts(SCENARIO_EXAMPLES);
   const settled = useSettled(example.text, TYPING_PAUSE_MS);
-  // `undo` is there after a click, whose result is shown at once.
+  // `undo` is set only after an edit by click, whose result is shown without delay.
   const isTyping = example.text.length > LONG_TEXT && example.undo === null;
   const text = useDeferredValue(isTyping ? settled : example.text);
   const { preview, isCurrent, error, fault } = usePreview(text);
   const { steps } = preview;
-  // The picture follows `cursor`, and the editor `goal`.
+  // The picture goes to the line in `cursor`, and the editor to the line in `goal`.
   const [cursor, setCursor] = useState(() => {
     const first = steps.find(({ id }) => id === example.cue);
     return { line: first === undefined ? 0 : lineOfStep(first) };

@@ -54,7 +54,7 @@ interface ExamplePictureProps {
 
 /** A proof, or what a button of the scenario does. It is played in place of the example, whose text stays. */
 interface Detour extends ScenarioPreview {
-  /** It ends when this changes. */
+  /** The preview that the detour started from. The detour ends when the preview changes. */
   readonly from: ScenarioPreview;
 }
 
@@ -158,7 +158,7 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
     onTable?.(table, lesson.scenes.indexOf(scenario)),
   );
   const takeOver = useTakeOver(steps[steps.length - 1]);
-  // Only the cursor leads to the table of a later scene, as the reader has no such step.
+  // Next skips a later scene's table, because the reader has no such step. Only the cursor leads there.
   const next = () => (steps[told + 1]?.isTable && sequel === null ? player.goTo(told + 2) : player.next());
   const back = () => (told > 1 && steps[told - 1].isTable ? player.goTo(told - 2) : player.back() || onLeave?.());
   useStepKeys(next, back);

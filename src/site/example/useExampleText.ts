@@ -36,7 +36,7 @@ function textIn({ text, run }: ExampleLink): string | null {
   return (decoded?.ok ? decoded.value.text : text) ?? null;
 }
 
-/** The entry of the history names the saved text, which is newer than the address after a quick reload. */
+/** The history entry names the saved text, which may be newer than the address after a quick reload. */
 const textOfHistoryEntry = () => savedTexts().find(({ key }) => key === window.history.state?.text)?.text;
 
 function nameInHistoryEntry(saved: SavedText | null): void {
@@ -48,7 +48,7 @@ function nameInHistoryEntry(saved: SavedText | null): void {
   }
 }
 
-/** Whoever selects all and types or pastes begins another text. */
+/** Whether an edit replaces nearly everything, as after "select all". That starts a new text. */
 function replacesAll(before: string, after: string): boolean {
   const { from, to } = changedRange(before, after);
   return before.trim().includes('\n') && to - from > 0.9 * before.length;
@@ -91,7 +91,7 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
   };
 }
 
-/** The first run with the whole text, as the fields of an address. */
+/** The field `run=` of an address: the first scene's run, which carries the whole text. */
 export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false): string =>
   `run=${encodeAnyRun(isForAudience ? forAudience(run) : run)}`;
 

@@ -14,7 +14,7 @@ export function ClickServerHint({ layout, server, label, isLeader }: InvitationP
   const { seats, r } = layout;
   const place = seats[server - 1];
   const font = Math.max(12, r * 0.3);
-  // In smaller circles, it would cover their name.
+  // In a smaller disc, the label would cover the server's name.
   const fits = estimateTextWidth(label, font) <= 1.7 * r;
   return (
     <g className={`invitation${isLeader ? ' is-leader' : ''}`} transform={`translate(${place.x} ${place.y})`}>

@@ -96,7 +96,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
   );
 }
 
-/** The tour, or where the reader left off; and this cluster with all controls. */
+/** The links to the tour, or to where the reader left off, and to this cluster in the sandbox. */
 function WaysOn() {
   const store = useAppStore();
   const { hero: texts, list } = useTexts().pages;

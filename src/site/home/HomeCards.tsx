@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n';
 import { ServerBadge } from '../../picture/marks/badges';
 import { Icon } from '../../ui';
 
-/** The three uses. */
+/** The three cards: learn, play and teach. */
 export function HomeCards() {
   const { label, learn, play, teach } = useTexts().pages.cards;
   return (

@@ -11,7 +11,7 @@ import { openHomePageRun, translateHomePageRun } from './useHomeNarration';
 import './home.css';
 
 /**
- * The start page: a live cluster, and the ways on.
+ * The start page: a live cluster, and links to the rest of the site.
  *
  * @param sent the run that a friend sent, as in links; null: the reader's own
  */

@@ -26,7 +26,7 @@ export function wordWrittenByAction(action: AnyAction): string | null {
   return action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : null;
 }
 
-/** The same run for the sandbox, where each server shows the latest word. */
+/** The same run with all words written to one key, for the sandbox, where each server shows the latest word. */
 export function withOneKey(run: Run): Run {
   const actions = run.actions.map(({ at, action }) => {
     const word = wordWrittenByAction(action);

@@ -11,7 +11,7 @@ export interface PacedNarrationEvent {
   readonly most: number;
 }
 
-/** How long a sentence stands before its event moves, in real milliseconds. */
+/** How long a sentence is shown before its event is played, in real milliseconds. */
 const CAPTION_LEAD_MS = 300;
 
 /** Longer waits for the next scene are skipped, in virtual microseconds. */

@@ -60,7 +60,7 @@ export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
   if (panel === null || panel === 'palette' || isIdle) return null;
   const title = panel === 'machine' ? panels.machine(server) : panel === 'why' ? app.regions.why : panels[panel];
   const frame = { title, closeLabel: app.close, onClose };
-  // What was chosen for one cluster may not be there in the next.
+  // The key resets the form for a new cluster, which may lack the server or link that was chosen.
   const body = (
     <Content key={acts ? `${panel} ${cluster}` : panel} panel={panel} onClose={onClose} onDrawCut={onDrawCut} />
   );
@@ -168,7 +168,7 @@ function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
   }
 }
 
-/** It brings the search along. */
+/** Lazy, because it imports the search that answers questions about logs. */
 const LazyAskPanel = lazyComponent<object>(async () => (await import('./AskPanel')).AskPanel);
 
 const LazySummaryPanel = lazyComponent<object>(

@@ -52,7 +52,7 @@ export function FaqAnswer({ contents, question, words, ...run }: AnsweredProps) 
         )}
       </div>
       <section className="question__run" aria-label={contents.see}>
-        {/* It is about the moment, and its room stays. */}
+        {/* The caption applies only at the question's instant. Otherwise it is hidden, but keeps its space. */}
         <p className="question__caption" style={isAtMoment ? undefined : { visibility: 'hidden' }}>
           {run.caption}
         </p>

@@ -56,7 +56,7 @@ export function FaqAnswerPage({ found: { step, release }, ...answered }: FaqAnsw
   );
 }
 
-/** The run may play on, so its logs get the room that they need. */
+/** The run may play on, so the length of its logs is not fixed in advance. */
 const AS_ANSWER = { entries: undefined };
 
 /** The playback speed (virtual per real time): slow enough to follow single messages. */

@@ -57,7 +57,7 @@ function TakenChapter({ story, step, children }: TakenChapterProps) {
   return children({ view: { ...view, without }, step });
 }
 
-/** The reader may crash the leader, and then has to see the election. */
+/** Shown even if the step hid them: the reader may crash the leader, and then has to see the election. */
 const ALWAYS_DRAWN: readonly StagePart[] = ['messages', 'tallies'];
 
 function viewToTakeOver(steps: readonly Step[], step: Step): StageView {

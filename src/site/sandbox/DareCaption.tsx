@@ -29,7 +29,7 @@ export function DareCaption({ waits }: { readonly waits: boolean }) {
   const [sentence, button] = texts.dare(dare);
   const move = () => {
     let continued = false;
-    // With reduced motion, the first action would jump to its outcome before the second.
+    // Pauses between the actions. With reduced motion, the first would otherwise jump to its outcome before the second.
     const isHeld = store.isHeld();
     store.hold();
     for (const action of actionsOfDare(dare, store.frame()))

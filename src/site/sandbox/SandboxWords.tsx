@@ -65,7 +65,9 @@ export function SandboxWords({ back, step, cutting }: SandboxWordsProps) {
   );
 }
 
-/** Taking over may change settings within this time after a step, in virtual microseconds. */
+/**
+ * Actions within this time after a step are settings made by taking over, not the reader's. In virtual microseconds.
+ */
 const HAND_OVER = 1000;
 
 /** Whether the cluster is still as the step left it: the reader has neither acted nor played on. */

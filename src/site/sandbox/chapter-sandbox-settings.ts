@@ -4,7 +4,7 @@ import type { Step } from '../../steps/step';
 /** What the sandbox keeps of a story, so that the cluster looks the same and stays where it was. */
 export interface ChapterSandboxSettings {
   readonly view: StageView;
-  /** Its sentence stands until the reader acts. */
+  /** Its sentence is shown until the reader acts. */
   readonly step?: Step;
 }
 

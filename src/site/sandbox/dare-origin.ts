@@ -1,6 +1,6 @@
 import { isTour } from '../../content/tours/catalogue';
 import type { SandboxOrigin } from '../../store/route';
 
-/** The first page and the tours hand over a cluster that stores words, with the dare to lose one. */
+/** Whether the sandbox dares the reader to lose a word. It does for clusters from the home page and the tours. */
 export const isDared = (back: SandboxOrigin | null): boolean =>
   back !== null && ('home' in back || ('chapter' in back && isTour(back.chapter)));

@@ -6,12 +6,12 @@ import { DRAWERS, type Drawer, useAppState, useAppStore } from '../../store';
 import { type MenuItem, usePanelMotion } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 
-/** The settings remember the drawers, and the address the diagram. */
+/** Open drawers are saved in the settings, and an open diagram in the address. */
 export type Tool = Drawer | 'diagram';
 
 interface Tools {
   readonly open: readonly Tool[];
-  /** The one that the reader has toggled last. It moves in; those of an earlier visit are simply there. */
+  /** The tool that the reader toggled last. Only it slides in; those restored from an earlier visit appear at once. */
   readonly latest: Tool | null;
   readonly toggle: (tool: Tool) => void;
   readonly arrangement: Arrangement;
@@ -29,7 +29,7 @@ const ToolsContext = createContext<Tools>({
 export const useTools = (): Tools => useContext(ToolsContext);
 
 interface ToolsProviderProps {
-  /** A cluster that was taken over from a chapter keeps its place until the reader opens a drawer. */
+  /** Starts with all drawers closed, so that a cluster taken over from a chapter does not move. */
   readonly startsClosed: boolean;
   /** Until the reader chooses another. */
   readonly usualArrangement: Arrangement;

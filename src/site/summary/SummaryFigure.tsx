@@ -12,7 +12,7 @@ import { brokenFigure, counterexampleOf } from './broken-figure';
 
 interface SummaryFigureProps {
   readonly line: KnownLine;
-  /** Nobody has chosen the line, so it waits. */
+  /** The reader has not chosen this line, so the figure does not start playing. */
   readonly isStill?: boolean;
 }
 
@@ -24,7 +24,8 @@ export function SummaryFigure({ line: { id, step, figure, without }, isStill = f
   const text = `${summaryFigureText(figure, words.figures[figure])}${isStill ? '\nfigure steps' : ''}`;
   const box = useRef<HTMLElement>(null);
   const height = useSize(box)?.height;
-  // On phones it unfolds below its line, and gets its height only once it is drawn. Who has scrolled away is left alone.
+  // On phones the figure opens below its line. It is scrolled into view once it has a height, unless the reader has
+  // scrolled away.
   useEffect(() => {
     const line = box.current?.closest('li');
     if (!line || height === undefined) return;

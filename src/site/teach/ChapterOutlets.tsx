@@ -4,7 +4,7 @@ import { DownloadsDialog } from '../../presenting/DownloadsDialog';
 import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
 import { Icon, IconButton } from '../../ui';
 
-/** Each chapter as a lecture, a handout and slides. */
+/** Links to each chapter as a lecture, a handout and slides. */
 export function ChapterOutlets() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);

@@ -227,7 +227,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   );
 }
 
-/** A tour is changed as a whole, in its text. */
+/** Opens the tour's text in the editor, because its steps cannot be edited one by one. */
 function MakeItYours({ tour, cue }: { readonly tour: string; readonly cue: string }) {
   const text = useLocalizedResource(STORY_CACHE, tour).data?.lesson?.text;
   const label = useLocalizedResource(TOUR_TEXTS).data?.makeItYours;

@@ -125,7 +125,7 @@ function TextRow({ text, title, onRemove }: SavedText & { readonly title: string
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const present = () => {
     const scene = compileScenario(text);
-    // The editor tells what is wrong with it.
+    // A text with an error opens in the editor, which explains the error.
     window.location.assign(scene.ok ? `#lecture=own&run=${encodeAnyRun(scene.value.run)}` : exampleAddress(text));
   };
   const items = (): MenuItem[] => [{ type: 'item', id: 'remove', label: texts.remove, onSelect: onRemove }];

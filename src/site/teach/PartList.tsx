@@ -6,10 +6,10 @@ import { chapterAddress } from '../../store/route';
 import { Checkbox } from '../../ui';
 import { PartOutlets } from './PartOutlets';
 
-/** The ticks last for a visit, so that they are still there after a look at the handout. */
+/** The selection is kept in sessionStorage, so that it is still there after a look at the handout. */
 const KEY = 'raftarium.ticked-parts';
 
-/** The parts of the tours, to tick and to take. */
+/** The parts of the tours, with checkboxes to choose some for a lecture, handout or embed. */
 export function PartList({ parts }: { readonly parts: readonly TourPart[] }) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const [keys, setKeys] = useState(() => browserStorage('sessionStorage')?.getItem(KEY)?.split(' ') ?? []);

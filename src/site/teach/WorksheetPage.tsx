@@ -86,7 +86,7 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
   const questions = last.current;
   const isEmpty = chosen.length === 0 && written === null;
   const hasFailed = failed || asked.failed;
-  // Written questions are the same for neighbours.
+  // Written questions have no variants, so a sheet with only those has one version.
   const versions = questions.length === 0 ? (['a'] as const) : (['a', 'b'] as const);
   const chooser = <Chooser chosen={chosen} shown={shown} onChoose={onChoose} />;
   return (

@@ -22,7 +22,10 @@ export const textOfParts = (name: string, parts: readonly TourPart[]): string =>
     })),
   );
 
-/** Neighbours in a tour are a range of it. Others become a lesson of their own; if that is too long, the editor says so. */
+/**
+ * Consecutive parts of a tour are embedded as a range of it. Other selections become a lesson of their own; if that is
+ * too long, the editor says so.
+ */
 export function embedAddressOfParts(name: string, parts: readonly TourPart[]): string {
   const [{ tour, id }] = parts;
   const steps = parts.flatMap((part) => part.steps);
