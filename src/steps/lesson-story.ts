@@ -3,7 +3,10 @@ import { type Action, defaultRunConfig, type Microseconds, type Run } from '../e
 import { stepsOfLesson } from './scenario-steps';
 import type { Story } from './step';
 
-/** Fixed times only stage a story. A scene that draws its timeouts from a range is about its times, and keeps them. */
+/**
+ * The actions that restore the default latency and timeouts, which a story fixes only to script its events. None if the
+ * scene sets a range of timeouts: then it is about timing, and keeps them.
+ */
 function usualTimes({ servers }: Run['config'], past: readonly Action[]): Action[] {
   const timeout = past.findLast((action) => action.type === 'setElectionTimeout')?.timeout;
   if (timeout !== undefined && timeout.min < timeout.max) return [];
@@ -17,7 +20,10 @@ function usualTimes({ servers }: Run['config'], past: readonly Action[]): Action
   return [{ type: 'setNetwork', quality }, { type: 'setTiming', timing }, ...distinct.values()];
 }
 
-/** Lets the timers run. A story has no no-op, but without one a new leader would not apply the last word. */
+/**
+ * Prepares a story's run for the reader: lets the timers run, and turns on the no-op entry, without which a new leader
+ * would not apply the last word.
+ */
 function release(story: Run, time: Microseconds) {
   const now = Math.floor(time);
   const past = story.actions.filter(({ at }) => at <= now);

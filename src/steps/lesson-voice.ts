@@ -123,7 +123,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
   };
 }
 
-/** What a server decides on. The sign of its card tells how. */
+/** The subject of a server's decision, in labels. The ✓ or ✕ beside it shows the answer. */
 function matterOf({ question, answer }: DecisionView, labels: Labels): string {
   switch (question.type) {
     case 'stand':
@@ -155,7 +155,7 @@ function matterOf({ question, answer }: DecisionView, labels: Labels): string {
   }
 }
 
-/** Empty where it would take a sentence. */
+/** The reason for a decision, in labels; empty if it would need a sentence. */
 function reasonOf(evidence: DecisionEvidence, { term, entry, log, vote }: Labels): string {
   switch (evidence.type) {
     case 'lastEntries': {

@@ -1,6 +1,7 @@
 /**
- * A move from one step to another, as a function of real time. Its sentence stands from the start. Then come the lead,
- * in which the actors are lit; the motion; and the settle, in which the consequence lands.
+ * A move from one step to another, as a function of real time. The new sentence is shown from the start. A move has
+ * three phases: the lead, which highlights the servers involved; the motion, which plays the run; and the settle, in
+ * which the last effects finish.
  */
 import { MILLISECOND, type Microseconds } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
@@ -11,9 +12,9 @@ import { isNewCluster, traceOfStep } from './step-stage';
 
 /** In real milliseconds. */
 const FORWARD = { leadMs: 500, settleMs: 400 };
-/** Long enough to see an entry pushed out, and another take its place. */
+/** Long enough to see an entry being deleted, and another take its place. */
 const TO_DELETION = { leadMs: 500, settleMs: 1100 };
-/** Long enough to read that the cluster is another. */
+/** Long enough to read the notice that a different cluster follows. */
 const TO_NEW_CLUSTER = { leadMs: 1500, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;

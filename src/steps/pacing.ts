@@ -129,7 +129,7 @@ export function pacingSegmentsOf(
 /** A base, plus a time for each letter and each CJK character. */
 const READING_MS = { least: 2500, letter: 55, character: 180 } as const;
 
-/** How long a sentence stands when nobody presses Next, in real milliseconds. */
+/** How long a sentence is shown when nobody presses Next, in real milliseconds. */
 export function readingTimeOf(text: string): number {
   const characters = [...text].filter((letter) => letter > '\u2e7f').length;
   return READING_MS.least + characters * READING_MS.character + (text.length - characters) * READING_MS.letter;

@@ -9,9 +9,9 @@ export interface PlayRequest {
   readonly rate?: number;
   /** How far a frame moves, in virtual microseconds, given the real milliseconds since the last one. */
   pace?: (elapsed: number) => number;
-  /** The reader waits for its end, so the automatic speed skips what is calm. */
+  /** The reader is waiting for the end, so the automatic speed skips quiet periods. */
   readonly hurries?: boolean;
-  /** A violation is told, but does not stop playback. */
+  /** A violation is reported, but does not stop playback. */
   readonly passesViolations?: boolean;
   /** Does not start playback; the request applies whenever somebody does. */
   readonly waits?: boolean;

@@ -15,7 +15,9 @@ export const writesWord = ({ actions }: Run, step: ScenarioStep, word: string | 
 
 const QUOTED_WORD = /(?<=\p{Quotation_Mark})[\p{L}\p{M}\p{N}]+(?=\p{Quotation_Mark})/gu;
 
-/** If the story has the reader's word already, the two trade places. */
+/**
+ * Replaces the lesson's usual word by the reader's. If the lesson already uses the reader's word, the two are swapped.
+ */
 export function wordingWith({ word: usual, scenes }: Lesson, own = usual ?? '') {
   const isTaken = scenes.some(({ run, table }) =>
     hasValue([...requestsIn(run.actions), ...table.rows.flatMap(({ log }) => log.map(({ command }) => command))], own),

@@ -9,7 +9,7 @@ import { plainSentence, SILENCE, type Step, type StepPicture, type StepTurn } fr
 export interface TextStep extends Step {
   readonly run: Run;
   readonly scene: CompiledScenario;
-  /** Its place in the text, from 1. An opening has that of the step before it. */
+  /** Its number in the text, from 1. The opening of a scene has the number of the step before it. */
   readonly number: number;
   /** Of its `>` or `?`, from 1; null for the opening of a scene. */
   readonly line: number | null;
@@ -19,7 +19,7 @@ export interface TextStep extends Step {
 interface TellingOptions {
   /** The reader's word. */
   readonly word?: string;
-  /** The picture, as far as the text's own view lines do not change it. */
+  /** The default picture of a scene, which the text's own view lines override. */
   readonly usual?: (scene: CompiledScenario) => StepPicture;
 }
 
@@ -119,7 +119,10 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
 
 const lastTurnIn = ({ steps }: CompiledScenario): number => steps.findLastIndex(({ turn }) => turn);
 
-/** The next step begins the part in place of a skipped one, and nothing asks what only a skipped one answers. */
+/**
+ * Removes skipped steps. The next step begins the part in their place, and a question is dropped if its answer is
+ * skipped.
+ */
 function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {
   const shown = steps.flatMap((step, i) => {
     if (step.isSkipped) return [];
@@ -157,7 +160,10 @@ function pictureIn(
   };
 }
 
-/** A step that only asks keeps the picture of the step before it, less the marks that judge or count. */
+/**
+ * The subject and picture of a step. One that only asks keeps those of the step before it, without verdicts and
+ * tallies.
+ */
 function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture): Pick<Step, 'about' | 'picture'> {
   const told = scene.steps.slice(0, scene.steps.indexOf(step) + 1).findLast(({ options }) => options === null);
   const about = subjectOfStep(scene, told ?? { ...step, sentSince: scene.sentSince });

@@ -99,7 +99,10 @@ export function createStepPlayer<S extends Step>(
     progress = { time, motion };
     for (const listener of onProgress) listener();
   };
-  /** Enters a move at this many milliseconds, or leaves it. Lead and settle need no playback: time stands in them. */
+  /**
+   * Starts a move at this many milliseconds; null ends it. Virtual time is frozen in lead and settle, so they need no
+   * playback.
+   */
   const enter = (next: Move<S> | null, at = 0) => {
     stopAnimation();
     withdrawPlayRequest();
@@ -192,7 +195,7 @@ export function createStepPlayer<S extends Step>(
     setTurn(next);
     arrive(index, from === steps[index] ? null : planCut(from, steps[index]));
   };
-  /** At a question, the runs of all options look alike. */
+  /** Switches to another option's run at once. That is invisible, because all runs are equal up to the question. */
   const switchRun = (next: TurnState) => {
     setTurn(next);
     arrive(position.index);
@@ -228,7 +231,7 @@ export function createStepPlayer<S extends Step>(
       written = next;
       steps = stepsInTurn(written, turn);
       const told = toldStepIndex(position);
-      // A lesson in another language writes other words.
+      // A lesson in another language stores other words, so its run differs.
       const changesRun = playback.isOnStage(before[told].run) && steps[told]?.run !== before[told].run;
       if (changesRun || move !== null) arrive(within(told));
       else set(limited(position), false);

@@ -23,7 +23,9 @@ export function longestLogUntil(run: AnyRun, until: Microseconds): number {
   return Math.max(longest, ...lengthsIn(end));
 }
 
-/** Entries can be followed down their columns only if the messages of a protocol say which they carry. */
+/**
+ * The default picture of a run. Rows need a protocol whose messages say which entries they carry; others get a ring.
+ */
 export function pictureOfRun(run: AnyRun, hasLogs = true): StepPicture {
   if (!hasLogs) return { arrangement: 'ring', without: ['logs', 'values'] };
   return { arrangement: protocolKitOf(run).summarizeRequest === undefined ? 'ring' : 'rows' };
@@ -66,7 +68,10 @@ function likenessOf(step: Step): string {
   return likeness;
 }
 
-/** Whether two steps show different clusters. A run may go on from another, or begin with all that another has come to. */
+/**
+ * Whether two steps show different clusters. They do not if the second run continues the first, or begins with the
+ * terms and logs that the first has reached.
+ */
 export function isNewCluster(from: Step, to: Step): boolean {
   if (from.run === to.run) return false;
   const isTurn = from.picture?.you !== undefined && to.picture?.you !== undefined;
@@ -122,7 +127,7 @@ export function stageMoveOf({ from, to, lead, settle }: StepMotion, steps: reado
   return { from: before, until: to.time, lead, settle, isNewCluster: isNewCluster(from, to) };
 }
 
-/** What the sign for a rule that is off says in place of the rule's name; null if it may name the rule. */
+/** The text that replaces the name of a disabled rule in its warning; null if the rule may be named. */
 export function unnamedRuleOf(
   { voice, hidesRules }: Pick<Step, 'voice' | 'hidesRules'>,
   { labels }: StageTexts,
@@ -130,7 +135,7 @@ export function unnamedRuleOf(
   return voice?.labels['rule-off'] ?? (hidesRules || voice?.isForeign ? labels['rule-off'] : null);
 }
 
-/** Without it, a scene with a rule off would pass for Raft. Empty if all rules are on. */
+/** The warning that a rule is off, so that the scene is not mistaken for correct Raft. Empty if all rules are on. */
 export function ruleOffNoteOf(step: Step, texts: StageTexts): string {
   const { off } = step.run.config.options;
   if (off.length === 0) return '';

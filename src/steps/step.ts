@@ -1,4 +1,4 @@
-/** The value that every outlet receives: page, embed, lecture, phones, slides, handout, film and figure. */
+/** A step, as every kind of output receives it: page, embed, lecture, phones, slides, handout, film and figure. */
 
 import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
@@ -29,7 +29,7 @@ export type StepPair = readonly [question: Step, answer: Step];
 export interface StepTurn {
   /** What comes of each wrong option, by its index. Up to the question, its run is that of the question. */
   readonly detours: Readonly<Record<number, Step>>;
-  /** For a reader who has missed. */
+  /** A second, similar question for a reader who answered wrongly. */
   readonly secondCase?: StepPair;
   /** Set on a second case if more steps follow in the scene of the first case. */
   readonly goesOn?: boolean;
@@ -70,14 +70,14 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly id: string;
   readonly run: AnyRun;
   readonly time: Microseconds;
-  /** Empty if the step says nothing. */
+  /** Empty if the step has no sentence. */
   readonly sentence: Sentence;
   /** The next step answers it. */
   readonly question?: StepQuestion;
   /** For the lecturer. */
   readonly notes?: string;
   readonly voice?: Voice;
-  /** The name of a rule that is off would answer a question that is still to come. */
+  /** Hides the names of disabled rules, which would give away the answer to a later question. */
   readonly hidesRules?: boolean;
   /** The reader may type a word in place of this one. */
   readonly usualWord?: string;
@@ -145,7 +145,7 @@ export interface StepPosition {
   readonly turn?: TurnState;
 }
 
-/** The step whose sentence stands: that of a move comes first. */
+/** The step whose sentence is shown: during a move, the one that it leads to. */
 export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
 
 /** How far a move between two steps has come, besides its time. */
@@ -171,7 +171,7 @@ export interface StepPlayback {
   isOnStage(run: AnyRun): boolean;
   /** Opens the step's run if necessary, and pauses at its instant. */
   show(step: Step): void;
-  /** Points the picture at a step that is about to be played to. */
+  /** Updates the picture for a step that is about to be played to. */
   turnTo?(step: Step): void;
   /** Returns a function that withdraws the request. */
   playTo(playRequest: PlayRequest): () => void;

@@ -11,7 +11,10 @@ function caseOf(steps: readonly Step[], { index, stage }: TurnState): StepPair {
 export const isTurnAt = (steps: readonly Step[], index: number): boolean =>
   steps[index]?.question?.turn !== undefined && index + 1 < steps.length;
 
-/** The steps with the case and the outcome on stage. Those keep the names and the places of the two that they replace. */
+/**
+ * The steps with the turn's current question and outcome swapped in. These keep the ids and positions of the two that
+ * they replace.
+ */
 export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState | undefined): readonly S[] {
   if (turn === undefined || !isTurnAt(steps, turn.index)) return steps;
   const [question, answer] = caseOf(steps, turn);
@@ -23,7 +26,7 @@ export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState
   });
 }
 
-/** Every step that the turn at an index can bring on stage, with its place and the state in which it shows. */
+/** Every step that the turn at an index can show, with its position and the state of the turn in which it appears. */
 export function stepsBehindTurn(steps: readonly Step[], index: number) {
   const second = steps[index].question?.turn?.secondCase;
   const detoursOf = ({ question }: Step, turn: TurnState) =>
@@ -54,8 +57,8 @@ export function turnAfterChoice(steps: readonly Step[], { index, turn }: StepPos
 }
 
 /**
- * What follows an outcome in place of the next step: a wrong choice is taken back, and a miss gets the second case. After
- * that, the answer of the first case comes once more if its scene goes on.
+ * What follows an outcome in place of the next step: a wrong choice is taken back, and a reader who chose wrongly gets
+ * the second case. After that, the answer of the first case comes once more if its scene goes on.
  *
  * @param steps as they are on stage
  */

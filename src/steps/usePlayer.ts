@@ -20,7 +20,7 @@ export function usePlayer<Player extends { dispose(): void }>(start: () => Playe
   return player;
 }
 
-/** The step whose sentence stands; undefined without a player. */
+/** The step whose sentence is shown; undefined without a player. */
 export function useToldStep<S extends Step>(player: StepPlayer<S> | null | undefined): S | undefined {
   const read = () => player?.steps[toldStepIndex(player.position())];
   return useSyncExternalStore(player?.subscribe ?? subscribeToNothing, read, read);
