@@ -63,8 +63,8 @@ export interface PlaybackLoop {
 }
 
 /**
- * What a run is about, and once the reader has followed its invitation, the answer. Playback is slow just before it, and
- * stops there.
+ * The moment that a run is about or, once the reader has tried its suggestion, the outcome of that. Playback slows down
+ * just before it, and stops there.
  */
 export interface ScenarioClimaxState {
   readonly from: Microseconds;

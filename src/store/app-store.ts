@@ -88,7 +88,7 @@ const COMMANDS = {
   setAuto: playback.setAutoSpeed,
   /** The next slower or faster speed. */
   changeRate: playback.stepPlaybackRate,
-  /** Whether an action on a paused run plays it up to what follows. */
+  /** Sets whether an action on a paused run starts playback, up to the action's outcome. */
   showOutcomes: (core: StoreInternals, shows: boolean) => {
     core.showsOutcomes = shows;
   },
@@ -128,7 +128,7 @@ const COMMANDS = {
       : runAddressAt(core, core.playhead.time, core.links),
 
   select: (core: StoreInternals, selection: StageSelection | null) => patchAppState(core, 'view', { selection }),
-  /** The reader's own choice. A message would arrive before she can act on it, so choosing one pauses. */
+  /** A selection made by the reader. Selecting a message pauses, or it would arrive before she could act on it. */
   pick: (core: StoreInternals, selection: StageSelection | null) => {
     if (selection?.type === 'message') playback.pause(core);
     patchAppState(core, 'view', { selection });
@@ -139,7 +139,7 @@ const COMMANDS = {
   },
   /** Selects the client that receives new operations. */
   chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'view', { client }),
-  /** Toggles between the space-time diagram and the stage. */
+  /** Opens or closes the space-time diagram. */
   showDiagram: (core: StoreInternals, diagram: boolean) => {
     patchAppState(core, 'view', { diagram });
     syncAddressBar(core);

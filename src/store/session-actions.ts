@@ -49,7 +49,7 @@ const FRAME: Microseconds = 16_667;
 /** Too short to notice even at the slowest speed. */
 const NEAR: Microseconds = 500;
 
-/** The moment of a task that has been started and applies at every instant. */
+/** The climax state for a task that applies at every instant, once the reader has started it. */
 const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
   from: 0,
   at: 0,
@@ -110,9 +110,9 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
 }
 
 /**
- * Plays on after the reader has done what the page invites to, up to what comes of it, or until nothing can be expected.
+ * After the reader has tried what the page suggests, plays up to the outcome, or to the deadline if there is none.
  *
- * @param waits until the reader presses Play
+ * @param waits stay paused until the reader presses Play
  */
 function playToAnswer(core: StoreInternals, waits: boolean): void {
   const { trace, time } = core.playhead;
@@ -316,7 +316,8 @@ export function replaceRun(
 
 /**
  * Opens a new cluster of 3 to 9 servers. It plays at once unless motion is reduced. Without a seed, one is chosen whose
- * first election soon succeeds, and it is quiet until the reader writes. Links that name a seed have always had a load.
+ * first election soon succeeds, and no client writes until the reader does. With a seed, a client writes by itself, as
+ * released links expect.
  */
 export function openNewCluster(
   core: StoreInternals,
@@ -400,7 +401,7 @@ function timeToAct({ playhead, state }: StoreInternals, { actions, bookmarks = [
   if (trace.run.actions.length < actions.length) while (actions.some(({ at }) => at === free)) free++;
   // The state at a bookmark must stay as it was when the bookmark was set.
   while (bookmarks.some(({ at }) => at === free)) free++;
-  // Other groups may have events until then; and a short time needs no rounding.
+  // No rounding if other groups may have events before the rounder time, or if the last action is very recent.
   if ((config.groups ?? 1) > 1 || free - (actions.findLast(({ at }) => at < free)?.at ?? -NEAR) < NEAR) return free;
   const last = Math.min(MAX_PLAYHEAD_TIME, free + Math.max(NEAR, state.getState().playback.rate * FRAME));
   const ends = [...transitionsBetween(trace, free, last).slice(0, 1), ...bookmarks].filter(({ at }) => at > free);

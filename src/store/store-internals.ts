@@ -50,11 +50,11 @@ export interface StoreInternals {
   branches: number;
   /** The user moved the play head since the last frame. */
   hasJumped: boolean;
-  /** Whether an action on a paused run plays it up to what follows. */
+  /** Whether an action on a paused run starts playback, up to the action's outcome. */
   showsOutcomes: boolean;
-  /** The reader has paused, and not the page. */
+  /** The reader paused, as opposed to the page pausing by itself. */
   isHeld: boolean;
-  /** A step has chosen the speed for its own move, and not the reader. */
+  /** The current speed was set by a step for its move, not by the reader. */
   hasRateOfPlayRequest: boolean;
   /** How long playback still waits, in real milliseconds, so that the reader can read first. */
   startDelayMs: number;
@@ -238,7 +238,8 @@ export function isAddressUpdateDue({ environment, addressedAt, publisher }: Stor
 /**
  * Replaces the run on stage, by another one or by a new version of the same.
  *
- * @param goal where to go from `time`, before anybody hears of the run: synced windows send it with its instant
+ * @param goal an instant to move to from `time` before subscribers are notified, so that synced windows get the run
+ * together with its final instant
  */
 export function replaceSession(
   core: StoreInternals,

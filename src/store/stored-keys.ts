@@ -17,7 +17,7 @@ function hasStored(key: string): boolean {
 
 export const hasReadChapters = (): boolean => hasStored(READING_KEY);
 
-/** Buttons for lecturers show only then. */
+/** Whether a lecture is saved on this device. Buttons for lecturers are shown only then. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
 
 /** The reader's word has to fit into a server. */

@@ -18,7 +18,9 @@ export function undoActionOrRewind(core: StoreInternals): void {
   }
 }
 
-/** Bookmarks up to that instant come along. Later ones are about the action, and stay with it in a branch. */
+/**
+ * Keeps the bookmarks up to that instant. Later ones belong to the undone action, and are saved with it in a branch.
+ */
 function returnTo(core: StoreInternals, last: UndoRecord): void {
   const { run, branches } = core.state.getState().session;
   const { bookmarks = [] } = run;

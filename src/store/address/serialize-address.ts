@@ -4,7 +4,7 @@ import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { LinkCodec } from '../link-codec-type';
 
 interface AddressOptions {
-  /** Opens as the space-time diagram instead of the stage. */
+  /** Opens with the space-time diagram beside the stage. */
   readonly diagram?: boolean;
   readonly scenario?: string | null;
 }

@@ -52,7 +52,7 @@ interface LectureEntry extends Pick<UiCommand<UiCommandId | LectureCommandId>, '
 
 const TAKEN: readonly string[] = LECTURE_COMMANDS.flatMap(({ keys }) => keys);
 
-/** A letter that the lecture has taken needs Shift for what it does in the sandbox. */
+/** If the lecture uses a letter itself, the sandbox's command for that letter needs Shift. */
 const keyInLecture = (key: string) => (TAKEN.includes(key) && /^[a-z]$/.test(key) ? `Shift+${key}` : key);
 
 const BY_KEY = new Map<string, LectureEntry>([

@@ -66,7 +66,10 @@ function compact(context: UiCommandContext): Action | null {
   return server === null ? null : { type: 'compact', server };
 }
 
-/** Whether a participant of two-phase commit says no. Its picture does not tell while it waits for a decision. */
+/**
+ * Whether a participant of two-phase commit is set to vote no. Its label does not show that while it waits for a
+ * decision.
+ */
 const refuses = (context: UiCommandContext): 0 | 1 => {
   const server = commandTargetServer(context);
   return server !== null && context.store.refusal({ type: 'refuse', server, refuses: true }) === 'noChange' ? 1 : 0;

@@ -75,7 +75,7 @@ export interface UiCommand<Id extends string = string> {
   readonly acts: readonly AnyAction['type'][];
   /** What it opens. */
   readonly panel?: PanelId;
-  /** Where else it works than in the sandbox. Lectures have all that concerns the cluster without saying so. */
+  /** Where it works besides the sandbox. Commands on the cluster work in lectures without being listed here. */
   readonly also?: readonly ('embed' | 'lecture')[];
   enabled(context: UiCommandContext): boolean;
   /** @param key the pressed key, if any */

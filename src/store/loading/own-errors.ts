@@ -4,8 +4,8 @@
 const scriptsOf = ({ stack = '' }: Error): string[] => stack.match(/\w+:\/\/[^\s?#]*?(?=[?#]|:\d+:\d+)/g) ?? [];
 
 /**
- * Ours are in this script's folder, or named like it, as `embed-start.js`.
- * Injected code has no address, an extension's, or the page's.
+ * Whether an error passed through one of our scripts, which are in this script's folder or named like it, such as
+ * `embed-start.js`. Injected code has no address, or that of an extension or of the page.
  */
 function isOwn(error: Error): boolean {
   // Embeds are classic scripts, which have no `import.meta.url`.

@@ -38,7 +38,7 @@ async function loadNamedScenarios(text: string): Promise<void> {
   else usual = (await import('../../content/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
 }
 
-/** In addresses of other protocols than Raft. All links to their runs begin alike. */
+/** Matches the addresses of protocols other than Raft. Their encoded runs all begin with the same letters. */
 export const NON_RAFT_ADDRESS_PATTERN = /protocol=|scenario=[\w-]+(?:\/|%2F)|run=B[AQ]/i;
 
 /** Loads the protocol that a text names. */

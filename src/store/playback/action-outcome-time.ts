@@ -21,9 +21,11 @@ export const actionOutcomeDeadline = (trace: Trace, time: Microseconds): Microse
   time + MAX_TIMEOUTS * clusterAt(trace, time).timing.electionMax;
 
 /**
- * When the action at an instant has shown what it does: a client has the answer that it was waiting for, or it or
- * its server asks again in vain. If none waits, a majority follows a new leader. If neither comes soon, a leader gives up, somebody else asks
- * in vain, or knows what it asked for. Infinity if nothing follows.
+ * When the outcome of the action at an instant is visible; Infinity if nothing follows.
+ *
+ * If a client is waiting, that is when it gets its answer, or when it or its server retries in vain. Otherwise it is
+ * when a majority follows a new leader. If neither happens soon, it is when a leader steps down, or another server
+ * retries in vain or learns what it asked for.
  */
 export function actionOutcomeTime(trace: Trace, time: Microseconds): Microseconds {
   const asked = transitionAt(trace, time)?.events.find((event) => event.type === 'invoke');

@@ -49,10 +49,10 @@ export interface FramePublisher {
   /** Called only on ticks that follow an event. Throttled during playback. */
   subscribeTransition(listener: FrameListener): () => void;
   /**
-   * Notifies those who draw what moves. Builds a frame only if somebody needs it.
+   * Notifies the subscribers that draw motion. Builds a frame only if somebody needs it.
    *
    * @param now real time in milliseconds
-   * @param playing false waits for nothing, as after a jump
+   * @param playing if false, nothing is throttled, as after a jump
    * @returns whether a tick is due
    */
   move(now: number, playing: boolean): boolean;

@@ -3,8 +3,8 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { actionOutcomeTime } from './action-outcome-time';
 
 /**
- * When the last action has shown what it does: files do not say where they were saved, but probably there. If nobody did
- * anything, when the first leader leads.
+ * When the outcome of the last action is visible; without actions, when the first leader is elected. Files do not
+ * record the instant at which they were saved, and this is the best guess.
  */
 export function lastActionOutcomeTime(trace: Trace): Microseconds {
   const last = trace.run.actions.at(-1)?.at;

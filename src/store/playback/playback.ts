@@ -99,7 +99,9 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   else if (arrives || playhead.time >= playhead.trace.source.end) pause(core);
 }
 
-/** The way to the moment that the run is about, if playback comes to that first. A loop does not stop there. */
+/**
+ * A request to play to the climax, if playback reaches it before the current request ends. Null while a loop is set.
+ */
 function playRequestToClimax({ state, playhead, playRequest }: StoreInternals): PlayRequest | null {
   const { climax, loop } = state.getState().playback;
   if (climax === null || loop?.to != null || playhead.time >= climax.at) return null;
@@ -138,7 +140,10 @@ export function finishPlayRequest(core: StoreInternals): void {
   playRequest.onArrive?.();
 }
 
-/** Ends the request if playback has come to its end. For a window whose time is set by one that only follows. */
+/**
+ * Ends the request if playback has reached its end. For a window that gets its time from another one, which never stops
+ * by itself.
+ */
 export function stopIfArrived(core: StoreInternals): void {
   const { playRequest, playhead, state } = core;
   if (playRequest !== null && state.getState().playback.playing && isAtEnd(playRequest, playhead.time))
@@ -174,7 +179,7 @@ export function pause(core: StoreInternals): void {
   const { playback } = core.state.getState();
   if (!playback.playing && core.playhead.goal === null) return;
   const { playRequest } = core;
-  // Whoever pauses may be about to show something else.
+  // Deferred, because the caller may be about to show something else, which replaces the request.
   if (playRequest?.endsOnPause) queueMicrotask(() => core.playRequest === playRequest && finishPlayRequest(core));
   core.playhead.goal = null;
   core.clock.stop();
@@ -182,7 +187,7 @@ export function pause(core: StoreInternals): void {
   syncAfterSeek(core);
 }
 
-/** The reader's own pause, which no action ends. */
+/** A pause by the reader herself. Unlike other pauses, it does not end when she acts. */
 export function hold(core: StoreInternals): void {
   pause(core);
   core.isHeld = true;

@@ -25,10 +25,12 @@ export const endsCore = (id: string): boolean => id === CORE_CHAPTERS[CORE_CHAPT
 
 /** An estimate: to watch a step, read its caption, and think about it. */
 const SECONDS_A_STEP = 25;
-/** A tour's steps have one clause. The first tour needs little thought. */
+/** Steps of tours take less time, since each is a single clause. Those of the first tour are the easiest. */
 const secondsAStepOf = (id: string): number => (id === TOURS[0].id ? 9 : isTour(id) ? 14 : SECONDS_A_STEP);
 
-/** To decide, besides reading the two steps of a turn. In the first tour, it has one fact to go by. */
+/**
+ * The time to decide in a turn, besides reading its two steps. In the first tour, a decision depends on a single fact.
+ */
 const secondsATurnOf = (id: string): number => (id === TOURS[0].id ? 5 : 10);
 
 export function readingMinutesOf({ id }: SyllabusChapter): number {
