@@ -10,7 +10,7 @@ export function useBookmarkCaption(): string {
   return useFrameSelector(
     useCallback(
       ({ time }: Frame) => {
-        // The caption comes before the motion into its instant.
+        // While playback approaches a bookmark, its caption is already shown.
         const isNear = climax !== null && time >= climax.from && time < climax.at;
         return bookmarks?.[bookmarkIndexAt(bookmarks, isNear ? climax.at : time)]?.caption ?? '';
       },

@@ -1,6 +1,6 @@
 /**
- * Runs the space-time diagram outside React: navigation, painting and selection. A display-list worker draws it, not
- * the stage's worker: the main thread needs the event table anyway, for hit testing.
+ * Runs the space-time diagram outside React: navigation, painting and selection. The main thread builds the display
+ * list, since it needs the event table anyway for hit testing, and a worker draws it.
  */
 import type { EventTable } from '../../engine/trace/event-table';
 import { lowerBound } from '../../engine/trace/event-table-columns';
@@ -78,11 +78,11 @@ export class SpacetimeDiagramController {
     this.reader = new EventTableLoader(this.observedTrace, () => this.refresh());
   }
 
-  /** Starts the driver; returns a function that stops it. */
+  /** Starts the controller; returns a function that stops it. */
   start(): () => void {
     const { store } = this;
     this.reader.read();
-    // The canvas exists before the driver starts, and nothing else would paint it while paused.
+    // The canvas exists before the controller starts, and nothing else would paint it while paused.
     this.refresh();
     const endings = [
       store.subscribeTransition(() => this.catchUp()),

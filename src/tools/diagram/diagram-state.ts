@@ -1,4 +1,4 @@
-/** The state that the diagram's driver exchanges with the components around the canvas. */
+/** The state that the diagram's controller exchanges with the components around the canvas. */
 
 import type { SpacetimeDrawOptions } from '../../picture/diagram/spacetime-drawing';
 import type { SpacetimeScene } from '../../picture/diagram/spacetime-scene';

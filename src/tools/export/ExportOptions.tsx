@@ -216,7 +216,7 @@ function saveFile(store: AppStore, blob: Blob | null, ending: string): void {
 }
 
 interface FilmingProps {
-  /** Returns what draws the instants of a run up to this one. `since`: the start of a film. */
+  /** Returns a function that draws any instant of the run up to `until`. Its `since` is the start of a film. */
   readonly prepare: (trace: Trace, until: number) => Promise<(time: number, since?: number) => Drawing>;
 }
 

@@ -5,7 +5,7 @@ import { drawFrame, eachFrame, type VideoJob } from './render-video';
 const MAX_FRAMES = 300;
 /** The last index of a palette lets the frame before show through. */
 const UNCHANGED = 255;
-/** The rest of a palette is for edges. */
+/** The most palette entries for exact fill colours. The rest are for anti-aliased edges. */
 const MAX_FILLS = 127;
 /** The part of the progress that goes to finding the frames which differ. */
 const SEARCH = 0.2;
@@ -48,7 +48,7 @@ export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
   return new Blob([gif.bytes()], { type: 'image/gif' });
 }
 
-/** Of the frames at which a film changes: those that rest, and as many of the others as fit. */
+/** Chooses among the frames at which a film changes: those that then stay for a while, and as many others as fit. */
 export function framesToKeep(changes: readonly number[], count: number): number[] {
   const rests = (n: number, i: number) => i === 0 || (changes[i + 1] ?? count) - n > 1;
   const resting = evenly(changes.filter(rests), MAX_FRAMES);
@@ -70,8 +70,8 @@ function fillsOf(pixels: Uint32Array, width: number): number[] {
 }
 
 /**
- * Only the pixels that have changed, which keeps the file small and the rest from flickering. Fills keep their exact
- * colour: rounded differently in each frame, they would show the ghost of a digit that is gone.
+ * Keeps only the pixels that have changed, so that the file is small and the rest does not flicker. Fills keep their
+ * exact colour: if it were rounded differently in each frame, an erased digit would leave a faint trace.
  */
 export function changesOf(
   pixels: Uint32Array,

@@ -1,9 +1,9 @@
 /** Buffers drops until the page can handle them: the browser would otherwise navigate to the file. */
 
-/** Can be read after the drop is over, unlike its data. */
+/** A copy of what was dropped. Unlike a `DataTransfer`, it can still be read after the event. */
 export interface DroppedData {
   readonly files: readonly File[];
-  /** The same, where folders have their contents. */
+  /** The same files as entries, through which the contents of folders can be read. */
   readonly entries: readonly FileSystemEntry[];
 }
 

@@ -46,7 +46,8 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
         store.newCluster(
           servers,
           seed.trim() === '' ? null : Number(seed),
-          // Several clients, or reads, are asked for to watch them work.
+          // With a seed or several clients, the clients send requests by themselves, so that the reader can watch them
+          // work.
           {
             ...setupOf(setup, servers, store.frame().options as RaftOptions),
             isQuiet: seed.trim() === '' && setup.clients <= 1,

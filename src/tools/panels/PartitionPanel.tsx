@@ -52,7 +52,7 @@ export function PartitionPanel({ onDrawCut, onClose }: PartitionPanelProps) {
         <Button
           variant="primary"
           disabled={used.length < 2}
-          // The panel would hide what happens now.
+          // Closes the panel, which would hide the effect of the partition.
           onClick={() => store.act({ type: 'partition', groups: used }).ok && onClose()}
         >
           {words.apply}

@@ -37,7 +37,7 @@ export function ViolationSearch({ off, known, onClose }: ViolationSearchProps) {
   const busy = isSearchRunning(state);
   const isOver = !busy && state.phase !== 'idle';
   const form = useRef<HTMLFormElement>(null);
-  // A result is too long to stay above the rules.
+  // A result is too long to stay pinned over the rules, so it is scrolled into view.
   useEffect(() => {
     if (isOver) form.current?.scrollIntoView({ block: 'end' });
   }, [isOver]);
