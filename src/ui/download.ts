@@ -9,6 +9,6 @@ export function downloadBlob(blob: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-/** The same under a name that a reader has given, as far as files may have it. */
+/** Like `downloadBlob`, for a name that a reader typed: characters that file names cannot have are replaced. */
 export const downloadBlobWithSafeName = (blob: Blob, name: string, ending: string): void =>
   downloadBlob(blob, `${name.replaceAll(/[\s\\/:*?"<>|.]+/g, '-').replaceAll(/^-|-$/g, '') || 'lecture'}.${ending}`);

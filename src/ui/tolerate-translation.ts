@@ -12,7 +12,7 @@ const isFont = (node: unknown) => (node as Node | null)?.nodeName === 'FONT';
 
 export function tolerateTranslation(root: Node): void {
   new MutationObserver((records) => {
-    // A translator works in tasks of its own, so either all of these changes are its, or none.
+    // A translator works in tasks of its own, so it made either all of these changes or none.
     const isChrome = records.some((record, i) => addsFont(record) || joinsTexts(record, records[i + 1]));
     if (!isChrome && !refillsElement(records)) return;
     const { children, texts } = stateBefore(records);
@@ -25,7 +25,7 @@ export function tolerateTranslation(root: Node): void {
 const addsFont = ({ target, addedNodes }: MutationRecord) =>
   [...addedNodes].some(isFont) && !(target as HTMLElement).isContentEditable;
 
-/** What `normalize` does, with which a translator may begin. */
+/** Whether two text nodes were merged, as by `normalize`, which a translator may call first. */
 const joinsTexts = ({ target, oldValue }: MutationRecord, next: MutationRecord | undefined) =>
   next?.previousSibling === target && target.nodeValue?.startsWith(`${oldValue}${next.removedNodes[0]?.nodeValue}`);
 
@@ -79,13 +79,13 @@ function restoreOnChange(parent: Node, own: readonly Node[], texts: ReadonlyMap<
   intercept(parent, CHANGES_OF_PARENT);
   for (const [i, node] of own.entries()) {
     intercept(node, CHANGES_OF_CHILD);
-    // Preact finds its way by these.
+    // Preact navigates the DOM by these properties.
     patch(node, 'parentNode', { value: parent });
     patch(node, 'nextSibling', { value: own[i + 1] ?? null });
   }
 }
 
-/** All by which React, Preact and D3 change the children of an element. */
+/** All methods by which React, Preact and D3 change the children of an element. */
 const CHANGES_OF_PARENT = ['appendChild', 'insertBefore', 'moveBefore', 'removeChild', 'textContent', 'innerHTML'];
 const CHANGES_OF_CHILD = ['remove', 'nodeValue', 'data'];
 
