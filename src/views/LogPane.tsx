@@ -9,13 +9,16 @@ import { usePageLayout } from './layout/layout-hooks';
 import { logPaneHeight } from './log-pane-height';
 import { useDecisionToShow } from './useDecisionToShow';
 
-/** A run that begins with logs, such as Figure 7, is about their terms. They get a column each, and one for the next entry. */
+/**
+ * The columns for a run that begins with logs, such as Figure 7: one for each entry, and one for the next. Such a run
+ * is about terms, so all entries should be visible.
+ */
 function columnsOfGivenLogs(run: AnyRun): number {
   const given = (run.config as Partial<RunConfig>).initial ?? [];
   return Math.max(0, ...given.map(({ log }) => log.length + 1));
 }
 
-/** The stage shows the last commands. Here a long log shows so many entries a line, if need be only their terms. */
+/** The entries per line of a long log. To fit them, cells may show only terms: the stage shows the latest commands. */
 const LONG_LOG_COLUMNS = 13;
 
 /** The logs of all servers; redrawn on events. */

@@ -161,7 +161,7 @@ const CLOCK_INTERVAL = 100;
 
 /**
  * The current virtual time, updated outside React. Ticks alone are too rare: on a busy device they come once a second.
- * A new text in every frame costs a quarter of the frames.
+ * Updating it in every frame would lower the frame rate by a quarter.
  */
 function TimeReadout() {
   const store = useAppStore();

@@ -11,10 +11,12 @@ interface Playhead<S extends Step> extends StepProgress<S> {
   readonly detail: Detail;
 }
 
-/** Where nothing travels, the stage is drawn no more often than anybody can read it. In real milliseconds. */
+/** At speeds at which no messages move, the shortest time between two redraws of the stage, in real milliseconds. */
 const READING_INTERVAL = 200;
 
-/** The time of a page's store, the motion of its player, and how much there is time to see. */
+/**
+ * What the stage needs from playback: the store's time, the player's motion, and the level of detail for this speed.
+ */
 export function useStagePlayhead<S extends Step>(player: StepPlayer<S> | null | undefined): Playhead<S> {
   const store = useAppStore();
   const { subscribe, read } = useMemo(() => {
@@ -26,7 +28,7 @@ export function useStagePlayhead<S extends Step>(player: StepPlayer<S> | null | 
       const { trace } = store.getState().session;
       const [time, speed] = [store.time(), store.speed()];
       const motion = player?.progress.getSnapshot().motion ?? null;
-      // A step chooses its own pace, and hurries only where nothing happens.
+      // A step's move always has full detail, because it is fast only where nothing happens.
       const detail = motion === null && speed > 0 ? detailAt(trace, speed) : 'all';
       if (speed > 0) waited += Math.abs(time - seen) / MILLISECOND / speed;
       seen = time;

@@ -58,7 +58,7 @@ function LoadChooser() {
 /** Shuffled, so that example values look random. */
 const DIGITS = [...'8359271460'];
 
-/** What an empty field sends: a value, or a word where others have sent words, that this run has not seen yet. */
+/** What an empty field sends: a value that this run has not seen yet. It is a word if earlier values were words. */
 function useExample(): string {
   const { suggestions } = useTexts().pages.hero;
   const { placeholder } = useTexts(CLIENT_TEXTS);

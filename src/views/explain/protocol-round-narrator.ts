@@ -98,8 +98,8 @@ const BACKGROUND_MAX = 5;
 const LINKS_MAX = 200;
 
 /**
- * The chain of causes; where it goes back to a timer, what silenced others and what ended that; how a leader came to
- * lead; and what crashes have to do with it. What happened again and again is told once.
+ * The steps that explain an event: its chain of causes, and as background the faults behind a timeout and their repair,
+ * how the leader was elected, and relevant crashes. Repeated events are listed once.
  */
 function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly NarratedStep[] {
   const steps = new Map<string, NarratedStep>();

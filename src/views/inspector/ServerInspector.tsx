@@ -67,7 +67,7 @@ function Fields({ id, stateOf }: FieldsProps) {
   );
 }
 
-/** Of a list of lists, the first elements name the others. */
+/** Formats a field's value. Of a list of lists, only the first element of each is shown. */
 function formatField(
   value: unknown,
   { none, storeEmpty }: { readonly none: string; readonly storeEmpty: string },

@@ -10,7 +10,7 @@ import { frameBefore, perAction, readersActions } from './per-action';
 import { ableLeaderOf, reachesMajority } from './reach';
 import { holds, lostCommitAt } from './writes';
 
-/** Without it, a word is lost in three moves. */
+/** The rule that the dare switches off. Without it, three actions lose a committed word. */
 const DARED_RULE: RuleSwitch = 'noElectionRestriction';
 
 const FAULTS: readonly string[] = ['crash', 'partition', 'isolate', 'cut'];
@@ -53,7 +53,9 @@ export function dareAt(trace: Trace, frame: Frame): Dare | null {
   return { type: 'survived', word: tried.word, crashes, cuts: survived.length - crashes };
 }
 
-/** A follower has to miss a word, and then stand in the next term. */
+/**
+ * The next action to suggest. To lose a word, a follower has to miss it, and then become candidate in the next term.
+ */
 function nextMove(frame: Frame, leader: ServerView, last: WordEntry | null): Dare {
   const down = frame.servers.filter(({ status }) => status === 'crashed');
   const victim = down.find(

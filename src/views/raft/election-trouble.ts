@@ -118,7 +118,7 @@ function wasTied({ spans }: Trace, frame: Frame, term: number): boolean {
   return having('leader').length === 0 && having('candidate').filter((one) => reachesMajority(frame, one)).length > 1;
 }
 
-/** A leader that has won or lost its crown since an instant. */
+/** The situation if a server has become leader, or has stepped down, since an instant. */
 export function newCrown(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const leader = ableLeaderOf(frame);
   for (const server of frame.servers.filter(isUp)) {

@@ -20,10 +20,15 @@ export interface RecentEvent {
   readonly transition: Transition;
 }
 
-/** For so many heartbeat intervals, what has happened is news. At automatic speed that is time enough to read it. */
+/**
+ * For how many heartbeat intervals an event counts as recent. At automatic speed that is long enough to read about it.
+ */
 const NEWS = 1.5;
 
-/** The most telling thing first: harm, what the reader has just done, what moves, and then what lasts. */
+/**
+ * The most important thing to say, in this order: a violation, the reader's last action, what is in progress, and the
+ * steady state.
+ */
 export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent {
   const since = frame.time - NEWS * frame.timing.heartbeat;
   const action = readersActions(trace, frame.time).at(-1);

@@ -17,7 +17,10 @@ import { ableLeaderOf, isUp, leadersOf, reachesMajority } from './reach';
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;
 
-/** A committed entry that the newest leader lacks, although it was elected later. A write comes before an empty entry. */
+/**
+ * A committed entry that the newest leader lacks, although it was elected later. A lost write is preferred to a lost
+ * no-op.
+ */
 export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entry; readonly leader: ServerId } | null {
   const [leader] = leadersOf(frame);
   if (leader === undefined) return null;
@@ -96,7 +99,7 @@ const entryOfRequest = perAction((trace, { at }) => {
   return found?.server && entry && isIt(entry) ? { entry, server: found.server, at: found.at } : null;
 });
 
-/** Older requests are no longer on the reader's mind. */
+/** How many of the latest requests are checked. The reader has probably forgotten older ones. */
 const REQUESTS = 4;
 
 /** A write by hand whose entry has been overwritten since the frame `before`, so that it can never commit. */

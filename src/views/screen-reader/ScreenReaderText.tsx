@@ -35,10 +35,10 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   );
 }
 
-/** The full description speaks of these. A step that does without one is told as the stage draws it. */
+/** The full description mentions these. If a step hides one of them, the stage's own descriptions are used instead. */
 const JARGON: readonly StagePart[] = ['roles', 'terms', 'indexes'];
 
-/** What a server says of itself does not depend on the size. */
+/** The stage's description of each server. It does not depend on the size, so any size will do. */
 const serversOnStage = (moment: StageMoment, texts: StageTexts): string[] =>
   stagePicture(moment, null, { texts, size: { width: 800, height: 600 } }).marks.flatMap((mark) =>
     mark.type === 'server' && moment.view.focus?.servers.includes(mark.id) !== false ? (mark.description ?? []) : [],

@@ -24,7 +24,7 @@ export function Headline({ hasButtons = false, inWords = false }: HeadlineProps)
   const situation = useUntilRead(useSituation(inWords));
   const why = hasButtons && <WhyButton />;
   if (situation === null) return <ExplanationPane brief after={why} />;
-  // Without "Why?", the reason for a message follows at once.
+  // Without the "Why?" button, the reason for a message is appended to the sentence.
   const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
   const { says, button, remedy }: ToldSituation = ofMessage ? { says: ofMessage.trim() } : situation;
   return (
@@ -45,8 +45,8 @@ export const glanceTimeOf = (text: string): number =>
   (text.split(' ').length + (text.match(/\p{Script=Han}/gu)?.length ?? 0) / 2) * WORD_MS;
 
 /**
- * While the run plays by itself, a sentence stands until it can have been read. Then the present one follows, so what came
- * and went meanwhile is dropped.
+ * During playback, keeps a sentence long enough to be read, and then shows the current one. Sentences in between are
+ * dropped.
  */
 function useUntilRead(present: ToldSituation | null): ToldSituation | null {
   const store = useAppStore();
