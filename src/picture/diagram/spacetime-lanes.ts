@@ -25,7 +25,7 @@ const PRIORITY: Record<LaneRole, number> = {
 
 /** Shorter parts are merged with their neighbours. */
 const MIN_SEGMENT_PX = 0.75;
-/** With more changes than this on a lane, only promising labels are tried. */
+/** With more changes than this on a lane, only some of them are considered for a label. */
 const MAX_LABEL_CANDIDATES = 300;
 const LABEL_GAP = 14;
 

@@ -91,7 +91,9 @@ function ServerName({ id, role, status, term, apart, log, commitIndex, match, ne
   const isLed = match !== undefined && next !== undefined;
   return (
     <th scope="row" aria-label={isLed ? common.parts([name, tables.log.progress(match, next)]) : name}>
-      {/* Some screen readers look for a text. One that changes with the log would be laid out each time. */}
+      {/*
+       * Some screen readers need a text here. It is constant, because one that followed the log would cause layouts.
+       */}
       <span className="unseen">{common.server(id)}</span>
       <button type="button" tabIndex={-1} className="log-server" onClick={() => onSelect?.(id)} aria-hidden="true">
         <svg aria-hidden="true" width="16" height="16" viewBox="-8 -9 16 16">
@@ -107,7 +109,7 @@ interface LogCellProps extends StoredStateView {
   entry: Entry;
   /** Of entries with the same term, only the first names it. */
   beginsRun: boolean;
-  /** Whatever its holder knows. */
+  /** Whether the entry is committed, even if this server does not know that. */
   isCommitted: boolean;
   durable: boolean;
   layout: LogTableLayout;
@@ -129,7 +131,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const short = withoutDefaultKey(whole);
   const tab = layout.hasCommands && beginsRun ? tabOf(note) : '';
   const room = layout.cellWidth - tabWidth(tab) - 2;
-  // Words never have the key, so that they look alike whatever their length.
+  // Words are always shown without their key, so that short and long ones look alike.
   const wordings = layout.hasCommands ? [/←\p{L}{2}/u.test(whole) ? short : whole, short] : [];
   const least = layout.hasCommands ? short : texts.narrowCell(note, short);
   const label = firstThatFits(wordings, room, layout.font) || fitText(least, room, MIN_FONT);

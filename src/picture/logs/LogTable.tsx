@@ -36,7 +36,7 @@ import { type LogScrollState, useLogScroll } from './useLogScroll';
 export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differingRanges'> {
   /** The table renders again for each new frame, so pass one per transition, not one per animation frame. */
   frame: Frame;
-  /** It tells what is committed, although no server may know. */
+  /** Needed to find what is committed, even if no server knows it. */
   trace: Trace;
   /** The selected server. If it leads, the triangles show its nextIndex and matchIndex. */
   selected: ServerId | null;

@@ -13,8 +13,8 @@ const lastCommitted = ({ log, commitIndex }: ServerView): Entry | null => entryA
 const committedInSpan = new WeakMap<object, Entry | null>();
 
 /**
- * The last entries of all that is committed, whether or not its holders know. A crash makes a leader forget what it has
- * committed, but it stays true.
+ * The last entry of each committed prefix, even if no server knows that it is committed: a crash makes a leader forget
+ * its commitIndex.
  */
 export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 'time' | 'servers'>): Entry[] {
   const earlier = trace.spans

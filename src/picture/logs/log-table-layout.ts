@@ -30,7 +30,7 @@ export interface LogTableLayout {
 export const CELL_GAP = 4;
 /** The distance between columns: for commands, and for terms alone. */
 const PITCH = { commands: { least: 46, usual: 58 }, terms: { least: 20, usual: 40 } };
-/** What numbers such as 1.1 need more. */
+/** The extra width for entry numbers such as 1.1. */
 const LONG_NUMBER_PX = 10;
 /** Commands are shown only if so many columns fit. */
 const MIN_COLUMNS = 6;
@@ -44,7 +44,7 @@ interface LogTableNeeds {
   /** Of rows and column numbers; 9 servers need 210. */
   readonly height: number;
   readonly servers: number;
-  /** As many columns as this, rather than commands. */
+  /** At least this many columns, even if that leaves no room for commands. */
   readonly minColumns?: number;
   /** Entries have numbers such as 1.1. */
   readonly hasLongNumbers?: boolean;

@@ -113,7 +113,7 @@ function unsaved(scene: LogTableScene, server: ServerView): Mark[] {
 /** While paused, older deletions are hidden: they do not belong to the step that is shown. */
 const MAX_DELETION_AGE_US = 40_000;
 
-/** The entries that a server deleted last, on the lower corners of their places. They fade only while it plays. */
+/** The entries that a server deleted last, each on the lower corner of its cell. They fade only during playback. */
 function deleted(scene: LogTableScene, server: ServerView): Mark[] {
   const { frame, layout, decision, committed } = scene;
   const event = frame.eventHighlights.findLast((one) => one.type === 'truncate' && one.server === server.id);

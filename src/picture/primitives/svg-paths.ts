@@ -48,7 +48,7 @@ export function checkPath(size: number): string {
   return `M${formatSvgNumber(-size)} ${formatSvgNumber(size * 0.08)}L${formatSvgNumber(-size * 0.28)} ${formatSvgNumber(size * 0.76)}L${formatSvgNumber(size)} ${formatSvgNumber(-size * 0.72)}`;
 }
 
-/** A question mark that is no text: many of them may be under way. */
+/** A question mark as a path instead of a text, because many of them may be drawn at once. */
 export const questionPath = (r: number) => {
   const s = roundToTenth(r * 0.3);
   return `M${-s} ${roundToTenth(-s * 0.8)}a${s} ${s} 0 1 1 ${roundToTenth(s * 1.5)} ${roundToTenth(s * 0.85)}q${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.3)} ${roundToTenth(-s * 0.5)} ${roundToTenth(s * 0.6)}m0 ${roundToTenth(s * 1.2)}v.1`;

@@ -28,7 +28,7 @@ export interface MessageLine {
   readonly end: number;
   /** How far it got, 0 to 1. Less than 1 only if it was lost on the way. */
   readonly reach: number;
-  /** The lane above the rail that stopped it; 0 if none did. */
+  /** The lane above the partition line that stopped it; 0 if none did. */
   readonly rail: number;
   readonly fate: 'flying' | 'arrived' | 'lost';
 }

@@ -1,4 +1,4 @@
-/** Lanes with their labels, and the rails of partitions between them. Times are microseconds, lengths pixels. */
+/** Lanes with their labels, and the lines of partitions between them. Times are microseconds, lengths pixels. */
 
 import type { ServerId } from '../../engine/cluster-model';
 import { commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
@@ -163,7 +163,7 @@ function claim(taken: Uint8Array, x: number, width: number): boolean {
   return true;
 }
 
-/** The rails up to a time: between neighbours, while their links are cut. */
+/** The partition lines up to a time: one between two neighbouring lanes, while their link is cut. */
 export function lanePartitionLinesOf(run: Trace['run'], upTo: number): LanePartitionLine[] {
   const rails: LanePartitionLine[] = [];
   const servers = laneCount(run);
@@ -185,7 +185,7 @@ export function lanePartitionLinesOf(run: Trace['run'], upTo: number): LaneParti
   return rails;
 }
 
-/** The lane above the first rail that stops a message sent at this time; 0 if none does. */
+/** The lane above the first partition line that stops a message sent at this time; 0 if none does. */
 export function laneWherePartitionStopsMessage(run: Trace['run'], at: number, from: ServerId, to: ServerId): number {
   const walls = wallsOver(run);
   let low = 0;
@@ -211,7 +211,7 @@ interface PlacedWall {
 
 const known = new WeakMap<Trace['run']['actions'], readonly PlacedWall[]>();
 
-/** The groups of servers, from each time on at which they changed. */
+/** The partitions of a run, each with the time at which it began. */
 function wallsOver(run: Trace['run']): readonly PlacedWall[] {
   const found = known.get(run.actions);
   if (found !== undefined) return found;

@@ -1,7 +1,7 @@
 /**
  * The static part of the timeline, in three layers. Messages are added to the first when they end; those in transit are
- * redrawn each time; the last has lanes, labels and rails, which rarely change. Covers above hide what comes after the
- * play head, so that playback alone repaints nothing.
+ * redrawn each time; the last has lanes, labels and partition lines, which rarely change. Covers above hide what comes
+ * after the play head, so that playback alone repaints nothing.
  */
 
 import type { ServerRolePeriod } from '../../engine/trace/trace-types';
