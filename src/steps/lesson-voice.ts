@@ -93,8 +93,8 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     answers: { granted: '', denied: '' },
     asks: (what) => `${what}?`,
     endsAt: (last) => (last.index === 0 ? `${log}: ∅` : `${entry} ${last.index}, ${term} ${last.term}`),
-    envelopes: {
-      ...usual.envelopes,
+    messageLabels: {
+      ...usual.messageLabels,
       snapshot: ([index]) => [`${snapshot} ≤ ${index}`],
       installed: ([index]) => [`✓ ≤ ${index}`],
       confirm: () => [`${leader}?`],

@@ -139,10 +139,12 @@ function Server({ mark }: Of<ServerMark>) {
   );
 }
 
-/** Seven Chinese characters, or a dozen letters. */
+/** A value wider than this counts as long: about seven Chinese characters, or a dozen letters. */
 const LONG_WORD = 90;
 
-/** The one value that a server holds, in its middle. A long one lies across it on a plate. */
+/**
+ * The single value that a server holds, in the middle of its disc. A long one gets a background that extends beyond it.
+ */
 export function ServerValue({ mark }: Of<ServerMark>) {
   const { valueAt } = linesInDisc(mark);
   const text = fitText(mark.value ?? '', Math.max(LONG_WORD, mark.r * 1.85), valueAt.fontSize);

@@ -1,4 +1,4 @@
-/** Words and strips flow into the place that a layout keeps for them. What has no room there is left out. */
+/** Fits words and strips into the rectangle that the layout reserves for them. What does not fit is left out. */
 import { least, sum } from 'd3';
 import { clamp } from '../../engine/utils';
 import { estimateTextWidth } from '../primitives/geometry';
@@ -7,7 +7,7 @@ import { LAYER, type Mark, type StripMark, type TextMark } from './mark-types';
 import type { Sizes } from './sizes';
 
 export interface LabelPlace {
-  /** A line stays between these. It is centred on `x` as far as that allows. */
+  /** The left and right limits of a line. Within them, it is centred on `x`. */
   readonly left: number;
   readonly right: number;
   readonly x: number;
@@ -30,9 +30,9 @@ export interface Statement {
 type Part = (Words | StripMark) & { readonly opacity: number };
 
 /**
- * Each statement has lines of its own if there are enough, and else they share them.
+ * Gives each statement its own lines if there are enough; otherwise statements share lines.
  *
- * @param statements the first stands at `place.y`
+ * @param statements the first is drawn at `place.y`
  */
 export function labelMarks(place: LabelPlace | null, statements: readonly Statement[], sizes: Sizes): Mark[] {
   if (place === null || place.lines === 0 || place.right - place.left < 2 * sizes.note) return [];

@@ -55,7 +55,7 @@ export interface DiskMark extends MarkBase {
   readonly fraction: number;
 }
 
-/** An entry in a log, on its way or pushed out; also a bar of older entries, and a snapshot. */
+/** An entry that is in a log, in a message, or just overwritten; also a bar of older entries, or a snapshot. */
 export interface EntryMark extends MarkBase, Size {
   readonly type: 'entry';
   readonly look: 'stored' | 'travelling' | 'deleted' | 'lost' | 'snapshot';
@@ -91,7 +91,7 @@ export interface StripSeat extends Point {
   readonly id: ServerId;
   /** `twice`: it has voted for another winner, too. */
   readonly vote: 'open' | 'yes' | 'no' | 'twice';
-  /** Empty where its row tells whose it is. */
+  /** The voter's name; empty if the seat is on that voter's row. */
   readonly name: string;
 }
 

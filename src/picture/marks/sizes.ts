@@ -12,10 +12,10 @@ const LARGE = {
   sign: 9.5,
   seat: 9,
   client: 13,
-  /** The most for a server's radius in a ring and in rows. */
+  /** The largest radius of a server, in a ring and in rows. */
   ringRadius: 84,
   rowRadius: 38,
-  /** The most from row to row: where discs stand in the rows, and in the table of a ring. */
+  /** The largest distance between rows: in the arrangement in rows, and in the table beside a ring. */
   rowPitch: 168,
   tablePitch: 76,
   /** The height of an entry, the usual width of its column, and that width in a story with few entries. */
@@ -26,7 +26,7 @@ const LARGE = {
   label: 104,
   clientLabel: 92,
   strip: 108,
-  /** The most for the lane left of rows, in which messages pass between their servers. */
+  /** The largest width of the lane left of the rows, in which messages pass between servers. */
   lane: 112,
 };
 

@@ -15,7 +15,10 @@ import { directionOf, pointOnRing, type Ring, ringPaths } from './ring-paths';
 const AT_SERVERS = { entries: 3, servers: 5, width: 700 };
 /** A narrower stage has its table below the ring. */
 const UPRIGHT = 5 / 4;
-/** The parts of the stage that the ring may take beside a table, that the table may take below it, and that lies between them. */
+/**
+ * Fractions of the stage: the most for a ring beside its table, the most for a table below its ring, and the gap
+ * between them.
+ */
 const SHARE = { ring: 0.53, table: 0.4, gutter: 0.02 };
 /** How much wider than high a ring may be, or higher than wide; and how much flatter it may get before its discs shrink. */
 const OVAL = { wide: 1.5, high: 1.15, flat: 1.15 };
@@ -116,7 +119,7 @@ function ringIn(room: Box, { seating, caption, hasNote }: LayoutNeeds, sizes: Si
   const directions = seating.map((_, place) => directionOf(place, count));
   const [across, lowest] = (['x', 'y'] as const).map((axis) => Math.max(...directions.map((one) => one[axis])));
   const drop = count > 2 ? lowest : 1;
-  // The radius of the ring, in those of a server. The more servers, the closer they sit.
+  // The radius of the ring, in server radii. The more servers, the closer they are.
   const ratio = count === 1 ? 0 : (2.4 + 9 / count) / (2 * Math.sin(Math.PI / count));
   // The ring keeps a minimum width, even if that takes room from the labels.
   const half = Math.max(
@@ -207,7 +210,7 @@ function clientColumn(count: number, zone: Box, { client, clientLabel, line }: S
   return { pitch, lines, width: lines > 0 ? clientLabel * 0.8 : 2 * client + 6 };
 }
 
-/** One or two clients take the upper corners, each that of its side. More stand in a column. */
+/** One or two clients take the upper corners, each on the side of the servers that it asks. More form a column. */
 function placeClients(
   { clients, seating }: LayoutNeeds,
   { hub, rx, ry, r }: Ring,

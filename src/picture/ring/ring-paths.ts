@@ -34,7 +34,7 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
   const { seating, hub, r } = ring;
   const count = seating.length;
   const seatOf = (id: ServerId) => pointOnRing(ring, seating.indexOf(id));
-  /** It keeps to its right, so that a message and its answer pass each other. */
+  /** The path bends to its right, so that a message and its answer pass each other. */
   const bent = (from: Point, to: Point, pull: number): QuadraticCurve => {
     const { x, y } = interpolatePoint(interpolatePoint(from, to), hub, pull);
     const right = Math.min(40, r * 0.7) / distance(from, to);
@@ -42,7 +42,7 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
     return { a: towards(from, control, r + 3), control, b: towards(to, control, r + 4) };
   };
   const bottom = Math.max(...seating.map((id) => seatOf(id).y)) + r;
-  /** In the middle of the gap before a seat. A crown takes some of that gap, and words stand below the ring. */
+  /** The end of a cut, in the middle of the gap before a seat. It avoids crowns, and the words below the ring. */
   const endOfCut = (place: number): Point => {
     const { x, y } = pointOnRing(ring, place - 0.5, r * OVERHANG);
     return {

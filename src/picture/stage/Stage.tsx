@@ -36,10 +36,13 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
 
 /** A stage of this size is drawn as it is; a larger one is magnified. */
 const NATURAL_SIZE: Size = { width: 960, height: 560 };
-/** The projector's large texts are not bought with a stage smaller than this. */
+/** The projector theme enlarges texts only as far as the layout keeps at least this size. */
 const LEAST_SIZE: Size = { width: 540, height: 340 };
 
-/** Its words are names, or are fitted to their room. React's types know this attribute only in HTML. */
+/**
+ * Browsers must not translate the stage: its words are names, or are fitted to their space. React's types know this
+ * attribute only in HTML.
+ */
 const UNTRANSLATED = { translate: 'no' };
 
 /** Each server once, with its log and its values; the clients; and all that passes between them. */

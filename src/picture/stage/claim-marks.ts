@@ -38,7 +38,7 @@ function votersOf(scene: StageScene, candidate: ServerId): Counted {
   return { title: scene.texts.verdicts.votedFor(candidate), term: scene.hueOf(term), rows, isElection: true };
 }
 
-/** Each half of the configuration that a server goes by, or that was in force at the entry which is counted. */
+/** The halves of the configuration that a server uses, or of the one in force at the counted entry. */
 function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepClaim, { type: 'members' }>): Counted[] {
   const { servers } = scene.frame;
   const words = scene.texts.verdicts;
@@ -97,7 +97,7 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
   }
 }
 
-/** The same for two steps that claim the same. Members change from step to step, so each counts them anew. */
+/** Equal for two steps that make the same claim. A claim about members differs in each step, since members change. */
 export const claimKey = ({ claim, since }: StepSubject = {}): string =>
   JSON.stringify({ ...claim, since: claim?.type === 'members' ? since : undefined });
 

@@ -1,4 +1,6 @@
-/** How far the effect of an event has come, such as an entry that turns solid; and what there is time to see. */
+/**
+ * The progress of an event's effect, such as an entry that turns solid, and the level of detail for a playback speed.
+ */
 import { easeSinInOut } from 'd3';
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -15,7 +17,7 @@ export const CHANGE_STAYS: Microseconds = 2 * LINGER;
 const LEAST_EFFECT_MS = 90;
 const LEAST_FLIGHT_MS = 140;
 
-/** `messages`: they travel, but have no effects or verdicts. `states`: only what the servers are and hold. */
+/** `messages`: messages move, but there are no effects or verdicts. `states`: only the servers' states and logs. */
 export type Detail = 'all' | 'messages' | 'states';
 
 /** @param speed virtual time per real time */
@@ -26,7 +28,7 @@ export function detailAt({ run }: Trace, speed: number): Detail {
   return realMs((min + max) / 2) >= LEAST_FLIGHT_MS ? 'messages' : 'states';
 }
 
-/** How far the picture is on its way to a still. */
+/** The progress of a move towards the still picture of its step. */
 export interface SceneProgress {
   /** The effects of events up to this time are finished. */
   readonly since: Microseconds;

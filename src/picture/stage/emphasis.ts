@@ -1,4 +1,4 @@
-/** Decides, before anything is drawn, which messages a sentence is about, and which recede or are left out beside it. */
+/** Decides, before anything is drawn, which messages a sentence is about, and which others are dimmed or left out. */
 import { greatest } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
@@ -64,12 +64,13 @@ export function emphasisOf(scene: StageInstant): Emphasis {
     if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
     return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
   };
-  // Counted when a message left, so that it keeps its look all the way.
+  // Messages are counted at the time when one was sent, so that its look does not change on the way.
   const underWayAt = (at: Microseconds) =>
     scene.history.journeys.filter(
       (one) => one.flight.sentAt <= at && at < (one.end?.at ?? Infinity) && !isRoutine(scene, one),
     ).length;
-  // The label goes to the message that the step is about, then: stays visible, arrives, has room, travels longest.
+  // Of equal messages, the label goes to the one that the step is about. Ties go to one that stays visible, then one
+  // that arrives, has room, or travels longest.
   const rankOf = (journey: Journey) => {
     const { key, packet, due, dropReason } = journey.flight;
     const apart = Math.abs(packet.from - packet.to);
@@ -115,7 +116,10 @@ export function emphasisOf(scene: StageInstant): Emphasis {
   };
 }
 
-/** Whether the same words were on their way to its receiver when it left, and are in sight if it comes to rest. */
+/**
+ * Whether a message with the same label was on its way to the same receiver when this one was sent, and is still
+ * visible when the step ends.
+ */
 function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
   const wordsOf = ({ packet }: Journey['flight']) =>
     JSON.stringify(
@@ -195,7 +199,7 @@ function isOvertaken(scene: StageInstant, { flight }: Journey): boolean {
   return content !== null && scene.history.journeys.some(overtakes);
 }
 
-/** Whether the same request is on its way already, or was sent in vain just as this one. Those would pile up. */
+/** Whether the same request is already on its way, or was lost just like this one. Drawing all would pile them up. */
 export function repeatsEarlier(scene: StageInstant, journey: Journey): boolean {
   const { flight } = journey;
   const { packet, arrivesAt, dropReason } = flight;

@@ -1,4 +1,7 @@
-/** Who is on stage, and what needs room. It looks at the whole run, so that little moves while it plays. */
+/**
+ * Which servers and clients are drawn, and what needs room. It looks at the whole run, so that the layout rarely
+ * changes during playback.
+ */
 import { max, range, sort } from 'd3';
 import type { Entry, Operation } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
@@ -41,7 +44,7 @@ export function castOf(scene: StageInstant): Cast {
   return { servers, clients: hasClients ? clients.map(({ id }) => id) : [] };
 }
 
-/** In tenths of an em, so that nearly equal needs share a layout. */
+/** The width of the widest text in ems, rounded up to a tenth, so that nearly equal needs share a layout. */
 const widest = (texts: readonly string[]) =>
   Math.ceil(10 * (max(texts, (text) => estimateTextWidth(text, 1)) ?? 0)) / 10;
 
@@ -59,7 +62,7 @@ export function layoutNeedsOf(scene: StageInstant, { servers, clients }: Cast): 
     ...written.map(({ key }) => key),
     ...frame.servers.flatMap(({ values }) => [...values.keys()]),
   ]);
-  // Groups that stand side by side look alike, whether they are written to or not.
+  // Raft groups that are shown side by side get the same room for values, whether they are written to or not.
   const values = !scene.shows('values')
     ? 0
     : hasLoad
@@ -141,7 +144,7 @@ function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
     // In rows, the strips tell who has voted for whom.
     ...(view.arrangement === 'ring' && scene.shows('tallies') && scene.shows('terms') ? [texts.voted(9)] : []),
     ...(view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? []),
-    // A label has no words if its place is narrower than two characters, and 你 is one.
+    // A label narrower than two characters shows no text, and 你 is only one. So '0000' reserves enough width.
     ...(view.you === undefined ? [] : [texts.verdicts.you, '0000']),
     ...gaugeSamples(scene),
   ];

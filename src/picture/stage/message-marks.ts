@@ -19,7 +19,7 @@ import { type Parcel, STAYS, travel, wasRefused, wayAlong } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
-/** Heartbeats of this long ago keep the line between two servers in sight. */
+/** How long the line between two servers stays visible after a heartbeat. */
 const LINK_STAYS = 160 * MILLISECOND;
 
 export function messageMarks(scene: StageScene): Mark[] {
@@ -113,7 +113,7 @@ function serverMessageMarks(scene: StageScene, journey: Journey, message: Messag
   const parts = end === undefined ? [{ ...first, message: { key: flight.key, description } }, ...rest] : parcel.parts;
   const isFaint = first.type === 'pill' && first.look === 'echo';
   const marks = travel(scene, journey, { ...parcel, parts, isFaint }, light);
-  // The check points at the entry that it asks about.
+  // The consistency check points at the entry that it asks about.
   const request = kit.summarizeRequest?.(message);
   if (
     request?.type !== 'append' ||

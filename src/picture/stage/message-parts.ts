@@ -58,7 +58,7 @@ export function pillMark(
   return { ...style, type: 'pill', key, layer, x: 0, y: 0, width, height, lines, font, opacity: 1 };
 }
 
-/** Whether its words stand on it. Of a broadcast, one has them. It keeps them when it is lost. */
+/** Whether a message shows its label. Of a broadcast, only one does. A lost message keeps its label. */
 const speaks = ({ emphasis }: StageScene, journey: Journey): boolean =>
   emphasis.hasWords(journey) &&
   emphasis.message({ ...journey, end: undefined }) === 1 &&
@@ -288,7 +288,7 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
   if (label !== null) {
     const values = [...(label.snapshot?.values ?? [])].map(([key, value]) => scene.valueLabel(key, value));
     // For one frame after a change of protocol, the texts are still those of the other.
-    return [...(verdicts.envelopes[label.says]?.(label.numbers) ?? []), values.join(', ')];
+    return [...(verdicts.messageLabels[label.says]?.(label.numbers) ?? []), values.join(', ')];
   }
   const request = kit.summarizeRequest?.(message);
   // If logs are hidden, a request's label includes its term.

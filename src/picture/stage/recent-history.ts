@@ -20,7 +20,7 @@ export interface Journey {
   readonly flight: Flight<AnyProtocolTypes>;
   /** What its sender had decided last; a reply carries this decision. */
   readonly origin: DecisionView | null;
-  /** It asks whether its sender still leads, for a read, or it answers that. */
+  /** The message asks whether its sender still leads, on behalf of a read, or answers that question. */
   readonly confirmsRead: boolean;
   /** It stands at the end of a held link, or at a server that is busy. */
   readonly waits?: 'link' | 'server';
@@ -34,7 +34,7 @@ export type ServerEvent<Type = ServerHighlight['type']> = Extract<ServerHighligh
 };
 
 export interface RecentHistory {
-  /** At the last transition, so its time, timers and disk writes are not those of now. */
+  /** The frame at the last transition. Its time, timers and disk writes may be out of date. */
   readonly frame: Frame;
   /** Of each server, oldest first; index 0 is S1. */
   readonly events: readonly (readonly ServerEvent[])[];

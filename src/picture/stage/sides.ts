@@ -35,8 +35,8 @@ export function seatingOf(ids: readonly ServerId[], sides: Sides, arrangement: A
 }
 
 /**
- * The side that a client belongs to in a story with a partition, the server that it asks first. It goes by the client's
- * first request during the partition, or else by its last.
+ * The side of a partition that a client belongs to, as the server that it asks first. That is taken from the client's
+ * first request during the partition, or else from its last.
  */
 export function sideOfClient({ actions }: AnyRun, client: number): readonly ServerId[] {
   const partitions = actions.flatMap(({ at, action }) => (action.type === 'partition' ? { at, ...action } : []));

@@ -78,7 +78,7 @@ export class StageInstant {
     return this.shows('terms') ? term : 1;
   }
 
-  /** Without the decisions to send a message that is no part of the story. */
+  /** The decisions, except those that sent a message which the step leaves out. */
   toldDecisions(): readonly DecisionView[] {
     const { history, subject } = this;
     if (subject.untold === undefined) return history.decisions;
@@ -147,7 +147,7 @@ export class StageInstant {
     return null;
   }
 
-  /** The number of columns that a log fills. It has a fraction while an entry lands. */
+  /** The number of columns that a log fills. It has a fraction while an entry is being added. */
   lengthOf({ id, log, stored }: ServerView): number {
     const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
     let length = this.columnAt(log, log.index);
@@ -162,7 +162,9 @@ export class StageInstant {
     return length;
   }
 
-  /** What stands above an entry, in full and as short as possible: its term, or who numbered a word. */
+  /**
+   * The text above an entry, in a long and a short form: its term or, in a step about serial numbers, the command's.
+   */
   headOf(holder: ServerView, entry: Entry): { readonly termText: string; readonly termNumber: string } {
     const { command } = entry;
     if (this.subject.serials && !this.shows('keys') && command.type === 'client') {

@@ -60,13 +60,13 @@ export interface TableLayout {
   readonly rows: readonly ServerId[];
   /** The free height between two rows. */
   readonly gap: number;
-  /** Whether a run of entries names its term above it, and not on a tab. */
+  /** Whether the term of consecutive entries is written above them, instead of on a tab. */
   readonly hasTermsAbove: boolean;
   /** The middle line of the indexes. */
   readonly head: number;
   /** The centre of the rows' names; null if discs stand there. */
   readonly names: number | null;
-  /** How far right an entry may be pushed out. */
+  /** How far right an overwritten entry may be moved. */
   readonly limit: number;
   /** Where strips stand with a seat on each row; null if they stand at their servers. */
   readonly strips: { readonly left: number; readonly width: number; readonly lines: number } | null;

@@ -149,7 +149,7 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
   return effects.every(Number.isInteger) ? remember(frame, `bodies ${effects.join('')} ${detail} ${id}`, draw) : draw();
 }
 
-/** Half a word is a riddle, so words that a message passes over fade until it has gone. */
+/** Fades the words that a message passes over until it has gone, because a half-covered word cannot be read. */
 function givingWay(standing: readonly Mark[], messages: readonly Mark[]): readonly Mark[] {
   const covers = messages.flatMap((mark) => {
     const box = mark.layer === LAYER.messages ? boxOfMark(mark) : null;

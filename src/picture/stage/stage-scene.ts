@@ -37,7 +37,10 @@ export class StageScene extends StageInstant {
   /** The columns that the longest log fills; see `lengthOf`. */
   readonly longestLog: number;
   readonly columns: LogColumns;
-  /** The width that a story keeps for later entries. What ends the rows stands that much closer meanwhile. */
+  /**
+   * The width reserved for later entries. Until they exist, what is drawn at the end of the rows moves left by this
+   * much.
+   */
   readonly slack: number;
   readonly emphasis: Emphasis;
 

@@ -28,7 +28,7 @@ export interface Count {
   readonly opacity: number;
 }
 
-/** With more voters, a strip in a line of words is the words alone. */
+/** With more voters, a count within a line of text has no seats, only words. */
 const MAX_SEATS_IN_LINE = 5;
 
 const isMajority = (row: VoteTallyRow) => grantedVotersIn(row).length >= row.majority;
@@ -123,7 +123,8 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
       });
       const words = (edge: number, grows: 'up' | 'down', statements: readonly Statement[]) => {
         const at = edge + (grows === 'up' ? -1 : 1) * (r + 5 + sizes.line / 2);
-        // Why a majority is not enough takes more words than a small strip is wide. Left of the first one there is room.
+        // The remark on why a majority is not enough is wider than a small strip. The first strip has spare room at its
+        // left.
         const extra = grows === 'down' && count.remark !== undefined && before + half === 0 ? sizes.strip / 2 : 0;
         return labelMarks(
           { left: x - width / 2 - extra, right: x + width / 2, x, y: at, lines: place.lines, grows },

@@ -17,7 +17,7 @@ import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
 import type { Count } from './strip-marks';
 
-/** How long a count stays after its last news. */
+/** How long a count stays visible after its last change. */
 const COUNT_STAYS = 45 * MILLISECOND;
 
 /** Whether a message is an answer that its receiver counts. */
@@ -78,7 +78,7 @@ export function talliesOf(scene: StageScene): Count[] {
   });
 }
 
-/** What a tally counts. An entry goes by its word where there are no indexes. */
+/** What a tally counts. Where indexes are hidden, an entry is named by its word. */
 function titleOf(
   scene: StageScene,
   { log }: ServerView,
@@ -100,7 +100,10 @@ function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted 
   return { decision, opacity: scene.during(counts[0].at, until) };
 }
 
-/** When a server next asked for votes, or became a follower. A count that is over would be taken for a new one then. */
+/**
+ * When a server next asked for votes, or became a follower. After that, its finished count would be mistaken for a new
+ * one.
+ */
 function movedOnAt(scene: StageScene, server: ServerId, after: Microseconds): Microseconds {
   const asks = scene.history.journeys.flatMap(({ flight: { packet, sentAt } }) =>
     isServerToServerPacket(packet) && packet.from === server && scene.kit.appearanceOf(packet).mark === 'vote'

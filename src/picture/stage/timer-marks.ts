@@ -10,7 +10,7 @@ import { polarPoint } from '../primitives/geometry';
 import { gaugeOf } from './gauges';
 import type { StageScene } from './stage-scene';
 
-/** Each step of a rim costs a paint. It is about this many pixels. */
+/** A rim shrinks in steps of about this many pixels, because each change costs a repaint. */
 const STEP = 2;
 
 export const hasElectionTimer = ({ server: { role, membership }, timer }: ServerClocks): boolean =>

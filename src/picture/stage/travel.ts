@@ -37,11 +37,11 @@ export function wayAlong(curve: QuadraticCurve, { width, height }: Size): Way {
   return { curve, start: Math.max(0.08, margin * 0.6), end, restAt: (share) => Math.max(Math.min(0.6, end), share) };
 }
 
-/** A message as it looks for now. The positions of its parts count from the point that moves along the way. */
+/** The current look of a message. Its parts are positioned relative to the point that moves along the path. */
 export interface Parcel {
   readonly way: Way;
   readonly parts: readonly Mark[];
-  /** It has no line. */
+  /** The line of its path is not drawn. */
   readonly isFaint?: boolean;
 }
 

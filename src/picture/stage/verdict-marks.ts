@@ -9,10 +9,13 @@ import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } fr
 import { LINGER } from './effects';
 import type { StageScene } from './stage-scene';
 
-/** The sentence of a step that names nobody is about its last event. */
+/** A step that names no server shows only decisions that are at most this old: those of its last event. */
 const LAST_EVENT: Microseconds = MILLISECOND;
 
-/** The decisions worth telling, oldest first. Each takes the place of the one before; a count is told by its tally. */
+/**
+ * The decisions that get a verdict, oldest first. Each replaces the one before. Counts get none, since tallies show
+ * them.
+ */
 function decisionsToTell(scene: StageScene): DecisionView[] {
   const { history, subject, progress, view } = scene;
   const chosen = history.journeys.find(({ flight }) => scene.selects(flight.key));

@@ -22,7 +22,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
   const filled = knows(holder);
   if (filled === 1) return { solid: 1, filled };
   if (holder.stored !== null) {
-    // Without terms, only its text tells an entry from another in its place.
+    // Where terms are hidden, only its text distinguishes an entry from another at the same index.
     const isSure = (log: Entry) => {
       const other = entryAtIndex(log, entry.index);
       const isSame = other?.term === entry.term && scene.labelOf(other) === scene.labelOf(entry);
@@ -62,7 +62,7 @@ export function entryMark(
   };
 }
 
-/** The beginning of a command is a riddle in a narrower cell. In ems. */
+/** In a narrower cell, a shortened command could not be understood. In ems. */
 const MIN_WIDTH_FOR_ELLIPSIS = 4.5;
 
 /** The first wording of a command that fits a cell, in the largest size; null if the cell is too narrow for any. */
@@ -78,7 +78,7 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
     : { label: fitText(wordings[0], room, MIN_FONT), font: MIN_FONT };
 }
 
-/** What an entry says where its term stands nowhere else: its command if that fits, or else its term. */
+/** The text of an entry whose term is not shown elsewhere: its command if that fits, or else its term. */
 export function wordsOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
   const { sizes } = scene.layout;
   return (

@@ -20,7 +20,7 @@ const MAX_SAMPLES = 80;
 /** Between two cells. */
 const gapOf = (width: number): number => clamp(width * 0.06, 2, 7);
 
-/** What the sentence names, and where logs part. */
+/** The columns that stay wide: those that the sentence names, and where logs begin to differ. */
 function keptColumns(scene: StageInstant, logs: readonly Log[]): number[] {
   const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
@@ -103,7 +103,7 @@ const snapshotsOf = ({ history }: StageInstant) =>
     answer === 'yes' && (question.type === 'compact' || question.type === 'install') ? { at, server, ...question } : [],
   );
 
-/** While entries land or go, the columns are a blend of those before and after. */
+/** While entries are added or deleted, the columns are a blend of those before and after. */
 export class LogColumns {
   /** The first column of each piece that is drawn, ascending. The last is the empty one after the longest log. */
   readonly shown: readonly number[];
@@ -134,7 +134,7 @@ export class LogColumns {
     return Math.round(left * 1000) / 1000;
   }
 
-  /** The same, once the entries have landed or gone. */
+  /** The same, once the entries have been added or deleted. */
   leftAtRest(column: number): number {
     return leftAmong(this.states[this.states.length - 1].spans, column);
   }

@@ -1,4 +1,4 @@
-/** The logs: entries that land, turn solid or are pushed out, with their terms and indexes. */
+/** The logs: entries as they are added, committed or overwritten, with their terms and indexes. */
 import type { Entry } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
@@ -185,8 +185,8 @@ function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, tabl
 }
 
 /**
- * Overwritten entries stay for a while, struck through. They are pushed past the end of their log or, where that has no
- * room, below their columns. To lose a committed entry is harm.
+ * Overwritten entries stay for a while, struck through. They are moved past the end of their log or, where that has no
+ * room, below their columns. Those that were committed are red.
  */
 function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width, table }: LogsLayout): Mark[] {
   const { id, log } = server;
@@ -262,7 +262,7 @@ function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width
   return [...marks, { ...words, opacity: opacity * pushed }];
 }
 
-/** Beside a ring, each row has a ground and the name of its server. Beside its disc, only an empty log has a ground. */
+/** Beside a ring, each row has a background and the name of its server. In rows, only an empty log has a background. */
 function rowMarks(
   scene: StageScene,
   { id, role, status, term }: ServerView,

@@ -44,8 +44,8 @@ const pointer = (key: string, at: Point, look: 'pointer' | 'filled-pointer', ter
 });
 
 /**
- * Right of some pointers or, at the edge of the table, left of them. Low rows have no line for it, and overwritten
- * entries may need that line.
+ * Puts words right of some pointers or, at the edge of the table, left of them. Low rows have no line for the words,
+ * and overwritten entries may need that line.
  *
  * @param wordings the longest first
  */
@@ -81,7 +81,7 @@ function wordsBeside(
   return text === '' ? [] : [{ ...mark, opacity }];
 }
 
-/** The leader's walk back: a cross wherever a follower refused. */
+/** The leader's backtracking: a cross wherever a follower refused. */
 function refusalMarks(scene: StageScene): Mark[] {
   const { view, layout, frame } = scene;
   if (view.isQuestion || !(scene.shows('verdicts') || view.showsNext) || scene.detail !== 'all') return [];

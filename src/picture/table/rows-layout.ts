@@ -68,7 +68,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const lane = needs.hasMessages || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
   const before = (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + font;
   const { width: widthOfValues, lines: linesAtEnd } = valuesBox(needs, sizes, pitch, width * SHARE.values);
-  // A caption stands below its disc. In low rows it ends the row, after the values.
+  // A caption is below its disc or, in low rows, at the end of the row after the values.
   const wanted = [
     widthOfValues,
     hasLineBelow || needs.caption === 0 ? 0 : Math.min(needs.caption * font + 8, width * SHARE.captions),
@@ -86,7 +86,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const spare =
     entries === 0 ? 0 : entries === null ? Math.min(column, free / 7) : Math.min(column, free - entries * column);
   const columns = entries === null ? free : entries * column + spare;
-  // Discs and entries are centred by themselves, so that they stay where they are when a strip appears.
+  // Discs and entries are centred without regard to strips, so that they do not move when a strip appears.
   const left = clamp(
     (width - columns + spare + 2 * r + font) / 2,
     before,
@@ -170,7 +170,7 @@ function clientsBelow({ clients, width }: LayoutNeeds, { client, line }: Sizes, 
   });
 }
 
-/** Evenly spaced, in the order of the rows that they ask. */
+/** The clients, evenly spaced, in the order of the servers that they ask. */
 function clientsBeside(
   { clients }: LayoutNeeds,
   sizes: Sizes,

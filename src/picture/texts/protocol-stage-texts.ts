@@ -33,7 +33,7 @@ export function protocolStageTexts(
       pausedRole: () => words.status.paused,
       describe: (id: number, state: string, _: number | null, rest: readonly string[]) =>
         common.parts([common.server(id), state, ...rest]),
-      verdicts: { ...stage.verdicts, envelopes: words.envelopes },
+      verdicts: { ...stage.verdicts, messageLabels: words.messageLabels },
       message: words.messageMarks,
       describeMessage: ({ message }) => describeMessage(message),
       chip: (number: number) => (number === 0 ? '' : (words.numbers[protocol]?.(number) ?? '')),

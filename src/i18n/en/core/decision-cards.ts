@@ -224,7 +224,7 @@ export const decisionCardTexts = {
   endsAt: ({ index, term }: IndexAndTerm): string =>
     index === 0 ? 'its log is empty' : `last: entry ${index}, term ${term}`,
   /** The lines of text on a message, by the kind of label that its protocol gives it. */
-  envelopes: {
+  messageLabels: {
     preVote: ([id, term]) => [`would you vote for ${server(Number(id))}?`, `pre-vote for term ${term}`],
     wouldVote: () => ['I would'],
     wouldNotVote: () => ['I would not'],

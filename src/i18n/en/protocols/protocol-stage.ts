@@ -41,7 +41,7 @@ export const nonRaftStageTexts = {
     readable: '',
   } as Readonly<Record<MessageSymbol, string>>,
   /** The lines of text on a message. The values that it carries are drawn below them. */
-  envelopes: {
+  messageLabels: {
     heartbeat: () => ['heartbeat'],
     copy: () => ['copy'],
     canCommit: () => ['can you commit?'],
@@ -79,7 +79,7 @@ export const nonRaftStageTexts = {
     askAfter: ([n]) => [`what follows ${n}?`],
     missed: () => ['you missed'],
     own: (parts) => parts.map(String),
-  } as DecisionCardTexts['envelopes'],
+  } as DecisionCardTexts['messageLabels'],
   status: { crashed: 'down', paused: 'asleep' },
   states: {
     primary: () => 'in charge',

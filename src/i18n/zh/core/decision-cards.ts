@@ -212,7 +212,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   answers: { granted: '同意', denied: '拒绝' },
   asks: (what) => `${what}？`,
   endsAt: ({ index, term }) => (index === 0 ? '日志为空' : `止于条目 ${index}，任期 ${term}`),
-  envelopes: {
+  messageLabels: {
     preVote: ([id, term]) => [`会投 ${server(Number(id))} 吗？`, `任期 ${term} 的预投票`],
     wouldVote: () => ['会投'],
     wouldNotVote: () => ['不会投'],

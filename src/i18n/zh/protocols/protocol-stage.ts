@@ -34,7 +34,7 @@ export const nonRaftStageTexts: typeof english = {
     readindex: '我漏了什么？',
     readable: '',
   },
-  envelopes: {
+  messageLabels: {
     heartbeat: () => ['心跳'],
     copy: () => ['副本'],
     canCommit: () => ['能提交吗？'],

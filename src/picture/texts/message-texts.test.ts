@@ -18,8 +18,8 @@ test.each(['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication', 'copyi
     expect(labels.length).toBeGreaterThan(10);
     for (const language of LANGUAGES) {
       const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load(language);
-      const { envelopes } = inProtocol(await loadTexts(language), protocol).stage.verdicts;
-      const said = labels.map((label) => (label && envelopes[label.says]?.(label.numbers).join(' ')) ?? '');
+      const { messageLabels } = inProtocol(await loadTexts(language), protocol).stage.verdicts;
+      const said = labels.map((label) => (label && messageLabels[label.says]?.(label.numbers).join(' ')) ?? '');
       expect(said.filter((words) => /^ *$|undefined|NaN/.test(words))).toEqual([]);
     }
   },
