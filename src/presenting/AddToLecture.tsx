@@ -42,7 +42,7 @@ export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps 
 /** The address always names the step on stage. */
 function stepOfPage(): string | null {
   const route = parseRoute(window.location.hash);
-  return route?.page === 'story' ? route.cue : null;
+  return route?.page === 'story' ? route.stepId : null;
 }
 
 interface AddChallengeProps extends AddToLectureProps {

@@ -11,7 +11,7 @@ const address: fc.Arbitrary<LectureAddress> = fc.record({
     fc.record({ type: fc.constant('own' as const), run }),
     fc.record({ type: fc.constant('named' as const), steps: run }),
   ),
-  cue: fc.option(name),
+  stepId: fc.option(name),
   time: fc.option(fc.nat(900_000_000)),
   now: fc.option(run),
   until: fc.option(fc.nat(900_000_000)),
@@ -34,7 +34,7 @@ test('invalid fields are ignored', () => {
   expect(parseLectureAddress('#lecture=<b>')).toBeNull();
   expect(parseLectureAddress('#lecture=reads&t=soon&cue=%00&now=a.b')).toMatchObject({
     time: null,
-    cue: null,
+    stepId: null,
     now: null,
   });
   fc.assert(

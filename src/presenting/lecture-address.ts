@@ -17,7 +17,7 @@ export interface LectureAddress {
     /** As `encodeLecture` writes it. */
     | { readonly type: 'named'; readonly steps: string };
   /** A step of the chapter, or the number of a bookmark or step from 1; null: the first. */
-  readonly cue: string | null;
+  readonly stepId: string | null;
   /** Null: the time of the step. */
   readonly time: Microseconds | null;
   readonly now: string | null;
@@ -45,7 +45,7 @@ export function parseLectureAddress(hash: string): LectureAddress | null {
   if (source === null) return null;
   return {
     source,
-    cue: of('cue', STEP_ID),
+    stepId: of('cue', STEP_ID),
     time: fields.has('t') ? parseLinkTime(fields.get('t')) : null,
     now: of('now', RUN),
     until: fields.has('until') ? parseLinkTime(fields.get('until')) : null,
@@ -70,10 +70,10 @@ const firstFieldOf = (source: LectureAddress['source']): string => {
   return source.type === 'named' ? `lecture=named&steps=${source.steps}` : `lecture=${source.id}`;
 };
 
-export function serializeLectureAddress({ source, cue, time, now, until, channel, role }: LectureAddress): string {
+export function serializeLectureAddress({ source, stepId, time, now, until, channel, role }: LectureAddress): string {
   const fields = [
     firstFieldOf(source),
-    cue === null ? null : `cue=${cue}`,
+    stepId === null ? null : `cue=${stepId}`,
     time === null ? null : `t=${formatLinkTime(time)}`,
     now === null ? null : `now=${now}`,
     until === null ? null : `until=${formatLinkTime(until)}`,

@@ -194,7 +194,7 @@ export class LectureSession {
     const unchosen = written.run === this.plan.steps[index].run ? null : written;
     return serializeLectureAddress({
       ...this.address,
-      cue: (rewound ?? this.plan.steps[index]).id,
+      stepId: (rewound ?? this.plan.steps[index]).id,
       time: (rewound ?? unchosen)?.time ?? this.store.time(),
       now: this.isImprovised() ? this.runs.textOf(this.store.getState().session.run) : null,
       channel: this.channel,
@@ -260,10 +260,10 @@ export class LectureSession {
    * neither applies the other's stale position.
    */
   private turnTo(name: string): void {
-    const [id, cue = null] = name.split('/');
+    const [id, stepId = null] = name.split('/');
     const [token, count = '0'] = this.channel?.split('-turn') ?? [];
     const channel = token === undefined ? null : `${token}-turn${Number(count) + 1}`;
-    const there = { source: { type: 'chapter', id }, cue, time: null, now: null, until: null, channel } as const;
+    const there = { source: { type: 'chapter', id }, stepId, time: null, now: null, until: null, channel } as const;
     this.environment.openChapter?.(serializeLectureAddress({ ...this.address, ...there }), {
       lecture: { show: NO_LECTURE_OVERLAYS, timer: this.current.timer },
     });
@@ -410,10 +410,10 @@ interface FirstPlace {
 
 /** Where the lecture begins: at the step in the address, at the play head if it comes from the run itself, or at the start. */
 function firstPlace({ steps }: LecturePlan, { now, ...address }: LectureAddress, { decodeRun }: LinkCodec): FirstPlace {
-  const { cue, time } = upgradeStepAddress(steps, address);
-  const named = steps.findIndex(({ id }) => id === cue);
-  const found = named < 0 && cue === END ? steps.length - 1 : named;
-  const isFromRun = cue === null && time !== null;
+  const { stepId, time } = upgradeStepAddress(steps, address);
+  const named = steps.findIndex(({ id }) => id === stepId);
+  const found = named < 0 && stepId === END ? steps.length - 1 : named;
+  const isFromRun = stepId === null && time !== null;
   const index = isFromRun ? slideIndexAt(steps, time) : Math.max(0, found);
   const isReached = found >= 0 || (isFromRun && steps[index].time <= time);
   const improvised = now === null ? null : decodeRun(now);

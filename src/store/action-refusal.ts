@@ -164,7 +164,7 @@ function refusePartition(
   if (new Set(named).size < named.length) return 'serverTwice';
   const numbers = hosts.map(({ id }) => groups.findIndex((group) => group.includes(id)) + 1);
   if (new Set(numbers).size < 2) return 'oneGroup';
-  return hasSameWalls(numbers, network.groups) ? 'samePartition' : null;
+  return hasSameCuts(numbers, network.groups) ? 'samePartition' : null;
 }
 
 function refuseMessage(
@@ -195,6 +195,6 @@ function isHealthy({ network }: AnyCluster): boolean {
 }
 
 /** Whether two groupings separate the same servers, whatever the numbers of their groups. */
-function hasSameWalls(a: readonly number[], b: readonly number[]): boolean {
+function hasSameCuts(a: readonly number[], b: readonly number[]): boolean {
   return a.every((group, i) => a.every((other, j) => (group === other) === (b[i] === b[j])));
 }

@@ -48,16 +48,16 @@ describe('an address', () => {
 
   it('of the story names chapter and step', () => {
     expect(parseRoute('#learn')).toEqual({ page: 'learn' });
-    expect(parseRoute('#story=split-votes')).toEqual({ page: 'story', chapter: 'split-votes', cue: null });
-    expect(parseRoute('#story=split-votes&cue=tie')).toEqual({ page: 'story', chapter: 'split-votes', cue: 'tie' });
-    for (const cue of [null, 'tie']) {
-      const place = { chapter: 'split-votes', cue };
+    expect(parseRoute('#story=split-votes')).toEqual({ page: 'story', chapter: 'split-votes', stepId: null });
+    expect(parseRoute('#story=split-votes&cue=tie')).toEqual({ page: 'story', chapter: 'split-votes', stepId: 'tie' });
+    for (const stepId of [null, 'tie']) {
+      const place = { chapter: 'split-votes', stepId };
       expect(parseRoute(chapterAddress(place))).toEqual({ page: 'story', ...place });
     }
   });
 
   it('of a run opened from the story has a way back, which the store does not see', () => {
-    for (const place of [{ chapter: 'split-votes', cue: 'tie' }, { chapter: 'split-votes', cue: null }, null]) {
+    for (const place of [{ chapter: 'split-votes', stepId: 'tie' }, { chapter: 'split-votes', stepId: null }, null]) {
       const address = withSandboxOrigin('#run=AUQ&t=4', place);
       expect(parseRoute(address)).toEqual({ page: 'play', back: place });
       expect(withoutSandboxOrigin(address)).toBe('#run=AUQ&t=4');
@@ -66,13 +66,13 @@ describe('an address', () => {
   });
 
   it('of another protocol opened from a chapter has a way back', () => {
-    const back = { chapter: 'two-phase-commit', cue: 'crash' };
+    const back = { chapter: 'two-phase-commit', stepId: 'crash' };
     expect(parseRoute(withSandboxOrigin('#protocol=zab&run=BAN&t=4', back))).toEqual({ page: 'play', back });
     expect(parseRoute('#protocol=zab')).toMatchObject({ back: null });
   });
 
   it('of a run with several groups opened from the story names the group, which the store sees', () => {
-    const place = { chapter: 'many-groups', cue: 'crash', group: 2 };
+    const place = { chapter: 'many-groups', stepId: 'crash', group: 2 };
     const address = withSandboxOrigin('#run=AUQ&t=4', place);
     expect(parseRoute(address)).toEqual({ page: 'play', back: place });
     expect(withoutSandboxOrigin(address)).toBe('#run=AUQ&t=4&g=2');
@@ -106,7 +106,7 @@ describe('an address', () => {
     }
     expect(sandboxOriginAddress({ challenge: 'near-tie', variant: 3 })).toBe('#challenge=near-tie&v=3');
     expect(sandboxOriginAddress({ task: 'two-leaders' })).toBe('#challenges');
-    expect(sandboxOriginAddress({ chapter: 'split-votes', cue: 'tie' })).toBe('#story=split-votes&cue=tie');
+    expect(sandboxOriginAddress({ chapter: 'split-votes', stepId: 'tie' })).toBe('#story=split-votes&cue=tie');
   });
 
   it('that is an anchor within the page is not a route', () => {

@@ -5,7 +5,7 @@ import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 export interface ChapterLink {
   readonly chapter: string;
   /** Null: the start of the chapter. */
-  readonly cue: string | null;
+  readonly stepId: string | null;
   /** A run that holds a typed lesson, as in links. The chapter is then `own`. */
   readonly run?: string;
   /** The story and the step that the reader came from, as `STORY/STEP`, for the way back. */
@@ -38,7 +38,7 @@ export interface ExampleLink {
   readonly text: string | null;
   readonly run: string | null;
   /** The step to begin at. */
-  readonly cue?: string;
+  readonly stepId?: string;
 }
 
 export type Route =
@@ -97,7 +97,12 @@ export function parseRoute(hash: string): Route | null {
   const fields = new URLSearchParams(text);
   if (fields.get('home') === '') return { page: 'home', run: fields.get('run') };
   if (fields.get('example') === '')
-    return { page: 'example', text: fields.get('text'), run: fields.get('run'), cue: fields.get('cue') ?? undefined };
+    return {
+      page: 'example',
+      text: fields.get('text'),
+      run: fields.get('run'),
+      stepId: fields.get('cue') ?? undefined,
+    };
   if (fields.get('challenges') === '') return { page: 'challenges', variant: readVariant(fields.get('v')) };
   const place = fields.get('summary');
   if (place !== null) return { page: 'summary', place };
@@ -129,17 +134,17 @@ export function parseRoute(hash: string): Route | null {
   const chapter = fields.get('story');
   if (fields.has('lab')) return { page: 'lab', address: `#${text}` };
   if (fields.has('lecture')) return { page: 'lecture', address: `#${text}` };
-  if (chapter === 'own') return { page: 'story', chapter, cue: fields.get('cue'), run: fields.get('run') ?? '' };
+  if (chapter === 'own') return { page: 'story', chapter, stepId: fields.get('cue'), run: fields.get('run') ?? '' };
   if (chapter !== null)
-    return { page: 'story', chapter, cue: fields.get('cue'), from: fields.get('from') ?? undefined };
+    return { page: 'story', chapter, stepId: fields.get('cue'), from: fields.get('from') ?? undefined };
   return SANDBOX_PARAMETERS.some((name) => fields.has(name))
     ? { page: 'play', back: backOf(fields.get('back')) }
     : null;
 }
 
 /** The address of a step, from `#` on. */
-export function chapterAddress({ chapter, run, cue, from }: ChapterLink): string {
-  const fields = Object.entries({ story: chapter, run, cue, from }).filter(([, value]) => value != null);
+export function chapterAddress({ chapter, run, stepId, from }: ChapterLink): string {
+  const fields = Object.entries({ story: chapter, run, cue: stepId, from }).filter(([, value]) => value != null);
   return `#${fields.map((field) => field.join('=')).join('&')}`;
 }
 
@@ -158,7 +163,7 @@ export const sheetAddress = (lecture: string): string => `#sheet=none&${lecture.
 /** What this address means on paper: the handout of a chapter or lecture, or null for the page itself. */
 export function printVersionAddress(hash: string): string | null {
   const route = parseRoute(hash);
-  if (route?.page === 'story') return handoutAddress(chapterLectureAddress({ ...route, cue: null }));
+  if (route?.page === 'story') return handoutAddress(chapterLectureAddress({ ...route, stepId: null }));
   return route?.page === 'lecture' ? handoutAddress(hash) : null;
 }
 
@@ -181,8 +186,8 @@ export const TOUR_ADDRESS = '#story=tour';
 export const summaryAddress = (place = ''): string =>
   place === '' ? '#summary' : `#summary=${encodeURIComponent(place)}`;
 
-export const exampleAddress = (text: string, cue: string | null = null): string =>
-  `#example&${new URLSearchParams({ text, ...(cue !== null && { cue }) })}`;
+export const exampleAddress = (text: string, stepId: string | null = null): string =>
+  `#example&${new URLSearchParams({ text, ...(stepId !== null && { cue: stepId }) })}`;
 
 export const levelAddress = (level: string, tour?: string): string => `#server=${level}${tourField(tour)}`;
 
@@ -209,7 +214,7 @@ function nameOf(back: SandboxOrigin): string {
   if ('room' in back) return `class:${back.room}`;
   if ('challenge' in back) return `challenge:${back.challenge}.${back.variant}`;
   const group = back.group === undefined ? '' : `~${back.group}`;
-  return `${back.chapter}${back.cue === null ? '' : `.${back.cue}`}${group}`;
+  return `${back.chapter}${back.stepId === null ? '' : `.${back.stepId}`}${group}`;
 }
 
 /** Removes the way back and keeps the group, which the store reads. */
@@ -232,7 +237,7 @@ function backOf(text: string | null): SandboxOrigin | null {
   if (kind === 'question:') return { question: id };
   if (kind === 'class:') return { room: id };
   if (kind === 'challenge:') return { challenge: id, variant: variantOf(rest ?? '1') };
-  return { chapter: id, cue: rest ?? null, ...(group === undefined ? {} : { group: Number(group) }) };
+  return { chapter: id, stepId: rest ?? null, ...(group === undefined ? {} : { group: Number(group) }) };
 }
 
 const readVariant = (text: string | null): number | null => {

@@ -3,7 +3,7 @@ import type { LectureStep } from '../engine/share/lecture-file';
 
 /** Consecutive steps of a tour. The first one holds the planned minutes of all. */
 const scene = (chapter: string, minutes: number, steps: string): readonly LectureStep[] =>
-  steps.split(' ').map((cue, i) => ({ type: 'chapter', chapter, cue, ...(i === 0 && { minutes }) }));
+  steps.split(' ').map((stepId, i) => ({ type: 'chapter', chapter, cue: stepId, ...(i === 0 && { minutes }) }));
 
 export const EXAMPLE_LECTURE: readonly LectureStep[] = [
   ...scene('tour', 2, 'copies survives misses disagree consensus'),

@@ -68,7 +68,7 @@ export function ProtocolDiagramFigure({ diagram, words }: DrawingProps) {
               {title}
             </text>
             <Spans diagram={diagram} layout={layout} say={say} />
-            <Wall diagram={diagram} layout={layout} />
+            <CutLine diagram={diagram} layout={layout} />
             {diagram.messages.map((line) => (
               <Message
                 key={`${line.from} ${line.to} ${line.sent}`}
@@ -76,7 +76,7 @@ export function ProtocolDiagramFigure({ diagram, words }: DrawingProps) {
                 hue={hueOfMessage(diagram, line)}
                 layout={layout}
                 text={say(line.text)}
-                wall={wallBetween(diagram, layout, line)}
+                cutY={cutYBetween(diagram, layout, line)}
               />
             ))}
             {diagram.marks.map((mark) => (
@@ -189,19 +189,19 @@ function SpanText(props: {
 }
 
 /** Marks where the partition stops a message. */
-function wallBetween(
+function cutYBetween(
   { lanes, cut }: ProtocolDiagram,
   layout: ProtocolDiagramLayout,
   { from, to, lost }: DiagramMessage,
 ): number | null {
   if (cut === undefined || lost !== true) return null;
   const place = (lane: string) => lanes.findIndex(({ name }) => name === lane);
-  const wall = place(cut.below) + 0.5;
-  const crosses = place(from) < wall !== place(to) < wall;
+  const cutPlace = place(cut.below) + 0.5;
+  const crosses = place(from) < cutPlace !== place(to) < cutPlace;
   return crosses ? layout.y(cut.below) + layout.pitch / 2 : null;
 }
 
-function Wall({
+function CutLine({
   diagram: { cut },
   layout,
 }: {
@@ -218,11 +218,11 @@ interface MessageProps {
   readonly hue: number;
   readonly layout: ProtocolDiagramLayout;
   readonly text: string | null;
-  readonly wall: number | null;
+  readonly cutY: number | null;
 }
 
-function Message({ line, hue, layout, text, wall }: MessageProps) {
-  const { d, tip, text: place } = diagramMessagePath(line, layout, wall);
+function Message({ line, hue, layout, text, cutY }: MessageProps) {
+  const { d, tip, text: place } = diagramMessagePath(line, layout, cutY);
   return (
     <g className={termColorClassName(hue)}>
       <path className={`drawing__line is-${line.kind}`} d={d} />

@@ -64,13 +64,13 @@ const TEXT_OFF = 9;
 export function diagramMessagePath(
   line: DiagramMessage,
   layout: ProtocolDiagramLayout,
-  wall: number | null,
+  cutY: number | null,
 ): MessagePath {
   const [x1, y1] = [layout.x(line.sent), layout.y(line.from)];
   const [x2, y2] = [layout.x(line.arrives), layout.y(line.to)];
   const length = Math.hypot(x2 - x1, y2 - y1);
   const angle = Math.atan2(y2 - y1, x2 - x1);
-  const end = line.lost === true ? lostAt(y1, y2, wall) : 1 - GAP / length;
+  const end = line.lost === true ? lostAt(y1, y2, cutY) : 1 - GAP / length;
   const at = (part: number) => ({ x: roundToTenth(x1 + (x2 - x1) * part), y: roundToTenth(y1 + (y2 - y1) * part) });
   const from = at(GAP / length);
   const tip = at(end);
@@ -88,6 +88,6 @@ export function diagramMessagePath(
   };
 }
 
-function lostAt(y1: number, y2: number, wall: number | null): number {
-  return wall === null ? LOST_AT : (wall - y1) / (y2 - y1);
+function lostAt(y1: number, y2: number, cutY: number | null): number {
+  return cutY === null ? LOST_AT : (cutY - y1) / (y2 - y1);
 }

@@ -14,6 +14,6 @@ export async function loadThumbnailStep(id: string): Promise<Step | null> {
   await entry.load();
   // Yields to the event loop, so that the list can be scrolled meanwhile.
   await new Promise((resolve) => setTimeout(resolve));
-  const { chapter, position } = await loadFaqIllustration({ chapter: id, cue: THUMBNAIL_STEPS[id] });
+  const { chapter, position } = await loadFaqIllustration({ chapter: id, stepId: THUMBNAIL_STEPS[id] });
   return stepOfLocated(chapter, position);
 }

@@ -27,9 +27,9 @@ const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: r
     { ...EMPTY_CHALLENGE_PROGRESS, answers },
   ).answers;
 
-const readUpTo = ({ places }: ReadingProgress, id: string, cue: string): ReadingProgress => ({
+const readUpTo = ({ places }: ReadingProgress, id: string, stepId: string): ReadingProgress => ({
   last: id,
-  places: { ...places, [id]: { cue, step: 6 } },
+  places: { ...places, [id]: { cue: stepId, step: 6 } },
 });
 
 test('the way leads through the tours, a test and its mistakes to further chapters', () => {
@@ -97,8 +97,8 @@ test.each(TOURS)('$id teaches its exercises', ({ id }) => {
 
 test.each(CORE_TOPICS.flatMap(({ challenges }) => Object.entries(challenges)))(
   '%s is taught at a step of a tour, and needs neither an extension of Raft nor luck',
-  async (id, { chapter, cue }) => {
-    expect((await loadStory('en', chapter))?.steps.map((step) => step.id)).toContain(cue);
+  async (id, { chapter, stepId }) => {
+    expect((await loadStory('en', chapter))?.steps.map((step) => step.id)).toContain(stepId);
     const challenge = await findChallenge(id)?.load();
     const asked = [0, 1, 2, 3, 4, 5].flatMap((number) => selfTest(number, {})).filter((item) => item.id === id);
     for (const { variant } of asked) {

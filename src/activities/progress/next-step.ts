@@ -16,7 +16,7 @@ export type NextStep = { readonly address: string } & (
 
 /** Where the reader stopped. A finished chapter begins anew. */
 export const resumeAddress = (id: string, place: ReadingPosition | undefined): string =>
-  chapterAddress({ chapter: id, cue: isLastChapterStep(id, place) ? null : (place?.cue ?? null) });
+  chapterAddress({ chapter: id, stepId: isLastChapterStep(id, place) ? null : (place?.cue ?? null) });
 
 /** The chapter that was read last or, if that is finished, the next one that is not. */
 function chapterToRead(

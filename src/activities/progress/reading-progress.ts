@@ -4,6 +4,7 @@ import { browserStorage } from '../../store/browser-storage';
 import { READING_KEY as KEY } from '../../store/stored-keys';
 
 export interface ReadingPosition {
+  /** The id of the step. Saved progress has it under this name. */
   readonly cue: string;
   /** From 1. */
   readonly step: number;

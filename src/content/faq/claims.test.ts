@@ -163,7 +163,7 @@ async function clusterAt(at: FaqIllustration): Promise<ClusterAtStep> {
 
 test('no answer shows a retired chapter', () => {
   const retired = FAQ_QUESTIONS.filter(
-    ({ at }) => 'chapter' in at && findChapter(at.chapter, at.cue) !== findChapter(at.chapter),
+    ({ at }) => 'chapter' in at && findChapter(at.chapter, at.stepId) !== findChapter(at.chapter),
   );
   expect(retired.map(({ id }) => id)).toEqual([]);
 });

@@ -13,7 +13,7 @@ export interface FaqQuestion {
 /** A step of a tour or a chapter. Its sentence explains the picture. */
 export interface ChapterStepRef {
   readonly chapter: string;
-  readonly cue: string;
+  readonly stepId: string;
 }
 
 export type FaqIllustration =
@@ -33,4 +33,4 @@ export interface FaqTopic {
   readonly questions: readonly FaqQuestion[];
 }
 
-export const chapterStepRef = (chapter: string, cue: string): ChapterStepRef => ({ chapter, cue });
+export const chapterStepRef = (chapter: string, stepId: string): ChapterStepRef => ({ chapter, stepId });

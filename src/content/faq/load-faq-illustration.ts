@@ -23,17 +23,17 @@ export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFa
     const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, steps: [step] }] };
     return { chapter, position: { step, index: 0, act: 0, time: found.at, since: found.at, seq: found.seq } };
   }
-  const entry = findChapter(at.chapter, at.cue);
+  const entry = findChapter(at.chapter, at.stepId);
   assert(entry !== null, `there is a chapter ${at.chapter}`);
   const { chapter } = await entry.load();
-  const acts = chapter.acts.filter(({ steps }) => steps.some(({ id }) => id === at.cue));
+  const acts = chapter.acts.filter(({ steps }) => steps.some(({ id }) => id === at.stepId));
   // Steps depend only on those before them in the same run.
   const before = acts.map((act) => ({
     ...act,
-    steps: act.steps.slice(0, 1 + act.steps.findIndex(({ id }) => id === at.cue)),
+    steps: act.steps.slice(0, 1 + act.steps.findIndex(({ id }) => id === at.stepId)),
   }));
   const positions = locateSteps({ ...chapter, acts: before });
-  const position = positions.ok ? positions.value.find(({ step }) => step.id === at.cue) : undefined;
-  assert(position !== undefined, `the chapter ${at.chapter} has a moment for ${at.cue}`);
+  const position = positions.ok ? positions.value.find(({ step }) => step.id === at.stepId) : undefined;
+  assert(position !== undefined, `the chapter ${at.chapter} has a moment for ${at.stepId}`);
   return { chapter: { ...chapter, acts }, position: { ...position, index: 0 } };
 }

@@ -26,7 +26,7 @@ import type { Story } from '../../steps/step';
 /** The lecture to open: a story, else the run on stage with these moments as steps if it has no bookmarks. */
 export interface EmbeddedLectureRequest {
   readonly story: Story | null;
-  readonly cue: string | null;
+  readonly stepId: string | null;
   readonly title: string;
   readonly moments: readonly NamedInstant[];
   /** The address of a lecture in progress, which replaces the fields above; null: none. */
@@ -54,7 +54,7 @@ export async function prepareEmbeddedLecture(
   if (story && own && JSON.stringify(source ?? own) === JSON.stringify(own))
     return begin(await planOfStory(story, texts.language, ''), own);
   if (source?.type === 'chapter') {
-    const plan = await loadStoryPlan(source.id, texts.language, saved?.cue ?? request.cue);
+    const plan = await loadStoryPlan(source.id, texts.language, saved?.stepId ?? request.stepId);
     if (plan !== null) return begin(plan, source);
   }
   const given = source?.type === 'own' ? links.decodeRun(source.run) : null;
@@ -76,11 +76,11 @@ export async function prepareEmbeddedLecture(
 
   function begin(plan: LecturePlan, source: LectureAddress['source']): () => LectureSession {
     return () => {
-      const isStep = plan.steps.some(({ id }) => id === request.cue);
+      const isStep = plan.steps.some(({ id }) => id === request.stepId);
       const nearest = plan.steps[slideIndexAt(plan.steps, store.time())].id;
-      const first = { cue: isStep ? request.cue : nearest, time: store.time(), now: null };
-      const { cue, time, now } = saved ?? first;
-      const address = { source, cue, time, now, until: null, channel: null, role: 'audience' } as const;
+      const first = { stepId: isStep ? request.stepId : nearest, time: store.time(), now: null };
+      const { stepId, time, now } = saved ?? first;
+      const address = { source, stepId, time, now, until: null, channel: null, role: 'audience' } as const;
       return new LectureSession(store, plan, address, environment, links);
     };
   }

@@ -219,7 +219,7 @@ function withProtocol({ state }: EmbedModel, options: EmbedOptions): EmbedOption
 }
 
 function load(embed: EmbedModel, content: EmbedContent): void {
-  if (content.fault !== null && content.fault !== 'cue') throw new Error(`There is no such ${content.fault}.`);
+  if (content.fault !== null && content.fault !== 'step') throw new Error(`There is no such ${content.fault}.`);
   embed.show(content);
 }
 

@@ -14,7 +14,7 @@ import type { UserFunctionExercise } from '../../user-code/rules/exercises';
 import type { createBookmarkPlayer } from './bookmark-player';
 
 /** What could not be opened. The reader gets a message and a new cluster. */
-export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'cue' | 'challenge';
+export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'step' | 'challenge';
 
 export interface EmbedStoryContent extends Story {
   /** Loads it in another language; see `STORY_CACHE`. Empty for a typed lesson. */

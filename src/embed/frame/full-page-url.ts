@@ -13,8 +13,10 @@ export function lessonAddressOf({ state, isUntouched }: EmbedModel): string | nu
   const { challenge, story, what } = content;
   if (challenge !== null) return challenge.address;
   if (story === null || player === null || !isUntouched()) return null;
-  const { id: cue } = player.steps[toldStepIndex(player.position())];
-  return chapterAddress(story.id === null ? { chapter: 'own', run: what.run ?? '', cue } : { chapter: story.id, cue });
+  const { id: stepId } = player.steps[toldStepIndex(player.position())];
+  return chapterAddress(
+    story.id === null ? { chapter: 'own', run: what.run ?? '', stepId } : { chapter: story.id, stepId },
+  );
 }
 
 /** The address of what the embed shows, on the full page. Null until it is known. */

@@ -184,7 +184,7 @@ async function requestOf(
   const end = seekBarEndTime(run, embed.isUntouched() ? content.until : null, trace.horizon);
   return {
     story: isStory ? { ...story, steps: player.written } : null,
-    cue: story !== null && player !== null ? player.steps[player.position().index].id : null,
+    stepId: story !== null && player !== null ? player.steps[player.position().index].id : null,
     title: document.title,
     moments: await loadKeyMomentSteps(run, keyMomentsUntil(trace, end), [content.time, end], language),
     source,

@@ -139,7 +139,7 @@ test('`to` ends a story at a step, and a link out of it opens the same step in t
   embed.goToStep('entry-term');
   expect(fullPageUrlForEmbed(embed)).toBe('#story=tour-2&cue=entry-term');
   for (const what of [{ story: 'tour-2' }, { scenario: 'split-vote' }])
-    expect((await fetchEmbedContent({ ...EMBED_DEFAULTS, ...what, to: 'cue:none' })).fault).toBe('cue');
+    expect((await fetchEmbedContent({ ...EMBED_DEFAULTS, ...what, to: 'cue:none' })).fault).toBe('step');
 });
 
 test('`from` and `to` may name bookmarks', async () => {

@@ -48,7 +48,7 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   const all = [...stepsOfBookmarks(run), ...told.map((step) => ({ ...step, run }))];
   if (all.length === 0) return content;
   const range = stepsInRange(all, what);
-  if (range === null) return { ...content, fault: 'cue' };
+  if (range === null) return { ...content, fault: 'step' };
   const steps = range.filter(({ time }) => time >= from && time <= (until ?? time));
   if (steps.length === 0) return content;
   const named = steps.find(({ id }) => what.t.type === 'cue' && id === what.t.id);
@@ -72,7 +72,7 @@ const needsReader = ({ steps }: Story): boolean =>
 function trimmed(content: EmbedContent): EmbedContent {
   const { what, time, story, challenge, fault } = content;
   const [start, end] = [what.from, what.to].map(timeOfBound);
-  if (story !== null || challenge !== null || (fault ?? 'cue') !== 'cue' || (start ?? end) === null) return content;
+  if (story !== null || challenge !== null || (fault ?? 'step') !== 'step' || (start ?? end) === null) return content;
   const from = start ?? 0;
   const until = end ?? (content.until !== null && content.until > from ? content.until : null);
   const isNamed = what.t.type === 'time' && what.t.at > 0;
@@ -104,12 +104,12 @@ async function find(what: EmbedContentOptions, language: Language): Promise<Embe
     if (!run.ok) return { ...plain, fault: 'run' };
     // User code runs only after a click on the full page.
     if (run.value.config.code !== undefined) return { ...plain, fault: 'code' };
-    return { ...plain, run: run.value, fault: stepId === null ? null : 'cue' };
+    return { ...plain, run: run.value, fault: stepId === null ? null : 'step' };
   }
   if (what.challenge !== null)
     return (await import('./load-challenge')).fetchEmbedChallenge(plain, what.challenge, what);
   if (what.story !== null) return (await import('./load-story')).fetchEmbedStory(plain, what.story, language);
-  const fault = stepId !== null || [what.from, what.to].some((at) => typeof at === 'string') ? 'cue' : null;
+  const fault = stepId !== null || [what.from, what.to].some((at) => typeof at === 'string') ? 'step' : null;
   const name = qualifiedScenarioName(what.protocol, what.scenario);
   // A protocol alone begins with its first scenario.
   const isNew = what.scenario === null && (what.servers !== null || what.seed !== null);

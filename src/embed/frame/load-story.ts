@@ -38,6 +38,6 @@ export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0
     time: plain.time || time,
     until: steps.findLast((step) => step.run === run)?.time ?? null,
     story: { ...story, key, createPlayer, pressNext },
-    fault: named < 0 || range === null ? 'cue' : null,
+    fault: named < 0 || range === null ? 'step' : null,
   };
 }

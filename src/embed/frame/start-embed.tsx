@@ -97,7 +97,7 @@ const FAULTS: Readonly<Record<EmbedLoadErrorKind, string>> = {
   scenario: 'There is no such scenario: a fresh cluster is shown.',
   story: 'There is no such chapter: a fresh cluster is shown.',
   challenge: 'There is no such challenge: a fresh cluster is shown.',
-  cue: 'There is no such cue: the beginning is shown.',
+  step: 'There is no such cue: the beginning is shown.',
 };
 
 /** If even the texts cannot be loaded, shows the same still picture as without scripts. */

@@ -164,7 +164,7 @@ export function legendGroups(
       title: legend.network,
       height: 32,
       items: [
-        [legend.wall, path('cut', curvePath(WAY))],
+        [legend.networkCut, path('cut', curvePath(WAY))],
         [legend.cut, path('broken-link', curvePath(WAY)), path('fault', arrowHeadPath(WAY) + barPath(WAY, 0.5, 11))],
         [
           legend.hold,

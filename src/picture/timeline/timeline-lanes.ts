@@ -168,13 +168,13 @@ export function lanePartitionLinesOf(run: Trace['run'], upTo: number): LaneParti
   const rails: LanePartitionLine[] = [];
   const servers = laneCount(run);
   const since = new Array<number | null>(servers).fill(null);
-  for (const { at, wall } of wallsOver(run)) {
+  for (const { at, cut } of cutsOf(run)) {
     if (at > upTo) break;
     for (let i = 1; i < servers; i++) {
       const start = since[i];
-      const cut = arePartitioned(wall, i, i + 1);
-      if (cut && start === null) since[i] = at;
-      if (cut || start === null) continue;
+      const isCut = arePartitioned(cut, i, i + 1);
+      if (isCut && start === null) since[i] = at;
+      if (isCut || start === null) continue;
       rails.push({ after: i, from: start, to: at });
       since[i] = null;
     }
@@ -187,71 +187,71 @@ export function lanePartitionLinesOf(run: Trace['run'], upTo: number): LaneParti
 
 /** The lane above the first partition line that stops a message sent at this time; 0 if none does. */
 export function laneWherePartitionStopsMessage(run: Trace['run'], at: number, from: ServerId, to: ServerId): number {
-  const walls = wallsOver(run);
+  const cuts = cutsOf(run);
   let low = 0;
-  let high = walls.length;
+  let high = cuts.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (walls[middle].at <= at) low = middle + 1;
+    if (cuts[middle].at <= at) low = middle + 1;
     else high = middle;
   }
-  const wall = walls[low - 1]?.wall;
-  if (wall === undefined || Math.max(from, to) > wall.groups.length || !arePartitioned(wall, from, to)) return 0;
+  const cut = cuts[low - 1]?.cut;
+  if (cut === undefined || Math.max(from, to) > cut.groups.length || !arePartitioned(cut, from, to)) return 0;
   const step = to > from ? 1 : -1;
   for (let lane = from; lane !== to; lane += step) {
-    if (arePartitioned(wall, lane, lane + step)) return Math.min(lane, lane + step);
+    if (arePartitioned(cut, lane, lane + step)) return Math.min(lane, lane + step);
   }
   return 0;
 }
 
-interface PlacedWall {
+interface TimedCut {
   readonly at: number;
-  readonly wall: Wall;
+  readonly cut: Cut;
 }
 
-const known = new WeakMap<Trace['run']['actions'], readonly PlacedWall[]>();
+const known = new WeakMap<Trace['run']['actions'], readonly TimedCut[]>();
 
 /** The partitions of a run, each with the time at which it began. */
-function wallsOver(run: Trace['run']): readonly PlacedWall[] {
+function cutsOf(run: Trace['run']): readonly TimedCut[] {
   const found = known.get(run.actions);
   if (found !== undefined) return found;
   const servers = laneCount(run);
-  const walls: PlacedWall[] = [];
-  let wall: Wall = { groups: new Array<number>(servers).fill(0), isolated: new Array<boolean>(servers).fill(false) };
+  const cuts: TimedCut[] = [];
+  let cut: Cut = { groups: new Array<number>(servers).fill(0), isolated: new Array<boolean>(servers).fill(false) };
   for (const { at, action } of run.actions) {
-    const next = wallAfter(wall, action);
-    if (next !== wall) walls.push({ at, wall: next });
-    wall = next;
+    const next = cutAfter(cut, action);
+    if (next !== cut) cuts.push({ at, cut: next });
+    cut = next;
   }
-  known.set(run.actions, walls);
-  return walls;
+  known.set(run.actions, cuts);
+  return cuts;
 }
 
 /** The groups of a partition, and isolated servers. Index 0 is S1. */
-interface Wall {
+interface Cut {
   readonly groups: readonly number[];
   readonly isolated: readonly boolean[];
 }
 
 /** Whether a partition or an isolation separates two servers. */
-export function arePartitioned({ groups, isolated }: Wall, one: ServerId, other: ServerId): boolean {
+export function arePartitioned({ groups, isolated }: Cut, one: ServerId, other: ServerId): boolean {
   return groups[one - 1] !== groups[other - 1] || isolated[one - 1] || isolated[other - 1];
 }
 
-function wallAfter(wall: Wall, action: Action): Wall {
+function cutAfter(cut: Cut, action: Action): Cut {
   switch (action.type) {
     case 'partition':
-      return { ...wall, groups: wall.groups.map((_, i) => action.groups.findIndex((group) => group.includes(i + 1))) };
+      return { ...cut, groups: cut.groups.map((_, i) => action.groups.findIndex((group) => group.includes(i + 1))) };
     case 'isolate':
     case 'rejoin':
       return {
-        ...wall,
-        isolated: wall.isolated.map((was, i) => (i + 1 === action.server ? action.type === 'isolate' : was)),
+        ...cut,
+        isolated: cut.isolated.map((was, i) => (i + 1 === action.server ? action.type === 'isolate' : was)),
       };
     case 'heal':
-      return { groups: wall.groups.map(() => 0), isolated: wall.isolated.map(() => false) };
+      return { groups: cut.groups.map(() => 0), isolated: cut.isolated.map(() => false) };
     default:
-      return wall;
+      return cut;
   }
 }
 

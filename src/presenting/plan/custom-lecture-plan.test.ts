@@ -103,7 +103,7 @@ describe('a lecture with a name', () => {
     expect(steps[0].sentence.text).toMatch(/^Why .* entry 1.*\? .* a majority/);
     // The bookmark of a run says it, too.
     const plain = { ...run, bookmarks: [{ at, name: '', caption: '', notes: '' }] };
-    const own = { source: { type: 'own', run: encodeAnyRun(plain) }, cue: null, time: null, until: null } as const;
+    const own = { source: { type: 'own', run: encodeAnyRun(plain) }, stepId: null, time: null, until: null } as const;
     const { plan } = (await loadLecturePlan(own, loadAllTextsSync('en'), { decodeRun: decodeAnyRun })) ?? {};
     expect(plan?.steps[0]).toMatchObject({ sentence: steps[0].sentence, explains: true });
     expect(steps[0].time).toBe(at);
@@ -203,9 +203,9 @@ const RELEASED_QUESTIONS = {
 test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions of %s open them', async (id, times) => {
   const step = { type: 'challenge', challenge: `server-${id}`, variant: 1 } as const;
   const { steps } = await planIn('en', { name: '', steps: [step, step] });
-  const opened = (cue: string, at: number) => {
-    const now = upgradeStepAddress(steps, { cue, time: at - 1 });
-    const found = steps.find((one) => one.id === now.cue);
+  const opened = (stepId: string, at: number) => {
+    const now = upgradeStepAddress(steps, { stepId, time: at - 1 });
+    const found = steps.find((one) => one.id === now.stepId);
     return {
       asks: found?.isQuestion === true,
       isOnStep: found !== undefined && (now.time ?? found.time) === found.time,

@@ -34,10 +34,10 @@ export interface SlideStep extends Step {
   /** The planned time. */
   readonly minutes?: number;
   /** The step of a story that an embed can show in its place. Without `story`, its run holds the text. */
-  readonly origin?: { readonly story: string | null; readonly cue: string; readonly word: string };
+  readonly origin?: { readonly story: string | null; readonly stepId: string; readonly word: string };
 }
 
-type StepAddress = Pick<LectureAddress, 'cue' | 'time'>;
+type StepAddress = Pick<LectureAddress, 'stepId' | 'time'>;
 
 /** On paper, a step without a sentence has its name. */
 export const printedSentenceOf = ({ sentence, name }: SlideStep): Sentence =>
@@ -153,10 +153,10 @@ export function automaticStepsEndTime(run: AnyRun, begun: Microseconds | null): 
 
 /** What an address names today: itself, or the step that has replaced a released one. Time null: at that step. */
 export function upgradeStepAddress(steps: readonly SlideStep[], address: StepAddress): StepAddress {
-  const { cue, time } = address;
+  const { stepId, time } = address;
   for (const { id, replaces = [] } of steps) {
-    const former = replaces.find((one) => one.cue === cue);
-    if (former !== undefined) return { cue: id, time: time === former.time ? null : time };
+    const former = replaces.find((one) => one.stepId === stepId);
+    if (former !== undefined) return { stepId: id, time: time === former.time ? null : time };
   }
   return address;
 }

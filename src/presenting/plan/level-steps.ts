@@ -59,15 +59,15 @@ function replacingTwoQuestions([question, answer]: readonly SlideStep[], firstAt
     {
       ...question,
       replaces: [
-        { cue: id, time: firstAt - 1 },
-        { cue: `${id}-2`, time },
+        { stepId: id, time: firstAt - 1 },
+        { stepId: `${id}-2`, time },
       ],
     },
     {
       ...answer,
       replaces: [
-        { cue: answer.id, time },
-        { cue: `${id}-2-answer`, time: answer.time },
+        { stepId: answer.id, time },
+        { stepId: `${id}-2-answer`, time: answer.time },
       ],
     },
   ];

@@ -11,7 +11,7 @@ test.each([
 ])('the lecture of %s stops where a promise breaks, and says so', async (id, says) => {
   const run = resolveScenarioByName(id)?.run;
   const source = { type: 'own', run: run ? encodeAnyRun(run) : '' } as const;
-  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
+  const found = await loadLecturePlan({ source, stepId: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
   const steps = found?.plan.steps ?? [];
@@ -22,7 +22,7 @@ test.each([
 async function captionsOf(id: string, of: string) {
   const run = resolveScenarioByName(id)?.run;
   const source = { type: 'own', run: run ? encodeAnyRun(run) : '', of } as const;
-  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
+  const found = await loadLecturePlan({ source, stepId: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
   return found?.plan.steps.map(({ sentence }) => sentence.text).filter((caption) => caption !== '');

@@ -22,7 +22,7 @@ interface LoadedPlan {
   readonly until: Microseconds | null;
 }
 
-type Place = Pick<LectureAddress, 'source' | 'cue' | 'time' | 'until'>;
+type Place = Pick<LectureAddress, 'source' | 'stepId' | 'time' | 'until'>;
 
 /** Null if there is no such plan, or if its link is damaged. Rejects when loading fails. */
 export async function loadLecturePlan(
@@ -37,12 +37,12 @@ export async function loadLecturePlan(
 }
 
 async function findPlan(
-  { source, cue, time, until }: Place,
+  { source, stepId, time, until }: Place,
   texts: Texts,
   links: Pick<LinkCodec, 'decodeRun'>,
 ): Promise<LoadedPlan | null> {
   if (source.type === 'chapter') {
-    const plan = await loadStoryPlan(source.id, texts.language, cue);
+    const plan = await loadStoryPlan(source.id, texts.language, stepId);
     return plan === null ? null : { plan, until: null };
   }
   const words = await LECTURE_TEXTS.load(texts.language);

@@ -30,7 +30,7 @@ const { run, end } = compiled.value;
 
 async function planOf(presented: Run) {
   const source = { type: 'own', run: encodeAnyRun(presented) } as const;
-  return (await loadLecturePlan({ source, cue: null, time: null, until: null }, texts, links))?.plan;
+  return (await loadLecturePlan({ source, stepId: null, time: null, until: null }, texts, links))?.plan;
 }
 
 test('a scenario is a lecture, and each question has a step that answers it', async () => {

@@ -35,7 +35,7 @@ export async function planOfStory(story: Story, language: Language, word = store
       notes: [source?.text, step.notes, step.tryIt, ...answer].filter(Boolean).join('\n'),
       showsFaults: story.lesson !== undefined,
       explains: isUnsaid && sentence.text === '',
-      origin: { story: story.id, cue: step.id, word },
+      origin: { story: story.id, stepId: step.id, word },
     };
   };
   const answerTo = (step: Step | undefined) => {

@@ -15,17 +15,21 @@ import type { SlideStep } from '../plan/lecture-plan';
  */
 export function readerAddressOf({ origin, run }: Pick<SlideStep, 'origin' | 'run'>, most: number): string | null {
   if (origin === undefined) return null;
-  if (origin.story !== null) return chapterAddress({ chapter: origin.story, cue: origin.cue });
+  if (origin.story !== null) return chapterAddress({ chapter: origin.story, stepId: origin.stepId });
   const whole = compileLesson(forAudience(run).text ?? '');
   if (!whole.ok) return null;
   const { text, title, scenes } = whole.value;
   const address = (first: (typeof scenes)[0], stepId: string) => {
-    const written = chapterAddress({ chapter: 'own', run: encodeAnyRun(first.run), cue: encodeURIComponent(stepId) });
+    const written = chapterAddress({
+      chapter: 'own',
+      run: encodeAnyRun(first.run),
+      stepId: encodeURIComponent(stepId),
+    });
     return written.length <= most ? written : null;
   };
   const steps = stepsOfLesson(whole.value);
-  const step = steps.find(({ id }) => id === origin.cue);
-  const direct = address(scenes[0], origin.cue);
+  const step = steps.find(({ id }) => id === origin.stepId);
+  const direct = address(scenes[0], origin.stepId);
   if (direct !== null || step === undefined) return direct;
   const ofScene = steps.filter(({ scene }) => scene === step.scene);
   const at = ofScene.indexOf(step);

@@ -85,7 +85,7 @@ const htmlOf = ({ spans }: Sentence): string =>
 function liveAddress({ run, group = 1, time, picture, origin }: SlideStep, language: Language): string {
   const address = embedRelativeUrl({
     ...(origin?.story ? { story: origin.story } : { run: encodeAnyRun(runOfRaftGroup(run, group)) }),
-    t: origin ? { type: 'cue', id: origin.cue } : { type: 'time', at: time },
+    t: origin ? { type: 'cue', id: origin.stepId } : { type: 'time', at: time },
     word: origin?.word || null,
     views: picture?.without?.includes('logs') && !picture.isChosen ? ['cluster'] : ['cluster', 'log'],
     narration: 'off',

@@ -19,7 +19,7 @@ export function MissedTurns({ tour }: { readonly tour: string }) {
     <p className="missed-turns wrap">
       {texts.missedTurns(turns.length)}
       {turns.map(({ id, title }) => (
-        <a key={id} href={chapterAddress({ chapter: tour, cue: id, from })}>
+        <a key={id} href={chapterAddress({ chapter: tour, stepId: id, from })}>
           {title}
         </a>
       ))}

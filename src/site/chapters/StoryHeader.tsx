@@ -55,7 +55,7 @@ function PartMenu({ story, player, contents }: StoryHeaderProps) {
   const parts = partItems(player);
   const part = parts.find(({ checked }) => checked)?.label;
   const chapters = CHAPTER_SYLLABUS.map(({ id }, i) => ({
-    ...linkItem(id, texts.chapter(i + 1, contents[id].title), chapterAddress({ chapter: id, cue: null })),
+    ...linkItem(id, texts.chapter(i + 1, contents[id].title), chapterAddress({ chapter: id, stepId: null })),
     checked: id === story.id,
   }));
   const items = (): MenuItem[] => [
@@ -80,7 +80,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
   const siteItems = useSiteMenuItems();
   const [dialog, setDialog] = useState<'download' | 'lecture' | null>(null);
   const close = () => setDialog(null);
-  const lecture = chapterLectureAddress({ ...link, cue: null });
+  const lecture = chapterLectureAddress({ ...link, stepId: null });
   const add: MenuItem = {
     type: 'item',
     id: 'add',
@@ -89,7 +89,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
   };
   const items = (): MenuItem[] => [
     ...(more ? [linkItem('chapter', more.label, more.address)] : []),
-    ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.cue))] : []),
+    ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.stepId))] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
     linkItem('handout', texts.handout, handoutAddress(lecture)),

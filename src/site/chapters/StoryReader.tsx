@@ -54,7 +54,7 @@ export function StoryReader(props: StoryReaderProps) {
   const store = useAppStore();
   const [word, setWord] = useState(storedWord);
   const steps = useMemo(() => stepsWithWord(story, word), [story, word]);
-  const wanted = link.cue === null ? 0 : steps.findIndex(({ id }) => id === link.cue);
+  const wanted = link.stepId === null ? 0 : steps.findIndex(({ id }) => id === link.stepId);
   const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, { first: Math.max(0, wanted) }));
   useLayoutEffect(() => player?.retell(steps), [player, steps]);
   const onWord = (typed: string) => {
@@ -79,7 +79,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   const autoplay = useAutoplay(player);
   const index = toldStepIndex(usePositionInAddress(link, player, wanted));
   const step = player.steps[index];
-  const here = { ...link, cue: step.id, from: undefined };
+  const here = { ...link, stepId: step.id, from: undefined };
   const end = useEnd(story, player, contents);
   const takeOver = useTakeOver(story, player);
   const keys = useMemo(
@@ -102,9 +102,9 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
   const isLookedUp = wasFinished && index === wanted && index > 0 && index + 1 < player.steps.length;
   const linkTo = (place: string | undefined, label: (title: string) => string, from?: string) => {
-    const [chapter, cue = null] = place?.split('/') ?? [];
+    const [chapter, stepId = null] = place?.split('/') ?? [];
     if (!Object.hasOwn(contents, chapter) || step.voice?.isForeign) return undefined;
-    return { label: label(contents[chapter].title), address: chapterAddress({ chapter, cue, from }) };
+    return { label: label(contents[chapter].title), address: chapterAddress({ chapter, stepId, from }) };
   };
   const more = linkTo(chapterOfPart(player.steps, index), texts.chapter, tour && `${tour.id}/${step.id}`);
   const wayBack = link.from === `${story.id}/${step.id}` ? undefined : linkTo(link.from, texts.backTo);
@@ -186,10 +186,10 @@ function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: num
     if (wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
   }, [link, wanted, player]);
   useEffect(() => {
-    const { id: cue } = player.steps[position.index];
+    const { id: stepId } = player.steps[position.index];
     // Progress is not saved if the reader came by a link from a tour, only to look something up.
-    if (run === undefined && from === undefined) saveReadingStep(chapter, { cue, step: position.index + 1 });
-    replaceAddressUnlessNavigated(chapterAddress({ chapter, run, cue, from }));
+    if (run === undefined && from === undefined) saveReadingStep(chapter, { cue: stepId, step: position.index + 1 });
+    replaceAddressUnlessNavigated(chapterAddress({ chapter, run, stepId, from }));
   }, [chapter, run, from, player, position.index]);
   return position;
 }
@@ -206,7 +206,7 @@ function useEnd({ id, steps }: Story, player: StepPlayer, contents: ChapterListT
     if (chapter === null)
       return isTour(id) || endsCore(id) ? to(pages.summary, summaryAddress()) : to(pages.story.finish, '#learn');
     const usual = isTour(id) ? contents[chapter].title : pages.story.nextChapter;
-    return to(next ?? usual, chapterAddress({ chapter, cue: null }));
+    return to(next ?? usual, chapterAddress({ chapter, stepId: null }));
   }, [id, steps, player, contents, pages, startAgain]);
 }
 
@@ -221,7 +221,7 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
     const step = stepToTakeOver(player.steps, here);
     const { group = 1 } = step === here ? store.getState().session : step;
     const time = Math.max(0, (step === here ? store.time() : step.time) + (beside?.shift ?? 0));
-    const back = story.id === null ? null : { chapter: story.id, cue: here.id, ...(group > 1 && { group }) };
+    const back = story.id === null ? null : { chapter: story.id, stepId: here.id, ...(group > 1 && { group }) };
     const open = async () => {
       if (back === null || !isTour(story.id) || step !== player.steps.at(-1))
         return continueInSandbox(beside ? { run: beside.run, time } : runToTakeOver(story, step, time), back);

@@ -20,7 +20,7 @@ const OWN = 'run=';
 /** The key of a link in `CHAPTERS_PAGE_CACHE`; empty for the list, and for a story that does not exist. */
 export function chaptersPageKey(link: ChapterLink | null): string {
   if (link === null) return '';
-  return link.run === undefined ? storyKeyOf(link.chapter, link.cue) : OWN + link.run;
+  return link.run === undefined ? storyKeyOf(link.chapter, link.stepId) : OWN + link.run;
 }
 
 export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') => {

@@ -60,7 +60,7 @@ export function PartFields({ draft, onChange }: PartFieldsProps) {
         />
       )}
       <SelectField
-        label={texts.cue}
+        label={texts.startStep}
         value={draft.instant}
         choices={steps.map(({ id, sentence }, i) => ({ value: `cue:${id}`, label: `${i + 1}. ${sentence.text}` }))}
         onChange={(instant) => onChange({ instant })}

@@ -302,7 +302,7 @@ export function draftFullPageAddress({
   t,
 }: Partial<EmbedOptions>) {
   if (challenge) return linkToChallenge(challenge, seed ?? 1, code ?? null);
-  if (story) return chapterAddress({ chapter: story, run: run ?? undefined, cue: t?.type === 'cue' ? t.id : null });
+  if (story) return chapterAddress({ chapter: story, run: run ?? undefined, stepId: t?.type === 'cue' ? t.id : null });
   const from = t?.type === 'time' ? `&t=${formatLinkTime(t.at)}` : '';
   if (run) return `#run=${run}${from}`;
   if (scenario) return `${scenarioAddress(qualifiedScenarioName(protocol, scenario))}${from}`;

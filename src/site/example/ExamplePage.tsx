@@ -49,7 +49,7 @@ function Example({ example }: { readonly example: ExampleText }) {
   const { steps } = preview;
   // The picture goes to the line in `cursor`, and the editor to the line in `goal`.
   const [cursor, setCursor] = useState(() => {
-    const first = steps.find(({ id }) => id === example.cue);
+    const first = steps.find(({ id }) => id === example.stepId);
     return { line: first === undefined ? 0 : lineOfStep(first) };
   });
   const [goal, setGoal] = useState(cursor);

@@ -16,7 +16,7 @@ export interface ExampleText {
   /** Counts the texts that were opened, so that the editor's undo never leads from one into another. */
   readonly opened: number;
   /** The step at which it was opened. */
-  readonly cue?: string;
+  readonly stepId?: string;
   /** Null until it is changed. */
   readonly saved: SavedText | null;
   /** The address holds a run that is damaged, or has no text. */
@@ -63,7 +63,7 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
     const given = textOfHistoryEntry() ?? textIn(link);
     return {
       ...stateOf(given ?? latestText()?.text ?? first, opened, given === null && link.run !== null),
-      cue: link.cue,
+      stepId: link.stepId,
     };
   };
   const [state, setState] = useState(() => linked(0));
@@ -83,7 +83,7 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
     open: (other) => {
       const next = stateOf(other, state.opened + 1);
       nameInHistoryEntry(next.saved);
-      setState({ ...next, cue: undefined });
+      setState({ ...next, stepId: undefined });
     },
     type: (typed) => keep([typed], replacesAll(text, typed) ? null : state.saved),
     replace: (next) => keep([...versions, next]),

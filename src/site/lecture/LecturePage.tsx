@@ -239,5 +239,5 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
 function wayBack(source: LectureAddress['source'], { home }: LecturePlan, { id, time }: SlideStep): string {
   if (source.type === 'named' || home !== undefined) return home ?? '#teach';
   if (source.type === 'own') return `#run=${source.run}&t=${formatLinkTime(time)}`;
-  return chapterAddress({ chapter: source.id, cue: id });
+  return chapterAddress({ chapter: source.id, stepId: id });
 }

@@ -25,10 +25,10 @@ export interface AnswerStep {
 export const loadAnswerStep = (language: Language, at: FaqIllustration): Promise<AnswerStep> =>
   'chapter' in at && isTour(at.chapter) ? loadStepOfTour(language, at) : loadSingleStep(language, at);
 
-async function loadStepOfTour(language: Language, { chapter, cue }: ChapterStepRef): Promise<AnswerStep> {
+async function loadStepOfTour(language: Language, { chapter, stepId }: ChapterStepRef): Promise<AnswerStep> {
   const { steps, lesson } = await (await import('../../activities/chapter/load-lesson')).loadTour(language, chapter);
-  const step = steps.find(({ id }) => id === cue);
-  assert(step !== undefined && lesson !== undefined, `the tour ${chapter} has the step ${cue}`);
+  const step = steps.find(({ id }) => id === stepId);
+  assert(step !== undefined && lesson !== undefined, `the tour ${chapter} has the step ${stepId}`);
   return { step: { ...step, question: undefined }, release: () => lesson.release(step.run, step.time) };
 }
 
@@ -59,7 +59,7 @@ async function captionOf(language: Language, at: FaqIllustration): Promise<strin
     const moments: Readonly<Record<string, { readonly sees: string }>> = await SCENARIO_CLIMAX_TEXTS.load(language);
     return moments[at.scenario]?.sees ?? '';
   }
-  const entry = findChapter(at.chapter, at.cue);
+  const entry = findChapter(at.chapter, at.stepId);
   const { steps } = await loadChapterCaptions(language, entry === null ? at.chapter : chapterTextsId(entry));
-  return steps[at.cue].say;
+  return steps[at.stepId].say;
 }

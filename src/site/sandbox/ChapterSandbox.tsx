@@ -19,11 +19,11 @@ export interface ChapterSandboxProps {
 
 /** A taken-over tour or chapter: the sandbox with its cluster, its sentence and its task. */
 export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
-  const key = storyKeyOf(back.chapter, back.cue);
+  const key = storyKeyOf(back.chapter, back.stepId);
   const { data: story, failed } = useLocalizedResource(key === '' ? null : STORY_CACHE, key);
   const steps = useMemo(() => (story ? stepsWithWord(story, storedWord()) : []), [story]);
   if (key !== '' && story === undefined && !failed) return null;
-  const step = steps.find(({ id }) => id === back.cue);
+  const step = steps.find(({ id }) => id === back.stepId);
   if (!isTour(back.chapter)) {
     if (!story) return children(null);
     return (

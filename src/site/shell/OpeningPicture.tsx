@@ -7,9 +7,9 @@ import { StepStill } from './StepStill';
 
 /** The step of a chapter that each page opens with. */
 const OPENING_STEPS = {
-  lab: { chapter: 'split-votes', cue: 'tie' },
-  questions: { chapter: 'terms-and-roles', cue: 'two' },
-  levels: { chapter: 'leader-election', cue: 'counted' },
+  lab: { chapter: 'split-votes', stepId: 'tie' },
+  questions: { chapter: 'terms-and-roles', stepId: 'two' },
+  levels: { chapter: 'leader-election', stepId: 'counted' },
 } as const satisfies Record<string, ChapterStepRef>;
 
 interface OpeningPictureProps {

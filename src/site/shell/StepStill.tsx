@@ -12,8 +12,8 @@ const STILLS = createLazyCache(async (language, key = '') => {
 });
 
 /** A step of a tour or chapter, standing still. It fills its parent, which stays empty if the chapter cannot be loaded. */
-export function StepStill({ chapter, cue }: ChapterStepRef) {
+export function StepStill({ chapter, stepId }: ChapterStepRef) {
   const { stage } = useTexts();
-  const still = useLocalizedResource(STILLS, `${chapter} ${cue}`).data;
+  const still = useLocalizedResource(STILLS, `${chapter} ${stepId}`).data;
   return still === undefined ? null : <Stage {...still} texts={stage} />;
 }

@@ -49,7 +49,7 @@ export function SummaryFigure({ line: { id, step, figure, without }, isStill = f
           <FigureView text={text} texts={texts} base="" />
         </ShadowHost>
       )}
-      <a href={chapterAddress({ chapter: step[0], cue: step[1] })}>{words.inTour}</a>
+      <a href={chapterAddress({ chapter: step[0], stepId: step[1] })}>{words.inTour}</a>
     </aside>
   );
 }

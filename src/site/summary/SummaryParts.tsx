@@ -16,7 +16,7 @@ export function SummaryParts() {
             <ul>
               {ofTour.map(({ key, id, tour, title, section }) => (
                 <li key={key} className="summary-line">
-                  <a href={chapterAddress({ chapter: tour.id, cue: id })}>{title}</a> {section}
+                  <a href={chapterAddress({ chapter: tour.id, stepId: id })}>{title}</a> {section}
                 </li>
               ))}
             </ul>

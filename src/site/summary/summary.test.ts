@@ -38,8 +38,8 @@ test('every rule of Figure 2 has its line', () => {
 });
 
 test('the glossary leads to the tours, but for the words that they do not use', async () => {
-  for (const { chapter, cue } of Object.values(TERMS_IN_TOURS))
-    expect((await loadStory('en', chapter))?.steps.map(({ id }) => id)).toContain(cue);
+  for (const { chapter, stepId } of Object.values(TERMS_IN_TOURS))
+    expect((await loadStory('en', chapter))?.steps.map(({ id }) => id)).toContain(stepId);
   const others = Object.keys(GLOSSARY_TERMS).filter((id) => !(id in TERMS_IN_TOURS));
   expect(others).toEqual(['pre-vote', 'check-quorum', 'multi-raft', 'lease']);
 });

@@ -117,7 +117,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
       return tools.say(texts.faults.full(LECTURE_LIMITS.steps));
     setBefore(lecture);
     const steps = slides.map(
-      (cue, i): LectureStep => ({ ...(i === 0 && part), type: 'chapter', chapter: part.chapter, cue }),
+      (stepId, i): LectureStep => ({ ...(i === 0 && part), type: 'chapter', chapter: part.chapter, cue: stepId }),
     );
     change((one) => ({ ...one, steps: one.steps.toSpliced(at, 1, ...steps) }));
     setOpen(-1);
@@ -191,7 +191,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
                   {step.type === 'part' ? (
                     <Button onClick={() => split(i, step)}>{texts.split}</Button>
                   ) : step.type === 'chapter' && isTour(step.chapter) ? (
-                    <MakeItYours tour={step.chapter} cue={step.cue} />
+                    <MakeItYours tour={step.chapter} stepId={step.cue} />
                   ) : step.type === 'chapter' || step.type === 'run' ? (
                     <Button onClick={() => changeCluster(i).catch(() => tools.say(app.missing.text))}>
                       {texts.changeCluster}
@@ -228,12 +228,12 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
 }
 
 /** Opens the tour's text in the editor, because its steps cannot be edited one by one. */
-function MakeItYours({ tour, cue }: { readonly tour: string; readonly cue: string }) {
+function MakeItYours({ tour, stepId }: { readonly tour: string; readonly stepId: string }) {
   const text = useLocalizedResource(STORY_CACHE, tour).data?.lesson?.text;
   const label = useLocalizedResource(TOUR_TEXTS).data?.makeItYours;
   return (
     text && (
-      <a className="button" href={exampleAddress(text, cue)}>
+      <a className="button" href={exampleAddress(text, stepId)}>
         {label}
       </a>
     )

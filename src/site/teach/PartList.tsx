@@ -42,7 +42,7 @@ export function PartList({ parts }: { readonly parts: readonly TourPart[] }) {
                     checked={ticked.includes(part)}
                     onChange={(isOn) => tick([part], isOn)}
                   />
-                  <a href={chapterAddress({ chapter: part.tour.id, cue: part.id })} title={texts.readOf(part.title)}>
+                  <a href={chapterAddress({ chapter: part.tour.id, stepId: part.id })} title={texts.readOf(part.title)}>
                     {part.section}
                   </a>
                   <span>{texts.minutes(part.minutes)}</span>

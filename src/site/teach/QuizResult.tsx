@@ -14,7 +14,9 @@ import { PageHeading } from '../../views/layout/PageHeading';
 /** The step that teaches a challenge; beyond the core, the chapter that ends with it. */
 function lessonOf(challenge: string): ChapterLink | undefined {
   const chapter = CHAPTERS.find((entry) => entry.challenge === challenge)?.id;
-  return coreTopicOf(challenge)?.challenges[challenge] ?? (chapter === undefined ? undefined : { chapter, cue: null });
+  return (
+    coreTopicOf(challenge)?.challenges[challenge] ?? (chapter === undefined ? undefined : { chapter, stepId: null })
+  );
 }
 
 /** The score by topic, where to learn each mistake, and what to do next. */

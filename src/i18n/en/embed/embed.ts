@@ -51,6 +51,6 @@ export const embedTexts = {
     scenario: 'There is no such scenario: here is a new cluster.',
     challenge: 'There is no such challenge: here is a new cluster.',
     story: 'There is no such chapter: here is a new cluster.',
-    cue: 'There is no such step: this is the beginning.',
+    step: 'There is no such step: this is the beginning.',
   },
 };

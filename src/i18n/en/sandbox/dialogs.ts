@@ -57,7 +57,7 @@ export const legendTexts = {
   laneCut: 'In the diagram: what S2 sends to S3 is lost',
   laneHold: 'In the diagram: what S3 sends to S2 waits',
   network: 'Network faults',
-  wall: 'A cut: no message between servers crosses it',
+  networkCut: 'A cut: no message between servers crosses it',
   cut: 'One direction of a link is cut',
   hold: 'A held link: messages wait at its gate',
 };

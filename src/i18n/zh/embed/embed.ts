@@ -48,6 +48,6 @@ export const embedTexts: typeof english = {
     scenario: '没有这个场景，这里是一个新的集群。',
     challenge: '没有这个挑战，这里是一个新的集群。',
     story: '没有这一章，这里是一个新的集群。',
-    cue: '没有这个步骤，这里是开头。',
+    step: '没有这个步骤，这里是开头。',
   },
 };

@@ -80,7 +80,7 @@ const legend: typeof en = {
   laneCut: '时空图中：S2 发给 S3 的消息丢失',
   laneHold: '时空图中：S3 发给 S2 的消息等待放行',
   network: '网络故障',
-  wall: '红线：节点之间的消息过不去',
+  networkCut: '红线：节点之间的消息过不去',
   cut: '链路的一个方向被切断',
   hold: '被拦截的链路：消息在闸口等待',
 };

@@ -47,5 +47,5 @@ test('a term keeps the marks beside it on its line', () => {
 test('every term has a sentence and a step that shows it', async () => {
   expect(Object.keys(GLOSSARY_TERMS).sort()).toEqual(Object.keys(en).sort());
   for (const step of Object.values(GLOSSARY_TERMS))
-    expect((await loadFaqIllustration(step)).position.step.id).toBe(step.cue);
+    expect((await loadFaqIllustration(step)).position.step.id).toBe(step.stepId);
 });
