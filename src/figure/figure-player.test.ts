@@ -5,7 +5,7 @@ import { FigurePlayer } from './figure-player';
 
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
 
-/** A figure in sight, with frames that the test grants. */
+/** A visible figure whose animation frames the test runs by hand. */
 function figureOf(text: string, isMotionReduced = false) {
   const compiled = compileLesson(text);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
@@ -23,7 +23,7 @@ function figureOf(text: string, isMotionReduced = false) {
     prefersReducedMotion: () => isMotionReduced,
   });
   player.setSeen(true);
-  /** Returns the ids of the steps that were told. */
+  /** Plays the figure, and returns the ids of the steps that it showed. */
   const run = (seconds = 30) => {
     const told = [player.state().step.id];
     for (const end = now + seconds * 1000; now < end && pending !== null; ) {

@@ -297,7 +297,7 @@ group.each(languages)('%s', (language, texts) => {
 
 test('every type of action is in the registry', () => {
   // Actions on another group are recorded as one of these actions inside `inGroup`.
-  // Only who plays a server makes its decisions, and only a scenario's text gives timeouts and retries.
+  // `decide` comes only from a reader who plays a server, and the timeouts and retries only from a scenario's text.
   const types: Record<
     Exclude<AnyAction['type'], 'inGroup' | 'decide' | 'setElectionTimeout' | 'setElectionMin' | 'retryRequest'>,
     true

@@ -103,7 +103,7 @@ test('formats numbers and times', () => {
   expect(formatPercent(25_000)).toBe(`2.5%`);
 });
 
-/** What readers take for something else: a server that "stands" does nothing, and 更新 is read as "update". */
+/** Wording that readers misread: a server that "stands" seems to do nothing, and 更新 is read as "update". */
 const TRAPS: Readonly<Record<string, RegExp>> = {
   en: /\b(stands?|stood) (for election|first|too|again|at once|in term)\b/i,
   zh: /更新/,

@@ -23,7 +23,7 @@ test('texts that cannot be fetched are asked for once by what shows them, and an
   const part = lazyTextBundle<string>({ './en/words.ts': fetch });
   const Shown = () => useTexts(part);
   const box = document.createElement('div');
-  // What a boundary catches is written to the console, too.
+  // React also logs the errors that an error boundary catches.
   const silent = vi.spyOn(console, 'error').mockReturnValue();
   const page = createStrictRoot(box);
   page.render(

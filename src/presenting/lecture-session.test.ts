@@ -111,7 +111,7 @@ describe('with the four buttons of a remote', () => {
     const arrive = () => {
       while (lecture.session.state().place.goal !== null) lecture.page.pass(100);
     };
-    // To another run it cuts at once.
+    // A move to a step of another run is not played: it jumps there at once.
     const isPlayed = (n: number) => plan.steps[n].run === plan.steps[n - 1].run;
     for (let n = 1; n < plan.steps.length; n++) {
       lecture.session.controls.next();

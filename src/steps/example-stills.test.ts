@@ -14,7 +14,7 @@ test.each(Object.entries(scenarioExamples))('in the example %s, no word is cover
   const compiled = compileLesson(text);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   const steps = stepsOfLesson(compiled.value);
-  // The editor leaves a ring little height on a phone.
+  // On a phone, the editor leaves little height for the stage, so rings are also checked at that size.
   const low = steps[0].picture?.arrangement === 'ring' ? [{ width: 358, height: 280 }] : [];
   const faults = [LAPTOP_STAGE, PHONE_STAGE, ...low].flatMap((size) =>
     steps.flatMap((step) => {

@@ -177,7 +177,7 @@ it('notifies listeners until it is disposed', () => {
   expect(store.getState().playback.playing).toBe(false);
 });
 
-/** What a picture reads during the next move, with repetitions left out. */
+/** The phases that the player reports during the next move, each listed once. */
 function phasesOf(watched: StepPlayer): string[] {
   const phases = new Set<string>();
   watched.progress.subscribe(() => {

@@ -393,7 +393,7 @@ test('a link to a scenario plays into what it is about, and stops there', () => 
   const from = store.time();
   expect(from).toBeGreaterThan(130 * MS);
   expect(store.getState().playback.playing).toBe(true);
-  // It waits until somebody looks, and for a moment to read.
+  // Playback waits until a view subscribes to the time, and then a moment longer, so that the reader can read.
   for (let i = 0; i < 60; i++) page.pass(16);
   store.subscribeTime(() => undefined);
   for (let i = 0; i < 18; i++) page.pass(16);
@@ -517,14 +517,14 @@ test('with few tools, an action on a paused run plays it up to what follows', as
   for (let i = 0; i < 2000 && store.time() < since + 2000 * MS; i++) page.pass(50);
   expect(store.getState().playback.playing).toBe(true);
 
-  // The reader's own pause holds, also with a task.
+  // If the reader has paused, an action does not resume playback, even during a task.
   store.toggle();
   store.act(write);
   store.setTask('Restart it');
   store.act({ type: 'restart', server: follower });
   expect(store.getState().playback.playing).toBe(false);
 
-  // A step's speed was meant for its own move.
+  // The speed given to `playTo` holds only for that move: an action returns to the automatic speed.
   store.playTo({ until: store.time() + MS, rate: 1 });
   store.act(write);
   expect(store.getState().playback.auto).toBe(true);

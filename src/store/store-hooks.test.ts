@@ -36,7 +36,7 @@ test('a component re-renders only when its part of the state or frame changes', 
     page.pass(16);
   });
   expect(seen.at(-1)).toMatch(/^[1-5] false$/);
-  // While paused, the step itself is announced.
+  // The hook is silent while paused, because `StepAnnouncer` then announces each step.
   expect(host.textContent).toBe('silence');
   const count = seen.length;
   await act(() => store.play());

@@ -19,7 +19,7 @@ const runOf = (store: AppStore) => store.getState().session.run;
 async function paused(time: number): Promise<AppStore> {
   const { store } = createFakeEnvironment({ reduced: true });
   store.restoreBreakpoints();
-  // What goes back loads on first use.
+  // The code behind `goBack` is imported lazily.
   await vi.dynamicImportSettled();
   await Promise.resolve();
   store.openRun(run, time);
@@ -108,7 +108,7 @@ test('what came of an action is a branch after it is undone, if one has seen it'
   store.seek(600 * MS);
   store.goBack();
   expect(branches()).toEqual([['A', whole]]);
-  // The branch has this action, too.
+  // Branch A already has this action, so going back over it adds no branch.
   store.goBack();
   expect(branches()).toEqual([['A', whole]]);
   expect(runOf(store).actions).toEqual([]);
@@ -140,7 +140,7 @@ test('each attempt is a branch of its own, which can be told from the others', a
   const store = await paused(100 * MS);
   for (const server of [1, 2, 3, 4]) {
     store.act(crash(server));
-    // At a slow speed, a few milliseconds are seconds of watching.
+    // Even an attempt of 5 ms is kept, since at a slow speed that is seconds of watching.
     store.seek(store.time() + 5 * MS);
     store.goBack();
     const { branches, current } = store.getState().session;

@@ -57,14 +57,14 @@ test('playing and pausing are announced, also where the browser drops every othe
     expect(host.textContent).toMatch(/^Paused at \d+\sms\.$/);
   }
 
-  // Playing ends with the answer to a write, which is told all the same.
+  // Playback stops at the answer to a write, and that answer is still announced.
   store.showOutcomes(true);
   const operation = { type: 'put', key: 'x', value: 'tea' } as const;
   await act(() => store.act({ type: 'clientRequest', client: 1, operation, to: null }));
   while (store.getState().playback.playing) await pass(10);
   expect(host.textContent).toMatch(/x←tea: ok, committed at \d/);
 
-  // The run of another page is paused, and its start is announced like the last one.
+  // Another page has its own paused store. Its start is announced too, although the words are the same as before.
   await act(() => store.play());
   await pass(50);
   const said = host.querySelector('span');

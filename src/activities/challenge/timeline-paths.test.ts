@@ -7,7 +7,7 @@ const entry = findChapter('leader-election');
 if (entry === null) throw new Error('the chapter has gone');
 const { chapter } = await entry.load();
 const axis = { from: 0, to: chapter.acts[0].scenario.until, left: 64, right: 1216 };
-/** The looks of some paths, whatever their hues. */
+/** The kinds of paths that their class names give, without the hues. */
 const looksOf = (paths: object) => [...new Set(Object.keys(paths).map((classes) => classes.split(/[- ]/)[1]))].sort();
 const lanes = [10, 20, 30, 40, 50];
 

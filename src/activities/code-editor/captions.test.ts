@@ -1,4 +1,4 @@
-/** What is told beside a run in which a reader's function decides. */
+/** The captions of a run in which the reader's own function makes the decisions. */
 import { expect, test } from 'vitest';
 import { type Run, SECOND } from '../../engine/sim';
 import { explainTransition } from '../../engine/trace/explain/explain-transition';

@@ -31,7 +31,7 @@ test('the play stops at each decision, and after a mistake where the harm is', a
   pass(3000);
   const { phase, due } = player.turn();
   expect([phase, due?.decision, store.time()]).toEqual(['asked', 'grantVote', (due?.at ?? 0) - 1]);
-  // Looking ahead would answer for the reader.
+  // Seeking stops before the open decision, since the picture would give the answer away.
   player.look(due?.at ?? 0);
   expect(store.time()).toBe((due?.at ?? 0) - 1);
   player.decide(true);

@@ -214,7 +214,7 @@ for (const chapter of chapters) {
           const said = fillCaptionPlaceholders(say, facts, common);
           expect(said).not.toMatch(/[{}]|[一二三四五六七八九] /);
           expect(said.length, said).toBeLessThanOrEqual(captionMax(said));
-          // The plan of a run says who does what, so its sentences may say it, too.
+          // A run that is written for the chapter fixes who does what, so its sentences may name servers and numbers.
           const isPlanned = chapter.acts[position.act].scenario.id === null;
           if (!isPlanned) expect(say.replace(/\{\w+\}/g, '').replace(HARMLESS, '')).not.toMatch(BARE_FACT);
           expect(citation(position.step.section)).toMatch(/§|Figure|图|\(\d{4}\)/);
@@ -249,7 +249,7 @@ for (const chapter of chapters) {
         if (scenario.id !== null) expect(findScenario(scenario.id)).toBe(scenario);
         const isOff = scenario.run.config.options.off.length > 0;
         const isBroken = (await findProtocolViolations(scenario.run, scenario.until)).length > 0;
-        // Without some rules of other protocols, only time is lost.
+        // A chapter's own run may turn a rule off and stay safe: some rules of other protocols only save time.
         if (isBroken || scenario.id !== null) expect(isBroken).toBe(isOff);
       }
     });

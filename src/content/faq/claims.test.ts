@@ -50,13 +50,13 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'minority-writes': (at) => at.log(1).join() === at.log(4).join() && at.cluster.clients[0].pending.length === 1,
   'old-leader-stops': (at) => at.holders(open(at, 1), 1).length === 2 && at.majority === 3,
   'two-sites': (at) => at.ids.filter((id) => !at.isPartitioned(id, 5)).length === 3 && at.isPartitioned(1, 3),
-  // Entry 3 is committed, and of those that run only the witness has it.
+  // Entry 3 is committed, and the witness is the only running server that has it.
   witness: (at) =>
     at.server(3).options.priorities[2] === 0 &&
     at.server(3).commitIndex === 3 &&
     at.log(2).length === 2 &&
     at.candidates.join() === '2',
-  // Longer than any election timeout after the cut, nobody has stood.
+  // More than the longest election timeout has passed since the cut, and no election has begun.
   'send-only': (at) => at.time > ms(120) + at.cluster.timing.electionMax && at.term === 1 && open(at, 1) === 2,
 
   'voted-for-null': (at) => termOf(at, 1) === termOf(at, 5) && at.server(1).votedFor === null,
@@ -74,7 +74,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'returning-server': (at) => termOf(at, 5) > termOf(at, 1) && at.leaders.join() === '1' && at.log(5).length === 1,
   'sticky-voters': (at) => at.leaders[0] === 3 && at.server(4).options.stickyLeader && at.isPartitioned(1, 4),
 
-  // S5 stands, and S2 has an entry of the old leader's last term on a majority.
+  // A majority has entry 3, of term 4, so the candidate S5 has only its own vote.
   'figure-8': (at) => at.holders(3, 4).length >= at.majority && at.server(2).votedFor !== 5 && votes(at, 5) === 1,
   'figure-8-lost': (at) => at.holders(2, 2).length < at.majority && at.ids.every((id) => at.server(id).commitIndex < 2),
   'no-op': (at) => at.log(2)[2] === termOf(at, 2) && at.server(2).commitIndex === 3,
@@ -83,7 +83,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'survives-or-not': (at) => at.crashed.join() === '1' && at.holders(3, 1).join() === '1,2',
   'volatile-commit-index': (at) => at.server(5).commitIndex === 0 && at.server(5).log.index > 0,
   'committed-or-applied': (at) => at.value(1, 'x') === '1' && at.value(2, 'x') === null && at.log(2).length === 2,
-  // The guess for S5 is too high, and what is known of it too low.
+  // For S5, the leader's nextIndex is too high and its matchIndex too low.
   'three-indexes': (at) =>
     at.server(2).matchIndex[5] < at.log(5).length && at.server(2).nextIndex[5] > at.log(5).length + 1,
   'wait-for-all': (at) => at.server(1).commitIndex === 2 && at.flights('AppendEntriesResponse').length > 0,
@@ -91,7 +91,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
     at.log(2).length < at.log(1).length && at.log(4).length > at.log(1).length && at.log(7)[3] !== at.log(1)[3],
   'deposed-tail': (at) => at.log(1).join() === '1,1,2,2' && at.transition.flight?.packet.type === 'AppendEntries',
   'late-append': (at) => at.log(2).length === 3 && at.transition.flight?.packet.type === 'AppendEntries',
-  // The logs of S1 and S7 met at the third try.
+  // S1 has already repaired the log of S7.
   'faster-back-up': (at) => at.log(7).join() === at.log(1).join() && at.time < ms(100),
   'two-checks': (at) => at.flights('RequestVote', { from: 5 }).length === 4,
   'saved-vote': (at) => at.server(5).votedFor === 4 && at.flights('RequestVoteResponse', { from: 5 }).length === 1,
@@ -100,7 +100,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'read-index': (at) => at.log(1).length === 3 && at.server(1).commitIndex === 3 && at.server(1).reads.length === 0,
   'follower-reads': (at) => at.server(4).role === 'follower' && at.value(4, 'x') === at.value(1, 'x'),
   'lease-clocks': (at) => at.leaders.join() === '1' && at.isPartitioned(1, 3),
-  // Twice in the log, once in the state.
+  // The request is in the log twice, but is applied only once.
   'charged-once': (at) =>
     commandsOf(at, 1).filter(({ serial }) => serial === 1).length === 2 && at.value(1, 'x') === '1',
   'request-lost': (at) => commandsOf(at, 2).every(({ serial }) => serial !== 2) && at.client.pending.length === 1,
@@ -143,7 +143,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'lonely-server': (at) => at.candidates.join() === '3' && votersOf(at, 3) === '1,2,3' && termOf(at, 3) > 1,
   'cluster-size': (at) => at.ids.length === 7 && at.majority === 4 && at.flights('AppendEntries').length >= 6,
   'client-retries': (at) => at.client.recent.at(-1)?.status === 'unknown' && at.value(1, 'x') === '1',
-  // One value, and nobody has accepted it yet.
+  // The Accept messages are on their way, and no majority has accepted the value yet.
   paxos: (at) => at.flights('Accept').length === 4 && at.serversStoring('x=5').length < 3,
   // A committed entry is gone from the disk that had confirmed it.
   'lying-disk': (at) => at.server(1).commitIndex === 1 && at.log(3).length === 0 && at.log(2).length === 0,

@@ -188,7 +188,7 @@ const REFUTED: readonly Attempt[] = [
   ],
 ];
 
-/** The answers say this, and the attempt fails. */
+/** Statements that the answers make, each with a run that tries to refute it and fails. */
 const UPHELD: readonly Attempt[] = [
   [
     'what-is-raft',

@@ -76,7 +76,7 @@ test('the levels that are about safety break a promise', () => {
       ),
     ),
   );
-  // To refuse the only candidate costs time.
+  // Refusing the only candidate delays the election, but breaks no safety property.
   expect(LEVELS.filter((level) => !breaks.includes(level)).map(({ id }) => id)).toEqual(['first-vote']);
 });
 
@@ -96,7 +96,7 @@ test('what the reader did is found again in the run', () => {
   expect(twice.every(({ action }) => 'server' in action && action.server === USER_PLAYED_SERVER_ID)).toBe(true);
 });
 
-/** What speaks against yes, or against committing the last entry, each by itself. */
+/** The separate reasons to answer no, or not to commit the last entry. */
 function objectionsTo(due: PendingLevelDecision): readonly string[] {
   const { disk, server } = due;
   const named = (objections: Record<string, boolean>) => Object.keys(objections).filter((name) => objections[name]);

@@ -47,7 +47,7 @@ describe.each(ids)('%s', (id) => {
   });
 });
 
-// What the sentences say at the point of a scenario.
+// The tests below check what each scenario's sentences claim about its climax.
 test('a coordinator that crashes in time leaves everybody waiting', () => {
   const { run, climax } = nonRaftScenarioById('two-phase-commit', 'coordinator-gone');
   for (const time of [climax, climax + 60_000_000]) {

@@ -53,7 +53,7 @@ describe('every scenario', () => {
         for (const rule of rules) used.add(rule);
       });
     }
-    // Only a person overrules a server.
+    // `overruled` applies only when a person decides in a server's place, which no scenario does.
     expect(RULE_IDS.filter((rule) => !used.has(rule))).toEqual(['overruled']);
   });
 });
@@ -72,7 +72,7 @@ describe.each(RULE_SWITCHES)('without %s', (rule) => {
   it('the property it protects is the first one violated, at the end of the run', () => {
     const [first, ...rest] = findViolations(run, until, SAFETY_PROPERTY_IDS.length);
     expect(first?.property ?? null).toBe(breaking?.property ?? null);
-    // Violations by the same transition are one event.
+    // The same transition may violate further properties, but no later one may.
     expect(rest.filter(({ seq }) => seq !== first.seq)).toEqual([]);
     const last = run.actions[run.actions.length - 1].at;
     if (first !== undefined) expect(first.at).toBeGreaterThan(last);

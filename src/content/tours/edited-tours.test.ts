@@ -1,4 +1,4 @@
-/** What a lecturer does to a tour that she has made hers. */
+/** The edits that a lecturer may make to a copy of a tour. */
 import { expect, test } from 'vitest';
 import { loadTour } from '../../activities/chapter/load-lesson';
 import { compileLesson, linesOf } from '../../engine/scenario-text';

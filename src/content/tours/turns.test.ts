@@ -1,4 +1,4 @@
-/** Plays every option of every turn, and holds its sentence against the cluster. */
+/** Plays every option of every turn, and checks its sentence against the cluster. */
 import { describe, expect, test } from 'vitest';
 import type { Run } from '../../engine/sim';
 import { partsOf } from '../../steps/parts';

@@ -28,7 +28,7 @@ async function shown(options: Partial<EmbedOptions>) {
     emit: sent.push.bind(sent),
   } as unknown as EmbedModel);
   showEmbedContent(store, whole, content);
-  // At once: a short scenario may be over before anything else has loaded.
+  // The loop must be set at once: a short scenario may be over before anything else has loaded.
   expect(store.getState().playback.loop).toEqual(whole.loop);
   return { page, store, sent, content };
 }

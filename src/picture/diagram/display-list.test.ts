@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 
 const term = { fill: 'fill', line: 'line', ink: 'ink' };
-/** Each colour is its own name. */
+/** A palette that returns the name of a colour as its value. */
 const palette = new Proxy(
   { heartbeatAlpha: 0.68, font: 'Sans', terms: [term], noTerm: term } as unknown as CanvasPalette,
   {
@@ -137,7 +137,7 @@ test('the page draws until the worker has drawn twice, then only the worker does
   expect(canvases.at(-1)?.width).toBe(200);
   say(2);
   expect(canvases.map(({ isFar }) => isFar)).toEqual([true]);
-  // Callbacks run when their sketch is visible. Skipped sketches never are.
+  // A callback runs when its sketch becomes visible, and never if the sketch is skipped.
   const seen: number[] = [];
   for (const width of [300, 400, 500]) sheet.show(sketchOf(width), () => seen.push(width));
   expect(sent.at(-1)).toEqual({ type: 'sketch', id: 6, sketch: sketchOf(500) });

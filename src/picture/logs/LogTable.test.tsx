@@ -108,7 +108,7 @@ test('what a server has promised has a column of its own, and an entry has the c
   expect(pledges.map((pledge) => pledge?.textContent)).toEqual(['23', '23', '23', '14', '23']);
   expect([...box.querySelectorAll('thead th')][1].textContent).toBe('promised');
   for (const row of rows) expect(row.children[1].className).toBe('log-pledge');
-  // Its log ends before the columns that are shown.
+  // The log of the crashed S4 ends before the columns that are shown.
   expect(rows[3].querySelector('.log-gap')?.textContent).toBe('…15');
   expect(rows[2].querySelector('.is-open')?.classList).toContain(termColorClassName(23));
   expect(rows[2].querySelector('.log-cell:not(.is-open)')?.classList).toContain(termColorClassName(0));
@@ -133,7 +133,7 @@ test('long logs have only as many cells as columns, and keys scroll them', () =>
 test('what is left out appears when it is clicked, but not when a drag ends there', () => {
   const box = show(logTable());
   const table = box.querySelector('.logs-table') as HTMLElement;
-  // Without a layout, everything is at 0.
+  // happy-dom computes no layout, so every element is at position 0.
   const point = (type: string, clientX: number) =>
     act(() => table.dispatchEvent(new PointerEvent(type, { clientX, button: 0, bubbles: true })));
   const shown = () => box.querySelector('.log-columns')?.textContent;

@@ -58,7 +58,7 @@ describe('a lecture with a name', () => {
       const { steps } = await planIn(language, { name: 'x', steps: EXAMPLE_LECTURE });
       const challenges = EXAMPLE_LECTURE.filter(({ type }) => type === 'challenge').length;
       expect(steps.length).toBe(EXAMPLE_LECTURE.length + challenges);
-      // The slides count as the editor does.
+      // A challenge has two slides but counts as one step, as it does in the editor.
       expect(countLectureSteps(steps)).toBe(EXAMPLE_LECTURE.length);
       expect(steps.every(({ sentence }) => sentence.text !== '')).toBe(true);
       expect(plannedMinutesUntil(steps, steps.length)).toBe(45);
@@ -101,7 +101,7 @@ describe('a lecture with a name', () => {
     const at = commit?.at ?? 0;
     const { steps } = await planIn('en', { name: '', steps: [{ type: 'run', run: encodeAnyRun(run), at }] });
     expect(steps[0].sentence.text).toMatch(/^Why .* entry 1.*\? .* a majority/);
-    // The bookmark of a run says it, too.
+    // A bookmark without a caption gets the same sentence.
     const plain = { ...run, bookmarks: [{ at, name: '', caption: '', notes: '' }] };
     const own = { source: { type: 'own', run: encodeAnyRun(plain) }, stepId: null, time: null, until: null } as const;
     const { plan } = (await loadLecturePlan(own, loadAllTextsSync('en'), { decodeRun: decodeAnyRun })) ?? {};
@@ -186,7 +186,7 @@ test('a level asks the class for each decision, and says what Raft does', async 
   }
 });
 
-/** When each question is due that a released link can name, in microseconds. */
+/** The times of each level's questions that released links can name, in microseconds. */
 const RELEASED_QUESTIONS = {
   'first-vote': [111_002],
   'second-candidate': [113_002, 118_003],
@@ -358,7 +358,7 @@ test('a button that is pressed again moves the same step, although its row has a
   const next = moveLectureStep({ name: '', steps: EXAMPLE_LECTURE }, 5, 4);
   const last = { row: 5, by: -1, at: 4, steps: next.steps } as const;
   expect(lectureStepToMove(next, 5, -1, last)).toBe(4);
-  // Another button, or another change since then.
+  // After another button, or after another change to the lecture, the step in the button's row moves.
   expect([lectureStepToMove(next, 4, -1, last), lectureStepToMove(next, 5, 1, last)]).toEqual([4, 5]);
   expect(lectureStepToMove(moveLectureStep(next, 0, 1), 5, -1, last)).toBe(5);
 });

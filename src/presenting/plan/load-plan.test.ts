@@ -36,7 +36,7 @@ test('the lecture of a scenario stops at what it is about, and at what comes of 
       expect.stringContaining('sends x=5 to S5 again'),
     ]),
   );
-  // The promise breaks at the same instant; the scenario's words say why.
+  // A safety property is violated at the same instant, but the scenario's own caption is used, since it says why.
   expect(await captionsOf('paxos/broken-promise', 'paxos/broken-promise')).toContainEqual(
     expect.stringContaining('S2 broke its promise'),
   );

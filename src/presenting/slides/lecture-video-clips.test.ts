@@ -18,6 +18,6 @@ test('a film shows each step in order, and plays what lies between', async () =>
   for (const [i, step] of moving.slice(1).entries()) {
     if (step.run === moving[i].run) expect(step.time).toBeGreaterThanOrEqual(moving[i].time);
   }
-  // A caption without motion is read for a few seconds.
+  // A still picture stays long enough to read its caption.
   expect(Math.min(...standing.map(({ frames }) => frames))).toBeGreaterThan(30);
 });

@@ -169,7 +169,7 @@ test('an offered default yields to any real write, whichever arrives first', () 
     [1, 3],
     [1, 3],
   ]);
-  // No default is offered where a value is known.
+  // `offer` only sets a default, so it does not replace a known value.
   b.offer({ run: 9 });
   expect(b.value('run')).toBe(1);
 });

@@ -6,7 +6,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** A stream that says this in two parts, and then nothing. */
+/** A stream that sends this text in two chunks, and then nothing more. */
 const silentAfter = (text: string) =>
   new Response(
     new ReadableStream({

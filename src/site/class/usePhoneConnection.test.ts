@@ -10,7 +10,7 @@ enableReactAct();
 
 const streams = new Set<ReadableStreamDefaultController>();
 
-/** Of the server's answer to a vote; 0 without a network. */
+/** The HTTP status with which the server answers a vote; 0 means that the network is down. */
 let status = 204;
 let arrived: { phone: string; ballot: unknown }[] = [];
 

@@ -63,7 +63,7 @@ test('a chapter about logs is shown with them, unless its author chooses', async
   expect(await viewsOf('#story=leader-election')).toEqual(['cluster']);
   // Only a few of its steps show logs.
   expect(await viewsOf('#story=staying-calm')).toEqual(['cluster']);
-  // Its words stand in logs.
+  // These chapters show the clients' words as log entries, so they need the log view.
   expect(await viewsOf('#story=replicated-state')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=majorities')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=majorities&cue=plums')).toEqual(['cluster', 'log']);
@@ -155,11 +155,11 @@ test('the height follows what the preview needs, until the author types one', ()
   expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, room)).toBe(483);
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, least: 540 }, room)).toBe(540);
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '320' }, room)).toBe(320);
-  // A question is pasted into narrower columns than the preview, where its answers need more.
+  // A challenge gets extra height, since its answers need more in a column that is narrower than the preview.
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'challenge' }, room)).toBe(560);
   for (const { id } of TOURS)
     expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'story', story: id }, room)).toBe(580);
-  // Incomplete numbers count for nothing yet.
+  // A height that is only half typed is ignored.
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '3' }, room)).toBe(483);
 });
 
@@ -189,7 +189,7 @@ test('a pasted link shows what it names, also if that is no run', () => {
   });
   expect(withText('#story=zab&cue=crash')).toMatchObject({ content: 'story', story: 'zab', instant: 'cue:crash' });
   for (const link of ['#run=abc', 'something else']) expect(withText(link)).toMatchObject({ content: 'link', link });
-  // Another one has been pasted since.
+  // A link is ignored if another one has been pasted since.
   const later = { ...DEFAULT_EMBED_DRAFT, content: 'link', link: '#run=abc' } as const;
   expect(draftFromPastedLink(later, '#story=zab')).toBe(later);
 });

@@ -31,7 +31,7 @@ test.each(BUILT_IN_PROTOCOL_IDS)('%s: a saved run opens where an action leaves t
   expect(await other.importRun(serializeAnyRun(run), 'saved.run.json')).toBe(true);
   expect([other.getState().session.run, other.time()]).toEqual([run, saved]);
   expect(other.getState().session.trace.horizon).toBeGreaterThanOrEqual(saved);
-  // Whoever says an instant means it.
+  // A time in the link is used as it is.
   await other.importRun(serializeAddress(run, 90 * MS, linkCodec), 'link.txt');
   expect(other.time()).toBe(90 * MS);
 });

@@ -56,7 +56,7 @@ test('a damaged link is distinguished from an empty one', () => {
 
 const encoded = encodeRun(createRaftRun(3, defaultRunConfig(5)));
 
-/** The run with the start and end that a later version of the format would have. */
+/** The encoded run with an unknown version number and a matching checksum. */
 function fromTheFuture(): string {
   const bytes = fromBase64Url(encoded) ?? [];
   const body = [200, ...bytes.slice(1, -2)];

@@ -163,7 +163,7 @@ test('a request says what it waits for while nobody leads', () => {
     expect(notice()).toBe('noLeader');
     page.pass(50);
   }
-  // What is read may be a little late.
+  // The notice may go a few frames after the election.
   for (let i = 0; i < 10; i++) page.pass(50);
   expect(notice()).toBeUndefined();
   uiCommandById('write').run(context);

@@ -35,7 +35,7 @@ test('keys typed while something loads are replayed in order, before those that 
 test('keys typed while several things load come in order, once all are there', async () => {
   let release = bufferKeyPresses();
   const typed = recordKeys((key) => {
-    // It opens something that loads as well.
+    // This key opens something that has to load, too.
     if (key === 'f') release = bufferKeyPresses();
   });
   const other = bufferKeyPresses();

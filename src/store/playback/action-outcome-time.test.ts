@@ -70,13 +70,13 @@ test.each(BUILT_IN_PROTOCOL_IDS)(
     } else {
       const next = then.find((span) => span?.role === 'leader' && span.status === 'up');
       expect(then.filter((span) => span?.role === 'follower' && span.term === next?.term).length).toBeGreaterThan(1);
-      // Whoever writes to the new leader now is not sent away.
+      // By then, a write to the new leader succeeds at the first attempt.
       const asked = { at: outcome + 1, action: { ...write, client: 2, to: next?.server } };
       const goesOn = createTrace({ ...trace.run, actions: [...trace.run.actions, asked] } as AnyRun);
       extendTrace(goesOn, outcome + SECOND);
       expect(goesOn.head.clients[1].recent).toMatchObject([{ status: 'ok', attempts: 1 }]);
     }
-    // Nobody needs the others while nothing is written.
+    // While nothing is written, the crash of another server has no outcome to wait for.
     expect(after({ type: 'crash', server: leader === 5 ? 4 : 5 }).outcome).toBe(Number.POSITIVE_INFINITY);
   },
 );

@@ -10,7 +10,7 @@ const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ 
 
 const keptOf = ({ branches, current }: SavedBranches): SavedBranches => ({ branches, current });
 
-/** A user who acted in the past and named the old future. */
+/** A store in which the user has acted at an earlier time, and has named the branch that keeps the previous run. */
 function forked(): AppStore {
   const store = open('#seed=7&t=900');
   store.seek(400_000);

@@ -1,4 +1,4 @@
-/** The documentation of the recording format has the page's example, which opens. */
+/** Checks that the guide to the recording format shows the same example as the page, and that the example opens. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findImplementationMistakes } from '../../diagnose/causes';

@@ -91,7 +91,7 @@ test('an entry survives its leader if the next leader has it', () => {
     return isOver ? latestOperations(frame, 1)[0].outcome : null;
   });
   const changes = outcomes.filter((one, i) => one !== null && one !== outcomes[i - 1]);
-  // The old leader stores it too, but will not reply.
+  // In the end the write is committed and the old leader has it, but that server will not reply.
   expect(changes).toEqual(['sent', 'waiting', 'unheard']);
 });
 
@@ -116,7 +116,7 @@ test('a crashed server does not reply', () => {
     frameAfter(100 * MILLISECOND, (leader) => ({ type: 'crash', server: leader })),
     4,
   );
-  // It was sent to this server by name.
+  // The request is pinned to this server, so the client waits for it and tries no other.
   expect(row.outcome).toBe('awaits');
 });
 

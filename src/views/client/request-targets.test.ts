@@ -6,7 +6,10 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { clientTexts as words } from '../../i18n/en/sandbox/client';
 import { expectedReceiverText } from './request-targets';
 
-/** What the list says before and after somebody did something to the first leader, which has answered a write. */
+/**
+ * The text that names a request's receiver, before and after this action on the first leader, which has answered a
+ * write.
+ */
 function toldAfter(action: Action): string[] {
   const write: Action = {
     type: 'clientRequest',

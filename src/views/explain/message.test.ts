@@ -9,7 +9,7 @@ import { LANGUAGES } from '../../i18n';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { loadNarrator } from './load-narrator';
 
-/** With all messages that the protocol has. */
+/** Runs that together contain every type of message of the protocol. */
 const runsOf = (id: (typeof PROTOCOL_IDS)[number]) =>
   id === 'raft'
     ? SCENARIOS.filter(({ id }) =>

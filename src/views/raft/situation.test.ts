@@ -40,7 +40,7 @@ function said(trace: Trace, milliseconds: number, texts = en): string {
   return more === undefined ? says : `${says} ${more}`;
 }
 
-/** The types of the situations of a period, each once while it lasts. */
+/** The types of the situations in a period, without consecutive repeats. */
 function typesOf(trace: Trace, from: number, to: number): string[] {
   const all = Array.from(
     { length: (to - from) / 5 },
@@ -54,7 +54,7 @@ const write = (at: number, to: number | null): Step => [
   at,
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '8' }, to },
 ];
-/** S3 wins on the other side. */
+/** A partition cuts S1 and S2 off, and S3 is elected by the other three. */
 const CUT: Step[] = [
   [200, { type: 'partition', groups: [[1, 2]] }],
   [260, { type: 'expireTimer', server: 3 }],

@@ -7,7 +7,10 @@ import { paxosChosenValueChallenge, paxosDuelingProposersChallenge, paxosSurvivi
 
 const slots = (accepted: readonly AcceptedProposal[]) => [...new Set(accepted.map(({ slot }) => slot))].sort().join();
 
-/** What a proposer may learn after the question, by its number: from itself and each two of the others. */
+/**
+ * For each proposal number, the sets of slots that its proposer may learn of after the question's instant: from its own
+ * log and the promises of any two other servers.
+ */
 function learnt({ run, instant, play }: ChallengeInstance) {
   const trace = createTrace(run);
   const promises = new Map<number, PromiseResponse[]>();

@@ -64,7 +64,7 @@ function faultsOf(statement: Fields): string[] {
   }
   need(new Date(String(timestamp)).toISOString() === String(timestamp), 'timestamp');
   need(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(String(id)), 'id');
-  // Clients should leave it to the store.
+  // In xAPI, the learning record store sets the version, and clients should not.
   need(version === undefined, 'version');
   need(/^[a-z]{2}/.test(String(context.language)), 'context');
   return faults;

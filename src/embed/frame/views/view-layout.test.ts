@@ -21,6 +21,6 @@ test('in a small frame the cluster and the other views take turns', () => {
   expect(isTooShortToStackViews(['cluster', 'safety'], 427, 480)).toBe(false);
   expect(isTooShortToStackViews(['cluster', 'safety'], 640, 302)).toBe(false);
   expect(isTooShortToStackViews(['log', 'safety'], 427, 320)).toBe(false);
-  // The stage has the logs.
+  // The stage draws the logs itself, so there is no second view to stack.
   expect(isTooShortToStackViews(['cluster', 'log'], 427, 320)).toBe(false);
 });

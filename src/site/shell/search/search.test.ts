@@ -39,7 +39,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['Figure8', 'question:figure-8'],
   ['candiate', 'term:candidate'],
   ['readindx', 'term:read-index'],
-  // The twenty questions, as somebody would type them.
+  // Common questions, typed as keywords.
   ['votedFor higher term', 'question:voted-for-null'],
   ['candidate receives AppendEntries', 'question:candidate-hears-leader'],
   ['election timeout multiple data centers', 'question:timeouts-across-sites'],
@@ -64,7 +64,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['仲裁节点', 'question:witness'],
   ['can send but not receive', 'question:send-only'],
   ['matchIndex vs nextIndex', 'question:three-indexes'],
-  // In the askers' own words.
+  // Common questions, typed as whole sentences.
   ['In what do I set votedFor when a higher term arrives: the sender, or null?', 'question:voted-for-null'],
   ['What does a candidate do, step by step, when an AppendEntries comes in?', 'question:candidate-hears-leader'],
   ['heartbeat interval and election timeout for members in several data centres', 'question:timeouts-across-sites'],
