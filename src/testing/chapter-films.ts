@@ -22,6 +22,7 @@ export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }
 export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 1200, height: 480 };
 export const PHONE_STAGE: Size = { width: 374, height: 420 };
+export const LANDSCAPE_STAGE: Size = { width: 506, height: 380 };
 
 const english = loadAllTextsSync('en');
 const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load('en');

@@ -1,7 +1,7 @@
 /** Finds what cannot be read in a still of the stage. Messages pass over everything, so they do not count. */
 import { range } from 'd3';
 import { boxOfMark } from '../picture/marks/mark-box';
-import type { Mark } from '../picture/marks/mark-types';
+import { LAYER, type Mark } from '../picture/marks/mark-types';
 import { crownHeight } from '../picture/marks/sizes';
 import { type Box, boxAround, boxesOverlap, distance, type Point, pointOnCurve } from '../picture/primitives/geometry';
 import type { StagePicture } from '../picture/stage/stage-scene';
@@ -79,5 +79,16 @@ export function findCoveredMarks({
         .slice(i + 1)
         .flatMap((other) => (other.key !== key && overlap(shape, other) ? `${other.key} covers ${key}` : [])),
     ];
+  });
+}
+
+/** Where a step rests, its messages leave the words of the servers in sight, and no caption is cut short. */
+export function findHiddenWords(marks: readonly Mark[]): string[] {
+  const messages = marks.filter(({ layer, opacity }) => layer === LAYER.messages && opacity > 0.8);
+  const boxes = messages.flatMap((message) => boxOfMark(message) ?? []);
+  return marks.flatMap((mark) => {
+    if (mark.type === 'text') return /[^/]…$/.test(mark.text) ? `"${mark.text}" is cut short` : [];
+    const isHidden = mark.type === 'server' && boxes.some((box) => boxesOverlap(box, boxAround(mark, mark.r * 0.6)));
+    return isHidden ? `a message hides ${mark.key}` : [];
   });
 }

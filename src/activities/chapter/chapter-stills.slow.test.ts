@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../i18n';
-import { LAPTOP_STAGE, PHONE_STAGE, STAGED_CHAPTER_IDS, stillsOfChapter } from '../../testing/chapter-films';
-import { findCoveredMarks } from '../../testing/find-covered-marks';
+import {
+  LANDSCAPE_STAGE,
+  LAPTOP_STAGE,
+  PHONE_STAGE,
+  STAGED_CHAPTER_IDS,
+  stillsOfChapter,
+} from '../../testing/chapter-films';
+import { findCoveredMarks, findHiddenWords } from '../../testing/find-covered-marks';
 import { findFalseCounts } from '../../testing/find-false-counts';
 import { findMiscounts } from '../../testing/find-miscounts';
 
@@ -18,11 +24,17 @@ describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
         stills.flatMap((still) =>
           [
             ...findCoveredMarks(still),
+            ...findHiddenWords(still.marks),
             ...findFalseCounts(still.marks),
             ...findMiscounts(still.sentence, language, still.marks),
           ].map((fault) => `${still.id} at ${size.width}: ${fault}`),
         );
-      expect([...faultsOf(laptop, LAPTOP_STAGE), ...faultsOf(phone, PHONE_STAGE)]).toEqual([]);
+      const landscape = await stillsOfChapter(id, language, LANDSCAPE_STAGE);
+      expect([
+        ...faultsOf(laptop, LAPTOP_STAGE),
+        ...faultsOf(phone, PHONE_STAGE),
+        ...faultsOf(landscape, LANDSCAPE_STAGE),
+      ]).toEqual([]);
       expect(verdictsOf(phone)).toEqual(verdictsOf(laptop));
     },
   );

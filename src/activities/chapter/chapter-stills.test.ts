@@ -1,6 +1,7 @@
 import { groups } from 'd3';
 import { expect, test } from 'vitest';
 import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/chapter-films';
+import { findHiddenWords } from '../../testing/find-covered-marks';
 import { findMiscounts } from '../../testing/find-miscounts';
 
 const marksAt = async (...step: Parameters<typeof stillOfChapter>) => (await stillOfChapter(...step)).marks;
@@ -65,6 +66,24 @@ test.each([
   const stills = await stillsOfChapter('members', language, PHONE_STAGE);
   const { marks = [] } = stills.find(({ id }) => id === 'joint-half') ?? {};
   expect(marks.find((mark) => mark.type === 'entry' && mark.cell === '1 3')).toMatchObject({ label });
+});
+
+test.each([
+  ['zab', 'meanwhile'],
+  ['viewstamped-replication', 'told'],
+  ['members', 'jump-entry'],
+])('on a phone, %s/%s hides no word', async (chapter, stepId) => {
+  const { marks } = await stillOfChapter(chapter, stepId, {}, PHONE_STAGE);
+  expect(findHiddenWords(marks)).toEqual([]);
+});
+
+test('the check of hidden words notices a message on a server, and a caption that is cut short', async () => {
+  const { marks, layout } = await stillOfChapter('paxos', 'promise');
+  const { x, y } = layout.seats[1];
+  const spoilt = marks.map((mark) =>
+    mark.type === 'pill' ? { ...mark, x, y } : mark.key === 'state 1' ? { ...mark, text: 'asks…' } : mark,
+  );
+  expect(findHiddenWords(spoilt)).toEqual(['a message hides server 2', '"asks…" is cut short']);
 });
 
 test('a client stands on the side of the server that it asks', async () => {

@@ -15,7 +15,7 @@ import {
 } from '../primitives/svg-paths';
 import { firstThatFits, fitText } from './fit-text';
 import type { EntryMark, Mark, PillMark, RimMark, ServerMark, StripMark } from './mark-types';
-import { BADGE, crownHeight, MIN_FONT } from './sizes';
+import { BADGE, crownHeight, MIN_FONT, MIN_RADIUS_FOR_NAME, MIN_RADIUS_FOR_TERM } from './sizes';
 
 interface Of<M extends Mark> {
   readonly mark: M;
@@ -85,9 +85,6 @@ const rimPath = ({ r, thickness, fraction }: RimMark) =>
 const fontOf = (text: string, most: number, width: number): number =>
   Math.max(MIN_FONT, Math.min(most, width / estimateTextWidth(text, 1)));
 
-/** A smaller disc holds only a name. */
-const MIN_RADIUS_FOR_TERM = 14.5;
-
 /** The sizes and heights of the lines in a disc: name, value and term. */
 function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
   const termFont = clamp(r * 0.36, MIN_FONT, 17);
@@ -117,7 +114,7 @@ function Server({ mark }: Of<ServerMark>) {
     <g aria-hidden="true">
       <circle className="server__disc" r={r} />
       <text className="server__name" {...nameAt}>
-        {fitText(name, r * 1.9, nameAt.fontSize)}
+        {fitText(name, Math.max(r, MIN_RADIUS_FOR_NAME) * 1.9, nameAt.fontSize)}
       </text>
       {term !== '' && (
         <text className="server__term" {...termAt}>

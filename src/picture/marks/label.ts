@@ -27,7 +27,7 @@ export interface Statement {
   readonly opacity?: number;
 }
 
-type Part = (Words | StripMark) & { readonly opacity: number };
+type Part = (Words | StripMark) & { readonly opacity: number; readonly isWrapped?: boolean };
 
 /**
  * Gives each statement its own lines if there are enough; otherwise statements share lines.
@@ -44,12 +44,20 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     parts.flatMap((part): Part[] => {
       if (!('text' in part)) return part.width <= room ? [{ ...part, opacity }] : [];
       const texts = part.text === '' ? [] : wrapText(part.text, room, font);
-      return texts.map((text, i) => ({ ...part, text, opacity, key: i === 0 ? part.key : `${part.key} line ${i}` }));
+      return texts.map((text, i) => ({
+        ...part,
+        text,
+        opacity,
+        isWrapped: texts.length > 1,
+        key: i === 0 ? part.key : `${part.key} line ${i}`,
+      }));
     });
   const packed = (parts: readonly Part[]) =>
     parts.reduce<Part[][]>((lines, part) => {
       const last = lines.at(-1);
-      if (last !== undefined && widthOfLine([...last, part]) <= room) last.push(part);
+      // The lines of a wrapped text are its own, or they would read as part of their neighbours.
+      const isShared = last !== undefined && !last[0].isWrapped && !part.isWrapped;
+      if (isShared && widthOfLine([...last, part]) <= room) last.push(part);
       else lines.push([part]);
       return lines;
     }, []);
@@ -81,7 +89,7 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     let left = start;
     // Text that wraps differently gets a new key, so that it fades and does not jump between lines.
     const offset = Math.round((2 * (top - place.y)) / line) + 2 * row;
-    return parts.map((own, i): Mark => {
+    return parts.map(({ isWrapped, ...own }, i): Mark => {
       const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset} ${i + 1}/${parts.length}`;
       const part = { ...own, key: own.key + setting };
       const [width, y] = [widthOf(part), top + row * line];

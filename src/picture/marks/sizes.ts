@@ -64,6 +64,12 @@ export const crownHeight = (r: number): number => Math.max(7, r * 0.42);
 /** The width of a timer, which runs along the inside of a disc's edge. */
 export const rimWidth = (r: number): number => Math.max(2.5, r * 0.11);
 
+/** The room that the name of a server needs. */
+export const MIN_RADIUS_FOR_NAME = 8.5;
+
+/** A smaller disc has no room for its term. */
+export const MIN_RADIUS_FOR_TERM = 14.5;
+
 /** A smaller disc has no room for the value that its server remembers. */
 export const MIN_RADIUS_FOR_VALUE = 28;
 

@@ -5,7 +5,7 @@
 import { mean } from 'd3';
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
-import { crownHeight, type Sizes, sizesFor } from '../marks/sizes';
+import { crownHeight, MIN_RADIUS_FOR_TERM, type Sizes, sizesFor } from '../marks/sizes';
 import type { Box, Point } from '../primitives/geometry';
 import { byServer, type ClientPlace, type LayoutNeeds, noteAndHeight, type StageLayout } from '../stage/stage-layout';
 import { tableBesideRing, widthOfTable } from '../table/table-layout';
@@ -15,6 +15,8 @@ import { directionOf, pointOnRing, type Ring, ringPaths } from './ring-paths';
 const AT_SERVERS = { entries: 3, servers: 5, width: 700 };
 /** A narrower stage has its table below the ring. */
 const UPRIGHT = 5 / 4;
+/** So has a stage that is too narrow for both side by side, if it is high enough for both. */
+const STACKED = { maxWidth: 580, minHeight: 240 };
 /**
  * Fractions of the stage: the most for a ring beside its table, the most for a table below its ring, and the gap
  * between them.
@@ -22,8 +24,6 @@ const UPRIGHT = 5 / 4;
 const SHARE = { ring: 0.53, table: 0.4, gutter: 0.02 };
 /** How much wider than high a ring may be, or higher than wide; and how much flatter it may get before its discs shrink. */
 const OVAL = { wide: 1.5, high: 1.15, flat: 1.15 };
-/** A smaller disc has no room for its term. */
-const MIN_RADIUS = 14.5;
 /** Below this height, the discs of five servers would touch if they had labels above and below. */
 const MIN_HEIGHT_FOR_LABELS = 150;
 /** A server has its label beside it, unless it is this near to the top or bottom of the ring. */
@@ -89,7 +89,7 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
 /** The room of the ring, and that of the table. */
 function divide(needs: LayoutNeeds, sizes: Sizes, height: number): { zone: Box; box?: Box } {
   const { width, seating } = needs;
-  if (width < UPRIGHT * height) {
+  if (width < UPRIGHT * height || (width <= STACKED.maxWidth && height >= STACKED.minHeight)) {
     const below = clamp(
       height * SHARE.table,
       sizes.line * (seating.length + 1.5),
@@ -124,11 +124,11 @@ function ringIn(room: Box, { seating, caption, hasNote }: LayoutNeeds, sizes: Si
   // The ring keeps a minimum width, even if that takes room from the labels.
   const half = Math.max(
     room.width / 2 - MARGIN - Math.max(labelWidth, logWidth) - 2,
-    MIN_RADIUS * (ratio * across + 1),
+    MIN_RADIUS_FOR_TERM * (ratio * across + 1),
   );
   const height = room.height - 2 * words;
   const tall = count > 2 ? (ratio / OVAL.flat) * (1 + drop) : 1.5;
-  const r = clamp(Math.min(half / (ratio * across + 1), height / (tall + 2.42)), MIN_RADIUS, sizes.ringRadius);
+  const r = clamp(Math.min(half / (ratio * across + 1), height / (tall + 2.42)), MIN_RADIUS_FOR_TERM, sizes.ringRadius);
   const widest = Math.max(r, (half - r) / across);
   const highest = Math.max(r, (height - 2 * r - crownHeight(r)) / (1 + drop));
   const rx = Math.min(widest, count > 2 ? highest * OVAL.wide : 3 * r, 7 * r);
@@ -139,13 +139,16 @@ function ringIn(room: Box, { seating, caption, hasNote }: LayoutNeeds, sizes: Si
   return { ring, labelWidth: Math.min(2 * sizes.label, room.width / 2 - reach), labelLines };
 }
 
-/** Left or right of a server. It grows away from the ring's middle line, up to the next server. */
+/**
+ * Left or right of a server. It grows away from the ring's middle line, up to the next server. On a narrow stage it
+ * moves above or below the disc, where there is more room.
+ */
 function labelAtSide(
   place: number,
   ring: Ring,
   width: number,
   limits: { top: number; bottom: number },
-  { line }: Sizes,
+  { line, label }: Sizes,
 ): LabelPlace {
   const seat = pointOnRing(ring, place);
   const direction = directionOf(place, ring.seating.length);
@@ -154,8 +157,11 @@ function labelAtSide(
   const next = ring.seating.length > 2 ? directionOf(outward, ring.seating.length) : { x: 0 };
   const hasNeighbour = next.x * Math.sign(direction.x) >= SIDEWAYS;
   const end = hasNeighbour ? pointOnRing(ring, outward).y : isUpper ? limits.top - line / 2 : limits.bottom + line / 2;
-  const lines = clamp(Math.floor((isUpper ? seat.y - end : end - seat.y) / line), 1, 4);
-  return { ...beside(seat, direction.x, ring.r, width), y: seat.y, lines, grows: isUpper ? 'up' : 'down' };
+  const isNarrow = width < label * 0.8 && !hasNeighbour;
+  const y = !isNarrow ? seat.y : seat.y + (isUpper ? -1 : 1) * (ring.r + crownHeight(ring.r) + line / 2);
+  const inset = isNarrow ? ring.r + MARGIN : 0;
+  const lines = clamp(Math.floor((isUpper ? y - end : end - y) / line), 1, 4);
+  return { ...beside(seat, direction.x, ring.r - inset, width + inset), y, lines, grows: isUpper ? 'up' : 'down' };
 }
 
 function beside({ x }: Point, direction: number, r: number, width: number) {

@@ -1,7 +1,17 @@
 /** The lines inside a ring: the ways of messages, and cuts. */
 import type { ServerId } from '../../engine/cluster-model';
+import { clamp } from '../../engine/utils';
 import { crownHeight } from '../marks/sizes';
-import { distance, interpolatePoint, type Point, type QuadraticCurve, TAU, towards } from '../primitives/geometry';
+import {
+  distance,
+  interpolatePoint,
+  type Point,
+  pointOnCurve,
+  type QuadraticCurve,
+  type Size,
+  TAU,
+  towards,
+} from '../primitives/geometry';
 import { bordersIn } from '../stage/sides';
 import type { ClientPlace, StageLayout } from '../stage/stage-layout';
 
@@ -30,8 +40,18 @@ export function pointOnRing({ seating, hub, rx, ry }: Ring, place: number, beyon
 /** How far a cut reaches out of the ring, in radii of a server. */
 const OVERHANG = 0.35;
 
+/** How far the control point of a way moves towards the hub, which is at 1: usually, and at most. More would cross cuts. */
+const PULL = { usual: 0.6, most: 1.3 };
+
+/** The control point of the curve from `a` to `b` that passes through `via`. */
+function controlThrough(a: Point, via: Point, b: Point): Point {
+  const t = distance(a, via) / (distance(a, via) + distance(via, b));
+  const { x, y } = pointOnCurve({ a, control: { x: 0, y: 0 }, b }, t);
+  return { x: (via.x - x) / (2 * t * (1 - t)), y: (via.y - y) / (2 * t * (1 - t)) };
+}
+
 export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfClient' | 'cutsBetween'> {
-  const { seating, hub, r } = ring;
+  const { seating, hub, rx, ry, r } = ring;
   const count = seating.length;
   const seatOf = (id: ServerId) => pointOnRing(ring, seating.indexOf(id));
   /** The path bends to its right, so that a message and its answer pass each other. */
@@ -50,19 +70,35 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
       y: Math.min(count > 2 ? bottom : y, y - (crownHeight(r) / 2) * Math.abs(directionOf(place - 0.5, count).x)),
     };
   };
+  /** The pull that keeps a message inside the discs when it is halfway between two seats. */
+  const pullFor = ({ x, y }: Point, { width, height }: Size): number => {
+    const [across, down] = [rx - r - width / 2, ry - r - height / 2].map((room) => Math.max(1, room));
+    return 2 * (1 - 1 / Math.hypot((x - hub.x) / across, (y - hub.y) / down));
+  };
+  /** The gap through which a client reaches into the ring: the nearest one. */
+  const gapOf = ({ x, y }: Point): number => {
+    const place = (count * Math.atan2((x - hub.x) / rx, (hub.y - y) / ry)) / TAU;
+    return Math.floor(place) + 0.5;
+  };
   return {
-    wayBetween(from, to) {
-      // The nearer a straight way would be to the ring, the more it bends towards the hub.
+    wayBetween(from, to, message = { width: 0, height: 0 }) {
+      const [a, b] = [seatOf(from), seatOf(to)];
+      // The nearer a straight way would be to the ring, and the larger its message, the more it bends towards the hub.
       const nearness = Math.cos((Math.PI * (seating.indexOf(from) - seating.indexOf(to))) / count) ** 2;
-      return bent(seatOf(from), seatOf(to), 0.6 * nearness);
+      const needed = message.width === 0 ? 0 : pullFor(interpolatePoint(a, b), message);
+      return bent(a, b, clamp(needed, PULL.usual * nearness, PULL.most));
     },
     wayOfClient({ x, y, label }: ClientPlace, server, isRequest) {
       // The path starts on a side of the client that its label leaves free.
       const client = label.y > y + 10 ? { x: x + 20 * Math.sign(hub.x - x), y } : { x, y: y + 24 };
       const seat = seatOf(server);
-      const pull = count > 2 && distance(client, seat) > distance(client, hub) ? 0.8 : 0;
-      // The path bends upward, clear of the ends of cuts. A request bends more than its answer.
-      const { x: across, y: down } = interpolatePoint(interpolatePoint(client, seat), hub, pull);
+      const gap = gapOf(client);
+      const isBehindOthers =
+        count > 3 && Math.abs(((seating.indexOf(server) - gap + 1.5 * count) % count) - count / 2) > 1;
+      const { x: across, y: down } = isBehindOthers
+        ? controlThrough(client, pointOnRing(ring, gap, -r / 2), seat)
+        : interpolatePoint(client, seat);
+      // A request bends upward more than its answer, so that they pass each other.
       const control = { x: across, y: down - r * (isRequest ? 0.7 : 0.1) };
       const [a, b] = [client, towards(seat, control, r + 4)];
       return isRequest ? { a, control, b } : { a: b, control, b: a };

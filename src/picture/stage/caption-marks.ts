@@ -40,7 +40,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
       const [label, end] = [seat.label, seat.values].map(
         (place) => place && moved(place, place.grows === 'both' ? -scene.slack : 0, place === seat.label ? drop : 0),
       );
-      return end === null
+      return end === null || seat.values === seat.label
         ? labelMarks(label, [...statements, ...values], layout.sizes)
         : [...labelMarks(label, statements, layout.sizes), ...labelMarks(end, values, layout.sizes)];
     };

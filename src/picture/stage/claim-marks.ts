@@ -8,7 +8,7 @@ import {
 } from '../../engine/trace/decision-evidence';
 import type { StepClaim, StepSubject } from '../../engine/trace/step-subject';
 import { entryAtIndex } from '../logs/log-lookup';
-import { labelMarks, type Statement } from '../marks/label';
+import { type LabelPlace, labelMarks, type Statement } from '../marks/label';
 import type { Mark } from '../marks/mark-types';
 import { outlineMarks } from '../table/log-marks';
 import type { StageScene } from './stage-scene';
@@ -101,8 +101,8 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
 export const claimKey = ({ claim, since }: StepSubject = {}): string =>
   JSON.stringify({ ...claim, since: claim?.type === 'members' ? since : undefined });
 
-/** @param isNoteFree whether it may use the line below the picture */
-export function claimMarks(scene: StageScene, isNoteFree: boolean): Mark[] {
+/** @param note the line below the picture; null if that is taken */
+export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   const { claim } = scene.subject;
   const { layout, frame } = scene;
   const opacity = scene.progress.claimed;
@@ -116,7 +116,7 @@ export function claimMarks(scene: StageScene, isNoteFree: boolean): Mark[] {
   const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];
   return [
     ...stripsBesideRows(scene, counts),
-    ...labelMarks(isNoteFree ? layout.note : null, [...inLine, ...said], layout.sizes),
+    ...labelMarks(note, [...inLine, ...said], layout.sizes),
     ...compared.flatMap((server) =>
       outlineMarks(scene, 'claim outline', { server, index: frame.servers[server - 1].log.index }, 'named'),
     ),

@@ -88,12 +88,17 @@ function clientMessageMarks(
   const place = layout.clients[scene.clients.indexOf(client)];
   if (place === undefined || !scene.isSeated(server)) return [];
   const part = clientPart(scene, journey, packet);
-  const isBelowRows = layout.arrangement === 'rows' && place.label.grows === 'both';
-  const x = Math.max(place.x, layout.seats[server - 1].log.x) + part.width / 2 + (isRequest ? 0 : layout.sizes.column);
-  const way = isBelowRows
-    ? wayThroughTable(scene, isRequest ? null : server, isRequest ? server : null, x, !isRequest)
-    : wayAlong(layout.wayOfClient(place, server, isRequest), part);
-  return travel(scene, journey, { way, parts: [part] }, light);
+  if (layout.arrangement === 'ring' || place.label.grows !== 'both')
+    return travel(
+      scene,
+      journey,
+      { way: wayAlong(layout.wayOfClient(place, server, isRequest), part), parts: [part] },
+      light,
+    );
+  // From a client below the rows, the line runs between the discs and their logs, and the words hang on its right.
+  const x = Math.max(place.x, layout.seats[server - 1].log.x - layout.sizes.note / 2);
+  const way = wayThroughTable(scene, isRequest ? null : server, isRequest ? server : null, x, !isRequest);
+  return travel(scene, journey, { way, parts: [{ ...part, x: part.width / 2 - 3 }] }, light);
 }
 
 function serverMessageMarks(scene: StageScene, journey: Journey, message: Message, light: number): Mark[] {
@@ -154,7 +159,11 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   const size = sizeOf(parts);
   const { width } = size;
   // A message that is too wide for the lane beside the rows travels through the table.
-  if (!isRows || width <= layout.lane * 0.8) return { way: wayAlong(layout.wayBetween(from, to), size), parts };
+  if (!isRows || width <= layout.lane * 0.8) {
+    // One that a cut will stop takes the direct way, or it would come to rest beside its sender.
+    const curve = layout.wayBetween(from, to, journey.flight.dropReason === 'cut' ? undefined : size);
+    return { way: wayAlong(curve, size), parts };
+  }
   const isAnswer = kit.appearanceOf(message).positive !== null;
   // If two messages pass each other, the later one keeps to the right.
   const { key, sentAt } = journey.flight;

@@ -19,8 +19,8 @@ const crosses = ([a, b]: readonly Point[], [c, d]: readonly Point[]): boolean =>
 
 /** How far a way leads before it meets a cut, 0 to 1; null if it meets none. */
 export function shareAtCut(way: QuadraticCurve, cuts: readonly QuadraticCurve[]): number | null {
-  const walls = cuts.flatMap(stepsOf);
-  const step = stepsOf(way).findIndex((one) => walls.some((wall) => crosses(one, wall)));
+  const pieces = cuts.flatMap(stepsOf);
+  const step = stepsOf(way).findIndex((one) => pieces.some((piece) => crosses(one, piece)));
   return step < 0 ? null : step / SAMPLES;
 }
 

@@ -1,11 +1,11 @@
-import { range } from 'd3';
+import { cross, range } from 'd3';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { findCoveredMarks } from '../../testing/find-covered-marks';
-import type { Size } from '../primitives/geometry';
+import { distance, pointOnCurve, type Size } from '../primitives/geometry';
 import { stagePicture } from './stage-picture';
 import type { StageView } from './stage-view';
 
@@ -78,6 +78,26 @@ test('no cut crosses a server or a word, and no two standing marks overlap', () 
       expect(findCoveredMarks(pictureOf(textOf(one), one, view, size, language))).toEqual([]);
     }),
     { numRuns: process.env.RAFTARIUM_FULL ? 2000 : 150 },
+  );
+});
+
+test('in a ring of up to seven, the way of a client passes between the servers', () => {
+  const counts = fc.record({ servers: fc.integer({ min: 3, max: 7 }), clients: fc.integer({ min: 1, max: 2 }) });
+  fc.assert(
+    fc.property(counts, size, ({ servers, clients }, size) => {
+      const writes = range(1, clients + 1).map((id) => `write x←1, from client ${id}`);
+      const text = [`servers ${servers}`, 'elect S1', ...writes].join('\n');
+      const { layout } = pictureOf(text, {}, { arrangement: 'ring' }, size, 'en');
+      const crossed = cross(layout.clients, layout.seating).flatMap(([client, id]) => {
+        const way = layout.wayOfClient(client, id, true);
+        const points = range(0, 1, 0.02).map((t) => pointOnCurve(way, t));
+        const isCrossed = (other: number) =>
+          points.some((at) => distance(at, layout.seats[other - 1]) < layout.r * 0.7);
+        return layout.seating.filter(isCrossed).map((other) => `S${other} on the way to S${id}`);
+      });
+      expect(crossed).toEqual([]);
+    }),
+    { numRuns: process.env.RAFTARIUM_FULL ? 1000 : 60 },
   );
 });
 

@@ -91,8 +91,8 @@ export interface StageLayout {
   readonly clients: readonly ClientPlace[];
   /** The one place of verdicts, claims and notices. */
   readonly note: LabelPlace | null;
-  /** The way of a message from one server to another. */
-  wayBetween(from: ServerId, to: ServerId): QuadraticCurve;
+  /** The way of a message of some size from one server to another. */
+  wayBetween(from: ServerId, to: ServerId, message?: Size): QuadraticCurve;
   /** The way between a client and a server. */
   wayOfClient(client: ClientPlace, server: ServerId, isRequest: boolean): QuadraticCurve;
   /** The lines between the sides of a cut. The servers of each side must be seated together. */

@@ -6,15 +6,17 @@ import { blendMarks, faded } from '../marks/blend-marks';
 import { textMark } from '../marks/label';
 import { boxOfMark } from '../marks/mark-box';
 import { LAYER, type Mark } from '../marks/mark-types';
+import type { Sizes } from '../marks/sizes';
 import { overlapDepth } from '../primitives/geometry';
 import { logMarks } from '../table/log-marks';
 import { captionMarks } from './caption-marks';
-import { claimKey, claimMarks } from './claim-marks';
+import { claimKey } from './claim-marks';
 import { clientMarks } from './client-marks';
 import { CHANGE_STAYS, type SceneProgress } from './effects';
 import { groupColumns, hasGroupColumns } from './group-columns';
 import { messageMarks } from './message-marks';
 import { networkMarks } from './network-marks';
+import { noteMarks } from './note-marks';
 import { remember } from './remember';
 import { serverMarks } from './server-marks';
 import { partitionGroups } from './sides';
@@ -24,7 +26,6 @@ import type { StageMoment, StageMove } from './stage-view';
 import { stripsBesideRows } from './strip-marks';
 import { talliesOf } from './tallies';
 import { timerMarks } from './timer-marks';
-import { noteMarks, verdictMarks } from './verdict-marks';
 
 /** @param move the step that is being played; null for a still */
 export function stagePicture(moment: StageMoment, move: StageMove | null, usual: StageOptions): StagePicture {
@@ -69,13 +70,14 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
   return { ...picture, marks: stacked(marks) };
 }
 
-/** The part of the change from one cluster to another in which each fades. */
+/** The part of the change from one cluster to another in which each fades, if words stand between them. */
 const FADE = 0.22;
 
 /** Another cluster is never a blend: the old one fades out, a few words say so, and the new one fades in. */
 function changeOfCluster(before: StagePicture, after: StagePicture, lead: number, text: string): readonly Mark[] {
-  if (lead < FADE) return faded(before.marks, 1 - lead / FADE);
-  if (lead > 1 - FADE) return faded(after.marks, 1 - (1 - lead) / FADE);
+  const fade = text === '' ? 0.5 : FADE;
+  if (lead < fade) return faded(before.marks, 1 - lead / fade);
+  if (lead >= 1 - fade) return faded(after.marks, 1 - (1 - lead) / fade);
   const { size, sizes } = after.layout;
   const words = textMark({ key: 'another cluster', text, look: 'quiet' }, size.width / 2, size.height / 2, sizes.name);
   return faded([words], clamp((Math.min(lead, 1 - lead) - FADE) * 12));
@@ -110,26 +112,17 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
 }
 
 function marksOf(scene: StageScene): Mark[] {
-  const { view, texts } = scene;
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const tallies = talliesOf(scene);
-  const verdicts = verdictMarks(scene);
-  const isBroken = verdicts.some(({ key, type }) => type === 'text' && key.startsWith('violation'));
-  const said = [...claimMarks(scene, !isBroken), ...verdicts];
-  const notice =
-    view.notice && said.length === 0
-      ? noteMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' })
-      : [];
   const standing = [
     ...bodyMarks(scene),
     ...timerMarks(scene, clocks),
     ...captionMarks(scene, clocks, tallies),
     ...stripsBesideRows(scene, tallies),
-    ...said,
-    ...notice,
+    ...noteMarks(scene),
   ];
   const messages = messageMarks(scene);
-  return [...givingWay(standing, messages), ...withoutCoveredWords(messages)];
+  return [...givingWay(standing, [...standing, ...messages]), ...withoutCoveredWords(messages, scene.layout.sizes)];
 }
 
 /** Cuts, clients, servers and logs. Between transitions, they change only while an effect is under way. */
@@ -149,9 +142,9 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
   return effects.every(Number.isInteger) ? remember(frame, `bodies ${effects.join('')} ${detail} ${id}`, draw) : draw();
 }
 
-/** Fades the words that a message passes over until it has gone, because a half-covered word cannot be read. */
-function givingWay(standing: readonly Mark[], messages: readonly Mark[]): readonly Mark[] {
-  const covers = messages.flatMap((mark) => {
+/** Fades the words under a message or an overwritten entry until that has gone: a half-covered word cannot be read. */
+function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Mark[] {
+  const covers = all.flatMap((mark) => {
     const box = mark.layer === LAYER.messages ? boxOfMark(mark) : null;
     return box === null ? [] : { box, opacity: Math.min(1, mark.opacity * 3) };
   });
@@ -168,12 +161,13 @@ function givingWay(standing: readonly Mark[], messages: readonly Mark[]): readon
 const COVERED = 7;
 
 /** Of messages that lie on each other, only the one on top has words. */
-function withoutCoveredWords(messages: readonly Mark[]): readonly Mark[] {
+function withoutCoveredWords(messages: readonly Mark[], { sign }: Sizes): readonly Mark[] {
   const boxes = messages.map((mark) => (mark.layer === LAYER.messages && mark.opacity > 0.25 ? boxOfMark(mark) : null));
   return messages.map((mark, i) => {
     const own = boxes[i];
     const isCovered = own !== null && boxes.some((box, k) => k > i && box !== null && overlapDepth(own, box) > COVERED);
     if (!isCovered) return mark;
-    return mark.type === 'entry' ? { ...mark, label: '' } : mark.type === 'pill' ? { ...mark, lines: [''] } : mark;
+    if (mark.type === 'pill') return { ...mark, lines: [], width: 2 * sign, height: 2 * sign };
+    return mark.type === 'entry' ? { ...mark, label: '' } : mark;
   });
 }

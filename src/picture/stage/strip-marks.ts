@@ -125,7 +125,7 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
         const at = edge + (grows === 'up' ? -1 : 1) * (r + 5 + sizes.line / 2);
         // The remark on why a majority is not enough is wider than a small strip. The first strip has spare room at its
         // left.
-        const extra = grows === 'down' && count.remark !== undefined && before + half === 0 ? sizes.strip / 2 : 0;
+        const extra = grows === 'down' && count.remark && before + half === 0 ? sizes.strip / 2 : 0;
         return labelMarks(
           { left: x - width / 2 - extra, right: x + width / 2, x, y: at, lines: place.lines, grows },
           statements,

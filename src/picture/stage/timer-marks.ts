@@ -5,7 +5,7 @@ import type { ServerClocks } from '../../engine/trace/frame-at';
 import { clamp } from '../../engine/utils';
 import { textMark } from '../marks/label';
 import { LAYER, type Mark, type RimMark } from '../marks/mark-types';
-import { rimWidth } from '../marks/sizes';
+import { MIN_RADIUS_FOR_NAME, rimWidth } from '../marks/sizes';
 import { polarPoint } from '../primitives/geometry';
 import { gaugeOf } from './gauges';
 import type { StageScene } from './stage-scene';
@@ -25,6 +25,8 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
   );
   const steps = Math.round((2 * Math.PI * layout.r) / STEP);
   const width = rimWidth(layout.r);
+  // The rim of a tiny disc moves outward, so that it does not cover the name.
+  const edge = Math.max(layout.r, MIN_RADIUS_FOR_NAME + width);
   const marks = clocks.flatMap((clock): Mark[] => {
     const { server, timer, writing } = clock;
     const { id, role, term } = server;
@@ -50,9 +52,7 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
       fraction: writing ?? 1,
     };
     return [
-      ...(scene.shows('timers') && hasElectionTimer(clock)
-        ? [rim('timer', layout.r, width, timer?.remaining ?? 0)]
-        : []),
+      ...(scene.shows('timers') && hasElectionTimer(clock) ? [rim('timer', edge, width, timer?.remaining ?? 0)] : []),
       ...(left > 0 ? [rim('lease', layout.r - width * 1.4, width * 0.6, left)] : []),
       ...(hasDisk ? [{ ...disk, type: 'disk', key: `disk ${id}`, layer: LAYER.signs, opacity: 1 } as const] : []),
     ];

@@ -32,7 +32,7 @@ export interface Way {
  */
 export function wayAlong(curve: QuadraticCurve, { width, height }: Size): Way {
   const [dx, dy] = [Math.abs(curve.b.x - curve.a.x), Math.abs(curve.b.y - curve.a.y)];
-  const margin = Math.min(0.4, width / (2 * dx + 1), height / (2 * dy + 1));
+  const margin = Math.min(0.5, (0.75 * width) / (dx + 1), (0.75 * height) / (dy + 1));
   const end = Math.min(0.86, 1 - margin);
   return { curve, start: Math.max(0.08, margin * 0.6), end, restAt: (share) => Math.max(Math.min(0.6, end), share) };
 }

@@ -98,7 +98,7 @@ function leftAmong(spans: readonly Span[], column: number): number {
 }
 
 /** The snapshots that servers have lately made or installed. */
-const snapshotsOf = ({ history }: StageInstant) =>
+export const snapshotsOf = ({ history }: StageInstant) =>
   history.decisions.flatMap(({ at, server, question, answer }) =>
     answer === 'yes' && (question.type === 'compact' || question.type === 'install') ? { at, server, ...question } : [],
   );

@@ -14,6 +14,7 @@ import { CHANGE_STAYS } from '../stage/effects';
 import type { LogsLayout, TableLayout } from '../stage/stage-layout';
 import type { StageScene } from '../stage/stage-scene';
 import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
+import { snapshotsOf } from './log-columns';
 import { pointerMarks } from './pointer-marks';
 import { gapBeside, heightInGap } from './table-ways';
 
@@ -135,13 +136,10 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
 /** One grey block with the values. The entries that it replaces fade into it. */
 function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, table }: LogsLayout): Mark[] {
   const { id, base, log, snapshotValues = [] } = server;
-  const { layout, texts, history, frame, columns } = scene;
+  const { layout, texts, frame, columns } = scene;
   const last = base >= frame.firstIndex ? entryAtIndex(log, base) : null;
   if (last === null) return [];
-  const made = history.decisions.findLast(
-    ({ server, question, answer }) =>
-      server === id && answer === 'yes' && (question.type === 'compact' || question.type === 'install'),
-  );
+  const made = snapshotsOf(scene).findLast(({ server }) => server === id);
   const done = made === undefined ? 1 : scene.effect(made.at);
   const box = {
     ...scene.slot(id, frame.firstIndex, base),
@@ -173,7 +171,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, tabl
     font,
     'start',
   );
-  const first = done < 1 && made?.question.type === 'compact' ? made.question.from : base + 1;
+  const first = done < 1 && made?.type === 'compact' ? made.from : base + 1;
   const replaced = columns.shown.flatMap((index): Mark | [] => {
     const entry = first <= index && index <= base ? entryAtIndex(log, index) : null;
     if (entry === null) return [];
@@ -243,6 +241,7 @@ function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width
       ...mark,
       ...wordsOfEntry(scene, server, entry, to),
       look: isLost ? 'lost' : 'deleted',
+      layer: isBelow ? LAYER.messages : mark.layer,
       filled: 0,
       degrees,
       opacity,

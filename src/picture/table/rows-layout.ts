@@ -1,5 +1,4 @@
 /** The table of logs with the discs at its left. Messages pass left of the discs, and strips stand at the right. */
-import { sum } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
@@ -17,14 +16,19 @@ const [MARGIN, CUT] = [2, 8];
 const MAX_ENTRIES_WITH_WORDS = 8;
 /** A disc is not made smaller than this for the sake of a caption below it. */
 const MIN_RADIUS_WITH_CAPTION = 19;
-/** The most that lane, values and captions take of the width, and the least that the logs get. */
-const SHARE = { lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36 };
+/** The most that a disc's radius, the lane, values and captions take of the width, and the least that the logs get. */
+const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36 };
 
 /** The parts of a row, and how far they reach above and below its middle. */
 function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
   // A disc with its crown is about 2.42 radii high.
   const radiusIn = (height: number) =>
-    Math.min(sizes.rowRadius, (height - MARGIN) / 2.42, (height - MARGIN - crownHeight(0)) / 2);
+    Math.min(
+      sizes.rowRadius,
+      needs.width * SHARE.radius,
+      (height - MARGIN) / 2.42,
+      (height - MARGIN - crownHeight(0)) / 2,
+    );
   const hasLineBelow = radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION;
   const r = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
   const cellHeight = clamp(pitch * 0.44, Math.min(sizes.line * 1.6, pitch - 2 * MARGIN), sizes.cell);
@@ -68,16 +72,13 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const lane = needs.hasMessages || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
   const before = (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + font;
   const { width: widthOfValues, lines: linesAtEnd } = valuesBox(needs, sizes, pitch, width * SHARE.values);
-  // A caption is below its disc or, in low rows, at the end of the row after the values.
-  const wanted = [
-    widthOfValues,
-    hasLineBelow || needs.caption === 0 ? 0 : Math.min(needs.caption * font + 8, width * SHARE.captions),
-    needs.strips * sizes.strip,
-  ];
-  const after = Math.min(sum(wanted), width * (entries === 0 ? 1 : 1 - SHARE.logs) - before - 2);
-  const [values, captions, strips] = wanted.map((one, i) =>
-    i === 0 || one === 0 ? one : (one * (after - wanted[0])) / (sum(wanted) - wanted[0]),
-  );
+  // A caption stands below its disc. In low rows it shares the end of the row with the values.
+  const captions = hasLineBelow || needs.caption === 0 ? 0 : Math.min(needs.caption * font + 8, width * SHARE.captions);
+  const wanted = widthOfValues + captions + needs.strips * sizes.strip;
+  const after = Math.min(wanted, width * (entries === 0 ? 1 : 1 - SHARE.logs) - before - 2);
+  // If the width is short, captions and values share lines, and then the strips get narrower.
+  const words = Math.max(widthOfValues, Math.min(captions, after / 2), after - needs.strips * sizes.strip);
+  const strips = Math.max(0, after - words);
 
   const free = Math.max(0, width - before - after - 2);
   const column =
@@ -98,18 +99,19 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     const y = yOf(row);
     const belowDisc: LabelPlace = {
       left: Math.max(2, x - r - font),
-      right: end + values,
+      right: end + words,
       x,
       y: y + r + font * 0.65,
       lines: 1,
       grows: 'down',
     };
+    const atEnd = placeAtEnd(end, words, y, linesAtEnd);
     return {
       x,
       y,
       log: { x: left, y, align: 0 },
-      values: placeAtEnd(end, values, y, linesAtEnd),
-      label: hasLineBelow ? belowDisc : placeAtEnd(end + values, captions, y, linesAtEnd),
+      values: widthOfValues === 0 ? null : atEnd,
+      label: hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,
     };
   });
   // A table such as Figure 7 is about its terms, and reads best with equal columns.
@@ -120,7 +122,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     hasTermsAbove: hasTermsAbove && hasCommands,
     head: first - head,
     names: null,
-    strips: { left: end + values + captions, width: strips, lines },
+    strips: { left: end + words, width: strips, lines },
     limit: after > 0 ? end : Infinity,
   };
   const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel);

@@ -121,7 +121,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: () => ({ next: fact.servers(2) }),
-          about: { servers: [1, 2, 3, 4, 5] },
+          about: { servers: [1, 2] },
           holds: (at) =>
             at.flights('RecoveryResponse', { from: 2 }).length === 1 && at.who('recovering').join() === '1',
         },

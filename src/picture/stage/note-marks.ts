@@ -1,10 +1,11 @@
-/** The line below the picture: a server's verdict with the cells that it compared, or where a safety property broke. */
+/** The line below the picture, with the marks that belong to what it says. */
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import { faded } from '../marks/blend-marks';
 import { labelMarks, type Words } from '../marks/label';
 import type { Mark } from '../marks/mark-types';
 import { outlineMarks } from '../table/log-marks';
+import { claimMarks } from './claim-marks';
 import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } from './decision-to-show';
 import { LINGER } from './effects';
 import type { StageScene } from './stage-scene';
@@ -40,11 +41,19 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
   });
 }
 
-export function verdictMarks(scene: StageScene): Mark[] {
-  const { frame, options, view, texts } = scene;
-  if (!scene.shows('verdicts') || view.isQuestion || scene.detail !== 'all') return [];
-  const violation = options.broken ? violationLocationOf(options.broken, { ...frame, time: scene.time }) : null;
-  if (violation !== null) return violationMarks(scene, violation);
+/** A broken safety property has the line to itself. Otherwise it tells a claim or a verdict, or else a notice. */
+export function noteMarks(scene: StageScene): Mark[] {
+  const { frame, options, view, texts, time } = scene;
+  const hasVerdicts = scene.shows('verdicts') && !view.isQuestion && scene.detail === 'all';
+  const violation = hasVerdicts && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
+  if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
+  const said = [...claimMarks(scene, scene.layout.note), ...(hasVerdicts ? verdictMarks(scene) : [])];
+  if (said.length > 0 || !view.notice) return said;
+  return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
+}
+
+function verdictMarks(scene: StageScene): Mark[] {
+  const { texts } = scene;
   const decisions = decisionsToTell(scene);
   return decisions.flatMap((decision, i) => {
     const { at, server, question, answer, evidence, asker } = decision;
@@ -59,7 +68,7 @@ export function verdictMarks(scene: StageScene): Mark[] {
       evidence === null ? '' : texts.verdicts.reason(evidence, question.type === 'vote' ? question.candidate : asker);
     const compared = question.type === 'overwrite' || question.type === 'commit' ? [] : decisionEvidenceCells(decision);
     const marks = [
-      ...noteMarks(scene, { key, text: sign + texts.verdicts.decided(decision), look: 'strong' }, reason),
+      ...lineMarks(scene, { key, text: sign + texts.verdicts.decided(decision), look: 'strong' }, reason),
       ...compared.flatMap((cell) => outlineMarks(scene, `${key} outline`, cell, 'named')),
     ];
     // One verdict has gone before the next comes, or their words would mix.
@@ -77,12 +86,12 @@ function violationMarks(scene: StageScene, { property, servers, index, election 
           election.voters.length === 0 ? '' : verdicts.votedForBoth(election.voters),
         ];
   return [
-    ...noteMarks(scene, { key: 'violation', text, look: 'fault' }, reason),
+    ...lineMarks(scene, { key: 'violation', text, look: 'fault' }, reason),
     ...servers.flatMap((server) => outlineMarks(scene, 'violation outline', { server, index }, 'broken')),
   ];
 }
 
-export function noteMarks({ layout }: StageScene, title: Words, reason = ''): Mark[] {
+function lineMarks({ layout }: StageScene, title: Words, reason = ''): Mark[] {
   const why: Words = { key: `${title.key} reason`, text: reason, look: 'quiet' };
   return labelMarks(layout.note, [{ parts: [title], rank: 1 }, { parts: [why] }], layout.sizes);
 }
