@@ -27,6 +27,9 @@ function isEqual(a: unknown, b: unknown, ignored: readonly string[] = []): boole
 /** A mark that only moves or fades need not be drawn again. */
 const Shape = memo(MarkShape, (a, b) => isEqual(a.mark, b.mark, PLACEMENT));
 
+const hasSameProps = (a: MarkViewProps, b: MarkViewProps): boolean =>
+  a.isSelected === b.isSelected && a.isOnServer === b.isOnServer && a.reach === b.reach && isEqual(a.mark, b.mark);
+
 export const MarkView = memo(function MarkView({
   mark,
   isSelected = false,
@@ -86,7 +89,7 @@ export const MarkView = memo(function MarkView({
       <HitArea r={r} description={message.description} reach={reach} isSelected={isSelected} />
     </g>
   );
-}, isEqual);
+}, hasSameProps);
 
 interface HitAreaProps extends Required<Pick<MarkViewProps, 'reach' | 'isSelected'>> {
   readonly r: number;

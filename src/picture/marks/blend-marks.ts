@@ -15,8 +15,9 @@ function blendMark(from: Mark, to: Mark, t: number): Mark {
 export const faded = <M extends Mark>(marks: readonly M[], opacity: number): readonly M[] =>
   opacity === 1 ? marks : marks.map((mark) => ({ ...mark, opacity: mark.opacity * opacity }));
 
-/** The shape of a line or a strip cannot glide. */
-const shapeOf = (mark: Mark) => (mark.type === 'path' ? mark.d : mark.type === 'strip' ? mark.seats.length : '');
+/** A line or a strip that changes its shape cannot glide. Words that change sides would glide across their server. */
+const shapeOf = (mark: Mark) =>
+  mark.type === 'path' ? mark.d : mark.type === 'strip' ? mark.seats.length : mark.type === 'text' ? mark.anchor : '';
 
 /**
  * A picture between two others, `t` from 0 to 1: common marks glide, the others fade.

@@ -97,9 +97,9 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
   }
 }
 
-/** Equal for two steps that make the same claim. A claim about members differs in each step, since members change. */
+/** Equal for two steps that make the same claim. Members may change, so each step counts them anew, except for an entry. */
 export const claimKey = ({ claim, since }: StepSubject = {}): string =>
-  JSON.stringify({ ...claim, since: claim?.type === 'members' ? since : undefined });
+  JSON.stringify({ ...claim, since: claim?.type === 'members' && typeof claim.count !== 'number' ? since : undefined });
 
 /** @param note the line below the picture; null if that is taken */
 export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {

@@ -60,8 +60,8 @@ export function pillMark(
 
 /** Whether a message shows its label. Of a broadcast, only one does. A lost message keeps its label. */
 const speaks = ({ emphasis }: StageScene, journey: Journey): boolean =>
-  emphasis.hasWords(journey) &&
   emphasis.message({ ...journey, end: undefined }) === 1 &&
+  emphasis.hasWords(journey) &&
   emphasis.speaksFor(journey) > 0;
 
 export function clientPart(

@@ -6,11 +6,11 @@ import { clamp } from '../../engine/utils';
 import { textMark } from '../marks/label';
 import { LAYER, type Mark, type RimMark } from '../marks/mark-types';
 import { MIN_RADIUS_FOR_NAME, rimWidth } from '../marks/sizes';
-import { polarPoint } from '../primitives/geometry';
+import { polarPoint, TAU } from '../primitives/geometry';
 import { gaugeOf } from './gauges';
 import type { StageScene } from './stage-scene';
 
-/** A rim shrinks in steps of about this many pixels, because each change costs a repaint. */
+/** All rims shrink at the same instants, in steps of this many pixels, because each change repaints the stage. */
 const STEP = 2;
 
 export const hasElectionTimer = ({ server: { role, membership }, timer }: ServerClocks): boolean =>
@@ -23,7 +23,7 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
     frame.timing.electionMax,
     max(clocks.filter(hasElectionTimer), ({ timer }) => timer?.total) ?? 0,
   );
-  const steps = Math.round((2 * Math.PI * layout.r) / STEP);
+  const sinceStep = scene.time % Math.round((longest * STEP) / (TAU * layout.r));
   const width = rimWidth(layout.r);
   // The rim of a tiny disc moves outward, so that it does not cover the name.
   const edge = Math.max(layout.r, MIN_RADIUS_FOR_NAME + width);
@@ -40,7 +40,7 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
       r,
       thickness,
       term: scene.hueOf(term),
-      fraction: Math.round(clamp(left / longest) * steps) / steps,
+      fraction: left > 0 ? Math.round(clamp((left + sinceStep) / longest) * 1000) / 1000 : 0,
       look: role === 'leader' ? 'on-leader' : 'timer',
       opacity: 1,
     });

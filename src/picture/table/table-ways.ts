@@ -3,7 +3,7 @@ import { least } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import { MIN_FONT } from '../marks/sizes';
-import { interpolatePoint } from '../primitives/geometry';
+import { interpolatePoint, mix } from '../primitives/geometry';
 import type { StageScene } from '../stage/stage-scene';
 import type { Way } from '../stage/travel';
 
@@ -53,12 +53,16 @@ export function wayThroughTable(
     .filter((share) => share > 0 && share < 1)
     .sort((one, other) => one - other);
   const last = gaps.at(-1) ?? shareOf((a.y + b.y) / 2);
+  // A message does not wait on the line of a cut, unless its way ends there.
+  const isCut = (share: number) =>
+    scene.cuts.some((cut) => Math.abs(cut.a.y - mix(a.y, b.y, share)) < (logs?.table?.gap ?? 0) / 2 + 4);
+  const stops = gaps.filter((share) => share === last || !isCut(share));
   return {
     curve: { a, control: interpolatePoint(a, b), b },
     start: isAnswer ? (gaps[0] ?? 0) : 0,
     end: last,
-    restAt: (share) => (isAnswer ? (gaps.find((gap) => gap >= share - 1e-6) ?? last) : last),
-    pauseAt: (share) => least(gaps, (gap) => Math.abs(gap - share)) ?? share,
+    restAt: (share) => (isAnswer ? (stops.find((gap) => gap >= share - 1e-6) ?? last) : last),
+    pauseAt: (share) => least(stops, (gap) => Math.abs(gap - share)) ?? share,
     staysOnArrival: true,
   };
 }
