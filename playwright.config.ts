@@ -7,7 +7,7 @@ if (process.env.npm_lifecycle_event === 'test:full') process.env.RAFTARIUM_SEED 
 const { RAFTARIUM_BROWSER: executablePath, RAFTARIUM_BROWSER_ARGS: args = '[]' } = process.env;
 const baseURL = process.env.RAFTARIUM_URL ?? 'http://127.0.0.1/';
 
-/** The journeys of `npm test`: they touch every page. */
+/** The journeys of `npm test`: they touch every page. Those tagged `@slow` repeat a journey with other details. */
 const QUICK = [
   'smoke',
   'pages',
@@ -36,7 +36,8 @@ export default defineConfig({
   workers: 3,
   forbidOnly: Boolean(process.env.CI),
   projects: [
-    { name: 'quick', testMatch: QUICK },
+    { name: 'quick', testMatch: QUICK, grepInvert: /@slow/ },
+    { name: 'slow', testMatch: QUICK, grep: /@slow/ },
     { name: 'rest', testIgnore: QUICK },
   ],
   use: {

@@ -18,16 +18,11 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await projector.reload();
   await expect(projector.getByRole('button', { name: 'Ask the class' })).toBeVisible();
   const phone = await browser.newPage({ serviceWorkers: 'block' });
-  // A browser opens six connections to a host, so the lecturer's tabs share one.
-  const tabs = [];
-  for (let i = 0; i < 7; i++) {
-    tabs.push(await context.newPage());
-    await tabs[i].goto(forYou);
-    await expect(tabs[i].getByText('Nobody is in the room yet')).toBeVisible();
-  }
+  const desk = await context.newPage();
+  await desk.goto(forYou);
   await phone.goto(forPhones);
-  for (const tab of tabs) await expect(tab.getByText('One phone is in the room')).toBeVisible();
-  for (const tab of tabs) await tab.close();
+  await expect(desk.getByText('One phone is in the room')).toBeVisible();
+  await desk.close();
   // A phone gets over a lost request by itself.
   const dropped = phone.waitForEvent('requestfailed', (request) => chunkNamed('elections').test(request.url()));
   await phone.route(chunkNamed('elections'), (route) => route.abort(), { times: 1 });
@@ -89,6 +84,25 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(projector.getByText(/S4: “I lead”|Before this, S4 made a mistake/)).toBeVisible();
   stop();
   for (const page of [projector, phone]) await expect(page.getByText('The class’s server is away.')).toBeVisible();
+  await phone.close();
+  await context.close();
+});
+
+// A browser opens only six connections to a host.
+test('the tabs of a lecturer share one connection', { tag: '@slow' }, async ({
+  browser,
+  classServer: { forPhones, forYou },
+}) => {
+  const context = await browser.newContext({ serviceWorkers: 'block' });
+  const tabs = [];
+  for (let i = 0; i < 8; i++) {
+    tabs.push(await context.newPage());
+    await tabs[i].goto(forYou);
+    await expect(tabs[i].getByText('Nobody is in the room yet')).toBeVisible();
+  }
+  const phone = await browser.newPage({ serviceWorkers: 'block' });
+  await phone.goto(forPhones);
+  for (const tab of tabs) await expect(tab.getByText('One phone is in the room')).toBeVisible();
   await phone.close();
   await context.close();
 });

@@ -164,7 +164,7 @@ test('the Embed page writes the code of a figure from the text at hand, and that
   await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
 });
 
-test('the Embed page makes an embed without narration, and one of logs alone', async ({ page }) => {
+test('the Embed page makes an embed without narration, and one of logs alone', { tag: '@slow' }, async ({ page }) => {
   await page.goto('#embed&scenario=figure-8&t=320');
   const [embed, code] = [page.frameLocator('.builder__frame'), page.locator('.builder__text')];
   await expect(embed.locator('.why__sentence')).toBeVisible();

@@ -44,7 +44,7 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
 
-test('the leader can be crashed at once, and everybody can go back', async ({ page }) => {
+test('the leader can be crashed at once, and everybody can go back', { tag: '@slow' }, async ({ page }) => {
   await openPage(page, '#seed=3');
   const leader = await serverIdOf(serversInState(page, 'leader').first());
   await page.getByRole('button', { name: `Crash S${leader}` }).click();
@@ -180,7 +180,7 @@ for (const viewport of [
   });
 }
 
-test('a scenario’s question stays while the run plays again with the rule', async ({ page }) => {
+test('a scenario’s question stays while the run plays again with the rule', { tag: '@slow' }, async ({ page }) => {
   await openPage(page, '#protocol=paxos&scenario=own-value');
   const question = page.locator('.moment__tries');
   await page.getByRole('button', { name: 'Rules…' }).click({ timeout: 40_000 });

@@ -29,6 +29,7 @@ import { type Step, stepsWithWord } from '../steps/step';
 import { stillOfStep } from '../steps/step-stage';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { storeWord } from '../store/stored-keys';
+import { sampleUnlessFull } from './seeded-sample';
 
 storeWord('owl');
 afterAll(() => sessionStorage.clear());
@@ -82,7 +83,7 @@ async function embedded(parameters: string) {
   return story.createPlayer(createFakeEnvironment().store, () => true);
 }
 
-describe.each(['tour', 'majorities', 'partition', 'own'])('%s', async (id) => {
+describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own'])('%s', async (id) => {
   const run = id === 'own' ? `&run=${encodeAnyRun(GERMAN.scenes[0].run)}` : '';
   const story = (await loadStory('en', id)) ?? storyOfLesson(GERMAN);
   const page = sightsOf(stepsWithWord(story, 'owl'));
@@ -139,7 +140,7 @@ describe.each(['tour', 'majorities', 'partition', 'own'])('%s', async (id) => {
   });
 });
 
-test.each(TOURS)('with labels, no word of ours is left in the pictures of $id', async ({ id }) => {
+test.each(sampleUnlessFull(TOURS, 1))('with labels, no word of ours is left in the pictures of $id', async ({ id }) => {
   const labels = LESSON_LABELS.map((label) => `label ${label} "λέξη"`).join('\n');
   const steps = stepsOfFigure(lessonOf(`${(await loadTour('zh-CN', id)).lesson?.text}\nlanguage el\n${labels}`));
   const drawings = drawEachStill(

@@ -10,17 +10,20 @@ import {
   stepsOfChapter,
 } from '../../testing/chapter-films';
 import { type Film, findMotionFaults } from '../../testing/find-motion-faults';
-import { sampleUnlessFull } from '../../testing/seeded-sample';
+import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 
-test.each(sampleUnlessFull(CORE_CHAPTER_IDS, 1))('every step of %s can be followed frame by frame', async (id) => {
-  expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
-});
+test.each(IS_FULL_TEST ? CORE_CHAPTER_IDS : ['log-replication'])(
+  'every step of %s can be followed frame by frame',
+  async (id) => {
+    expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
+  },
+);
 
 test.each(sampleUnlessFull(['log-replication', 'partition'], 1))(
   'a frame of %s does not depend on the frames before it',
   async (id) => {
     const steps = await stepsOfChapter(id);
-    for (const [i, step] of steps.slice(1).entries()) {
+    for (const [i, step] of sampleUnlessFull([...steps.slice(1).entries()], 5)) {
       const move = planMove(steps[i], step);
       const played = filmOf(move, steps, LAPTOP_STAGE);
       for (let frame = 0; frame * 20 < move.duration; frame++) {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { loadTour } from '../../activities/chapter/load-lesson';
 import { compileLesson, linesOf } from '../../engine/scenario-text';
 import { stepsOfLesson } from '../../steps/scenario-steps';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { TOURS } from './catalogue';
 
 const textOf = async (language: string, id: string) => (await loadTour(language, id)).lesson?.text ?? '';
@@ -16,7 +17,7 @@ function stepsOf(text: string) {
 const picturesOf = (text: string) =>
   stepsOf(text).map(({ id, time, run, about }) => ({ id, time, about, actions: run.actions }));
 
-test.each(TOURS)('search and replace renames the servers of $id', async ({ id }) => {
+test.each(sampleUnlessFull(TOURS, 1))('search and replace renames the servers of $id', async ({ id }) => {
   for (const [language, names] of [
     ['en', ['Anna', 'Ben', 'Cara', 'Dirk', 'Eva', 'Finn', 'Gus']],
     ['zh-CN', [...'甲乙丙丁戊己庚']],
@@ -29,19 +30,24 @@ test.each(TOURS)('search and replace renames the servers of $id', async ({ id })
   }
 });
 
-test.each(TOURS)('each step of $id can be skipped, and the other pictures stay', async ({ id }) => {
-  const text = await textOf('en', id);
-  const all = stepsOf(text);
-  const pictures = picturesOf(text);
-  // Every third step at a time, so that each is skipped between two that stay.
-  for (const rest of [0, 1, 2]) {
-    const skipped = all.filter(({ line }, i) => line !== null && i % 3 === rest);
-    const lines = linesOf(text).map((one, i) => (skipped.some(({ line }) => line === i + 1) ? `${one}\nskip` : one));
-    const left = pictures.filter((picture) => !skipped.some((step) => step.id === picture.id));
-    expect(picturesOf(lines.join('\n'))).toEqual(left);
-    expect(stepsOf(lines.join('\n')).flatMap(({ part }) => part ?? [])).toEqual(all.flatMap(({ part }) => part ?? []));
-  }
-});
+test.each(sampleUnlessFull(TOURS, 1))(
+  'each step of $id can be skipped, and the other pictures stay',
+  async ({ id }) => {
+    const text = await textOf('en', id);
+    const all = stepsOf(text);
+    const pictures = picturesOf(text);
+    // Every third step at a time, so that each is skipped between two that stay.
+    for (const rest of [0, 1, 2]) {
+      const skipped = all.filter(({ line }, i) => line !== null && i % 3 === rest);
+      const lines = linesOf(text).map((one, i) => (skipped.some(({ line }) => line === i + 1) ? `${one}\nskip` : one));
+      const left = pictures.filter((picture) => !skipped.some((step) => step.id === picture.id));
+      expect(picturesOf(lines.join('\n'))).toEqual(left);
+      expect(stepsOf(lines.join('\n')).flatMap(({ part }) => part ?? [])).toEqual(
+        all.flatMap(({ part }) => part ?? []),
+      );
+    }
+  },
+);
 
 test('a prediction goes with the step that answers it', () => {
   const steps = stepsOf('servers 3\n> One\npredict Who?\n- [x] S1\n- [ ] S2\n> Two\n跳过\nelect S1\n> Three');

@@ -102,7 +102,7 @@ describe.each([
         expect(fate).toBe(having === leaders.length ? 'safe' : having === 0 ? 'doomed' : 'open');
       }
     });
-    fc.assert(property, { numRuns: 12 });
+    fc.assert(property, { numRuns: runsOf(12) });
   });
 });
 

@@ -9,6 +9,7 @@ import {
   serverArbitrary,
 } from '../../testing/arbitrary-input';
 import { allSentMessages, termsOf } from '../../testing/raft-test-helpers';
+import { runsOf } from '../../testing/seeded-sample';
 import { majoritySize } from './configuration';
 import type { EffectSink, ServerInput } from './effects';
 import { entryAt, termAt } from './log';
@@ -35,7 +36,7 @@ function always(look: (before: RaftServer, taken: ServerStepResult, input: Serve
     fc.property(serverArbitrary(optionsArbitrary), plausibleInputsArbitrary, (start, inputs) =>
       watch(start, inputs, look),
     ),
-    { numRuns },
+    { numRuns: runsOf(numRuns) },
   );
 }
 
@@ -46,7 +47,7 @@ describe('a step', () => {
         let current = start;
         for (const input of inputs) current = stepServer(current, input).server;
       }),
-      { numRuns: 1000 },
+      { numRuns: runsOf(1000) },
     );
   });
 

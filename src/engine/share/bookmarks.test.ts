@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryBookmarkedRun } from '../../testing/arbitrary-run';
+import { runsOf } from '../../testing/seeded-sample';
 import { type Bookmark, createRaftRun, type Run } from '../sim';
 import { seededRandom } from '../utils';
 import { parseRunLinkError } from './link-errors';
@@ -41,7 +42,7 @@ describe('a run with bookmarks', () => {
         expect(decodeRun(link)).toEqual({ ok: true, value: run });
         expect(runFromJson(runToJson(run))).toEqual({ ok: true, value: run });
       }),
-      { numRuns: 200 },
+      { numRuns: runsOf(200) },
     );
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
 import { decisionCardTexts } from '../../i18n/en/core/decision-cards';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
 import type { AnyRun } from '../sim';
 import { type DecisionView, grantedVotersIn } from './decision-evidence';
@@ -119,21 +120,24 @@ describe('other protocols', () => {
     expect(losses).toBeGreaterThan(0);
   });
 
-  test.each(['zab', 'viewstamped-replication'] as const)('%s shows the entries that a server gives up', (protocol) => {
-    const losses = runsOf(protocol).flatMap(({ run, climax }) =>
-      decisionsIn(run, climax / 1000 + 900)
-        .filter(({ question }) => question.type === 'overwrite')
-        .map((decision) => ({ decision, trace: createTrace(run) })),
-    );
-    expect(losses).not.toEqual([]);
-    for (const { decision, trace } of losses) {
-      const { server, at } = decision;
-      expect(inWords(decision)).toMatch(/^S\d deletes its entr.*: not in S\d’s log$/);
-      const echo = frameAt(trace, at).eventHighlights.findLast(
-        (one) => one.type === 'truncate' && one.server === server,
+  test.each(sampleUnlessFull(['zab', 'viewstamped-replication'] as const, 1))(
+    '%s shows the entries that a server gives up',
+    (protocol) => {
+      const losses = runsOf(protocol).flatMap(({ run, climax }) =>
+        decisionsIn(run, climax / 1000 + 900)
+          .filter(({ question }) => question.type === 'overwrite')
+          .map((decision) => ({ decision, trace: createTrace(run) })),
       );
-      const { command } = frameAt(trace, at - 1).servers[server - 1].log;
-      expect(echo?.type === 'truncate' && echo.entries.at(-1)?.command).toEqual(command);
-    }
-  });
+      expect(losses).not.toEqual([]);
+      for (const { decision, trace } of losses) {
+        const { server, at } = decision;
+        expect(inWords(decision)).toMatch(/^S\d deletes its entr.*: not in S\d’s log$/);
+        const echo = frameAt(trace, at).eventHighlights.findLast(
+          (one) => one.type === 'truncate' && one.server === server,
+        );
+        const { command } = frameAt(trace, at - 1).servers[server - 1].log;
+        expect(echo?.type === 'truncate' && echo.entries.at(-1)?.command).toEqual(command);
+      }
+    },
+  );
 });

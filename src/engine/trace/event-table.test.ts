@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary } from '../../testing/arbitrary-actions';
+import { runsOf } from '../../testing/seeded-sample';
 import { ms } from '../../testing/simulator-test-helpers';
 import {
   advanceCluster,
@@ -66,7 +67,7 @@ describe('the causal order of any run', () => {
         }
         expect(wrong).toEqual([]);
       }),
-      { numRuns: 6 },
+      { numRuns: runsOf(6) },
     );
   });
 
@@ -87,7 +88,7 @@ describe('the causal order of any run', () => {
           if (i % 97 === 0) expect(happenedBefore(order, i, row)).toBe(closure[row].has(i));
         }
       }),
-      { numRuns: 6 },
+      { numRuns: runsOf(6) },
     );
   });
 
@@ -109,7 +110,7 @@ describe('the causal order of any run', () => {
           last.set(server, row);
         });
       }),
-      { numRuns: 7 },
+      { numRuns: runsOf(7) },
     );
   });
 });
@@ -140,7 +141,7 @@ describe('the cause of a transition', () => {
             expect(sent.some((packet) => packet.type === 'ClientRequest' && packet.from === client)).toBe(true);
         }
       }),
-      { numRuns: 6 },
+      { numRuns: runsOf(6) },
     );
   });
 });
@@ -174,7 +175,7 @@ describe('an event table', () => {
         );
         expect(open.map(([key]) => key).sort()).toEqual(under.sort());
       }),
-      { numRuns: 6 },
+      { numRuns: runsOf(6) },
     );
   });
 
@@ -196,7 +197,7 @@ describe('an event table', () => {
         const fresh = readAll(other.run, UNTIL + ms(100));
         expect(short(eventTable)).toEqual(short(fresh));
       }),
-      { numRuns: 7 },
+      { numRuns: runsOf(7) },
     );
   });
 

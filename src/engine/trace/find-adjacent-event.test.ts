@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary-run';
+import { runsOf } from '../../testing/seeded-sample';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../sim';
 import {
   findAdjacentRpcPhase,
@@ -53,7 +54,7 @@ describe.each(Object.entries(STEPS))('steps by %s', (_name, step) => {
         const back = walk(trace, last, -1, step, forth.length - 1);
         expect(back).toEqual(forth.slice(0, -1).reverse());
       }),
-      { numRuns: 8 },
+      { numRuns: runsOf(8) },
     );
   });
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runArbitrary, timeArbitrary } from '../../testing/arbitrary-actions';
 import { termsOf } from '../../testing/raft-test-helpers';
+import { runsOf } from '../../testing/seeded-sample';
 import {
   ms,
   quietTestRun,
@@ -36,7 +37,7 @@ describe('a frame', () => {
         );
         expect(frames.map(stringifyState)).toEqual(texts);
       }),
-      { numRuns: 40 },
+      { numRuns: runsOf(40) },
     );
   });
 
@@ -79,7 +80,7 @@ describe('a frame', () => {
           expect(seq).toBeGreaterThanOrEqual(all[i - 1]?.seq ?? 0);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: runsOf(60) },
     );
   });
 });

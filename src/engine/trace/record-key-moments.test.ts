@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary, timeArbitrary } from '../../testing/arbitrary-actions';
+import { runsOf } from '../../testing/seeded-sample';
 import { ms, quietTestRun, type TimedTestActions } from '../../testing/simulator-test-helpers';
 import { type Action, simulateRaftRun } from '../sim';
 import { clusterAt, createTrace, extendTrace } from './trace-operations';
@@ -27,7 +28,7 @@ describe('spans', () => {
           }
         }
       }),
-      { numRuns: 40 },
+      { numRuns: runsOf(40) },
     );
   });
 
@@ -46,7 +47,7 @@ describe('spans', () => {
           }
         }
       }),
-      { numRuns: 40 },
+      { numRuns: runsOf(40) },
     );
   });
 
@@ -83,7 +84,7 @@ describe('marks', () => {
         expect(times).toEqual(times.slice().sort((a, b) => a - b));
         expect(trace.marks.filter(({ type }) => type === 'leader')).toHaveLength(leaders);
       }),
-      { numRuns: 40 },
+      { numRuns: runsOf(40) },
     );
   });
 

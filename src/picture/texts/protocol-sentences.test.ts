@@ -10,6 +10,7 @@ import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
 import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { transitionsOf } from '../../testing/protocol-run-helpers';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import {
   isNotableTransition,
   legendMessageExamples,
@@ -21,7 +22,7 @@ import {
 /** What a sentence looks like when a fact is missing. */
 const GAPS = /undefined|null| {2}| [.,:?，。]|S0|[一-龥] ?[：] ?[。]/;
 
-test.each(NON_RAFT_PROTOCOL_IDS)('%s: every message and every event can be told', (id) => {
+test.each(sampleUnlessFull(NON_RAFT_PROTOCOL_IDS, 2))('%s: every message and every event can be told', (id) => {
   const transitions = transitionsOf(chaosProtocolRun(id, 5, 5, 20 * SECOND), 20 * SECOND);
   for (const texts of [en, zh]) {
     const told = new Set<string>();

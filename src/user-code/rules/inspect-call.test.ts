@@ -3,6 +3,7 @@ import { SECOND } from '../../engine/sim';
 import { userFunctionTexts as texts } from '../../i18n/en/user-code/user-function';
 import { runGeneratorToEnd } from '../../lab/run-generator-task';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import {
   codingHintSentences,
   fuzzUserFunction,
@@ -125,7 +126,7 @@ const commitFirst = `for (let n = me.commitIndex + 1; n <= me.lastLogIndex; n++)
 }
 return me.commitIndex;`;
 
-test.each([
+const VERDICTS = [
   [
     'grantVote',
     'Then its length does not matter.',
@@ -137,7 +138,9 @@ test.each([
   ['commitEntries', 'take the highest.', commitFirst],
   ['commitEntries', 'more than half of all servers store it.', 'return me.lastLogIndex;'],
   ['takeSnapshot', 'replaces all committed entries.', 'return me.commitIndex - 1;'],
-] as const)('the verdict on %s follows from its call: %s', (id, ending, body) => {
+] as const;
+
+test.each(sampleUnlessFull(VERDICTS, 2))('the verdict on %s follows from its call: %s', (id, ending, body) => {
   // A shorter log with a later term is rare.
   const runs = body.includes('lastLogTerm &&') ? 200 : 6;
   const source = `function ${id}(me, request) { ${body} }`;

@@ -6,7 +6,7 @@ import { advanceCluster, createRaftCluster, hashCluster, SECOND, type Transition
 import { chaosRun } from '../../lab/raft/chaos-runs';
 import { runGeneratorToEnd } from '../../lab/run-generator-task';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
-import { sampleUnlessFull } from '../../testing/seeded-sample';
+import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 import {
   type FunctionFuzzResult,
   fuzzUserFunction,
@@ -20,11 +20,14 @@ import { UserCodeException } from './errors';
 const hunt = (id: UserFunctionId, source: string, runs = 40): FunctionFuzzResult =>
   runGeneratorToEnd(fuzzUserFunction, { id, source, seed: 1, runs });
 
-test.each(Object.entries(REFERENCE_USER_FUNCTIONS))('a right %s agrees with Raft in every decision', (id, source) => {
-  const found = hunt(id as UserFunctionId, source, 12);
-  expect(found.type).toBe('right');
-  expect(found).toHaveProperty('decisions', expect.any(Number));
-});
+test.each(sampleUnlessFull(Object.entries(REFERENCE_USER_FUNCTIONS), 3))(
+  'a right %s agrees with Raft in every decision',
+  (id, source) => {
+    const found = hunt(id as UserFunctionId, source, 12);
+    expect(found.type).toBe('right');
+    expect(found).toHaveProperty('decisions', expect.any(Number));
+  },
+);
 
 describe('a mistake is found, with the rule that it breaks', () => {
   const mistakes = [
@@ -54,7 +57,7 @@ describe('a mistake is found, with the rule that it breaks', () => {
     ['takeSnapshot', 'return me.lastLogIndex;', 'leaderCompleteness', 'takeSnapshot'],
     ['takeSnapshot', 'return Math.min(me.commitIndex + 1, me.lastLogIndex);', 'leaderCompleteness', 'takeSnapshot'],
   ] as const;
-  test.each(sampleUnlessFull(mistakes, 4))('%s: %s', (id, body, property, rule) => {
+  test.each(sampleUnlessFull(mistakes, 2))('%s: %s', (id, body, property, rule) => {
     const found = hunt(id, `function ${id}(me, request) { ${body} }`, 30);
     expect(found).toMatchObject({ type: 'broken', violation: { property }, because: { rule } });
     if (found.type !== 'broken') return;
@@ -216,7 +219,7 @@ test('random numbers and dates repeat with the run', () => {
   expect(ask()).toEqual([expect.any(Number), 1, 25, 25, 25]);
 });
 
-test('a mistake that random runs find only among nine servers is shown with three', () => {
+test.runIf(IS_FULL_TEST)('a mistake that random runs find only among nine servers is shown with three', () => {
   const byLength = REFERENCE_USER_FUNCTIONS.grantVote.replace(/if \(request\.lastLogTerm.*/, '');
   expect(hunt('grantVote', byLength, 300)).toMatchObject({ type: 'broken', run: { config: { servers: 3 } } });
 });
