@@ -12,7 +12,7 @@ import {
 import { type Film, findMotionFaults } from '../../testing/find-motion-faults';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 
-test.each(IS_FULL_TEST ? CORE_CHAPTER_IDS : ['log-replication'])(
+test.each(IS_FULL_TEST ? CORE_CHAPTER_IDS : ['consistency-check'])(
   'every step of %s can be followed frame by frame',
   async (id) => {
     expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
