@@ -48,7 +48,7 @@ const ZOOMED = { width: 320, height: 256 };
 
 /** Shows another page, complete. */
 async function enter(page: Page, hash: string): Promise<void> {
-  // The page before stays for a moment.
+  // The previous page stays in sight for a moment.
   await page.evaluate(() => {
     for (const part of document.querySelectorAll('h1, main')) part.setAttribute('data-before', '');
   });

@@ -191,7 +191,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await page.getByRole('button', { name: 'New lecture' }).click();
   await page.goto('./#story=leader-election&cue=vote');
   await expect(page.locator('.tour__sentence')).toBeVisible();
-  // The keys are there a moment after the chapter.
+  // The keyboard shortcuts load a moment after the chapter.
   await expect(async () => {
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible({ timeout: 1000 });
@@ -248,7 +248,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   }
   await colleague.getByRole('link', { name: 'All lectures' }).click();
   await expect(colleague.getByRole('list', { name: 'Lectures on this device' }).getByRole('listitem')).toHaveCount(1);
-  // What a wrong address names is not there.
+  // An address that names something unknown.
   await colleague.goto(`${link.split('#')[0]}#course=nothing`);
   await expect(colleague.getByRole('heading', { name: /^There is no such course/ })).toBeVisible();
   await colleague.goto(`${link.split('#')[0]}#sheet=near-tie.1,nothing`);

@@ -108,7 +108,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
 
   await page.goto('./#story=paxos');
   await expect(page.locator('#root .step-progress')).toHaveAttribute('aria-valuenow', '1');
-  // The keys are there a moment after the chapter.
+  // The keyboard shortcuts load a moment after the chapter.
   await expect(async () => {
     await page.keyboard.press('s');
     await expect(page).toHaveURL(/#lecture=paxos&cue=/, { timeout: 1000 });
@@ -142,7 +142,7 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
     };
     look();
   });
-  // Its words and its code come late.
+  // The texts and the code of the protocol load late.
   for (const source of ['protocols', 'paxos']) {
     await page.route(chunkNamed(source), async (route) => {
       await new Promise((done) => setTimeout(done, 500));
@@ -164,7 +164,7 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
       address,
     ).toEqual([]);
   }
-  // A run of Raft without one of its rules is opened while Paxos still speaks.
+  // A run of Raft without one of its rules is opened while the texts of Paxos are still in use.
   await page.evaluate("location.hash = '#question=paxos'");
   await expect(page.getByRole('heading', { name: /Paxos/ }).first()).toBeVisible();
   await page.evaluate("location.hash = '#question=lying-disk'");

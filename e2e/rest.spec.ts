@@ -120,7 +120,7 @@ test('nothing runs in a hidden tab either, and playback continues when it is vis
   })()`);
   const resumed = await displayedTime(page);
   expect(resumed).toBeGreaterThan(stopped);
-  // The second out of sight is not caught up.
+  // Playback does not catch up on the second in which the page was hidden.
   expect(resumed).toBeLessThan(stopped + seen + 200);
 });
 

@@ -103,7 +103,7 @@ test('a search that finds nothing can be paused, resumed and cancelled', async (
   const held = await tried();
   await rules.getByRole('button', { name: 'Resume' }).click();
   await expect.poll(tried).toBeGreaterThan(held);
-  // It goes on while the panel is closed.
+  // The search goes on while the panel is closed.
   await page.keyboard.press('Escape');
   await expect(rules).toBeHidden();
   await runPaletteCommand(page, 'Break Raft');

@@ -203,7 +203,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('4');
     await page.keyboard.press('c');
     await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);
-    // Nobody changed what was to come.
+    // The reader has not changed the future of the run.
     await expect(page.getByText(/saved as branch/)).toBeHidden();
     // The chapter has no logs, but whoever writes sees where that goes.
     const slots = page.locator('[data-cell]');
