@@ -38,12 +38,14 @@ interface DecisiveMoment {
 interface Gear {
   readonly calm: number;
   readonly decisive: number;
+  /** The least real time from a request to its answer, in milliseconds. */
+  readonly request: number;
   /** The speed during an election that nobody wins. Absent: as slow as in any other election. */
   readonly inVain?: number;
 }
 
-const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100 };
-const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50 };
+const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100, request: 3200 };
+const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50, request: 2400 };
 /** Used from the end of a split vote until somebody wins. */
 const TIED: Gear = { ...WATCHING, calm: 1 / 3, inVain: 1 / 20 };
 const MIN_SPEED = 1 / 200;
@@ -54,9 +56,8 @@ const MAX_SPEED = 10;
  */
 const VOTING = 1 / 75;
 const ELECTION = 3200;
-/** The same for a request that somebody sends, until it is answered. */
+/** The greatest speed from a request that somebody sends until it is answered. */
 const WRITING = 1 / 50;
-const REQUEST = 3200;
 /** The longest time from a request to its answer, also if it is redirected first. */
 const MAX_REQUEST: Microseconds = 125 * MILLISECOND;
 /** The longest time from a candidacy to its majority, or to its last vote. */
@@ -228,7 +229,7 @@ function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly Decisiv
     const done = moments.find((other) => (other.mark === 'answer' || other.mark === 'commitAlone') && isOwn(other));
     // A leader that commits alone sends no messages, so there is nothing to slow down for after this moment.
     if (done?.mark !== 'answer') return { until: at, slowest: VOTING * grain };
-    const slowest = clamp((done.at - at) / MILLISECOND / REQUEST, leastOf(grain), WRITING * grain);
+    const slowest = clamp((done.at - at) / MILLISECOND / gear.request, leastOf(grain), WRITING * grain);
     return { until: done.at, slowest };
   }
   if (mark !== 'election') return { until: at, slowest: gear.calm * (gear.decisive / gear.calm) ** weight * grain };

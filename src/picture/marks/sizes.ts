@@ -28,6 +28,8 @@ const LARGE = {
   strip: 108,
   /** The largest width of the lane left of the rows, in which messages pass between servers. */
   lane: 112,
+  /** What a cut adds to the distance between two rows. */
+  cut: 13,
 };
 
 export type Sizes = Readonly<typeof LARGE>;
@@ -51,6 +53,7 @@ const SMALL: Sizes = {
   clientLabel: 96,
   strip: 64,
   lane: 72,
+  cut: 8,
 };
 
 export const sizesFor = ({ width, height }: Size): Sizes => (width >= 700 && height >= 380 ? LARGE : SMALL);

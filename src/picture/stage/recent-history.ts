@@ -1,4 +1,5 @@
 /** What has just happened in a run: the decisions, and the fate of each message. It changes only with a transition. */
+import { min } from 'd3';
 import type { Log, ServerId } from '../../engine/cluster-model';
 import {
   type AnyProtocolTypes,
@@ -12,6 +13,7 @@ import { decisionIn, frameAt } from '../../engine/trace/frame-at';
 import type { EventHighlight, Frame } from '../../engine/trace/frame-types';
 import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
 import { committedEntries } from '../logs/committed-entries';
 import { remember } from './remember';
 
@@ -51,6 +53,7 @@ export interface RecentHistory {
 }
 
 const WINDOW: Microseconds = 400 * MILLISECOND;
+const LONGEST_WINDOW: Microseconds = 2 * WINDOW;
 
 export function recentHistory(trace: Trace, time: Microseconds): RecentHistory {
   const { transitions, time: latest } = clusterAt(trace, time);
@@ -60,7 +63,10 @@ export function recentHistory(trace: Trace, time: Microseconds): RecentHistory {
 function readHistory(trace: Trace, frame: Frame): RecentHistory {
   const { time, servers, eventHighlights } = frame;
   const committed = committedEntries(trace, { time, servers: [] });
-  const recent = transitionsBetween(trace, time - WINDOW, time);
+  const { flights, held, hosts } = clusterAt(trace, time);
+  // The history reaches further back while a slow message is in flight, whose look would otherwise change on the way.
+  const oldest = min(flights, ({ sentAt }) => sentAt) ?? time;
+  const recent = transitionsBetween(trace, time - clamp(time - oldest + 1, WINDOW, LONGEST_WINDOW), time);
   const changed = trace.marks.findLast(
     ({ type, at }) => (type === 'cut' || type === 'heal') && at <= time && at > Math.max(0, time - WINDOW),
   );
@@ -95,7 +101,6 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
         journeys.push({ ...journeyOf(event.flight), end: { at, isLost: true, decision: null } });
     }
   }
-  const { flights, held, hosts } = clusterAt(trace, time);
   const underWay = [
     ...flights.map(journeyOf),
     ...held.map((flight): Journey => ({ ...journeyOf(flight), waits: 'link' })),

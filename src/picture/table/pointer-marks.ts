@@ -132,7 +132,7 @@ function progressMarks(scene: StageScene): Mark[] {
         ? wordsBeside(
             scene,
             id,
-            { key: `progress ${key} ${next}`, look: 'term', term },
+            { key: `progress ${key} ${next} @${match}`, look: 'term', term },
             [...wordings, 'nextIndex'],
             marks,
           )

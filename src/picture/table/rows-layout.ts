@@ -10,8 +10,8 @@ import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout
 
 /** On a narrower stage, clients stand below the rows. */
 const WIDTH_FOR_CLIENTS = 600;
-/** Between two rows, and what a cut adds to that. */
-const [MARGIN, CUT] = [2, 8];
+/** Between two rows. */
+const MARGIN = 2;
 /** Longer logs of a story show their commands only if all have room. */
 const MAX_ENTRIES_WITH_WORDS = 8;
 /** A disc is not made smaller than this for the sake of a caption below it. */
@@ -63,11 +63,11 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const hasBand = clients.length > 0 && (width < WIDTH_FOR_CLIENTS || height < clients.length * 3 * line);
   const room = height - (hasBand ? 2 * line + 4 : 0);
   const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, above, below, lines } = rowsIn(
-    room - borders.length * CUT,
+    room - borders.length * sizes.cut,
     needs,
     sizes,
   );
-  const yOf = (row: number) => first + row * pitch + CUT * borders.filter((border) => border <= row).length;
+  const yOf = (row: number) => first + row * pitch + sizes.cut * borders.filter((border) => border <= row).length;
 
   const lane = needs.hasMessages || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
   const before = (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + font;
