@@ -268,10 +268,13 @@ for (const [scale, width, height] of [
     const card = page.locator('.term-card');
     await expect(card).toBeInViewport({ ratio: 1 });
     expect((await card.boundingBox())?.width).toBeCloseTo(300 * scale, 0);
-    const foot = ((await page.locator('.reader__bar').boundingBox())?.y ?? 0) + scale;
+    const bar = await page.locator('.reader__bar').boundingBox();
     for (const part of ['.stage', '.tour__sentence']) {
       const box = await page.locator(part).boundingBox();
-      expect(box === null ? height : box.y + box.height).toBeLessThanOrEqual(foot);
+      if (bar === null || box === null) throw new Error(`${part} or the controls are not shown`);
+      // In a low window, the stage stands beside the controls.
+      const foot = box.x + box.width <= bar.x + scale ? height : bar.y + scale;
+      expect(box.y + box.height).toBeLessThanOrEqual(foot);
     }
   });
 }

@@ -141,7 +141,7 @@ function ringIn(room: Box, { seating, caption, hasNote }: LayoutNeeds, sizes: Si
 
 /**
  * Left or right of a server. It grows away from the ring's middle line, up to the next server. On a narrow stage it
- * moves above or below the disc, where there is more room.
+ * moves above or below the disc, if there is enough room there.
  */
 function labelAtSide(
   place: number,
@@ -157,9 +157,10 @@ function labelAtSide(
   const next = ring.seating.length > 2 ? directionOf(outward, ring.seating.length) : { x: 0 };
   const hasNeighbour = next.x * Math.sign(direction.x) >= SIDEWAYS;
   const end = hasNeighbour ? pointOnRing(ring, outward).y : isUpper ? limits.top - line / 2 : limits.bottom + line / 2;
-  const isNarrow = width < label * 0.8 && !hasNeighbour;
-  const y = !isNarrow ? seat.y : seat.y + (isUpper ? -1 : 1) * (ring.r + crownHeight(ring.r) + line / 2);
-  const inset = isNarrow ? ring.r + MARGIN : 0;
+  const isEnough = (room: number) => room >= label * 0.8;
+  const isMoved = !hasNeighbour && !isEnough(width) && isEnough(width + ring.r + MARGIN);
+  const y = !isMoved ? seat.y : seat.y + (isUpper ? -1 : 1) * (ring.r + crownHeight(ring.r) + line / 2);
+  const inset = isMoved ? ring.r + MARGIN : 0;
   const lines = clamp(Math.floor((isUpper ? y - end : end - y) / line), 1, 4);
   return { ...beside(seat, direction.x, ring.r - inset, width + inset), y, lines, grows: isUpper ? 'up' : 'down' };
 }
