@@ -30,7 +30,7 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   readonly onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
   /** While it is set, dragging across the stage draws a partition. It gets the servers on each side. */
   readonly onCut?: (groups: ServerId[][]) => void;
-  /** Drawn above all marks, in the coordinates of the layout. */
+  /** Drawn above all marks, in the coordinates of the layout, once its cluster has faded in. */
   readonly overlay?: (layout: StageLayout, columns: LogColumns) => ReactNode;
 }
 
@@ -112,7 +112,7 @@ export function StageDrawing(props: StageDrawingProps) {
           reach={reachOf(mark)}
         />
       ))}
-      {props.overlay?.(layout, columns)}
+      {move?.isNewCluster && move.lead < 1 ? null : props.overlay?.(layout, columns)}
       {cutting.line !== null && <path className="cut-preview" d={`M${cutting.line.map(formatSvgPoint).join('L')}`} />}
     </svg>
   );
