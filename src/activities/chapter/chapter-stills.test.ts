@@ -93,6 +93,8 @@ test('a client stands on the side of the server that it asks', async () => {
 
 test.each([
   ['paxos', 'rivals', []],
+  ['repairing-logs', 'refused', []],
+  ['repairing-logs', 'leader', ['tally 1 votes']],
   ['viewstamped-replication', 'kept', ['tally 2 copies 1']],
 ])('at %s/%s, no tally of an earlier round is left', async (chapter, stepId, tallies) => {
   const marks = await marksAt(chapter, stepId);

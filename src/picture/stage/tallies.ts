@@ -150,7 +150,11 @@ function raftCount(
   if (won !== undefined && entryAtIndex(log, server.configurationIndex)?.term !== term) {
     const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
     const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
-    const opacity = 1 - scene.effect(won.at + COUNT_STAYS);
+    // Beside refused entries, the ticks and crosses of the votes would be taken for the answers to those.
+    const refused = scene.history.decisions.find(
+      ({ asker, question, answer, at }) => asker === id && question.type === 'append' && answer === 'no' && at > won.at,
+    );
+    const opacity = 1 - scene.effect(Math.min(won.at + COUNT_STAYS, refused?.at ?? Infinity));
     if (!hasAcks && !isOver && opacity > 0) return { decision: election, opacity };
   }
   if (!countsCopies || index <= server.base || (scene.view.isQuestion && configuration.next === null)) return null;
