@@ -113,7 +113,9 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
         .map(({ from, size }) => {
           const [a, b] = [from, from + size].map(endOfCut);
           const around = interpolatePoint(interpolatePoint(a, b), towards(pointOnRing(ring, from), hub, 2 * r), 2);
-          const isShallow = size === 1 && distance(a, around) < distance(a, hub) && count > 5;
+          // One of many servers needs only a shallow curve. In the lower half, that would cross its crown.
+          const isAlone = size === 1 && count > 5 && directionOf(from, count).y < 0.3;
+          const isShallow = isAlone && distance(a, around) < distance(a, hub);
           return { a, control: isShallow ? around : hub, b };
         });
     },

@@ -81,6 +81,12 @@ test('no cut crosses a server or a word, and no two standing marks overlap', () 
   );
 });
 
+test('the cut around one of nine servers keeps clear of its crown', () => {
+  const text = 'servers 9\nelect S4\ncut S4 | S1 S2 S3 S5 S6 S7 S8 S9';
+  const picture = pictureOf(text, {}, { arrangement: 'ring', without: ['logs'] }, { width: 640, height: 290 }, 'en');
+  expect(findCoveredMarks(picture)).toEqual([]);
+});
+
 test('in a ring of up to seven, the way of a client passes between the servers', () => {
   const counts = fc.record({ servers: fc.integer({ min: 3, max: 7 }), clients: fc.integer({ min: 1, max: 2 }) });
   fc.assert(
