@@ -12,6 +12,7 @@ import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapt
 import { type Move, sampleMove } from '../steps/move';
 import type { Step } from '../steps/step';
 import { isNewCluster, stageMoveOf, stillOfStep } from '../steps/step-stage';
+import { stepsBehindTurn, stepsInTurn } from '../steps/turns';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
@@ -68,6 +69,22 @@ export async function stillsOfChapter(id: string, language: Language, size = LAP
       const options = { size, texts: adapt(texts, still.trace.kit.id).stage, selection: step.point?.() };
       return { id: step.id, sentence: step.sentence.text, ...stagePicture(still, null, options) };
     });
+}
+
+/** The stills of a tour, with those that only a wrong answer leads to. */
+export async function stillsOfTour(id: string, size = LAPTOP_STAGE) {
+  const steps = await stepsOfChapter(id);
+  return steps.flatMap((step, index) =>
+    [{ step, index, turn: undefined }, ...stepsBehindTurn(steps, index)].map(({ index: at, turn }) => {
+      const shown = stepsInTurn(steps, turn);
+      const still = stillOfStep(shown[at], shown);
+      const variant = [turn?.stage === 'second' && 'second case', turn?.detour != null && `option ${turn.detour + 1}`];
+      return {
+        id: [shown[at].id, ...variant].filter(Boolean).join(', '),
+        ...stagePicture(still, null, { size, texts: english.stage }),
+      };
+    }),
+  );
 }
 
 export async function stillOfChapter(chapter: string, step: string, about: Step['about'] = {}, size = LAPTOP_STAGE) {
