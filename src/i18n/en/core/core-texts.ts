@@ -52,7 +52,7 @@ export const pageTexts = {
     learn: {
       title: 'Learn',
       about: (chapters: number, challenges: number) =>
-        `The whole paper in three tours; then ${chapters} chapters and ${challenges} exercises.`,
+        `Raft’s main ideas in three tours; then ${chapters} chapters and ${challenges} exercises.`,
     },
     play: {
       title: 'Try it out',

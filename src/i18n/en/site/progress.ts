@@ -1,6 +1,6 @@
 /** The path, the test and its result. */
 export const progressTexts = {
-  title: 'The whole paper in three tours',
+  title: 'Raft in three tours',
   about: (minutes: number) => `About ${minutes} minutes in all. The exercises are there if you want them.`,
   read: (count: number, all: number) => `You have finished ${count} of the ${all} tours.`,
   lookUp: (chapters: number) => `To look things up: ${chapters} chapters, by topic.`,

@@ -53,7 +53,7 @@ const pages: typeof enPages = {
     label: '去哪里',
     learn: {
       title: '学习',
-      about: (chapters, challenges) => `三段导览讲完整篇论文，另有 ${chapters} 个章节、${challenges} 道练习。`,
+      about: (chapters, challenges) => `三段导览讲清 Raft 的要点，另有 ${chapters} 个章节、${challenges} 道练习。`,
     },
     play: { title: '动手试试', about: '让集群宕机、分区，再倒带重来。也可以打开自己的日志，看看发生了什么。' },
     teach: { title: '讲课与写作', about: '几行文字，就是一堂课、一份讲义，或文章里的一幅动图。' },

@@ -190,7 +190,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   timeLeft: (milliseconds) => (milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`),
   entries,
   you: '你',
-  notices: { newExample: '换一个例子', byTheRules: '按 Raft 的规则再来一遍' },
+  notices: { newExample: '新的例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
   progress: (leader, next, match) =>
     `${server(leader)} 记的 nextIndex ${next}${match > 0 ? `，matchIndex ${match}` : ''}`,

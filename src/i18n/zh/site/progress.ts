@@ -1,7 +1,7 @@
 import type { progressTexts as en } from '../../en/site/progress';
 
 export const progressTexts: typeof en = {
-  title: '三段导览，讲完整篇论文',
+  title: '三段导览，看懂 Raft',
   about: (minutes) => `一共约 ${minutes} 分钟。所附练习可做可不做。`,
   read: (count, all) => `共 ${all} 段导览，你已看完 ${count} 段。`,
   lookUp: (chapters) => `下面的 ${chapters} 章按主题排列，供你查阅。`,
