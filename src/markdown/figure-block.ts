@@ -4,6 +4,7 @@
  */
 import { draw } from '../draw';
 import { compileLesson } from '../engine/scenario-text';
+import { forAudience } from '../engine/share/for-audience';
 import { stepsOfFigure, wordsOf } from '../figure/figure-content';
 import { figureTextsIn } from '../i18n/figure-texts';
 import type { PluginOptions } from './plugin-options';
@@ -45,10 +46,11 @@ const isChinese = (text: string) => /\p{sc=Han}/u.test(text) && !/[\p{sc=Hira}\p
 
 /** Throws if the text is faulty, with file and line. `clicks`: how often a presenter clicks to reach the last step. */
 export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
-  const text = block.text.trimEnd();
+  const typed = block.text.trimEnd();
+  const { text } = forAudience({ text: typed });
   const { language = isChinese(text) ? 'zh' : 'en' } = options;
   const texts = figureTextsIn(language);
-  const compiled = compileLesson(text);
+  const compiled = compileLesson(typed);
   if (!compiled.ok) {
     const line = fenceLineOf(block) + compiled.error.line;
     const reason = texts.errors.problem(compiled.error);

@@ -1,9 +1,9 @@
 /** Finds likely mistakes in a lesson. The lesson still plays, so they are reported as notes, not as errors. */
 import { closestSpelling } from '../spelling-suggestions';
-import { stepLineOf } from './parse/parse-step';
 import { excerpt, type ScenarioError, type ScenarioProblem } from './scenario-errors';
 import type { Lesson, ReadingNote } from './scenario-types';
 import { WORD_PLACEHOLDER } from './syntax/lesson-words';
+import { stepLineOf } from './syntax/line-kinds';
 import { optionOf } from './syntax/typography';
 
 const isComment = (line: string) => /^(?:\/\/|```|~~~)/.test(line);

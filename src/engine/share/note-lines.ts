@@ -1,16 +1,21 @@
-// The line that begins a step. Links are made without loading the parser, so this pattern is looser than the parser's:
-// any spaces, bullets and list letters may come first.
-const STEP = /^\P{L}*(?:[a-z][.)．）\t]\P{L}*)?[>?＞？》〉»›]/iu;
-const NOTE = /^[\s\p{Cf}]*(?:(?:note|marking)[\s:：]|备注|评分)/iu;
+import {
+  beginsStep,
+  SCENE_LINE,
+  SECOND_CASE_LINE,
+  stepLineOf,
+  withUsualMarks,
+} from '../scenario-text/syntax/line-kinds';
 
 /**
  * A text without the lecturer's notes and marking guides. Above a scene's first step such a line is a table row, and
- * stays.
+ * stays. In a text with an error, it is more likely a misplaced note, and goes.
  */
-export function withoutNoteLines(text: string): string {
+export function withoutNoteLines(text: string, hasError = false): string {
   let isInStep = false;
-  return text.replace(/^.*$/gm, (line) => {
-    isInStep = STEP.test(line) || (isInStep && !/^\s*(?:scene|场景)/i.test(line));
-    return isInStep && NOTE.test(line) ? '' : line;
+  return text.replace(/^.*$/gm, (typed) => {
+    const line = withUsualMarks(typed);
+    isInStep = beginsStep(line) || (isInStep && !SCENE_LINE.test(line) && !SECOND_CASE_LINE.test(line));
+    const keyword = isInStep || hasError ? stepLineOf(line)?.keyword : undefined;
+    return keyword === 'note' || keyword === 'marking' ? '' : typed;
   });
 }

@@ -6,6 +6,7 @@ import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Lesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
+import { withoutNoteLines } from '../../engine/share/note-lines';
 import { type ExampleLink, exampleAddress, replaceAddressUnlessNavigated } from '../../store/route';
 
 /** Browsers refuse to change the address with every key. */
@@ -97,7 +98,7 @@ export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false)
 
 /** A text without an error has the link of its run, which every command takes. */
 export function addressOfExample(text: string, whole: Lesson | null, isForAudience = false): string {
-  if (whole === null) return exampleAddress(isForAudience ? forAudience({ text }).text : text);
+  if (whole === null) return exampleAddress(isForAudience ? withoutNoteLines(text, true) : text);
   return `#example&${runFieldOf(whole, isForAudience)}&t=${formatLinkTime(whole.scenes[0].end)}`;
 }
 

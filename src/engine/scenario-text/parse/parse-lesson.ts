@@ -14,10 +14,11 @@ import {
 import type { Lesson, ParsedScenario, ParsedStep } from '../scenario-types';
 import { LESSON_LABELS, type LessonLabel } from '../syntax/lesson-words';
 import { refuseLine } from '../syntax/line-examples';
-import { normalize, withUsualMarks } from '../syntax/typography';
+import { SCENE_LINE, SECOND_CASE_LINE, withUsualMarks } from '../syntax/line-kinds';
+import { normalize } from '../syntax/typography';
 import { commandText, QUOTED, unquote } from '../syntax/words';
 import { SceneReader, withoutComment } from './parse-scenario';
-import { checkTurns, SECOND_CASE_LINE } from './parse-turn';
+import { checkTurns } from './parse-turn';
 
 export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 
@@ -82,7 +83,7 @@ class LessonReader {
       if (heading[1].length === 1) return;
       this.endPart();
       this.partLine = line;
-    } else if (isSecondCase || /^(?:scene|场景)$/i.test(statement)) {
+    } else if (isSecondCase || SCENE_LINE.test(statement)) {
       this.endPart();
       this.beginScene(line, isSecondCase);
     } else if (setting !== null) {

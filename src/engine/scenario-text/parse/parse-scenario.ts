@@ -15,15 +15,16 @@ import type {
 import { inEnglish } from '../syntax/chinese-lines';
 import { WORD_PLACEHOLDER } from '../syntax/lesson-words';
 import { beginsWithVerb, refuseLine } from '../syntax/line-examples';
+import { BULLETS, beginsStep, LIST_MARK, type StepLine, stepLineOf } from '../syntax/line-kinds';
 import { RULE_NAMES, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
-import { BULLETS, LIST_MARK, normalize, optionOf } from '../syntax/typography';
+import { normalize, optionOf } from '../syntax/typography';
 import { QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
-import { detailsOf, SKIP_LINE, type StepLine, stepLineOf, teachingWith } from './parse-step';
+import { detailsOf, SKIP_LINE, teachingWith } from './parse-step';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 
@@ -52,7 +53,7 @@ const BULLET = new RegExp(`^(?:[${BULLETS}]\\s?|(?:[-–—+*]|\\d[.)]) (?=[\\p{
  */
 function withoutListMark(line: string): string {
   const item = line.replace(LIST_MARK, '');
-  return item !== line && (isInstruction(inEnglish(normalize(item))) || stepLineOf(item)) ? item : line;
+  return item !== line && (isInstruction(inEnglish(normalize(item))) || stepLineOf(line)) ? item : line;
 }
 
 export const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
@@ -116,8 +117,8 @@ export class SceneReader {
     const option = options || /^[-*] ?\[/.test(typed) ? optionOf(typed) : null;
     const { turn, prediction } = this.steps.at(-1) ?? {};
     const detour = turn && prediction && detourLineOf(typed, prediction.options);
-    const detail = stepLineOf(typed);
-    if (/^[>?]/.test(typed)) {
+    const detail = stepLineOf(source);
+    if (beginsStep(typed)) {
       this.beginStep(line, typed.slice(1), typed.startsWith('?') ? [] : null);
     } else if (detour) {
       turn.detours.push({ ...draftStep(line, detour.sentence, null), option: detour.option });

@@ -5,22 +5,8 @@ import type { StepClaim, StepSubject } from '../../trace/step-subject';
 import { excerpt, refuse } from '../scenario-errors';
 import type { PartTeaching, StepDetails } from '../scenario-types';
 import { refuseLine } from '../syntax/line-examples';
+import { keyOf, type StepLine, stepLineOf } from '../syntax/line-kinds';
 import { findServer, namesIn, serverNamed, unquote } from '../syntax/words';
-
-const KEYWORDS = {
-  name: '名称',
-  note: '备注',
-  about: '关于',
-  invite: '请读者',
-  next: '下一步',
-  chapter: '章节',
-  predict: '预测',
-  turn: '轮到',
-  paper: '论文',
-  takes: '用时',
-  exercise: '习题',
-  marking: '评分',
-} as const;
 
 const INVITATIONS = { write: '写入', crash: '宕机', cut: '分区' } as const;
 
@@ -45,30 +31,9 @@ const TOPICS = {
   votes: '选票',
 } as const;
 
-/** The English key for a word in either language. */
-const keyOf = <Key extends string>(words: Readonly<Record<Key, string>>, word: string): Key | undefined =>
-  (Object.keys(words) as Key[]).find((key) => key.toLowerCase() === word.toLowerCase() || words[key] === word);
-
-const STEP_LINE = new RegExp(
-  `^((?:${Object.keys(KEYWORDS).join('|')})(?=[\\s:])|${Object.values(KEYWORDS).join('|')})[\\s:：]*(.*)$`,
-  'i',
-);
-
 const NAME = /^\p{L}[\p{L}\d-]{0,39}$/u;
 
 export const SKIP_LINE = /^\s*(?:skip|跳过)\s*$/i;
-
-export interface StepLine {
-  readonly keyword: keyof typeof KEYWORDS;
-  readonly rest: string;
-}
-
-/** Null for any other line, and for the row of a server with such a name. */
-export function stepLineOf(typed: string): StepLine | null {
-  const [, word = '', rest = ''] = STEP_LINE.exec(typed) ?? [];
-  const keyword = keyOf(KEYWORDS, word);
-  return keyword === undefined || /^[\d\s|,]*$/.test(rest) ? null : { keyword, rest };
-}
 
 /** @param text the normalized line */
 export function detailsOf(text: string, names: readonly string[]): StepDetails {

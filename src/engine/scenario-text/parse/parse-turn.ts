@@ -7,8 +7,6 @@ import { refuseLine } from '../syntax/line-examples';
 import { normalize } from '../syntax/typography';
 import { findServer, serverNamed, serverRef } from '../syntax/words';
 
-export const SECOND_CASE_LINE = /^(?:scene,? after a miss|场景,? ?答错之后)$/i;
-
 /** @param rest of a line such as `turn S3: Do you vote for S1?` */
 export function turnLineOf(rest: string): { readonly who: string; readonly question: string } {
   const [, who, question] = /^([^:：]+)[:：](.+)$/.exec(rest) ?? refuseLine(`turn ${rest}`);

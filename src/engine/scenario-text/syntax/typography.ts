@@ -1,32 +1,6 @@
 /** Turns what keyboards and word processors type into the ASCII marks of the grammar. */
-import { WORD_PLACEHOLDER } from './lesson-words';
+import { INVISIBLE, LIST_MARK } from './line-kinds';
 import { QUOTED, quote } from './words';
-
-const INVISIBLE = String.raw`[\u00ad\u200b\u200e\u200f\u2060\ufeff]`;
-
-/** The last two are the private-use characters that bullets pasted from Microsoft Word become. */
-export const BULLETS = String.raw`•·◦▪■●○‣▸►➢⁃・∙\uf0b7\uf0a7`;
-
-/** What begins an item of a list: a bullet, a dash, or a number. */
-export const LIST_MARK = new RegExp(
-  String.raw`^(?:[-–—−－+*＊${BULLETS}]|o(?=\t)|[(（]?(?:\d{1,3}|[a-zA-Z])[.)．）](?!\d)|\d{1,3}、(?=\s*\p{L}))\s*`,
-  'u',
-);
-
-/**
- * Replaces a variant of the mark that starts a line, such as `＞`, by its ASCII form. The rest stays as typed, since it
- * may be a sentence.
- */
-export function withUsualMarks(typed: string): string {
-  const line = typed
-    .replace(new RegExp(String.raw`^(?:\s|${INVISIBLE})+`), '')
-    .trimEnd()
-    .replaceAll('｛word｝', WORD_PLACEHOLDER);
-  const item = line.replace(LIST_MARK, '');
-  if (/^[?？]/.test(item)) return `?${item.slice(1)}`;
-  const sentence = /^(?:\\?>|[＞》〉﹥≫]|[»›](?=\s))(.*)/.exec(item);
-  return sentence === null ? line.replace(/^(?:、、|／／)/, '//') : `>${sentence[1]}`;
-}
 
 const CHECKBOX = /^(?:\\?[[［【〔(（]\s*([xｘ✓✔√×✗✘]?)\s*\\?[\]］】〕)）]|[☐□]|([☑☒✅]))\ufe0f?(.*)$/i;
 

@@ -1,0 +1,73 @@
+/**
+ * Tells what a line is from how it begins. The parser and `withoutNoteLines` both ask here, so whatever the parser takes
+ * for a note is kept from the audience. Links are made without the parser, so this file must not import it.
+ */
+import { WORD_PLACEHOLDER } from './lesson-words';
+
+export const INVISIBLE = String.raw`[\u00ad\u200b\u200e\u200f\u2060\ufeff]`;
+
+/** The last two are the private-use characters that bullets pasted from Microsoft Word become. */
+export const BULLETS = String.raw`•·◦▪■●○‣▸►➢⁃・∙\uf0b7\uf0a7`;
+
+/** What begins an item of a list: a bullet, a dash, or a number. */
+export const LIST_MARK = new RegExp(
+  String.raw`^(?:[-–—−－+*＊${BULLETS}]|o(?=\t)|[(（]?(?:\d{1,3}|[a-zA-Z])[.)．）](?!\d)|\d{1,3}、(?=\s*\p{L}))\s*`,
+  'u',
+);
+
+/**
+ * Replaces a variant of the mark that starts a line, such as `＞`, by its ASCII form. The rest stays as typed, since it
+ * may be a sentence.
+ */
+export function withUsualMarks(typed: string): string {
+  const line = typed
+    .replace(new RegExp(String.raw`^(?:\s|${INVISIBLE})+`), '')
+    .trimEnd()
+    .replaceAll('｛word｝', WORD_PLACEHOLDER);
+  const item = line.replace(LIST_MARK, '');
+  if (/^[?？]/.test(item)) return `?${item.slice(1)}`;
+  const sentence = /^(?:\\?>|[＞》〉﹥≫]|[»›](?=\s))(.*)/.exec(item);
+  return sentence === null ? line.replace(/^(?:、、|／／)/, '//') : `>${sentence[1]}`;
+}
+
+/** @param line after `withUsualMarks` */
+export const beginsStep = (line: string): boolean => /^[>?]/.test(line);
+
+export const SCENE_LINE = /^(?:scene|场景)$/i;
+export const SECOND_CASE_LINE = /^(?:scene,? after a miss|场景[,，]? ?答错之后)$/i;
+
+const KEYWORDS = {
+  name: '名称',
+  note: '备注',
+  about: '关于',
+  invite: '请读者',
+  next: '下一步',
+  chapter: '章节',
+  predict: '预测',
+  turn: '轮到',
+  paper: '论文',
+  takes: '用时',
+  exercise: '习题',
+  marking: '评分',
+} as const;
+
+/** The English key for a word in either language. */
+export const keyOf = <Key extends string>(words: Readonly<Record<Key, string>>, word: string): Key | undefined =>
+  (Object.keys(words) as Key[]).find((key) => key.toLowerCase() === word.toLowerCase() || words[key] === word);
+
+const STEP_LINE = new RegExp(
+  `^((?:${Object.keys(KEYWORDS).join('|')})(?=[\\s:])|${Object.values(KEYWORDS).join('|')})[\\s:：]*(.*)$`,
+  'i',
+);
+
+export interface StepLine {
+  readonly keyword: keyof typeof KEYWORDS;
+  readonly rest: string;
+}
+
+/** It may be an item of a list. Null for any other line, and for the row of a server with such a name. */
+export function stepLineOf(typed: string): StepLine | null {
+  const [, word = '', rest = ''] = STEP_LINE.exec(typed.replace(LIST_MARK, '')) ?? [];
+  const keyword = keyOf(KEYWORDS, word);
+  return keyword === undefined || /^[\d\s|,]*$/.test(rest) ? null : { keyword, rest };
+}
