@@ -32,11 +32,13 @@ export interface MenuProps {
   readonly items: readonly MenuItem[];
   /** The element that it belongs to, in window pixels. */
   readonly anchor: Rect;
+  /** It leaves the focus where it is, and any key closes it, so shortcuts keep working. */
+  readonly isPassive?: boolean;
   readonly onClose: () => void;
 }
 
 /** An open menu while mounted. Arrow keys, Home, End and letters move, Enter chooses, Esc and Tab close it. */
-export function Menu({ label, titled = false, items, anchor, onClose }: MenuProps) {
+export function Menu({ label, titled = false, items, anchor, isPassive = false, onClose }: MenuProps) {
   const ref = useRef<HTMLDivElement>(null);
   const [shown, setShown] = useState<string | null>(null);
   const last = useRef<string | null>(null);
@@ -58,7 +60,13 @@ export function Menu({ label, titled = false, items, anchor, onClose }: MenuProp
     menu.style.maxHeight = `${Math.floor(maxMenuHeight(anchor, screen) / elementScale(menu))}px`;
     positionBesideAnchor(anchor, menu);
   }, [anchor, shown]);
-  useFocusInside(ref, startOf);
+  useFocusInside(ref, isPassive ? nowhere : startOf);
+  useEffect(() => {
+    if (!isPassive) return;
+    const onKey = ({ target }: Event) => ref.current?.contains(target as Node) || onClose();
+    document.addEventListener('keydown', onKey, true);
+    return () => document.removeEventListener('keydown', onKey, true);
+  }, [isPassive, onClose]);
   // In a low window, the chosen item may be out of view.
   useLayoutEffect(() => {
     ref.current?.querySelector(':focus')?.scrollIntoView?.({ block: 'nearest' });
@@ -193,6 +201,8 @@ function onMenuKey(event: KeyboardEvent<HTMLElement>, onClose: () => void): void
   if (event.key !== 'Tab') event.preventDefault();
   event.stopPropagation();
 }
+
+const nowhere = () => null;
 
 /** The first item; if the menu begins with a choice, the chosen one. */
 function startOf(menu: HTMLElement): HTMLElement | null {

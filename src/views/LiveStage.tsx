@@ -12,7 +12,9 @@ import { useShareView } from './screen-reader/shown-view';
 import { useStagePlayhead } from './useStagePlayhead';
 
 export interface LiveStageProps<S extends Step = Step>
-  extends Partial<Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'overlay' | 'selection'>> {
+  extends Partial<
+    Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection'>
+  > {
   /** The stage shows its steps, and the moves between them. */
   readonly player?: StepPlayer<S> | null;
   /** What differs from the view of the step, or from the usual view of the run. */

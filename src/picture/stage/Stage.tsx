@@ -12,12 +12,13 @@ import { formatSvgPoint } from '../primitives/svg-paths';
 import { useTextScale } from '../primitives/useTextScale';
 import type { LogColumns } from '../table/log-columns';
 import type { StageSelectionTarget } from './decision-to-show';
+import { markAt } from './pointed-mark';
 import type { StageOptions } from './stage-instant';
 import type { StageLayout } from './stage-layout';
 import { stagePicture } from './stage-picture';
 import type { StageMoment, StageMove } from './stage-view';
-import { usePartitionGesture } from './usePartitionGesture';
-import { useStageEvents } from './useStageEvents';
+import { pointOnStage, usePartitionGesture } from './usePartitionGesture';
+import { type PointHandler, useStageEvents } from './useStageEvents';
 
 export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   /** The step that is being played; null for a still. */
@@ -30,6 +31,10 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   readonly onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
   /** While it is set, dragging across the stage draws a partition. It gets the servers on each side. */
   readonly onCut?: (groups: ServerId[][]) => void;
+  /** Like `onCut`, but clicks keep their meaning. Only in a ring. */
+  readonly onDragCut?: (groups: ServerId[][]) => void;
+  /** Tells which mark the reader points at, taps or focuses. */
+  readonly onPoint?: PointHandler;
   /** Drawn above all marks, in the coordinates of the layout, once its cluster has faded in. */
   readonly overlay?: (layout: StageLayout, columns: LogColumns) => ReactNode;
 }
@@ -70,12 +75,19 @@ interface StageDrawingProps extends StageProps {
 
 /** The stage as one SVG element. It measures nothing, so it also renders without a browser. */
 export function StageDrawing(props: StageDrawingProps) {
-  const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onCut } = props;
+  const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onPoint, onCut } = props;
+  const onDragCut = view.arrangement === 'ring' ? props.onDragCut : undefined;
   const room = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
   const { marks, layout, columns, sides } = stagePicture(props, move, { ...props, size: room });
   const svg = useRef<SVGSVGElement>(null);
-  const events = useStageEvents({ selection, onSelect, onMenu });
-  const cutting = usePartitionGesture({ svg, layout, sides, active: onCut !== undefined, onCut });
+  const events = useStageEvents({
+    selection,
+    onSelect,
+    onMenu,
+    onPoint,
+    markUnder: (event) => markAt(marks, pointOnStage(svg.current!, layout, event)),
+  });
+  const cutting = usePartitionGesture({ svg, layout, sides, onCut, onDragCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id
@@ -88,15 +100,18 @@ export function StageDrawing(props: StageDrawingProps) {
     // biome-ignore lint/a11y/useSemanticElements: SVG has no element for a group of buttons.
     <svg
       ref={svg}
-      className={`stage-svg is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
+      className={`stage-svg is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : onDragCut ? ' is-cuttable' : ''}`}
       {...size}
       {...UNTRANSLATED}
       viewBox={`0 0 ${room.width} ${room.height}`}
       role="group"
       aria-label={texts.name}
       {...events}
+      onClickCapture={cutting.onClickCapture}
       onPointerDown={(event: PointerEvent) => cutting.onPointerDown(event) || events.onPointerDown(event)}
-      onPointerMove={(event: PointerEvent) => cutting.onPointerMove(event) || events.onPointerMove(event)}
+      onPointerMove={(event: PointerEvent) =>
+        cutting.onPointerMove(event) ? events.onPointerCancel() : events.onPointerMove(event)
+      }
       onPointerUp={() => cutting.onPointerUp() || events.onPointerUp()}
       onPointerCancel={() => {
         cutting.onPointerCancel();

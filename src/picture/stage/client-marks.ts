@@ -56,8 +56,13 @@ export function clientMarks(scene: StageScene): Mark[] {
     const right =
       missed && (scene.shows('keys') ? words.butIs : words.insteadOf)(scene.valueLabel(asked?.key ?? '', missed));
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : asked === undefined ? words.client : '';
+    // In free play, a request that is still open may yet take effect.
+    const earlier = (scene.view.expectsClient ? pending : [])
+      .filter((one) => one !== latest)
+      .map(({ operation, serial }) => scene.requestLabel(operation as Operation, serial));
     const statements = [
       say('client name', name, 'quiet', 0),
+      say('open requests', earlier.length === 0 ? '' : `${earlier.join(' ')} ${words.clientWaits}`, 'plain', 1.5),
       right ? say('request', `✕ ${result}`, 'fault', 2) : say('request', request, 'plain', 1),
       right ? say('result', right, 'fault', 1) : say('result', status, isAnswered ? 'strong' : 'quiet', 2),
     ];

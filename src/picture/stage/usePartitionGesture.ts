@@ -1,6 +1,6 @@
 /** Handles drawing on the stage: a line between servers, or a loop around some. */
-import { max, polygonContains } from 'd3';
-import { type PointerEvent, type RefObject, useState } from 'react';
+import { max, pairs, polygonContains } from 'd3';
+import { type MouseEvent, type PointerEvent, type RefObject, useRef, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point, sideOfLine } from '../primitives/geometry';
 import type { StageLayout } from './stage-layout';
@@ -10,8 +10,10 @@ interface CuttingOptions {
   layout: StageLayout;
   /** The sides of the current cut. A drawn line divides them further. */
   sides: readonly (readonly ServerId[])[];
-  active: boolean;
+  /** Each press begins a line. */
   onCut?: (groups: ServerId[][]) => void;
+  /** A press stays a click, unless it is dragged between servers. */
+  onDragCut?: (groups: ServerId[][]) => void;
 }
 
 /** Shorter lines are accidental. */
@@ -31,39 +33,72 @@ export function sideOfDrawnLine(line: readonly Point[]): ((point: Point) => bool
     : (point) => sideOfLine(first, last, point) > 0;
 }
 
-export function usePartitionGesture({ svg, layout, sides, active, onCut }: CuttingOptions) {
-  const [line, setLine] = useState<readonly Point[] | null>(null);
+/** Whether a line passes between two seats, and does not only point at the gap from afar. */
+export function passesBetween(line: readonly Point[], seats: readonly Point[]): boolean {
+  const crosses = ([a, b]: readonly Point[], c: Point, d: Point) =>
+    sideOfLine(a, b, c) * sideOfLine(a, b, d) < 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
+  return pairs(line).some((step) => seats.some((one) => seats.some((other) => crosses(step, one, other))));
+}
 
-  const pointOf = (event: PointerEvent): Point => {
-    const box = svg.current!.getBoundingClientRect();
-    const scale = layout.size.width / Math.max(1, box.width);
-    return { x: (event.clientX - box.left) * scale, y: (event.clientY - box.top) * scale };
+/** Where the pointer is, in the coordinates of the marks. */
+export function pointOnStage(svg: SVGSVGElement, layout: StageLayout, { clientX, clientY }: MouseEvent): Point {
+  const box = svg.getBoundingClientRect();
+  const scale = layout.size.width / Math.max(1, box.width);
+  return { x: (clientX - box.left) * scale, y: (clientY - box.top) * scale };
+}
+
+export function usePartitionGesture({ svg, layout, sides, onCut, onDragCut }: CuttingOptions) {
+  const [line, setLine] = useState<readonly Point[] | null>(null);
+  /** Where a press began that may still become a drag. */
+  const start = useRef<Point | null>(null);
+  const wasDragged = useRef(false);
+  const pointOf = (event: PointerEvent): Point => pointOnStage(svg.current!, layout, event);
+  const begin = (event: PointerEvent, points: readonly Point[]) => {
+    svg.current?.setPointerCapture(event.pointerId);
+    setLine(points);
   };
 
   return {
     line,
     onPointerDown: (event: PointerEvent): boolean => {
-      if (event.button !== 0 || !active) return false;
-      svg.current?.setPointerCapture(event.pointerId);
-      setLine([pointOf(event)]);
+      wasDragged.current = false;
+      start.current = event.button === 0 && event.isPrimary && onDragCut && !onCut ? pointOf(event) : null;
+      if (event.button !== 0 || !onCut) return false;
+      begin(event, [pointOf(event)]);
       return true;
     },
     onPointerMove: (event: PointerEvent): boolean => {
-      if (line === null) return false;
+      if (line === null && (start.current === null || event.buttons !== 1)) return false;
       const point = pointOf(event);
-      setLine((drawn) => drawn && [...drawn, point]);
-      return true;
+      if (start.current === null) setLine((drawn) => drawn && [...drawn, point]);
+      else if (distance(start.current, point) >= MIN_LENGTH_PX) {
+        begin(event, [start.current, point]);
+        start.current = null;
+        wasDragged.current = true;
+      }
+      return line !== null;
     },
     onPointerUp: (): boolean => {
+      start.current = null;
       if (line === null) return false;
       setLine(null);
       const isBeyond = sideOfDrawnLine(line);
       if (isBeyond === null) return true;
       const half = (side: readonly ServerId[], beyond: boolean) =>
         side.filter((id) => (id - 1 in layout.seats && isBeyond(layout.seats[id - 1])) === beyond);
-      onCut?.(sides.flatMap((side) => [half(side, false), half(side, true)]).filter(({ length }) => length > 0));
+      const groups = sides.flatMap((side) => [half(side, false), half(side, true)]).filter(({ length }) => length > 0);
+      if (onCut) onCut(groups);
+      else if (groups.length > sides.length && passesBetween(line, layout.seats)) onDragCut?.(groups);
       return true;
     },
-    onPointerCancel: () => setLine(null),
+    onPointerCancel: () => {
+      start.current = null;
+      setLine(null);
+    },
+    /** The click that ends a drag chooses nothing. */
+    onClickCapture: (event: MouseEvent) => {
+      if (wasDragged.current) event.stopPropagation();
+      wasDragged.current = false;
+    },
   };
 }

@@ -1,5 +1,14 @@
 /** Pointer, touch and keyboard events on the stage. One set of handlers finds the mark from the event's target. */
-import { type KeyboardEvent, type MouseEvent, type PointerEvent, useCallback, useEffect, useRef } from 'react';
+import {
+  type FocusEvent,
+  type KeyboardEvent,
+  type MouseEvent,
+  type PointerEvent,
+  useCallback,
+  useEffect,
+  useRef,
+} from 'react';
+import type { PointedMark } from './pointed-mark';
 import type { StageSelectionTarget } from './stage-types';
 
 /** How long a touch must last to open the menu, in milliseconds of real time. */
@@ -9,7 +18,13 @@ interface StageHandlers {
   selection: StageSelectionTarget | null;
   onSelect?: (target: StageSelectionTarget | null) => void;
   onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
+  onPoint?: PointHandler;
+  /** What lies under the pointer. */
+  markUnder(event: MouseEvent): PointedMark | null;
 }
+
+/** @param pressed where the mark is on the screen, if it was clicked or tapped */
+export type PointHandler = (mark: PointedMark | null, pressed?: DOMRect) => void;
 
 interface Hit {
   readonly target: StageSelectionTarget;
@@ -36,7 +51,7 @@ function isSame(a: StageSelectionTarget, b: StageSelectionTarget | null): boolea
 }
 
 /** Event handlers for the SVG root. */
-export function useStageEvents({ selection, onSelect, onMenu }: StageHandlers) {
+export function useStageEvents({ selection, onSelect, onMenu, onPoint, markUnder }: StageHandlers) {
   const press = useRef<ReturnType<typeof setTimeout> | null>(null);
   const wasLong = useRef(false);
   const endPress = useCallback(() => {
@@ -60,6 +75,24 @@ export function useStageEvents({ selection, onSelect, onMenu }: StageHandlers) {
       const hit = hitOf(event.target);
       if (hit === null) onSelect?.(null);
       else choose(hit);
+      if (onPoint === undefined) return;
+      // A second click has opened the whole menu.
+      if (hit !== null && isSame(hit.target, selection)) onPoint(hit.target);
+      else
+        onPoint(
+          hit?.target.type === 'message' ? hit.target : (markUnder(event) ?? hit?.target ?? null),
+          hit?.anchor() ?? new DOMRect(event.clientX, event.clientY),
+        );
+    },
+    onFocus: ({ target }: FocusEvent) => {
+      if (target.matches(':focus-visible')) onPoint?.(hitOf(target)?.target ?? null);
+    },
+    onBlur: ({ target }: FocusEvent) => {
+      if (target.matches(':not(:hover)')) onPoint?.(null);
+    },
+    onPointerLeave: ({ pointerType, relatedTarget }: PointerEvent) => {
+      const isInMenu = relatedTarget instanceof Element && relatedTarget.closest('[role="menu"]') !== null;
+      if (pointerType === 'mouse' && !isInMenu) onPoint?.(null);
     },
     onContextMenu: (event: MouseEvent) => {
       const hit = hitOf(event.target);
@@ -88,6 +121,7 @@ export function useStageEvents({ selection, onSelect, onMenu }: StageHandlers) {
     },
     onPointerMove: (event: PointerEvent) => {
       if (Math.abs(event.movementX) + Math.abs(event.movementY) > 6) endPress();
+      if (event.pointerType === 'mouse') onPoint?.(markUnder(event));
     },
     onPointerUp: endPress,
     onPointerCancel: endPress,
