@@ -326,6 +326,7 @@ test('every type of action is in the registry', () => {
     setClients: true,
     setTiming: true,
     setOptions: true,
+    wipe: true,
     crashClient: true,
     restartClient: true,
     alignTimers: true,

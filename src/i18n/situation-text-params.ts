@@ -30,13 +30,15 @@ interface SituationFacts {
   away: { readonly servers: readonly ServerId[]; readonly areDown: boolean; readonly leader: ServerId };
   catchingUp: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   caughtUp: { readonly servers: readonly ServerId[] };
+  /** The follower has lost entries that the leader still counts, up to `index`. */
+  matchTooHigh: { readonly server: ServerId; readonly leader: ServerId; readonly index: number };
   seeksLeader: Pick<OfWrite, 'write'>;
   copying: OfWrite;
   stuck: OfWrite;
   /** `isByRules`: no rule is off, so a majority has it. */
   committed: OfWrite & { readonly isByRules: boolean };
   unanswered: OfWrite & { readonly remedy: Action };
-  /** Only with a rule off. */
+  /** Only with a rule off, or after a disk was wiped. */
   lostCommit: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
   sharedTerm: { readonly servers: readonly ServerId[]; readonly term: Term };
   /** Oldest first. `able`: the one that can commit. */

@@ -65,6 +65,7 @@ const calm: readonly WordRun[] = [
     }),
     until: 500,
   },
+  { name: 'a lost disk', run: testRun({ actions: led([200, { type: 'wipe', server: 3 }]) }), until: 400 },
   {
     name: 'a given timeout, and a retry',
     run: testRun({

@@ -15,13 +15,25 @@ const ICONS: Partial<Record<UiCommandId, IconName>> = {
   expireTimer: 'timer',
   isolate: 'isolate',
   machine: 'clock',
+  wipe: 'disk',
   drop: 'drop',
   duplicate: 'copy',
   deliver: 'deliver',
 };
 
 export const COMMANDS_ON: Record<StageSelection['type'], readonly UiCommandId[]> = {
-  server: ['crash', 'freeze', 'expireTimer', 'isolate', 'refuse', 'transfer', 'membership', 'compact', 'machine'],
+  server: [
+    'crash',
+    'freeze',
+    'expireTimer',
+    'isolate',
+    'refuse',
+    'transfer',
+    'membership',
+    'compact',
+    'wipe',
+    'machine',
+  ],
   message: ['drop', 'duplicate', 'deliver'],
 };
 

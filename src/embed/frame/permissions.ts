@@ -41,6 +41,8 @@ const PERMISSION_BY_ACTION: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'
   transfer: 'config',
   compact: 'config',
   setOptions: 'rules',
+  // It can break safety, which `crash` has never allowed.
+  wipe: 'rules',
   decide: 'rules',
 };
 

@@ -13,7 +13,14 @@ import { LeaderAppendOnlyCheck } from './leader-append-only';
 import { LeaderCompletenessCheck } from './leader-completeness';
 import { historyBefore, LinearizabilityCheck } from './linearizability-check';
 import { LogMatchingCheck } from './log-matching';
-import type { PropertyId, SafetyCheckCounts, SafetyPropertyCheck, Violation } from './safety-property';
+import {
+  createProofStep,
+  type ProofStep,
+  type PropertyId,
+  type SafetyCheckCounts,
+  type SafetyPropertyCheck,
+  type Violation,
+} from './safety-property';
 import { StateMachineSafetyCheck } from './state-machine-safety';
 
 /**
@@ -74,6 +81,8 @@ class PropertyMonitor implements SafetyMonitor {
   private entries = 0;
   private commits = 0;
   private applied = 0;
+  /** The latest loss of each disk; null once a rule has been off or overridden, which may be the cause instead. */
+  private wipes: readonly ProofStep[] | null = [];
 
   private readonly unproven: readonly PropertyId[];
 
@@ -85,6 +94,7 @@ class PropertyMonitor implements SafetyMonitor {
 
   observe(transition: Transition, cluster: SimulatedCluster): readonly Violation[] {
     const { server, before, after } = transition;
+    this.noteCauses(transition, cluster);
     let broken = NOTHING;
     if (
       server !== null &&
@@ -99,8 +109,18 @@ class PropertyMonitor implements SafetyMonitor {
       const violation = this.clients.check(transition);
       if (violation !== null && this.isFirstViolation(violation)) broken = [...broken, violation];
     }
-    if (broken.length > 0) this.found = [...this.found, ...broken];
+    if (broken.length === 0) return broken;
+    broken = broken.map((violation) => withLostDisks(violation, this.wipes ?? []));
+    this.found = [...this.found, ...broken];
     return broken;
+  }
+
+  private noteCauses(transition: Transition, { options }: SimulatedCluster): void {
+    const { action, server } = transition;
+    if (options.off.length > 0 || action?.type === 'decide') this.wipes = null;
+    if (action?.type !== 'wipe' || server === null || this.wipes === null) return;
+    const others = this.wipes.filter((step) => step.server !== server);
+    this.wipes = [...others, createProofStep('wiped', transition, { server })];
   }
 
   private look(transition: Transition, cluster: SimulatedCluster): readonly Violation[] {
@@ -148,6 +168,16 @@ class PropertyMonitor implements SafetyMonitor {
     copy.clients = this.clients.clone();
     return copy;
   }
+}
+
+function withLostDisks(violation: Violation, wipes: readonly ProofStep[]): Violation {
+  if (wipes.length === 0) return violation;
+  const losses = wipes.map(({ server }) => `S${server} lost its disk`).join(' and ');
+  return {
+    ...violation,
+    text: `${violation.text}, after ${losses}. No rule is at fault: Raft assumes disks that last`,
+    proof: [...violation.proof, ...wipes].sort((a, b) => a.seq - b.seq),
+  };
 }
 
 type Summary = NonNullable<Transition['before']>;

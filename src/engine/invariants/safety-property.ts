@@ -24,6 +24,8 @@ export interface Violation<Property extends string = PropertyId> {
 export type ProofStepRole =
   /** The server voted for `other`. */
   | 'voted'
+  /** The server lost its disk. Only in the proofs of runs in which every server kept every rule. */
+  | 'wiped'
   /** The server was elected leader. */
   | 'elected'
   /** The server led, took this newer term and went on leading. */

@@ -147,7 +147,7 @@ function honest(run: Run): Run {
     config.options.stickyLeader ||
     run.actions.some(({ action }) => action.type === 'setOptions' && action.options.stickyLeader);
   const actions = run.actions
-    .filter(({ action: { type } }) => type !== 'setClock' && type !== 'decide')
+    .filter(({ action: { type } }) => type !== 'setClock' && type !== 'decide' && type !== 'wipe')
     .filter(({ action: { type } }) => !(isLeased && /^(expire|align|spread)Timer/.test(type)))
     .map(({ at, action }) =>
       action.type === 'setOptions'
@@ -164,12 +164,14 @@ function transitionsOf(run: Run, until: number): Transition[] {
 }
 
 /** Whether a transition is what the proof says. */
-function proves(step: ProofStep, { server, before, after, events }: Transition): boolean {
+function proves(step: ProofStep, { server, before, after, events, action }: Transition): boolean {
   if (step.client === null && (server !== step.server || before === null || after === null)) return false;
   const log = after?.log ?? EMPTY_LOG;
   switch (step.role) {
     case 'voted':
       return after?.votedFor === step.other && after?.currentTerm === step.term;
+    case 'wiped':
+      return action?.type === 'wipe';
     case 'elected':
     case 'electedWithout':
       return before?.role !== 'leader' && after?.role === 'leader' && after.currentTerm === step.term;

@@ -121,7 +121,7 @@ export type Instruction =
       readonly upTo: LogIndex | null;
     }
   | {
-      readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot';
+      readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot' | 'wipe';
       /** Null: all that can. */
       readonly servers: readonly ServerRef[] | null;
     }

@@ -332,6 +332,7 @@ const actions = unionCodec<Action | RequestOnce>(
     retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), to: server }),
     setElectionMin: recordCodec({ server, electionMin: durationCodec }),
     clientRequestOnce: request,
+    wipe: toServer,
   },
   3,
 );

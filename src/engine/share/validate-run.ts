@@ -263,6 +263,7 @@ function actionFields(servers: number): {
     changeMembers: { ...one, voters: voters(servers), joint: booleanValidator },
     transfer: { ...one, to: server(servers) },
     compact: one,
+    wipe: one,
     decide: { ...one, decision },
     crashClient: { client: integerValidator(1, RUN_LIMITS.clients) },
     restartClient: { client: integerValidator(1, RUN_LIMITS.clients) },

@@ -102,7 +102,7 @@ function applyToServer<P extends ProtocolTypes>(
   const { network } = cluster;
   switch (action.type) {
     case 'crash':
-      if (host.status !== 'crashed') crash(world, host);
+      if (host.status !== 'crashed') crashHost(world, host);
       return;
     case 'restart':
       if (host.status !== 'crashed') return;
@@ -167,7 +167,7 @@ function applyToLink<P extends ProtocolTypes>(
 }
 
 /** The process dies: it loses its memory, its timers, the write in progress and everything waiting for it. */
-function crash<P extends ProtocolTypes>(world: WorldContext<P>, host: ServerHost<P>): void {
+export function crashHost<P extends ProtocolTypes>(world: WorldContext<P>, host: ServerHost<P>): void {
   host.status = 'crashed';
   world.protocol.restart(host);
   host.electionAt = NEVER;

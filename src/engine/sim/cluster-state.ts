@@ -39,6 +39,8 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
   /** The election timeouts of servers that do not follow `timing`. Absent if there are none; replaced as a whole. */
   electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
   electionMins?: Readonly<Record<ServerId, Microseconds>>;
+  /** The servers that have ever lost their disk. Absent if there are none; replaced as a whole. */
+  wiped?: readonly ServerId[];
 }
 
 interface DecidedFor {

@@ -203,8 +203,9 @@ describe("the content of a server's messages", () => {
   test('is on its disk: term, vote and log (Figure 2, State)', () => {
     fc.assert(
       fc.property(runArbitrary, (anyRun) => {
-        // An overridden decision may skip a disk write, so such actions are removed.
-        const run = { ...anyRun, actions: anyRun.actions.filter(({ action }) => action.type !== 'decide') };
+        // An overridden decision may skip a disk write, and a wipe undoes one.
+        const actions = anyRun.actions.filter(({ action }) => action.type !== 'decide' && action.type !== 'wipe');
+        const run = { ...anyRun, actions };
         simulateRaftRun(run, END, ({ events }, { hosts }) => {
           for (const event of events) {
             if (event.type !== 'send' || !isServerToServerPacket(event.flight.packet)) continue;

@@ -36,6 +36,7 @@ import {
   stepServerInPlace,
 } from '../raft';
 import { assertNever } from '../utils';
+import { crashHost } from './apply-action';
 import {
   type ClientAnswer,
   DIRECTED_LINK_INDEX_STRIDE,
@@ -62,6 +63,7 @@ import { SimulatedWorld, type TransitionObserver } from './simulated-world';
 type RaftHost = ServerHost<RaftTypes>;
 
 const NEVER = Number.POSITIVE_INFINITY;
+const EMPTY_DISK: PersistentState = { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null };
 const ELECTION_TIMEOUT: ServerInput = { type: 'electionTimeout' };
 const HEARTBEAT_TIMEOUT: ServerInput = { type: 'heartbeatTimeout' };
 
@@ -240,6 +242,9 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
       case 'compact':
         this.ask(host, { type: 'compact' });
         return;
+      case 'wipe':
+        if (host !== null) this.wipe(host);
+        return;
       case 'decide': {
         const { server, decision } = action;
         const isOther = (one: Pick<typeof action, 'server' | 'decision'>) =>
@@ -254,6 +259,18 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
       default:
         assertNever(action);
     }
+  }
+
+  /** The server keeps its name and the first list of members, which come from its settings and not from its data. */
+  private wipe(host: RaftHost): void {
+    const { cluster } = this.world;
+    const wasDown = host.status === 'crashed';
+    cluster.wiped = [...new Set([...(cluster.wiped ?? []), host.id])];
+    host.durable = EMPTY_DISK;
+    crashHost(this.world, host);
+    if (wasDown) return;
+    host.status = 'up';
+    this.begin(host, true);
   }
 
   /** Only a running process handles requests. */
@@ -371,8 +388,7 @@ function addServer({ cluster, run, now }: WorldContext<RaftTypes>): void {
   const { hosts, timing, options } = cluster;
   const id = hosts.length + 1;
   if (id >= DIRECTED_LINK_INDEX_STRIDE) return;
-  const durable = { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null };
-  const host = createRaftHost(id, durable, EMPTY_CONFIGURATION, options, run.config.disk, timing.electionMin);
+  const host = createRaftHost(id, EMPTY_DISK, EMPTY_CONFIGURATION, options, run.config.disk, timing.electionMin);
   host.server.clock = hostClockTime(host, now);
   connectNewHost(cluster, host);
 }

@@ -264,6 +264,11 @@ export type RaftAction =
     }
   | { readonly type: 'transfer'; readonly server: ServerId; readonly to: ServerId }
   | { readonly type: 'compact'; readonly server: ServerId }
+  /**
+   * The server loses its disk: term, vote, log and snapshot. A running server restarts at once, and a crashed one stays
+   * down. Raft assumes that this never happens.
+   */
+  | { readonly type: 'wipe'; readonly server: ServerId }
   /** Makes the server's next decision of this kind, whatever Raft would answer. */
   | { readonly type: 'decide'; readonly server: ServerId; readonly decision: DecisionAnswer };
 

@@ -41,7 +41,7 @@ export type DecisionSubject =
   | { readonly type: 'handOver'; readonly heir: ServerId | null }
   /** Whether to propose a value that others have accepted, in place of its own. */
   | { readonly type: 'adopt'; readonly value: string; readonly own: string }
-  | { readonly type: 'abstain' }
+  | { readonly type: 'abstain' | 'startEmpty' }
   | { readonly type: 'stepBack'; readonly follower: ServerId }
   | { readonly type: 'redirect'; readonly leader: ServerId | null }
   | { readonly type: 'stepDown' | 'promise' | 'accept' | 'propose' | 'prepare' | 'transaction' | 'lead' | 'recover' };
@@ -78,7 +78,7 @@ export type DecisionEvidence =
   | { readonly type: 'unasked' | 'lease' | 'noOwnCommit' | 'changeOpen' | 'tooSlow' | 'notMember' | 'behind' }
   | { readonly type: 'handsOver' | 'told' | 'priority' | 'noPriority' | 'noTakeover' | 'noDecision' }
   | { readonly type: 'leads'; readonly term: Term }
-  | { readonly type: 'timeout' | 'hearsLeader' | 'notLeader' | 'noQuorum' | 'locked' | 'leaderLacks' };
+  | { readonly type: 'timeout' | 'hearsLeader' | 'notLeader' | 'noQuorum' | 'locked' | 'leaderLacks' | 'wiped' };
 
 export interface ProtocolDecision {
   readonly question: DecisionSubject;

@@ -29,6 +29,7 @@ import { clusterAt, transitionsBetween } from './trace-operations';
 import type { Trace } from './trace-types';
 
 const NEVER = Number.POSITIVE_INFINITY;
+const NOBODY: Frame['wiped'] = [];
 
 /** Everything visible at a time: a pure function of the trace's run and the time. */
 export function frameAt(trace: Trace, time: Microseconds): Frame {
@@ -53,6 +54,7 @@ export function frameAt(trace: Trace, time: Microseconds): Frame {
     replies: repliesIn(cluster),
     timing: cluster.timing,
     options: cluster.options,
+    wiped: cluster.wiped ?? NOBODY,
     firstVoters: kit.firstVoters(trace.run),
     firstIndex: trace.run.config.firstIndex ?? 1,
   };

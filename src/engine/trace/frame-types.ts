@@ -36,6 +36,8 @@ export interface Frame {
   readonly timing: Readonly<Timing>;
   /** The rules that are off, and the options that only some protocols have. */
   readonly options: AnyProtocolOptions;
+  /** The servers that have lost their disk so far. */
+  readonly wiped: readonly ServerId[];
   /** The initial voters, in ascending order. */
   readonly firstVoters: readonly ServerId[];
   /** The index at which logs begin. Above 1, a snapshot that no server took stands for what is before it. */

@@ -86,7 +86,7 @@ function isIdle(type: AnyAction['type'], isChanged: boolean): boolean {
   return !isChanged && OF_SERVERS.includes(type);
 }
 
-const OF_SERVERS: readonly string[] = ['crash', 'restart', 'pause', 'resume', 'changeMembers', 'compact'];
+const OF_SERVERS: readonly string[] = ['crash', 'restart', 'pause', 'resume', 'changeMembers', 'compact', 'wipe'];
 
 function markOfAction(type: AnyAction['type']): KeyMomentType | null {
   switch (type) {
@@ -95,6 +95,8 @@ function markOfAction(type: AnyAction['type']): KeyMomentType | null {
     case 'pause':
     case 'resume':
       return type;
+    case 'wipe':
+      return 'restart';
     case 'partition':
     case 'isolate':
     case 'cut':

@@ -61,10 +61,12 @@ function transferLeadership(context: UiCommandContext): Action | null {
   return leader === null || to === null ? null : { type: 'transfer', server: leader.id, to };
 }
 
-function compact(context: UiCommandContext): Action | null {
-  const server = commandTargetServer(context);
-  return server === null ? null : { type: 'compact', server };
-}
+const onServer =
+  (type: 'compact' | 'wipe') =>
+  (context: UiCommandContext): Action | null => {
+    const server = commandTargetServer(context);
+    return server === null ? null : { type, server };
+  };
 
 /**
  * Whether a participant of two-phase commit is set to vote no. Its label does not show that while it waits for a
@@ -87,7 +89,8 @@ export const membershipUiCommands = [
     },
   }),
   defineActionCommand('server', { id: 'transfer', keys: ['v'], acts: ['transfer'], action: transferLeadership }),
-  defineActionCommand('server', { id: 'compact', keys: ['Shift+c'], acts: ['compact'], action: compact }),
+  defineActionCommand('server', { id: 'compact', keys: ['Shift+c'], acts: ['compact'], action: onServer('compact') }),
+  defineActionCommand('server', { id: 'wipe', acts: ['wipe'], action: onServer('wipe') }),
   defineActionCommand('server', {
     id: 'membership',
     keys: ['u'],

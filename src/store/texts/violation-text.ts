@@ -30,8 +30,20 @@ export function proofStepText(step: ProofStep, { safety }: SafetyTexts): string 
   return safety.proof[step.role](proofFacts(step));
 }
 
-/** One sentence that describes the violation. */
-export function violationSentence({ property, servers, proof }: Violation<string>, texts: SafetyTexts): string {
+/** Says that lost disks caused the violation, and no rule. Null if that is not so. */
+export function lostDisksText({ proof }: Violation<string>, { safety }: SafetyTexts): string | null {
+  const wiped = proof.flatMap(({ role, server }) => (role === 'wiped' && server !== null ? server : []));
+  return wiped.length === 0 ? null : safety.lostDisks(wiped);
+}
+
+/** One sentence that describes the violation, and another if lost disks caused it. */
+export function violationSentence(violation: Violation<string>, texts: SafetyTexts): string {
+  const what = whatBroke(violation, texts);
+  const cause = lostDisksText(violation, texts);
+  return cause === null ? what : texts.safety.withCause(what, cause);
+}
+
+function whatBroke({ property, servers, proof }: Violation<string>, texts: SafetyTexts): string {
   const facts = proofFacts(proof.at(-1));
   if (proof.some(({ role }) => role === 'ledOn')) return texts.safety.bothLed(facts, servers);
   return propertyTextsOf(property, texts).broken(facts, servers);

@@ -3,7 +3,7 @@ import type { ProofStep } from '../../engine/invariants/safety-property';
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, useTexts } from '../../i18n';
 import { type SafetyStatus, useAppState, useAppStore, useFrameSelector, useSafetyStatus } from '../../store';
-import { proofStepText, propertyTextsOf, violationSentence } from '../../store/texts/violation-text';
+import { lostDisksText, proofStepText, propertyTextsOf, violationSentence } from '../../store/texts/violation-text';
 import { Icon } from '../../ui';
 import { ClientHistory } from '../../views/safety/ClientHistory';
 import '../../views/safety/safety.css';
@@ -55,6 +55,7 @@ function Property({ id, safety: { violations, ahead, counts } }: PropertyProps) 
   const { name, statement, section, checked } = propertyTextsOf(id, texts);
   const violation = violations.find(({ property }) => property === id) ?? null;
   const later = ahead.find(({ property }) => property === id) ?? null;
+  const cause = violation && lostDisksText(violation, texts);
   const fine = [
     ...(counts === null || checked === undefined ? [] : [checked(counts)]),
     ...(section === undefined ? [] : [citation(section)]),
@@ -71,6 +72,7 @@ function Property({ id, safety: { violations, ahead, counts } }: PropertyProps) 
       <p>{statement}</p>
       <p className="property__fine">{fine.join(' · ')}</p>
       <Proof violation={violation ?? later} />
+      {cause !== null && <p>{cause}</p>}
     </li>
   );
 }

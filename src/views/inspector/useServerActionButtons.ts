@@ -20,6 +20,7 @@ const BUTTONS: readonly ServerActionButton[] = [
   { id: 'transfer', icon: 'hand', word: ['transfer', 'transfer'] },
   { id: 'membership', icon: 'network', word: ['remove', 'join'] },
   { id: 'compact', icon: 'save', word: ['compact', 'compact'] },
+  { id: 'wipe', icon: 'disk', word: ['wipe', 'wipe'] },
   { id: 'machine', icon: 'clock', word: ['machine', 'machine'] },
 ];
 

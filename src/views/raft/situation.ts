@@ -39,7 +39,8 @@ export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent
   const isJustCut = isNews && state?.type === 'leaderCutOff' && stateOf(frameBefore(trace, action)) === null;
   const event = recentEvent(trace, frame, Math.max(since, (action?.at ?? 0) - 1), action);
   return (
-    (isByRules ? action && lostWrite(trace, frame, frameBefore(trace, action)) : harm(trace, frame)) ??
+    (isByRules && frame.wiped.length === 0 ? null : harm(trace, frame)) ??
+    (isByRules ? action && lostWrite(trace, frame, frameBefore(trace, action)) : null) ??
     (isNews ? lostMessage(trace, action.at) : null) ??
     writeUnderWay(trace, frame, since) ??
     (isStalled || isJustCut ? state : null) ??
@@ -49,6 +50,7 @@ export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent
     (action && newMembers(frame, frameBefore(trace, action), action.action)) ??
     event ??
     state ??
+    matchTooHigh(frame) ??
     (action && catchUp(trace, frame, action, since)) ??
     openWrite(trace, frame) ??
     brokenLink(frame) ??
@@ -127,7 +129,7 @@ function stateOf(frame: Frame): Situation | null {
   return leader && isUp(leader) && !reachesMajority(frame, leader) ? { type: 'leaderCutOff', leader: leader.id } : null;
 }
 
-/** With a rule off: what Raft promises never to happen. */
+/** With a rule off, or after a lost disk: what Raft promises never to happen. */
 function harm(trace: Trace, frame: Frame): Situation | null {
   const [newest, ...others] = leadersOf(frame);
   const rivals = others.filter(({ term }) => term === newest.term).map(({ id }) => id);
@@ -137,6 +139,18 @@ function harm(trace: Trace, frame: Frame): Situation | null {
   const { index, command } = lost.entry;
   const write = command.type === 'client' ? formatOperation(command.operation) : null;
   return { type: 'lostCommit', write, index, leader: lost.leader };
+}
+
+/** A leader never lowers a matchIndex, so it does not repair a follower that has lost what it confirmed. */
+function matchTooHigh(frame: Frame): Situation | null {
+  const leader = ableLeaderOf(frame);
+  if (leader === undefined) return null;
+  const matchOf = (id: number) => leader.matchIndex?.[id] ?? 0;
+  const server = frame.wiped.find((id) => {
+    const follower = frame.servers[id - 1];
+    return isMember(leader.configuration, id) && isUp(follower) && follower.log.index < matchOf(id);
+  });
+  return server === undefined ? null : { type: 'matchTooHigh', server, leader: leader.id, index: matchOf(server) };
 }
 
 const RETURNS: readonly string[] = ['restart', 'resume', 'rejoin', 'repair', 'heal', 'release'];

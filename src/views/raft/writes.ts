@@ -56,7 +56,7 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
   const latest = latestWrite(trace, frame);
   if (latest === null) return null;
   const { request, client, write, open, done } = latest;
-  const isByRules = frame.options.off.length === 0;
+  const isByRules = frame.options.off.length === 0 && frame.wiped.length === 0;
   const isLastAction =
     request === trace.run.actions.findLast(({ at, action }) => at <= frame.time && action.type !== 'retryRequest');
   if (done?.status === 'ok' && done.finishedAt >= since && isLastAction)

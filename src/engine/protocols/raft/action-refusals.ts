@@ -42,6 +42,8 @@ function refuseServer(
     case 'setElectionTimeout':
     case 'setElectionMin':
       return null;
+    case 'wipe':
+      return server.currentTerm === 0 && server.log.index === 0 ? 'noChange' : null;
     case 'decide':
       return status === 'crashed' ? 'crashed' : null;
   }

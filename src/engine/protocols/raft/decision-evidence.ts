@@ -20,10 +20,11 @@ interface Step {
 }
 
 export function raftDecisionOf(
-  { before, after, rules, flight, kind }: Transition,
+  { before, after, rules, flight, kind, action }: Transition,
   view: ProtocolServerView,
 ): ProtocolDecision | null {
   if (before === null || after === null) return null;
+  if (action?.type === 'wipe') return { question: { type: 'startEmpty' }, answer: 'open', evidence: { type: 'wiped' } };
   const step: Step = { before, after, fired: (...some) => some.some((rule) => rules.includes(rule)) };
   const { fired } = step;
   const packet = flight?.packet;

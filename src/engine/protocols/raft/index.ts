@@ -63,6 +63,7 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
     'setElectionTimeout',
     'retryRequest',
     'setElectionMin',
+    'wipe',
   ],
   refuse: raftActionRefusalReason,
   operations: ['put', 'append', 'inc', 'cas', 'get', 'read'],

@@ -14,7 +14,7 @@ import { ScenarioServers } from './scenario-servers';
 /** The pause between two lines, so that the effect of each can be seen separately. */
 const GAP = 8 * MILLISECOND;
 
-type StatusChange = 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot';
+type StatusChange = 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot' | 'wipe';
 
 const STATUS_BEFORE: Readonly<Record<StatusChange, readonly ServerHost['status'][]>> = {
   crash: ['up', 'paused'],
@@ -22,6 +22,7 @@ const STATUS_BEFORE: Readonly<Record<StatusChange, readonly ServerHost['status']
   pause: ['up'],
   resume: ['paused', 'crashed'],
   snapshot: ['up'],
+  wipe: ['up', 'paused', 'crashed'],
 };
 
 /** Whether the lines after `until sent` count their time from the sending. Other lines find the messages half way. */

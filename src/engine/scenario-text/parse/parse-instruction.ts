@@ -27,7 +27,7 @@ export const isTimingLine = (text: string): boolean =>
 /** Whether a line in English is meant as an instruction, well-formed or not. */
 export const isInstruction = (text: string): boolean =>
   /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
-  /^(?:(?:snapshot|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
+  /^(?:(?:snapshot|wipe|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
   /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text) ||
   isTimingLine(text) ||
   isDecisionLine(text);
@@ -118,7 +118,7 @@ function commandOf(text: string, names: readonly string[]): Instruction | null {
   const one = (name: string) => serverRef(names, name);
   const many = (list: string) => serverRefs(names, list);
 
-  const status = /^(crash|restart|pause|resume|snapshot) (.+)$/i.exec(text);
+  const status = /^(crash|restart|pause|resume|snapshot|wipe) (.+)$/i.exec(text);
   if (status) {
     return { type: status[1].toLowerCase() as 'crash', servers: meansAll(names, status[2]) ? null : many(status[2]) };
   }

@@ -86,6 +86,8 @@ const LINES = rewrites({
   [`${WHO} (?:同时)?超时`]: '$1 times out',
   [`${WHO} 发送?心跳`]: '$1 sends heartbeats',
   [`${WHO} (?:生成)?快照`]: 'snapshot $1',
+  [`清空 ${WHO} (?:的? (?:磁盘|数据))?`]: 'wipe $1',
+  [`${WHO} 的? (?:(?:磁盘|数据) 被?(?:清空|丢失)|(?:清空|丢失) (?:磁盘|数据))`]: 'wipe $1',
   [`${WHO} (?:宕机|崩溃)`]: 'crash $1',
   [`${WHO} 重启`]: 'restart $1',
   [`${WHO} 暂停`]: 'pause $1',

@@ -21,6 +21,7 @@ export const LINE_EXAMPLES = examples([
   ['copy S1 to S2 S3', 'S1 复制给 S2 S3'],
   ['crash S1', 'S1 宕机'],
   ['restart S1', 'S1 重启'],
+  ['wipe S1', '清空 S1 的磁盘'],
   ['pause S1', 'S1 暂停'],
   ['resume S1', 'S1 恢复'],
   ['cut S1 | S2 S3', '分区 S1 | S2 S3'],

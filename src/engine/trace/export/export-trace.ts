@@ -142,14 +142,16 @@ class Exporter {
   private actionLines(transition: Transition, host: ServerHost | null): void {
     const { action } = transition;
     if (action === null) return;
-    if (host !== null && transition.before?.status !== transition.after?.status) {
-      if (action.type === 'crash') {
+    // A recording has no line for a lost disk: it shows a server that restarts with nothing.
+    const restartsEmpty = action.type === 'wipe' && host?.status === 'up';
+    if (host !== null && (restartsEmpty || transition.before?.status !== transition.after?.status)) {
+      if (action.type === 'crash' || restartsEmpty) {
         this.line(transition, { node: exportedServerId(host.id), kind: 'crash' });
         this.alone.delete(host.id);
         this.lastWritten[host.id - 1] = { log: host.server.log, fields: new Map() };
-        return;
+        if (!restartsEmpty) return;
       }
-      if (action.type === 'restart') {
+      if (action.type === 'restart' || restartsEmpty) {
         const state = serverStateJson(host, this.writesDeadlines);
         this.lastWritten[host.id - 1] = { log: host.server.log, fields: stringifyFields(state) };
         this.line(transition, { node: exportedServerId(host.id), kind: 'restart', state });

@@ -58,6 +58,8 @@ function decided({ question, answer, asker }: DecisionView): string {
       return question.leader === null ? 'turns the client away' : `sends the client to ${server(question.leader)}`;
     case 'handOver':
       return question.heir === null ? 'gives up the handover' : `hands over to ${server(question.heir)}`;
+    case 'startEmpty':
+      return 'starts with an empty disk';
     case 'abstain':
       return 'starts no election';
     case 'adopt':
@@ -167,6 +169,8 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return 'nobody took over in time';
     case 'noDecision':
       return 'my log has no commit';
+    case 'wiped':
+      return 'term, vote and log are gone';
     case 'locked':
       return 'the key is locked';
   }

@@ -53,6 +53,7 @@ export const uiCommandTexts = words({
 
   transfer: { label: 'Transfer leadership to it' },
   refuse: { label: 'Say no, or yes again', states: ['Say no', 'Say yes again'] },
+  wipe: { label: 'Wipe its disk' },
   compact: { label: 'Snapshot now' },
   membership: { label: 'Add or remove', states: ['Remove from the cluster', 'Add to the cluster'] },
   addServer: { label: 'Add a server' },

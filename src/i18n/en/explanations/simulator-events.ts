@@ -269,6 +269,11 @@ export const simulatorEventExplanations = {
         : `${me(f)} was asked for a snapshot but has applied nothing since its last one.`,
     (f) => `${me(f)} was asked for a snapshot`,
   ),
+  wipe: words(
+    (f) => `What has ${me(f)} forgotten?`,
+    (f) => `${me(f)} has lost its disk, with its term, vote, log and snapshot. Raft assumes that this never happens.`,
+    (f) => `${me(f)} lost its disk: term, vote and log are gone`,
+  ),
   decide: words(
     (f) => `Who decides for ${me(f)}?`,
     (f) => `Somebody has made the next decision of ${me(f)} in its place.`,

@@ -97,6 +97,10 @@ export const situationTexts: SituationTexts = {
   caughtUp: ({ servers: ids }) => ({
     says: `${servers(ids)} ${ids.length === 1 ? 'has' : 'have'} caught up with the leader’s log.`,
   }),
+  matchTooHigh: ({ server: id, leader, index }) => ({
+    says: `${server(leader)} believes that ${server(id)} still has entry ${index}, and never sends it again.`,
+    more: `A matchIndex never goes down. ${server(id)} stays behind until the next election, or until it is removed and added anew.`,
+  }),
   seeksLeader: ({ write }) => ({ says: `The client waits until a leader takes ${write}.` }),
   copying: ({ write, server: id }) => ({ says: `${server(id)} takes ${write}, and sends out copies.` }),
   stuck: ({ write, server: id }) => ({
@@ -115,7 +119,7 @@ export const situationTexts: SituationTexts = {
     says: `${write ?? `Entry ${index}`} was committed, yet ${server(leader)} leads without it.`,
   }),
   sharedTerm: ({ servers: ids, term }) => ({
-    says: `${servers(ids)} lead the same term, ${term}. Raft’s rules would prevent that.`,
+    says: `${servers(ids)} lead the same term, ${term}. That must never happen.`,
   }),
   twoLeaders: ({ leaders, able }) => ({
     says: `${capital(number(leaders.length))} leaders, ${servers(leaders.map(({ id }) => id))}. ${able === null ? 'None' : `Only ${server(able)}`} has a majority behind it.`,

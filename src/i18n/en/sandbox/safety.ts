@@ -146,6 +146,7 @@ export const safetyTexts = {
       `${server(f.server)} was elected leader of term ${f.term} without ${entry(f)}`,
     committed: (f: ProofStepTextParams): string =>
       `${server(f.server)}, leader of term ${f.term}, committed ${entry(f)}`,
+    wiped: (f: ProofStepTextParams): string => `${server(f.server)} lost its disk`,
     overwrote: (f: ProofStepTextParams): string => `${server(f.server)}, leader of term ${f.term}, lost ${entry(f)}`,
     appended: (f: ProofStepTextParams): string => `${server(f.server)} stored ${entry(f)}`,
     appendedOther: (f: ProofStepTextParams): string =>
@@ -161,6 +162,9 @@ export const safetyTexts = {
     answered: (f: ProofStepTextParams): string => `${capital(client(f.client))}: ${answer(f)}`,
     answeredBefore: (f: ProofStepTextParams): string => `${capital(client(f.client))}: ${answer(f)}`,
   },
+  lostDisks: (ids: readonly number[]): string =>
+    `${commonPhrases.servers(ids)} lost ${ids.length === 1 ? 'its disk' : 'their disks'}. No rule is at fault: Raft assumes disks that last.`,
+  withCause: (what: string, cause: string): string => `${what} ${cause}`,
   proofTitle: 'Proof',
   open: 'Show the proof',
   /** On the timeline. */

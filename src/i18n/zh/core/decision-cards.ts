@@ -57,6 +57,8 @@ function decided({ question, answer, asker }: DecisionView): string {
       return question.leader === null ? '回绝客户端' : `让客户端去找 ${server(question.leader)}`;
     case 'handOver':
       return question.heir === null ? '放弃移交' : `把领导权移交给 ${server(question.heir)}`;
+    case 'startEmpty':
+      return '带着空磁盘启动';
     case 'abstain':
       return '不参选';
     case 'adopt':
@@ -166,6 +168,8 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return '到时还没有谁接任';
     case 'noDecision':
       return '日志里没有“提交”';
+    case 'wiped':
+      return '任期、选票和日志都没了';
     case 'locked':
       return '这个键已被锁住';
   }

@@ -65,6 +65,10 @@ export const situationTexts: SituationTexts = {
   }),
   catchingUp: ({ servers: ids, leader }) => ({ says: `${few(ids)}回来了，日志落后，${server(leader)} 给补上。` }),
   caughtUp: ({ servers: ids }) => ({ says: `${few(ids)}追上了领导者的日志。` }),
+  matchTooHigh: ({ server: id, leader, index }) => ({
+    says: `${server(leader)} 以为 ${server(id)} 还有条目 ${index}，不会再发一遍。`,
+    more: `matchIndex 只增不减。要等到下一次选举，或者把 ${server(id)} 移除后重新加入，它才能追上。`,
+  }),
   seeksLeader: ({ write }) => ({ says: `${write} 还没有领导者接收，客户端在等。` }),
   copying: ({ write, server: id }) => ({ says: `${server(id)} 收下 ${write}，再抄送给大家。` }),
   stuck: ({ write, server: id }) => ({
@@ -82,7 +86,7 @@ export const situationTexts: SituationTexts = {
   lostCommit: ({ write, index, leader }) => ({
     says: `${write ?? `条目 ${index}`} 提交过，领导者 ${server(leader)} 却没有它。`,
   }),
-  sharedTerm: ({ servers: ids, term }) => ({ says: `${servers(ids)} 都是任期 ${term} 的领导者。规则齐全就不会这样。` }),
+  sharedTerm: ({ servers: ids, term }) => ({ says: `${servers(ids)} 都是任期 ${term} 的领导者。这绝不该发生。` }),
   twoLeaders: ({ leaders, able }) => ({
     says: `${number(leaders.length)}个领导者：${servers(leaders.map(({ id }) => id))}。${able === null ? '谁都没有' : `只有 ${server(able)} 有`}多数派支持。`,
     more: `${leaders.map(({ id, term }) => `${server(id)} 在任期 ${term}`).join('，')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}新的写入。`,
