@@ -25,10 +25,13 @@ describe('a server that loses its disk', () => {
     expect(clusterFacts(run, end)).toMatchObject({ roles: 'l1 f1 down', terms: '1 - -' });
   });
 
-  test.each([[[]], [['with conflict-hint']]])('is not repaired by the leader that it has confirmed to: %j', (options) => {
-    const { run, end } = play(...options, ...COMMITTED, 'wipe S3', 'write x←2 at S1');
-    expect(clusterFacts(run, end + SECOND)).toMatchObject({ roles: 'l1 f1 f1', terms: '11 11 -' });
-  });
+  test.each([[[]], [['with conflict-hint']]])(
+    'is not repaired by the leader that it has confirmed to: %j',
+    (options) => {
+      const { run, end } = play(...options, ...COMMITTED, 'wipe S3', 'write x←2 at S1');
+      expect(clusterFacts(run, end + SECOND)).toMatchObject({ roles: 'l1 f1 f1', terms: '11 11 -' });
+    },
+  );
 
   test('is repaired by the next leader, or when it is added anew', () => {
     for (const lines of [
