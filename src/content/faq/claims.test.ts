@@ -146,7 +146,11 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   // The Accept messages are on their way, and no majority has accepted the value yet.
   paxos: (at) => at.flights('Accept').length === 4 && at.serversStoring('x=5').length < 3,
   // A committed entry is gone from the disk that had confirmed it.
-  'lying-disk': (at) => at.server(1).commitIndex === 1 && at.log(3).length === 0 && at.log(2).length === 0,
+  'lying-disk': (at) => at.leaders.join() === '2' && commandsOf(at, 1).length === 1 && commandsOf(at, 2).length === 0,
+  'hung-disk': (at) => at.leaders.length === 2 && at.host(1).writeDoneAt > at.time + SECOND,
+  // The write has waited for the leader's disk.
+  'leader-disk': (at) => at.server(1).commitIndex === 2 && at.host(1).durable.log.index === 2,
+  'broken-link': (at) => at.crashed.length === 0 && at.transition.before?.role === 'leader' && termOf(at, 1) === 2,
 };
 
 /** An answer about a name, which no run can show. */

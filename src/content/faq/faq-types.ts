@@ -4,6 +4,8 @@ export interface FaqQuestion {
   readonly id: string;
   /** The run and the instant that show the answer. */
   readonly at: FaqIllustration;
+  /** If `at` shows a harm: the same trouble, handled safely. */
+  readonly safeWay?: FaqIllustration;
   /** Where to read on: addresses of the page, without `#`. */
   readonly next: readonly string[];
   /** Documentation that the answer relies on, besides the Raft paper. */

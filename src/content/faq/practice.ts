@@ -45,6 +45,29 @@ export const operatorFaq: FaqTopic = {
       sources: [ETCD_FAQ],
     },
     {
+      id: 'hung-disk',
+      at: { scenario: 'hung-disk' },
+      next: ['question=etcd-slow-disk', 'question=leader-disk', 'question=send-only', 'story=slow-disks'],
+      sources: [{ title: 'hashicorp/raft: issue 503', url: 'https://github.com/hashicorp/raft/issues/503' }],
+    },
+    {
+      id: 'leader-disk',
+      at: chapterStepRef('slow-disks', 'patient'),
+      next: ['question=wait-for-all', 'question=saved-vote', 'question=hung-disk', 'lab=slow-disk'],
+      sources: [{ title: 'Ongaro’s dissertation, §10.2.1', url: 'https://github.com/ongardie/dissertation' }],
+    },
+    {
+      id: 'broken-link',
+      at: { scenario: 'broken-link' },
+      next: ['question=send-only', 'question=returning-server', 'story=staying-calm', 'question=liveness'],
+      sources: [
+        {
+          title: 'Cloudflare: A Byzantine failure in the real world',
+          url: 'https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/',
+        },
+      ],
+    },
+    {
       id: 'many-elections',
       at: chapterStepRef('election-timeouts', 'churn'),
       next: ['story=election-timeouts', 'question=etcd-slow-disk', 'lab=churn-loss', 'question=timeouts-across-sites'],
@@ -132,8 +155,9 @@ export const operatorFaq: FaqTopic = {
     },
     {
       id: 'lying-disk',
-      at: chapterStepRef('cluster-size', 'forgotten'),
-      next: ['story=cluster-size', 'scenario=break-ackBeforeFsync', 'question=saved-vote', 'question=malice'],
+      at: { scenario: 'wiped-disk' },
+      safeWay: { scenario: 'wiped-replaced' },
+      next: ['question=replace-member', 'story=cluster-size', 'scenario=break-ackBeforeFsync', 'question=saved-vote'],
       sources: [{ title: 'etcd: Data corruption', url: `${ETCD}op-guide/data_corruption/` }, KRAFT, ZOOKEEPER_ADMIN],
     },
   ],

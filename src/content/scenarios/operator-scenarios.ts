@@ -1,7 +1,7 @@
 /** Scenarios about operating a cluster. */
 import { createRaftRun, defaultRunConfig, type LinkQuality, MILLISECOND, type Run } from '../../engine/sim';
 import { act } from '../vocabulary';
-import { randomTimeoutConfig, type Scenario, toRecordedActions } from './scenario-builders';
+import { randomTimeoutConfig, type Scenario, type TimedAction, toRecordedActions } from './scenario-builders';
 
 /** A dead server is replaced in the wrong order. */
 export const addBeforeRemoveScenario: Scenario = {
@@ -336,6 +336,70 @@ const threeIndexes: Scenario = {
   until: 500 * MILLISECOND,
 };
 
+/** Only S1 and S3 store a committed write. */
+const WRITE_WITHOUT_S2: readonly TimedAction[] = [
+  [20, act.expireTimer(1)],
+  [140, act.isolate(2)],
+  [150, act.put('x', '1', { to: 1 })],
+  [230, act.rejoin(2)],
+];
+
+const wipedDisk: Scenario = {
+  id: 'wiped-disk',
+  topic: 'members',
+  about: 'S3 comes back with an empty disk, and votes for S2, which lacks a committed write.',
+  run: {
+    ...createRaftRun(81, randomTimeoutConfig(3)),
+    actions: toRecordedActions(...WRITE_WITHOUT_S2, [232, act.wipe(3)], [234, act.crash(1)], [260, act.expireTimer(2)]),
+  },
+  until: 500 * MILLISECOND,
+};
+
+const wipedAndReplaced: Scenario = {
+  id: 'wiped-replaced',
+  topic: 'members',
+  about: 'S3 loses its disk and stays down. It is removed and joins anew as S4, so the write outlives the leader.',
+  run: {
+    ...createRaftRun(81, { ...randomTimeoutConfig(4), voters: 3 }),
+    actions: toRecordedActions(
+      ...WRITE_WITHOUT_S2,
+      [231, act.crash(3)],
+      [232, act.wipe(3)],
+      [240, act.changeMembers(1, [1, 2])],
+      [400, act.changeMembers(1, [1, 2, 4])],
+      [700, act.crash(1)],
+      [740, act.expireTimer(2)],
+    ),
+  },
+  until: 1000 * MILLISECOND,
+};
+
+const brokenLink: Scenario = {
+  id: 'broken-link',
+  topic: 'calm',
+  about: 'Only the link between S1 and S3 is broken. Whichever of them hears no leader deposes it through S2.',
+  run: {
+    ...createRaftRun(82, randomTimeoutConfig(3)),
+    actions: toRecordedActions([20, act.expireTimer(1)], [120, act.cut(1, 3)], [121, act.cut(3, 1)]),
+  },
+  until: 1500 * MILLISECOND,
+};
+
+const hungDisk: Scenario = {
+  id: 'hung-disk',
+  topic: 'calm',
+  about: "The leader's disk never finishes a write. It falls silent, and the others elect somebody else.",
+  run: {
+    ...createRaftRun(83, randomTimeoutConfig(3)),
+    actions: toRecordedActions(
+      [20, act.expireTimer(1)],
+      [120, act.diskLatency(1, 600_000)],
+      [140, act.put('x', '1', { to: 1 })],
+    ),
+  },
+  until: 800 * MILLISECOND,
+};
+
 export const OPERATOR_SCENARIOS: readonly Scenario[] = [
   addBeforeRemoveScenario,
   twoServersScenario,
@@ -355,4 +419,8 @@ export const OPERATOR_SCENARIOS: readonly Scenario[] = [
   witness,
   sendOnly,
   threeIndexes,
+  wipedDisk,
+  wipedAndReplaced,
+  brokenLink,
+  hungDisk,
 ];

@@ -124,6 +124,19 @@ const CLIMAXES: Readonly<Record<string, Climax>> = {
   ),
   'slow-disk': climax([on.action('setDisk'), on.elected()], (at) => at.leaders.length === 2 && at.leaders.includes(1)),
   witness: climax(on.rule('refuseStaleLog', 3), (at) => at.leaders.length === 0 && at.holders(3, 1).join() === '1,3'),
+  'wiped-disk': climax(
+    on.elected(2),
+    (at) => led(2)(at) && logOf(at, 2) === '1,2' && logOf(at, 1) === '1,1' && at.log(3).length === 0,
+  ),
+  'wiped-replaced': climax(on.elected(2), (at) => led(2)(at) && at.value(2, 'x') === '1' && at.value(4, 'x') === '1'),
+  'broken-link': climax(
+    on.rule('leaderStepsDown', 1),
+    (at) => at.transition.flight?.packet.from === 2 && at.crashed.length === 0,
+  ),
+  'hung-disk': climax(
+    [on.action('setDisk'), on.elected()],
+    (at) => at.leaders.length === 2 && at.host(1).writeDoneAt > at.time,
+  ),
   'send-only': climax(
     on.allOf(
       on.rule('appendEntries'),

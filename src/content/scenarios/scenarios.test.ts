@@ -23,9 +23,11 @@ describe('every scenario', () => {
       expectGolden(`scenario-${scenario.id}`, `# ${scenario.about}\n${dialogues(scenario).join('\n')}`);
     });
 
-    it(`${scenario.id}: violates a safety property exactly if a rule that protects it is off`, () => {
+    it(`${scenario.id}: violates a safety property exactly if a rule that protects it is off, or an empty server runs`, () => {
       const unsafe = scenario.run.config.options.off.length > 0 && scenario.breaking?.property !== null;
-      expect(findViolations(scenario.run, scenario.until).length > 0).toBe(unsafe);
+      const { hosts, wiped = [] } = simulateRaftRun(scenario.run, scenario.until);
+      const runsEmpty = wiped.some((id) => hosts[id - 1].status === 'up');
+      expect(findViolations(scenario.run, scenario.until).length > 0).toBe(unsafe || runsEmpty);
     });
   }
 

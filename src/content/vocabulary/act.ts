@@ -7,6 +7,7 @@ import { ms } from './ms';
 
 export const crash = (server: ServerId) => ({ type: 'crash', server }) as const;
 export const restart = (server: ServerId) => ({ type: 'restart', server }) as const;
+export const wipe = (server: ServerId) => ({ type: 'wipe', server }) as const;
 export const expireTimer = (server: ServerId) => ({ type: 'expireTimer', server }) as const;
 export const compactLog = (server: ServerId) => ({ type: 'compact', server }) as const;
 export const transferLeadership = (server: ServerId, to: ServerId) => ({ type: 'transfer', server, to }) as const;

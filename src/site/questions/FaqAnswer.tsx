@@ -14,6 +14,9 @@ interface AnsweredProps extends LoadedFaqAnswer {
   readonly onPlay: () => void;
   readonly onAgain: () => void;
   readonly onTakeOver: () => void;
+  /** Switches between the harm and the safe way, if the answer shows both. */
+  readonly onOtherWay?: (() => void) | undefined;
+  readonly isSafeWay?: boolean;
   /** The servers. */
   readonly picture: ReactNode;
   /** What stands below them. */
@@ -31,6 +34,10 @@ export function FaqAnswer({ contents, question, words, ...run }: AnsweredProps) 
   const again = () => {
     setAtMoment(true);
     run.onAgain();
+  };
+  const otherWay = () => {
+    setAtMoment(true);
+    run.onOtherWay?.();
   };
   return (
     <main className="page-body question">
@@ -64,6 +71,7 @@ export function FaqAnswer({ contents, question, words, ...run }: AnsweredProps) 
           <Button variant="plain" icon={<Icon name="undo" />} disabled={isAtMoment} onClick={again}>
             {contents.again}
           </Button>
+          {run.onOtherWay && <Button onClick={otherWay}>{run.isSafeWay ? contents.harm : contents.safeWay}</Button>}
           {'chapter' in question.at ? <a href={chapterAddress(question.at)}>{contents.chapter}</a> : null}
         </div>
         {run.children}

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { FaqListTexts } from '../../i18n/faq-text-loaders';
 import { createStepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -17,12 +18,20 @@ import type { LoadedFaqAnswer } from './load-faq-content';
 interface FaqAnswerPageProps extends LoadedFaqAnswer {
   readonly contents: FaqListTexts;
   readonly found: AnswerStep;
+  readonly safeWay: AnswerStep | undefined;
 }
 
 /** A question that a run of Raft answers. It can be played from there. */
-export function FaqAnswerPage({ found: { step, release }, ...answered }: FaqAnswerPageProps) {
+export function FaqAnswerPage({ found, safeWay, ...answered }: FaqAnswerPageProps) {
   const store = useAppStore();
-  const player = usePlayer(() => createStepPlayer(storePlayback(store), [step]));
+  const moments = safeWay === undefined ? [found] : [found, safeWay];
+  const [shown, setShown] = useState(0);
+  const player = usePlayer(() =>
+    createStepPlayer(
+      storePlayback(store),
+      moments.map(({ step }) => step),
+    ),
+  );
   const isPlaying = useAppState((state) => state.playback.playing);
   const states = useRaftGroups();
   usePageShortcuts({ lecture: () => openAsLectureOrHandout('lecture', store) });
@@ -33,16 +42,25 @@ export function FaqAnswerPage({ found: { step, release }, ...answered }: FaqAnsw
   const onTakeOver = () => {
     store.pause();
     // The task is for the moment of the question, however far it has been played.
-    const { run, time } = release();
+    const { run, time } = found.release();
     continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
   };
   if (player === null) return null;
   return (
     <FaqAnswer
       {...answered}
+      caption={moments[shown].step.sentence.text}
       isPlaying={isPlaying}
       onPlay={play}
-      onAgain={() => player.goTo(0)}
+      onAgain={() => player.goTo(shown)}
+      isSafeWay={shown === 1}
+      onOtherWay={
+        safeWay &&
+        (() => {
+          setShown(1 - shown);
+          player.goTo(1 - shown);
+        })
+      }
       onTakeOver={onTakeOver}
       picture={
         <>

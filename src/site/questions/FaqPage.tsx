@@ -20,7 +20,13 @@ export function FaqPage({ id }: { readonly id: string | null }) {
       ) : book.current === null ? (
         <FaqList contents={book.contents} words={book.words} fault={id !== null} />
       ) : (
-        <FaqAnswerPage key={known} contents={book.contents} {...book.current.answered} found={book.current.shown} />
+        <FaqAnswerPage
+          key={known}
+          contents={book.contents}
+          {...book.current.answered}
+          found={book.current.shown}
+          safeWay={book.current.safeWay}
+        />
       )}
     </PageShell>
   );

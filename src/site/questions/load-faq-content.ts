@@ -1,7 +1,7 @@
 /** Loads a question with its answer and the run that shows it, or the list of all. */
 
 import { FAQ_TOPICS, findFaqQuestion } from '../../content/faq';
-import type { FaqQuestion } from '../../content/faq/faq-types';
+import type { FaqIllustration, FaqQuestion } from '../../content/faq/faq-types';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { createLazyCache, type Language } from '../../i18n';
 import {
@@ -25,7 +25,11 @@ export interface LoadedFaqAnswer {
 export interface LoadedFaq {
   readonly contents: FaqListTexts;
   readonly words: Readonly<Record<string, FaqTexts>>;
-  readonly current: { readonly answered: LoadedFaqAnswer; readonly shown: AnswerStep } | null;
+  readonly current: {
+    readonly answered: LoadedFaqAnswer;
+    readonly shown: AnswerStep;
+    readonly safeWay?: AnswerStep | undefined;
+  } | null;
 }
 
 /** By the id of the question; empty for the list. */
@@ -38,20 +42,21 @@ export const faqPageKey = (id: string | null): string => findFaqQuestion(id ?? '
 async function loadFaqContent(language: Language, id: string): Promise<LoadedFaq> {
   const question = findFaqQuestion(id);
   const topics = FAQ_TOPICS.filter(({ questions }) => question === null || questions.includes(question));
-  const [contents, words, shown] = await Promise.all([
+  const [contents, words, shown, safeWay] = await Promise.all([
     FAQ_LIST_TEXTS.load(language),
     loadFaqTexts(
       language,
       topics.map((topic) => topic.id),
     ),
-    question && loadMoment(question, language),
+    question && loadMoment(question.at, language),
+    question?.safeWay && loadMoment(question.safeWay, language),
   ]);
   if (question === null || shown === null) return { contents, words, current: null };
   const caption = shown.step.sentence.text;
-  return { contents, words, current: { answered: { question, words: words[question.id], caption }, shown } };
+  return { contents, words, current: { answered: { question, words: words[question.id], caption }, shown, safeWay } };
 }
 
-async function loadMoment({ at }: FaqQuestion, language: Language): Promise<AnswerStep> {
+async function loadMoment(at: FaqIllustration, language: Language): Promise<AnswerStep> {
   const [shown] = await Promise.all([
     loadAnswerStep(language, at),
     GLOSSARY_TEXTS.load(language).catch(() => undefined),

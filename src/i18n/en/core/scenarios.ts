@@ -45,6 +45,10 @@ export const scenarioNames = {
   'add-first': 'Replacing a dead server in the wrong order',
   'two-servers': 'One server of two',
   'quorum-lost': 'Two of three are gone for good',
+  'wiped-disk': 'A server comes back empty',
+  'wiped-replaced': 'An empty server joins anew',
+  'broken-link': 'One broken link',
+  'hung-disk': 'The leader’s disk hangs',
   witness: 'A witness votes, but never leads',
   'send-only': 'A leader that can only send',
   'three-indexes': 'matchIndex, nextIndex and commitIndex',
@@ -129,6 +133,10 @@ export const scenarioDescriptions = {
   'multi-raft': 'Three groups on five servers: one crash means elections in all those it led.',
   'add-first': 'The new server is added before the dead one is removed. One more crash stops all writes.',
   'two-servers': 'The leader crashes. The other server can never win: it needs two votes of two.',
+  'wiped-disk': 'It has forgotten a committed write, and votes for a server that never had it.',
+  'wiped-replaced': 'It is removed, and added under a new name. It votes only once it has caught up.',
+  'broken-link': 'Two servers cannot hear each other, and depose each other until the third one leads.',
+  'hung-disk': 'The leader waits for a write that never ends, and the others go on without it.',
   'quorum-lost': 'The survivor cannot lead, and it is missing a write that the other two had committed.',
   ...counterexampleTexts({
     voteTwice: 'Watch S1 and S2: each has voted for itself, then votes for the other, and both lead term 1.',
@@ -295,6 +303,22 @@ export const scenarioClimaxTexts = {
     'Restart S3. Is that enough?',
   ),
   'two-servers': at('S2 needs two votes of two, and S1 is gone. It can only ask again.', 'Restart S1. Who leads then?'),
+  'wiped-disk': at(
+    'S3 came back empty, and voted for S2. So S2 leads without x←1, which was committed.',
+    'Restart S1. What becomes of its x←1?',
+  ),
+  'wiped-replaced': at(
+    'The empty S3 was removed, and joined anew as S4. S1 has crashed, but S2 leads with x←1.',
+    'Wipe the disk of S4, too. Does S2 send it the log again?',
+  ),
+  'broken-link': at(
+    'S3 cannot hear S1, and began a new term. S1 learns of it from S2, and steps down.',
+    'Switch PreVote on. Do the elections stop?',
+  ),
+  'hung-disk': at(
+    'S1 still waits for its disk, and sends nothing. The others have elected a new leader.',
+    'Send a write to the new leader. Does it commit?',
+  ),
   'quorum-lost': at(
     'S3 is alone: it cannot lead, and it never got the last write of S1 and S2.',
     'Restart S1. Is the write still there?',

@@ -23,6 +23,8 @@ export const faqListTexts = {
   play: 'Play from here',
   pause: 'Pause',
   again: 'Back to the moment',
+  safeWay: 'Show the safe way',
+  harm: 'Show the harm',
   terms: 'Words of Raft',
   unknown: 'This link names a question that does not exist. Here are all of them.',
   /** For a title in the browser and for search engines. */

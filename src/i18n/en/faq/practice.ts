@@ -13,6 +13,27 @@ export const faqTexts = {
     tryIt: 'Play on. When does the heartbeat leave, and who still listens to it?',
     also: 'failed to send out heartbeat on time, leader is overloaded likely from slow disk, exceeded the 100ms timeout, etcd warning, heartbeat late, server is likely overloaded',
   },
+  'hung-disk': {
+    ask: 'The leader’s disk hangs. Will another server take over?',
+    answer:
+      'Only if its heartbeats stop. Here a server does nothing while it waits for its disk, so the others elect a new leader. But some libraries send heartbeats from a thread of their own: then the followers see no reason to vote, and writes hang for as long as the disk does. Such a server should watch its disk, and stop itself when a write takes too long.',
+    tryIt: 'Send a write to the new leader. Does it commit without S1?',
+    also: 'disk stall, stalled storage, hung disk, frozen disk, blocked io, fsync never returns, stuck leader still sends heartbeats, no failover, gray failure, cluster hangs, disk full',
+  },
+  'leader-disk': {
+    ask: 'May a leader commit an entry before its own disk has written it?',
+    answer:
+      'Yes, if a majority of the servers has it on disk without the leader. A leader may send an entry while it is still writing it, as etcd does, but it must not count its own copy until that write is done. The simulator takes the simple way: the leader writes first and sends afterwards, so here its slow disk delays every write.',
+    tryIt: 'Give S1 a fast disk, and a follower the slow one. How long does a write take now?',
+    also: 'parallel append, write to disk in parallel with replication, leader fsync before sending, asynchronous log write, leader not part of the majority, leader counts itself, persist locally first, 10.2.1',
+  },
+  'broken-link': {
+    ask: 'Only the link between two servers is broken. Why does the whole cluster suffer?',
+    answer:
+      'A follower that cannot hear the leader starts elections, and its higher term reaches the leader through a server that hears both. So the leader is deposed, and writes wait. That can repeat until the server in the middle wins. On 2 November 2020, a half-working switch did this to an etcd cluster at Cloudflare: it took no writes for some minutes, and the failovers that followed hurt the API for six and a half hours. PreVote prevents it: a server that still hears the leader backs no challenger.',
+    tryIt: 'Play on, and count the elections. Then switch PreVote on under Protocol options: do they stop?',
+    also: 'partial partition, partial connectivity, one link down, two nodes cannot reach each other, non-transitive network, bridge, triangle, faulty switch, Cloudflare outage 2020, omission fault, leadership bounces back and forth',
+  },
   'many-elections': {
     ask: 'How many leader elections are normal?',
     answer:
@@ -101,9 +122,8 @@ export const faqTexts = {
   'lying-disk': {
     ask: 'What if a disk lies, or loses data?',
     answer:
-      'Then Raft may lose committed writes. It relies on one thing: what a server has confirmed is still on its disk after a crash. Use disks that really write when told to. If a server has lost its data, remove it, and add it as a new one. Restarted empty under its old name, it might vote (in ZooKeeper, unless db.autocreate is false).',
-    tryIt:
-      'Restart S3, cut S1 off from the other two, and let S2 time out. Does the new leader have the committed entry?',
+      'Then Raft may lose committed writes, and no rule is at fault: it assumes that what a server has confirmed stays on its disk. A server that restarts empty, or from an old backup, may vote twice, or for a log that lacks committed entries (in ZooKeeper, unless db.autocreate is false). The leader also still counts what it has lost; etcd then stops with “tocommit is out of range”. So keep it down, remove it, and add it as a new member.',
+    tryIt: 'Restart S1. What becomes of its committed x←1?',
     also: 'disk corruption, lost data after power failure, fsync lies, write cache, bit rot, data corruption, empty data directory, wiped node, db.autocreate',
   },
 };

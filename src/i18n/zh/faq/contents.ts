@@ -23,6 +23,8 @@ export const faqListTexts: typeof en = {
   play: '从这里播放',
   pause: '暂停',
   again: '回到这一刻',
+  safeWay: '看安全的做法',
+  harm: '看出事的做法',
   terms: 'Raft 术语',
   unknown: '链接中的问题不存在。这里是全部问题。',
   pageTitle: (question) => `${question} · Raftarium`,
