@@ -27,21 +27,21 @@ export const faqTexts = {
     answer:
       'No. Committed means that the entry, or a later one, has reached a majority in its own term. The next leader needs a vote from that majority, and gets it only with a log that is at least as up to date. Such a log has the entry, and by induction so has that of every later leader.',
     tryIt: 'Crash the new leader as well. Does the third one still have the entry?',
-    also: 'leader crashes after commit, committed entry lost, overwritten committed entry, followers do not know commitIndex, leader completeness',
+    also: 'leader crashes after commit, committed entry lost, overwritten committed entry, followers do not know commitIndex, leader completeness, leader dies after replying success, acknowledged write, how followers learn that an entry is committed, can a committed entry be rolled back, undone, durability',
   },
   'survives-or-not': {
     ask: 'The leader crashed halfway through copying an entry. Will the entry survive?',
     answer:
       'That stays open until some leader commits at that index or beyond: the entry survives if that leader has it. Winning the next election settles nothing, since the winner may crash before it commits. Both ends are correct, because no client has been told that the write was done.',
     tryIt: 'Let a server without the entry be the first candidate, then heal the network.',
-    also: 'partially replicated entry, crash during replication, uncommitted entry after leader crash, entry on one follower',
+    also: 'partially replicated entry, crash during replication, uncommitted entry after leader crash, entry on one follower, in-flight write, before commit, not yet committed, reached only a minority',
   },
   'volatile-commit-index': {
     ask: 'Why are commitIndex and lastApplied not saved to disk?',
     answer:
       'Because a server can find them out again. After a restart, commitIndex starts from zero (or from the snapshot), and the next leader’s message tells the server how far the log is committed. Then it applies its log again, from the start, and reaches the same state as before.',
     tryIt: 'Step on until the server hears from the leader, and watch its commitIndex.',
-    also: 'commitIndex, lastApplied, volatile state, persistent, why not persisted, commit index persisted, restart state',
+    also: 'commitIndex, lastApplied, volatile state, persistent, why not persisted, commit index persisted, restart state, replay the log after a restart, applied again, applied twice, reapply, rebuild the state machine, starts from zero',
   },
   'committed-or-applied': {
     ask: 'What is the difference between committed and applied?',
@@ -67,14 +67,14 @@ export const faqTexts = {
     answer:
       'No, only for a majority, itself included. So the slowest servers don’t slow down writes. They get the entry as well, just later.',
     tryIt: 'Crash two followers and write again. Does it take longer?',
-    also: 'slow follower, wait for replies AppendEntries, synchronous replication, majority ack, all replicas',
+    also: 'slow follower, wait for replies AppendEntries, synchronous replication, majority ack, all replicas, straggler, lagging replica, one follower is offline, retries for ever',
   },
   'different-logs': {
     ask: 'How can a follower have missing entries, or extra ones?',
     answer:
       'It misses entries when it was down or cut off. It has extra ones when it led for a while, or followed a leader that crashed before it reached a majority. The current leader repairs both: it finds the last entry that they share, and sends what follows. The first entry that conflicts is deleted, with all after it.',
     tryIt: 'Let S1 time out, and watch the six others take over its log.',
-    also: 'figure 7, fig 7, inconsistent logs, extraneous entries, missing entries, log divergence, conflicting entries',
+    also: 'figure 7, fig 7, inconsistent logs, extraneous entries, missing entries, log divergence, conflicting entries, holes in the log, gaps, logs differ, follower has a longer log than the leader',
   },
   'deposed-tail': {
     ask: 'When are the leftover entries of an old leader deleted?',
@@ -109,6 +109,6 @@ export const faqTexts = {
     answer:
       'Then nobody has heard of the vote. A server writes its term, its vote and new entries to disk first, and answers only afterwards. So after a restart it never contradicts what it has promised.',
     tryIt: 'Crash this server, restart it, and look at its vote.',
-    also: 'persist votedFor, fsync before reply, persistent state, crash before save, write to disk before responding, disk',
+    also: 'persist votedFor, fsync before reply, persistent state, crash before save, write to disk before responding, disk, remember the vote after a restart, what survives a restart, what must be stored on disk, forgets its vote, hard state',
   },
 };

@@ -39,21 +39,21 @@ export const faqTexts = {
     answer:
       'Its log is empty, so it cannot help to commit anything yet. If it had a vote at once, the majority could grow while the helpers stayed the same, and one failure could stop the cluster. So it first copies the log as a learner, and then gets its vote.',
     tryIt: 'Crash the new server now. Do writes go on?',
-    also: 'learner, non-voting member, nonvoter, observer, add node catch up, etcd learner, promote learner',
+    also: 'learner, non-voting member, nonvoter, observer, add node catch up, etcd learner, promote learner, new node joins, empty new server, staging, bootstrap a new member',
   },
   'snapshot-contents': {
     ask: 'What is in a snapshot: Raft’s data or mine?',
     answer:
       'Yours: the state of the application, such as all keys with their values. Raft adds the index and term of the last entry that the snapshot replaces, and the list of members. It needs these to check the entries that follow.',
     tryIt: 'Select this server, and look at its log and its values.',
-    also: 'snapshot data, last included index, lastIncludedTerm, log compaction, what does snapshot contain, state machine snapshot',
+    also: 'snapshot data, last included index, lastIncludedTerm, log compaction, what does snapshot contain, state machine snapshot, how often to snapshot, snapshot size',
   },
   'who-needs-snapshot': {
     ask: 'How does a leader decide who needs a snapshot?',
     answer:
       'By what it no longer has. For each follower it knows which entry comes next. If it has already dropped that entry from its log, it sends its snapshot instead.',
     tryIt: 'Write something once the follower has the snapshot. Does it get another one, or an ordinary entry?',
-    also: 'InstallSnapshot, when is snapshot sent, follower too far behind, compacted log, nextIndex below first index',
+    also: 'InstallSnapshot, when is snapshot sent, follower too far behind, compacted log, nextIndex below first index, offline for a long time, entries already discarded',
   },
   'old-snapshot': {
     ask: 'Can a late snapshot set a server back in time?',

@@ -69,7 +69,7 @@ export const faqTexts = {
     answer:
       'Raft is always safe: no delay and no crash makes it give a wrong answer. Progress needs a majority that runs and can talk, and is steady only while messages arrive much faster than the election timeouts. No algorithm can promise progress without such a condition.',
     tryIt: 'Crash S3 as well. Can the others still elect a leader?',
-    also: 'liveness, progress, availability, flp, flp impossibility, deadlock, livelock, timing requirement',
+    also: 'liveness, progress, availability, flp, flp impossibility, deadlock, livelock, timing requirement, safety vs liveness, safety bug, liveness bug, asynchronous network',
   },
   cap: {
     ask: 'Where does Raft stand in the CAP theorem?',

@@ -4,7 +4,7 @@ export const faqTexts = {
     answer:
       'Raft keeps the same data on several servers, so that the data survives when some of them crash. The servers elect a leader, and the leader copies every change into everybody’s log, in one order. A change counts only once a majority of the servers has stored it.',
     tryIt: 'Crash one server, then write something. Then crash a second one.',
-    also: 'consensus, consensus algorithm, what is raft consensus, explain raft, introduction, replicated state machine, distributed consensus',
+    also: 'consensus, consensus algorithm, what is raft consensus, explain raft, introduction, replicated state machine, distributed consensus, raft, raft algorithm, raft for dummies, plain english',
   },
   paxos: {
     ask: 'What is Paxos, and why learn Raft instead?',
@@ -18,7 +18,7 @@ export const faqTexts = {
     answer:
       'Raft does not protect you from that: it assumes that servers crash, but never lie. One server that votes twice is enough for two leaders in the same term, as here. Keep strangers out with TLS and certificates, or use a Byzantine protocol such as PBFT, which needs four servers to withstand one liar.',
     tryIt: 'Open the rules, switch this one on again, and play the run once more.',
-    also: 'byzantine fault, malicious, hacker, attacker, security, evil server, pbft, bft, forged messages, blockchain',
+    also: 'byzantine fault, malicious, hacker, attacker, security, evil server, pbft, bft, forged messages, blockchain, lying node, untrusted, compromised',
   },
   name: {
     ask: 'Why is it called Raft?',

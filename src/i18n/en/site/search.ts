@@ -18,6 +18,36 @@ export const siteSearchTexts = {
     page: 'Page',
     command: 'Command',
   },
+  /** What else people type for chapters, scenarios and experiments. */
+  chapters: {
+    'two-phase-commit': '2PC, 3PC, three-phase commit',
+    zab: 'ZAB, ZooKeeper, epoch, zxid',
+    'viewstamped-replication': 'VR, VSR, view change, view-number, op-number, commit-number',
+    'leader-election': 'election, how a leader is chosen',
+    'election-restriction':
+      'can a follower with a longer log lose, longest log wins the election, up-to-date log, who can become leader, which candidate wins, compare the logs of candidates, eligible',
+    'staying-calm': 'flapping, jitter, unstable network, needless elections',
+    'slow-disks': 'disk contention, noisy neighbour',
+    'same-trouble': 'ZAB vs Raft, Raft vs ZAB',
+    members:
+      'adding and removing servers, scale out, scale in, resize the cluster, single-server change, one at a time, bug in single-server changes',
+    'lost-quorum': 'outage, Vault, Nomad, k3s, control plane down',
+    snapshots: 'log grows without end, trim the log, checkpoint',
+    'many-groups': 'sharding, shards, regions, ranges, horizontal scaling',
+    'log-replication': 'write path, life of a write',
+  },
+  scenarios: {
+    priorities: 'preferred leader, favourite leader, weight, pin the leader, leader placement, leader affinity',
+    repeats: 'duplicate packets, message arrives twice, retransmission',
+    'lagging-follower': 'replication lag, catch up after downtime',
+    'check-quorum': 'isolated leader steps down',
+  },
+  experiments: {
+    'churn-loss': 'packet loss, dropped packets, lossy network, unreliable network, loss rate',
+    'churn-latency': 'high latency, round trip time, rtt, ping',
+    throughput: 'batching, pipelining, writes per second, qps, tps',
+    availability: 'uptime, nines, probability of an outage',
+  },
   /** What else people type for lines of "Raft on one page". */
   lines: {
     'current-term': 'currentTerm not persisted, term lost on restart',

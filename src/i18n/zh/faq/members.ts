@@ -41,21 +41,21 @@ export const faqTexts: typeof en = {
     answer:
       '它的日志是空的，还帮不上忙。如果马上给它一票，多数派可能变大，能确认条目的节点却没有增加，再坏一个就可能停止服务。所以它先作为 learner 复制日志，追上之后再获得投票权。',
     tryIt: '现在让新节点宕机，还能写入吗？',
-    also: 'learner, 观察者, 无投票权, 添加节点, 新节点追日志, 提升 learner',
+    also: 'learner, 观察者, 无投票权, 添加节点, 新节点追日志, 提升 learner, 新节点加入',
   },
   'snapshot-contents': {
     ask: '快照里存的是什么，是 Raft 的数据还是应用的数据？',
     answer:
       '是应用的数据，例如全部键和值。Raft 另外记下快照取代的最后一个条目的索引和任期，以及成员名单。检查后续条目时要用到它们。',
     tryIt: '选中这个节点，看它的日志和数据。',
-    also: '快照内容, 日志压缩, lastIncludedIndex, 状态机快照',
+    also: '快照内容, 日志压缩, lastIncludedIndex, 状态机快照, 多久做一次快照',
   },
   'who-needs-snapshot': {
     ask: '领导者怎么判断该给谁发快照？',
     answer:
       '看自己还有没有对方需要的条目。领导者记着每个跟随者接下来该收哪一条；如果那一条已经从自己的日志里丢弃，就改发快照。',
     tryIt: '等跟随者收到快照，再写入一个值。它这次收到的是快照，还是普通条目？',
-    also: 'InstallSnapshot, 安装快照, 落后太多, 什么时候发快照',
+    also: 'InstallSnapshot, 安装快照, 落后太多, 什么时候发快照, 离线很久, 日志已被清理',
   },
   'old-snapshot': {
     ask: '迟到的旧快照会让数据倒退吗？',

@@ -6,7 +6,7 @@ export const faqTexts: typeof en = {
     answer:
       '领导者要先写完磁盘才能继续，心跳也可能排在这次写入后面。如果写盘时间超过选举超时，跟随者收不到心跳，就会另选领导者，尽管原来的还活着。请给 etcd 独占的快盘：99% 的 fsync 应在 10 毫秒以内。',
     tryIt: '给 S1 换回快盘，它还能重新当选吗？',
-    also: 'etcd 磁盘慢, 慢盘, 磁盘延迟, fsync, iops, ssd, 掉主, 频繁切主, wal_fsync_duration_seconds, zookeeper 事务日志',
+    also: 'etcd 磁盘慢, 慢盘, 磁盘延迟, fsync, iops, ssd, 掉主, 频繁切主, wal_fsync_duration_seconds, zookeeper 事务日志, 机械盘, IO 延迟高',
   },
   'late-heartbeat': {
     ask: '“failed to send out heartbeat on time” 是什么意思？',
@@ -55,7 +55,7 @@ export const faqTexts: typeof en = {
     answer:
       '这个 etcd 节点执行一个请求用了 100 毫秒以上。多半是磁盘慢，其次是 CPU 繁忙，或者一次请求读取的键太多。如果日志里写的是 read-only range，还要查网络：这种读取要先等领导者得到多数派的确认。',
     tryIt: '往前走几步，看各个节点分别在什么时候执行这个条目。',
-    also: 'apply entries took too long, apply request took too long, took too long to execute, etcd 慢',
+    also: 'apply entries took too long, apply request took too long, took too long to execute, etcd 慢, 请求慢, 等待 ReadIndex 超时, apply 积压',
   },
   'timeouts-across-sites': {
     ask: '跨机房部署时，心跳间隔和选举超时怎么设置？',
@@ -69,14 +69,14 @@ export const faqTexts: typeof en = {
     answer:
       'Raft 自己做不到：三个中的一个不是多数派。先设法修好其中一个，这样什么也不会丢。实在不行，再用备份（etcd：snapshot restore）或幸存的节点（Consul：peers.json）重建一个新集群。两种办法都可能缺少最近的写入：这里幸存的节点就没有收到最后一次写入 x = 2。之后千万不要再启动旧节点。',
     tryIt: '比较三份日志，再重启 S2：最后一次写入会怎样？',
-    also: '失去多数派, 丢失法定人数, 灾难恢复, 集群恢复, force-new-cluster, peers.json, 三台坏两台, 三个坏两个, 多数节点损坏, 快照恢复',
+    also: '失去多数派, 丢失法定人数, 灾难恢复, 集群恢复, force-new-cluster, peers.json, 三台坏两台, 三个坏两个, 多数节点损坏, 快照恢复, 从备份恢复, 强制重置成员, 只剩一个节点, 强制恢复',
   },
   'replace-member': {
     ask: '替换坏掉的节点，应该先删除还是先添加？',
     answer:
       '先删除，再添加。如果先添加，节点从三个变成四个，多数派从两个变成三个。万一新节点启动失败，四个中只剩两个，写入就会全部停止，就像这里。etcd 默认会防止这种情况：有成员宕机时，它拒绝添加新成员，除非关闭 strict-reconfig-check。',
     tryIt: '在这里移除 S4 试试。按论文的规则可以成功，因为新名单立即生效。',
-    also: '替换节点, 先加后删, 先删后加, 先加新的, 先删旧的, 坏了一个先加还是先删, etcd member add, member remove, 更换故障节点, 节点替换',
+    also: '替换节点, 先加后删, 先删后加, 先加新的, 先删旧的, 坏了一个先加还是先删, etcd member add, member remove, 更换故障节点, 节点替换, 迁移节点, 换机器, 更换 IP',
   },
   'dead-members': {
     ask: '宕机的节点都换成了新的，集群为什么反而卡住了？',
@@ -90,14 +90,14 @@ export const faqTexts: typeof en = {
     answer:
       '只是重启就直接关：它仍是成员，多数派不变。确定不再回来才执行 leave，这样算多数派时就不再算它。如果所有节点依次 leave，各自留下的成员名单就都不一样，最后一个的名单上只有它自己。再回来时，集群里有谁，它们说法不一。',
     tryIt: '重启 S1。现在由谁领导，它认为集群里有谁？',
-    also: 'consul leave, 优雅下线, 优雅退出, 节点退出, 滚动重启, 重启后没有leader',
+    also: 'consul leave, 优雅下线, 优雅退出, 节点退出, 滚动重启, 重启后没有leader, 滚动升级, 重启顺序',
   },
   'one-of-two': {
     ask: '两个节点坏了一个，为什么选不出领导者？',
     answer:
       '两个节点的多数派就是两个，剩下的一个永远凑不够票。两个节点还不如一个：任何一个宕机都会停止服务。请用一个或三个。',
     tryIt: '重启宕机的那个，多久之后有了领导者？',
-    also: '两台服务器, 双节点, 两节点集群, 坏了一个',
+    also: '两台服务器, 双节点, 两节点集群, 坏了一个, 双机热备, 一主一备',
   },
   'lonely-server': {
     ask: '只剩一个 Consul 节点一直在运行，为什么它不选自己当领导者？',
@@ -111,20 +111,20 @@ export const faqTexts: typeof en = {
     answer:
       '三个节点能坏一个，五个能坏两个，七个能坏三个。节点多了不会更快：领导者要把每次写入发给所有节点，等待的多数派也更大。所以通常用三个或五个，Kafka 的控制器也是如此；etcd 建议不要超过七个。',
     tryIt: '新建一个有九个节点的集群，比较一次写入要多久。',
-    also: '集群规模, 几个节点, 最大节点数, 三台五台七台, 节点越多越慢, 扩容, 性能',
+    also: '集群规模, 几个节点, 最大节点数, 三台五台七台, 节点越多越慢, 扩容, 性能, 瓶颈, 性能瓶颈, 扩展性, 上百个节点',
   },
   'client-retries': {
     ask: '写请求超时了，到底成功没有，能重试吗？',
     answer:
       '无从得知：丢的可能是请求，也可能只是回复。系统能靠序列号认出重复，才可以放心重试。否则连“把 x 设为 5”也可能盖掉别人在这期间的写入。所以要改成有条件的写入：键的版本还是你读到的那个时才修改。',
     tryIt: '像顾客那样再按一次：发送“x++”。x 是多少？',
-    also: '客户端重试, 请求超时, 超时重试, 幂等, 会话, 事务, context deadline exceeded',
+    also: '客户端重试, 请求超时, 超时重试, 幂等, 会话, 事务, context deadline exceeded, 返回失败却成功了, 报错但写入了, 结果未知',
   },
   'lying-disk': {
     ask: '磁盘谎报写入成功，或者丢了数据，会怎样？',
     answer:
       '那么 Raft 可能丢失已提交的写入，而且怪不到任何一条规则：它假定节点确认过的内容一直在磁盘上。节点空着重启，或者从旧备份恢复，就可能重复投票，或者投给缺少已提交条目的候选人（ZooKeeper 默认允许它投票，除非把 db.autocreate 设为 false）。领导者还以为那些条目都在，etcd 这时会报 “tocommit is out of range” 并退出。所以别启动它：先移除，再作为新成员加入。',
     tryIt: '重启 S1。它那条已提交的 x←1 会怎样？',
-    also: '磁盘损坏, 掉电丢数据, 写缓存, 数据损坏, 数据目录清空, fsync',
+    also: '磁盘损坏, 掉电丢数据, 写缓存, 数据损坏, 数据目录清空, fsync, 删除数据目录, 误删数据, 清空磁盘, 换盘, 格式化, 空数据重启, 失忆, 虚拟机回滚',
   },
 };

@@ -55,32 +55,7 @@ export interface SearchDocument {
 type Titles = Readonly<Record<string, string>>;
 type TitlesById = Readonly<Record<string, { readonly title: string; readonly about: string }>>;
 
-/** What chapters are called besides their titles, in any language. */
-const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {
-  'two-phase-commit': ['2PC', '3PC', 'three-phase commit', '三阶段提交'],
-  zab: ['ZAB', 'ZooKeeper', 'epoch', 'zxid'],
-  'viewstamped-replication': [
-    'VR',
-    'VSR',
-    'view change',
-    'view-number',
-    'op-number',
-    'commit-number',
-    '视图切换',
-    '视图变更',
-  ],
-  'leader-election': ['election', '选举', '选主'],
-  'election-restriction': [
-    'can a follower with a longer log lose',
-    'longest log wins the election',
-    'up-to-date log',
-    '日志更长的节点会落选吗',
-    '日志最长就能当选吗',
-  ],
-  'staying-calm': ['频繁选主'],
-  'slow-disks': ['重新选主'],
-  'same-trouble': ['ZAB vs Raft', 'Raft vs ZAB', 'ZAB 和 Raft', 'Raft 和 ZAB'],
-};
+const namesIn = (names: Titles, id: string) => names[id]?.split(', ');
 
 /** Commands that only make sense as a key press, or that open the search. */
 const HIDDEN: readonly UiCommandId[] = ['palette', 'close'];
@@ -139,7 +114,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       made('question', id, `#question=${id}`, ask, answer, also.split(', ')),
     ),
     ...CHAPTER_SYLLABUS.map(({ id }) =>
-      made('chapter', id, `#story=${id}`, chapters[id].title, chapters[id].about, SHORT_NAMES[id]),
+      made('chapter', id, `#story=${id}`, chapters[id].title, chapters[id].about, namesIn(search.chapters, id)),
     ),
     ...BUILT_IN_PROTOCOL_IDS.flatMap((protocol) => {
       const words = speak(texts, protocol);
@@ -149,7 +124,15 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
         words.protocolOverrides === undefined ? text : `${words.protocolOverrides.name} · ${text}`;
       return listedScenariosOf(protocol).map(({ id, rule }) => {
         const address = scenarioAddress(id);
-        if (rule === undefined) return made('scenario', id, address, titles[id], said((scenarios.notes as Titles)[id]));
+        if (rule === undefined)
+          return made(
+            'scenario',
+            id,
+            address,
+            titles[id],
+            said((scenarios.notes as Titles)[id]),
+            namesIn(search.scenarios, id),
+          );
         const { name, says, breaks } = switches[rule as keyof typeof switches];
         return made('rule', qualifiedScenarioName(protocol, rule), address, name, said(`${says} ${breaks}`));
       });
@@ -158,14 +141,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       lines.map(({ id }) => {
         const { name, says } = summary.lines[id];
         const title = `${summary.parts[part as SummaryPartId]} · ${name}`;
-        return made(
-          'summary',
-          id,
-          summaryAddress(id),
-          title,
-          says.replaceAll('`', ''),
-          (search.lines as Titles)[id]?.split(', '),
-        );
+        return made('summary', id, summaryAddress(id), title, says.replaceAll('`', ''), namesIn(search.lines, id));
       }),
     ),
     ...Object.entries(challenges.titles as Titles).map(([id, title]) =>
@@ -176,7 +152,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       made('challenge', exerciseChallengeId(id), `#write=${id}`, written.exercises[id].title, written.title),
     ),
     ...Object.entries(lab.experiments as TitlesById).map(([id, { title, about }]) =>
-      made('experiment', id, `#lab=${id}`, title, about),
+      made('experiment', id, `#lab=${id}`, title, about, namesIn(search.experiments, id)),
     ),
     ...Object.entries(search.pages).map(([id, { title, text, also }]) =>
       made('page', id, `#${id}`, title, text, also.split(', ')),

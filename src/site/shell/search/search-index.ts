@@ -1,9 +1,10 @@
 /**
  * The search index: typo-tolerant, and in both languages at once, so that 脑裂 is found on the English page. Exact names
- * rank first, then names with typos, then word matches. Chinese has no spaces, so it is split into bigrams.
+ * rank first, then names with typos, then word matches.
  */
 import MiniSearch from 'minisearch';
 import type { SearchDocument, SearchDocumentKind } from './search-documents';
+import { wordsOf } from './search-words';
 
 /** A document with its words in the other languages. */
 interface IndexedDocument extends SearchDocument {
@@ -24,32 +25,6 @@ const BOOST_BY_KIND: Readonly<Record<SearchDocumentKind, number>> = {
   page: 1,
   command: 0.85,
 };
-
-const STOP_WORDS = new Set(
-  'a an the is are was be do does did i my me we you it its in on of to and or for with what why how when which who can should must that this there if not no from at by as'.split(
-    ' ',
-  ),
-);
-
-const COMMON_HAN = /为什么|是什么|什么|怎么|怎样|如何|是否|会不会|能不能/g;
-
-const HAN = /\p{Script=Han}+/gu;
-
-/** Latin words, and pairs of Chinese characters, because Chinese has no spaces. */
-function wordsOf(text: string): string[] {
-  const plain = text.normalize('NFKC').replace(/[’']/g, '').replace(COMMON_HAN, ' ');
-  const latin = plain
-    .replace(HAN, ' ')
-    // `commitIndex` is found by each of its words, too.
-    .replace(/\b[a-z]+(?:[A-Z][a-z]+)+\b/g, (name) => `${name} ${name.replace(/[A-Z]/g, ' $&')}`)
-    .toLowerCase()
-    .split(/[^\p{L}\p{N}]+/u)
-    .filter((word) => word !== '' && !STOP_WORDS.has(word));
-  const chinese = (plain.match(HAN) ?? []).flatMap((run) =>
-    run.length === 1 ? [run] : Array.from({ length: run.length - 1 }, (_, i) => run.slice(i, i + 2)),
-  );
-  return [...latin, ...chinese];
-}
 
 const isLatin = (word: string) => /^[\p{L}\p{N}]+$/u.test(word) && !/\p{Script=Han}/u.test(word);
 
@@ -122,6 +97,8 @@ export function createSearchIndex(
         prefix: (word, i, all) => isLatin(word) && (i === all.length - 1 || word.length > 4),
         fuzzy: (word) => (isLatin(word) && word.length > 3 ? 0.25 : false),
         weights: { fuzzy: 0.35, prefix: 0.5 },
+        // An answer that has many names must not rank lower for it.
+        bm25: { k: 1.2, b: 0.4, d: 0.5 },
       });
       for (const { id, score } of found)
         worth.set(id, score * BOOST_BY_KIND[entries.get(id)?.document.kind ?? 'command']);

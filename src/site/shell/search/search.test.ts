@@ -86,6 +86,15 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['领导者提交并回复客户端后就宕机了，这条日志会被覆盖吗？', 'question:committed-then-crash'],
   ['五个节点坏了一个，剩四个是偶数，要不要再去掉一个？', 'question:one-of-five-down'],
   ['只有一台 consul 一直在运行，为什么不把自己选成 leader？', 'question:lonely-server'],
+  // In people's own words.
+  ['the master died after it acked my write', 'question:committed-then-crash'],
+  ['leader stuck on io but keeps heartbeats', 'question:hung-disk'],
+  ['commit before leader writes locally', 'question:leader-disk'],
+  ['cloudflare etcd outage', 'question:broken-link'],
+  ['erased the disk of a replica', 'question:lying-disk'],
+  ['lossy network', 'experiment:churn-loss'],
+  ['丢包会怎样', 'experiment:churn-loss'],
+  ['follower 落后太多怎么办', 'question:who-needs-snapshot'],
   // The same in Chinese.
   ['votedFor 更高任期', 'question:voted-for-null'],
   ['候选人收到 AppendEntries', 'question:candidate-hears-leader'],

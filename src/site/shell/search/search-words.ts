@@ -1,0 +1,76 @@
+/** Splits a query or a document into the words that the index compares. */
+
+const STOP_WORDS = new Set(
+  'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft'.split(
+    ' ',
+  ),
+);
+
+const COMMON_HAN = /为什么|是什么|什么|怎么办|怎么|怎样|如何|是否|会不会|能不能|哪些|可以/g;
+
+const HAN = /\p{Script=Han}+/gu;
+
+/**
+ * What people say for the project's own words, in both languages. Each counts as the first of its row, so that
+ * "the master died" and "leader 挂了" find "the leader crashes".
+ */
+const SYNONYMS: readonly string[] = [
+  'server node member machine peer replica instance pod host box 节点 服务器 机器 实例',
+  'leader master primary 领导者 领导人 主节点 主库',
+  'follower slave secondary standby 跟随者 追随者 从节点 从库',
+  'candidate 候选人 候选者',
+  'crash die died dies dying dead kill 宕机 崩溃 挂了 挂掉 死机',
+  'restart reboot 重启',
+  'partition netsplit 分区',
+  'election elect reelection 选举 选主',
+  'majority quorum 多数派 大多数 过半',
+  'reply respond response answer ack acknowledge 回复 响应 应答',
+  'persist persistent persistence durable save remember 持久化 落盘 刷盘 记住',
+  'disk storage drive volume 磁盘 硬盘',
+  'remove delete drop 移除 删除',
+  'lose lost loss 丢失',
+  'commit 提交',
+  'log 日志',
+  'term 任期',
+  'vote 投票',
+  'heartbeat 心跳',
+  'snapshot 快照',
+  'client 客户端',
+  'timeout 超时',
+];
+
+/** Without the endings of plurals and verbs: "crashes", "crashed" and "crashing" are one word. */
+const stemOf = (word: string): string =>
+  word.length < 4 || /\P{L}/u.test(word)
+    ? word
+    : word
+        .replace(/(?<=..)ie[sd]$/, 'y')
+        .replace(/(?<=...)(?:ing|ed|(?<![su])s)$/, '')
+        .replace(/(?<=...)e$/, '')
+        .replace(/([gmnpt])\1$/, '$1');
+
+const OWN_WORD = new Map(
+  SYNONYMS.flatMap((row) => {
+    const stems = row.split(' ').map(stemOf);
+    return stems.map((stem) => [stem, stems[0]] as const);
+  }),
+);
+
+const HAN_SYNONYM = new RegExp([...OWN_WORD.keys()].filter((word) => /\p{Script=Han}/u.test(word)).join('|'), 'g');
+
+/** Latin words, and pairs of Chinese characters, because Chinese has no spaces. */
+export function wordsOf(text: string): string[] {
+  const plain = text.normalize('NFKC').replace(/[’']/g, '').replace(COMMON_HAN, ' ');
+  const latin = plain
+    .replace(HAN, ' ')
+    // `commitIndex` is found by each of its words, too.
+    .replace(/\b[a-z]+(?:[A-Z][a-z]+)+\b/g, (name) => `${name} ${name.replace(/[A-Z]/g, ' $&')}`)
+    .toLowerCase()
+    .split(/[^\p{L}\p{N}]+/u)
+    .filter((word) => word !== '' && !STOP_WORDS.has(word));
+  const pairs = (plain.replace(HAN_SYNONYM, ' ').match(HAN) ?? []).flatMap((run) =>
+    run.length === 1 ? [run] : Array.from({ length: run.length - 1 }, (_, i) => run.slice(i, i + 2)),
+  );
+  const words = [...latin.map(stemOf), ...(plain.match(HAN_SYNONYM) ?? [])];
+  return [...words.map((word) => OWN_WORD.get(word) ?? word), ...pairs];
+}
