@@ -21,8 +21,9 @@ import {
   printTable,
 } from './engine/scenario-text';
 import { linkFragmentOf, runFromText } from './engine/share/parse-run-text';
-import { type Run, runOfRaftGroup } from './engine/sim';
+import { isLinkCut, type Run, runOfRaftGroup } from './engine/sim';
 import { frameAt } from './engine/trace/frame-at';
+import type { Frame } from './engine/trace/frame-types';
 import { createTrace } from './engine/trace/trace-operations';
 import { answerTexts as englishAnswers } from './i18n/en/scenario-text/answers';
 import { scenarioErrorTexts as englishErrors } from './i18n/en/scenario-text/scenario-errors';
@@ -115,8 +116,16 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   const told = { notes, ...(scene.end > 0 && { happened: happeningsOf(run, at) }) };
   if (step === undefined)
     return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts);
-  const later = at === tableAt ? typed : tableOfFrame(frameAt(createTrace(run), at));
-  return judge(later, { about: step === 'last' ? texts.about.end : texts.about.step(step), ...told }, texts);
+  const frame = frameAt(createTrace(run), at);
+  const about = step === 'last' ? texts.about.end : texts.about.step(step);
+  const later = at === tableAt ? typed : tableOfFrame(frame);
+  return judge(later, { about, ...told, notes: [...notes, ...ignoredIn(frame, texts)] }, texts);
+}
+
+/** Notes on what the answers leave out of account. */
+function ignoredIn({ servers, network, wiped }: Frame, texts: Texts): string[] {
+  const isCut = servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));
+  return [...(isCut ? [texts.cutsIgnored] : []), ...(wiped.length > 0 ? [texts.wipesIgnored] : [])];
 }
 
 const typedTable = (table: LogTable, { off }: RaftOptions): LogTable | NotApplicable =>
@@ -128,6 +137,10 @@ function askRun(text: string, texts: Texts): AskReport {
   if (!read.ok) throw new RangeError(read.error);
   const run = runOfRaftGroup(read.value.run, 1) as Run;
   const time = read.value.time ?? 0;
-  const table = tableOfFrame(frameAt(createTrace(run), time));
-  return judge(table, { about: texts.about.instant, notes: [], happened: happeningsOf(run, time) }, texts);
+  const frame = frameAt(createTrace(run), time);
+  return judge(
+    tableOfFrame(frame),
+    { about: texts.about.instant, notes: ignoredIn(frame, texts), happened: happeningsOf(run, time) },
+    texts,
+  );
 }

@@ -16,7 +16,7 @@ import {
 } from '../sim';
 
 type Deed =
-  | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' | 'pauses' | 'resumes' }
+  | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' | 'pauses' | 'resumes' | 'losesDisk' }
   | { readonly what: 'votes' | 'refuses' | 'ignores' | 'grantsPreVote' | 'refusesPreVote'; readonly candidate: string }
   | { readonly what: 'commits' | 'takesSnapshot' | 'installsSnapshot'; readonly index: LogIndex }
   /** The entries from `index` to `last`. */
@@ -76,6 +76,10 @@ const packetsIn = ({ events }: Transition, type: 'send' | 'lose'): Packet[] =>
 function* deedsIn(transition: Transition, nameOf: (id: ServerId) => string): Generator<Deed> {
   const { kind, before, after, rules, events, flight } = transition;
   if (before === null || after === null) return;
+  if (transition.action?.type === 'wipe') {
+    yield { what: 'losesDisk' };
+    return;
+  }
   if ((before.status === 'crashed') !== (after.status === 'crashed')) {
     yield { what: after.status === 'crashed' ? 'crashes' : 'restarts' };
     return;

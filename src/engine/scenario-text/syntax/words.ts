@@ -1,5 +1,6 @@
 /** What tables and instructions share: punctuation, commands and names. */
 import type { Operation, ServerId } from '../../cluster-model';
+import { formatOperation, readOperation } from '../../sim/operation-text';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { ServerRef } from '../scenario-types';
 
@@ -32,8 +33,10 @@ const VALUE = String.raw`(?:${QUOTED}|[^\s,|"()[\]/;]+)`;
 const ARROW = ' ?(?:←|<-|:?=) ?';
 /** A write, or free text. */
 export const COMMAND = `(?:${KEY}${ARROW}${VALUE}|${VALUE})`;
-const WRITE = new RegExp(`^(${KEY})${ARROW}(${VALUE})$`);
-const FREE_TEXT = new RegExp(`^${VALUE}$`);
+const ONE_KEY = new RegExp(`^${KEY}$`);
+const ONE_VALUE = new RegExp(`^${VALUE}$`);
+/** Shows that a word is meant to change a value, as `x--` and `++x` are. */
+const OPERATOR = /←|<-|=|\+\+|\w--$|^--\w$/;
 
 export function commandText(text: string): string {
   withinLimit('command', text.length);
@@ -42,19 +45,31 @@ export function commandText(text: string): string {
 
 export const textOperation = (text: string): Operation => ({ type: 'text', key: '', text: commandText(text) });
 
+/** What is in quotes, or is one word and no operation, is free text. */
 export function parseCommand(text: string): Operation {
-  const write = WRITE.exec(text);
-  if (write !== null) return { type: 'put', key: commandText(write[1]), value: commandText(unquote(write[2])) };
-  const isText = FREE_TEXT.test(text) && (text.startsWith('"') || !/←|<-|=/.test(text));
-  return isText ? textOperation(unquote(text)) : refuse({ type: 'badCommand', text: excerpt(text) });
+  const refuseText = () => refuse({ type: 'badCommand', text: excerpt(text) });
+  const isOneValue = ONE_VALUE.test(text);
+  if (isOneValue && text.startsWith('"')) return textOperation(unquote(text));
+  const operation = readOperation(text);
+  if (operation === null) return isOneValue && !OPERATOR.test(text) ? textOperation(text) : refuseText();
+  if (operation.type === 'read' || !ONE_KEY.test(commandText(operation.key))) return refuseText();
+  if (!('value' in operation)) return operation;
+  const plain = (value: string) => (ONE_VALUE.test(value) ? commandText(unquote(value)) : refuseText());
+  const value = plain(operation.value);
+  if (operation.type !== 'cas' || operation.expected === null) return { ...operation, value };
+  return { ...operation, value, expected: plain(operation.expected) };
 }
 
 export function printCommand(operation: Operation): string {
-  if (operation.type === 'text') return quote(operation.text);
-  if (operation.type !== 'put') return quote(`${operation.type} ${operation.key}`);
-  const { key, value } = operation;
-  if (!/^[\p{L}\p{N}_.-]+$/u.test(key)) return quote(`${key}←${value}`);
-  return `${key}←${/^[\w.-]+$/.test(value) ? value : quote(value)}`;
+  const text = formatOperation(operation);
+  if (
+    operation.type === 'text' ||
+    operation.type === 'read' ||
+    !/^[\p{L}\p{N}_.-]*[\p{L}\p{N}_.]$/u.test(operation.key)
+  )
+    return quote(text);
+  if (!('value' in operation) || /^[\w.-]+$/.test(operation.value)) return text;
+  return formatOperation({ ...operation, value: quote(operation.value) });
 }
 
 /** The server of that name, in either case; null if there is none. */

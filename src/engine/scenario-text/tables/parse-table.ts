@@ -76,7 +76,9 @@ class TableReader {
     const plain = typed
       .filter(({ text }) => !isRule(text))
       .map((one) => ({ ...one, text: withoutMarkdown(isMarkdown ? `|${one.text}` : one.text) }));
-    const layout = byColumns(this.withoutCaptions(plain));
+    const uncaptioned = this.withoutCaptions(plain);
+    refuseStatusTable(uncaptioned);
+    const layout = byColumns(uncaptioned);
     const lines = this.withoutHeaders(layout.lines, ruled?.line);
     const pairs = withoutPairs(this.serversAmong(lines.flatMap(partsOf)), this.firstIndex);
     this.notes.push(...layout.notes, ...pairs.notes);
@@ -193,6 +195,26 @@ class TableReader {
     // Checked last, so that a table with a single impossible log gets that error instead of "too few servers".
     if (raw.length < RUN_LIMITS.serversLeast && raw.length !== count) refuseCount(raw.at(-1));
     return { firstIndex: context.firstIndex, rows };
+  }
+}
+
+/**
+ * Status commands print one index for each server, often beside a term. Those numbers are no entries, and they do not
+ * say which entries a log has. So such a table is refused, where "log index" above the logs is only a heading.
+ */
+function refuseStatusTable(lines: readonly SourceLine[]): void {
+  for (const [i, { line, text }] of lines.entries()) {
+    const words = text.slice(0, 300).replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ');
+    const index = /(?<!commit ?|提交)(?:\b(?:(?:last|raft|log)*index|idx)\b|索引|下标)/i.exec(words)?.[0];
+    if (index === undefined || /\d/.test(text)) continue;
+    const rows = lines.slice(i + 1).map((row) => row.text);
+    const counts = new Set(rows.map((row) => row.match(/(?<=[\s,:])\d+(?![^\s,])/g)?.length ?? 0));
+    const hasPairs = rows.some((row) => /[([<{] ?t?\d+[, ]+t?\d+ ?[)\]>}]|\d:\d/.test(row));
+    const hasTerm =
+      /\b(?:last|raft|log|current)*term\b|任期/i.test(words) && !/\b(?:of|at|each|by|per)\b|每/i.test(words);
+    const most = Math.max(...counts);
+    const fits = hasTerm ? most > 0 && (counts.size === 1 || most <= 2) : most === 1 && counts.size === 1;
+    if (fits && !hasPairs) atLine(line, () => refuse({ type: 'unknownColumn', text: index }));
   }
 }
 

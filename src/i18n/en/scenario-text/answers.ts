@@ -170,6 +170,7 @@ function happening(event: Happening): string {
         leads: 'becomes leader',
         follows: 'becomes a follower',
         crashes: 'crashes',
+        losesDisk: 'loses its disk',
         restarts: 'restarts',
         pauses: 'is paused',
         resumes: 'goes on',
@@ -191,6 +192,8 @@ export const answerTexts = {
   noSuchStep: (steps: number) =>
     steps === 0 ? 'This text has no steps. “last” asks about its end.' : `The steps of this text are 1 to ${steps}.`,
   impossibleRow: (why: string) => `No. ${why}`,
+  cutsIgnored: 'The network is cut. These answers are for when it has healed.',
+  wipesIgnored: 'A disk was wiped. These answers assume disks that last, as Raft does.',
   assumed,
   happened: { title: 'What happened', columns: ['ms', 'who', 'what', 'term'], what: happening },
   questions: {

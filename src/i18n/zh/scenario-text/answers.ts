@@ -85,6 +85,7 @@ function happening(event: Happening): string {
         leads: '当选',
         follows: '变回跟随者',
         crashes: '宕机',
+        losesDisk: '磁盘被清空',
         restarts: '重启',
         pauses: '暂停',
         resumes: '恢复运行',
@@ -105,6 +106,8 @@ export const answerTexts: typeof english = {
   noSuchStep: (steps) =>
     steps === 0 ? '这段文本没有分步。用 last 可以问它结束时的情形。' : `这段文本只有第 1 到 ${steps} 步。`,
   impossibleRow: (why) => `不可能。${why}`,
+  cutsIgnored: '网络现在是断开的。下面的回答假定它已经恢复。',
+  wipesIgnored: '有磁盘被清空过。下面的回答和 Raft 一样，假定磁盘上的数据不会丢。',
   assumed(all) {
     const parts = all.map(({ servers, role, term }) =>
       role === 'follower'
