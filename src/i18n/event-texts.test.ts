@@ -299,7 +299,10 @@ test('every type of action is in the registry', () => {
   // Actions on another group are recorded as one of these actions inside `inGroup`.
   // `decide` comes only from a reader who plays a server, and the timeouts and retries only from a scenario's text.
   const types: Record<
-    Exclude<AnyAction['type'], 'inGroup' | 'decide' | 'setElectionTimeout' | 'setElectionMin' | 'retryRequest'>,
+    Exclude<
+      AnyAction['type'],
+      'inGroup' | 'decide' | 'setElectionTimeout' | 'setElectionMin' | 'retryRequest' | 'askVote'
+    >,
     true
   > = {
     crash: true,

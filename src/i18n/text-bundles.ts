@@ -2,6 +2,8 @@
 
 import type { ChallengeListTexts } from './challenge-text-loaders';
 import type { ChapterListTexts } from './chapter-text-loaders';
+import type { boardTexts } from './en/board/board';
+import type { puzzleTexts } from './en/board/puzzles';
 import type { scenarioClimaxTexts, scenarioNames } from './en/core/scenarios';
 import type { logReportTexts } from './en/diagnose/log-report';
 import type { traceFormatTexts } from './en/diagnose/trace-format';
@@ -224,6 +226,18 @@ export const ANSWER_TEXTS = lazyTextBundle(
 /** The controls of the tour. */
 export const TOUR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof tourTexts>('./*/site/tour.ts', { import: 'tourTexts' }),
+);
+
+/** The board: its moves, their outcomes, and its controls. */
+export type BoardTexts = typeof boardTexts;
+export const BOARD_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof boardTexts>('./*/board/board.ts', { import: 'boardTexts' }),
+);
+
+/** The text of each puzzle. */
+export type PuzzleTexts = typeof puzzleTexts;
+export const PUZZLE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof puzzleTexts>('./*/board/puzzles.ts', { import: 'puzzleTexts' }),
 );
 
 /** A step that asks. */

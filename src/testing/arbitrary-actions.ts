@@ -105,6 +105,7 @@ const PLAIN: { readonly [Type in UngroupedAction['type']]: fc.Arbitrary<Action> 
   }),
   transfer: make('transfer', { server, to: server }),
   compact: make('compact', { server }),
+  askVote: make('askVote', { server, to: server }),
   wipe: make('wipe', { server }),
   decide: make('decide', { server, decision: decisionAnswerArbitrary }),
   setElectionTimeout: make('setElectionTimeout', {

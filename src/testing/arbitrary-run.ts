@@ -194,6 +194,7 @@ function plainByType(servers: number): {
     transfer: fc.record({ type: fc.constant('transfer'), server, to: server }),
     compact: atServer('compact'),
     wipe: atServer('wipe'),
+    askVote: fc.record({ type: fc.constant('askVote'), server, to: server }),
     decide: fc.record({ type: fc.constant('decide'), server, decision: decisionAnswerArbitrary }),
     setElectionTimeout: fc.record({
       type: fc.constant('setElectionTimeout'),

@@ -65,6 +65,17 @@ const calm: readonly WordRun[] = [
     }),
     until: 500,
   },
+  {
+    name: 'a vote request is repeated',
+    run: testRun({
+      actions: [
+        [1, { type: 'expireTimer', server: 1 }],
+        [3, { type: 'askVote', server: 1, to: 2 }],
+        [4, { type: 'askVote', server: 3, to: 2 }],
+      ],
+    }),
+    until: 100,
+  },
   { name: 'a lost disk', run: testRun({ actions: led([200, { type: 'wipe', server: 3 }]) }), until: 400 },
   {
     name: 'a given timeout, and a retry',

@@ -34,6 +34,7 @@ const PERMISSION_BY_ACTION: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'
   refuse: 'client',
   setClients: 'client',
   retryRequest: 'client',
+  askVote: 'message',
   crashClient: 'client',
   restartClient: 'client',
   addServer: 'config',

@@ -14,6 +14,8 @@ export type ServerInput =
   /** The heartbeat interval has passed. */
   | { readonly type: 'heartbeatTimeout' }
   | { readonly type: 'receive'; readonly message: Message }
+  /** A candidate is to repeat its request for this server's vote. */
+  | { readonly type: 'askVote'; readonly to: ServerId }
   /** A client sent a request. */
   | { readonly type: 'clientRequest'; readonly command: ClientCommand }
   | ConfigurationRequest

@@ -34,11 +34,17 @@ export function startElection(server: RaftServer, transfer: boolean, out: Effect
     becomeLeader(server, out);
     return;
   }
-  const { id: from, log } = server;
-  const { index: lastLogIndex, term: lastLogTerm } = log;
-  for (const to of server.peers) {
-    out.send({ type: 'RequestVote', id: 0, from, to, term, lastLogIndex, lastLogTerm, transfer });
-  }
+  for (const to of server.peers) requestVote(server, to, transfer, out);
+}
+
+/** The paper lets a server repeat any unanswered request (§5.1). Here a candidate does so only when it is told to. */
+export function repeatVoteRequest(server: RaftServer, to: ServerId, out: EffectSink): void {
+  if (server.role === 'candidate' && server.peers.includes(to)) requestVote(server, to, false, out);
+}
+
+function requestVote(server: RaftServer, to: ServerId, transfer: boolean, out: EffectSink): void {
+  const { id: from, currentTerm: term, log } = server;
+  out.send({ type: 'RequestVote', id: 0, from, to, term, lastLogIndex: log.index, lastLogTerm: log.term, transfer });
 }
 
 /** Handles a request whose term is the server's own or older. */

@@ -3,7 +3,7 @@ import { assertNever } from '../utils';
 import type { ClientCommand } from './command';
 import { takeSnapshot } from './commitment';
 import type { EffectSink, ServerEffect, ServerInput } from './effects';
-import { handleRequestVote, handleRequestVoteResponse, isDisruptiveVoteRequest } from './election';
+import { handleRequestVote, handleRequestVoteResponse, isDisruptiveVoteRequest, repeatVoteRequest } from './election';
 import { handleAppendEntries } from './follower-append-entries';
 import { handleInstallSnapshot } from './install-snapshot';
 import { handleTimeoutNow, handleTransferRequest } from './leadership-transfer';
@@ -48,6 +48,9 @@ export function stepServerInPlace(server: RaftServer, input: ServerInput, out: E
       return;
     case 'heartbeatTimeout':
       handleHeartbeatTimeout(server, out);
+      return;
+    case 'askVote':
+      repeatVoteRequest(server, input.to, out);
       return;
     case 'receive':
       receiveMessage(server, input.message, out);

@@ -94,6 +94,7 @@ export type ScenarioProblem =
         | 'notLeader'
         | 'leaderHasNoTimeout'
         | 'notCandidate'
+        | 'notStanding'
         | 'notAdded'
         | 'isMember'
         | 'notMember'

@@ -1,5 +1,6 @@
 /** A scenario as text: what the parser reads from it, and what the compiler makes of that. See docs/guides/scenarios.md. */
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
+import type { PropertyId } from '../invariants/safety-property';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
 import type { DurationRange, Microseconds, Run } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
@@ -85,7 +86,7 @@ export interface Reach {
 export type Exchange = Reach &
   (
     | { readonly type: 'timeout' | 'add' | 'remove'; readonly servers: readonly ServerRef[] }
-    | { readonly type: 'heartbeats' | 'retry'; readonly server: ServerRef }
+    | { readonly type: 'heartbeats' | 'retry' | 'askVote'; readonly server: ServerRef }
     | { readonly type: 'request'; readonly server: ServerRef; readonly operations: readonly Operation[] }
     | { readonly type: 'goOn' }
   );
@@ -196,6 +197,12 @@ export interface ScenarioTurn<Detour> {
   readonly detours: readonly (Detour & { readonly option: number })[];
 }
 
+/** The safety property that the player of a puzzle must break. */
+export type PuzzleGoal = PropertyId | 'anything';
+
+/** What a puzzle may allow besides talking and writing. */
+export type ServerAction = 'restart' | 'read' | 'wipe';
+
 /** What a lesson may say of a step. */
 export interface StepDetails {
   /** Identifies it in addresses. */
@@ -215,6 +222,10 @@ export interface StepDetails {
   readonly next?: string;
   /** The id of the chapter that tells more. */
   readonly chapter?: string;
+  /** It sets a puzzle, which the later steps of its scene solve. */
+  readonly goal?: PuzzleGoal;
+  readonly allows?: readonly ServerAction[];
+  readonly hints?: readonly string[];
   /** Asked below the sentence. The next step answers. */
   readonly prediction?: { readonly question: Sentence; readonly options: readonly QuestionOption[] };
 }

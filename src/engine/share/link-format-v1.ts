@@ -333,6 +333,7 @@ const actions = unionCodec<Action | RequestOnce>(
     setElectionMin: recordCodec({ server, electionMin: durationCodec }),
     clientRequestOnce: request,
     wipe: toServer,
+    askVote: recordCodec({ server, to: server }),
   },
   3,
 );

@@ -33,7 +33,7 @@ describe('published links keep opening as the original runs', () => {
   ])('every type of action is included in the %s links', (_, isMeant) => {
     const found = PUBLISHED.filter(({ version }) => isMeant(version)).map(({ link }) => decodeRun(link));
     const types = found.flatMap((run) => (run.ok ? run.value.actions.map(({ action }) => action.type) : []));
-    expect(new Set(types).size).toBe(38);
+    expect(new Set(types).size).toBe(39);
   });
 
   test('every version of the format is included', () => {

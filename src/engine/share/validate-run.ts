@@ -264,6 +264,7 @@ function actionFields(servers: number): {
     transfer: { ...one, to: server(servers) },
     compact: one,
     wipe: one,
+    askVote: { ...one, to: server(servers) },
     decide: { ...one, decision },
     crashClient: { client: integerValidator(1, RUN_LIMITS.clients) },
     restartClient: { client: integerValidator(1, RUN_LIMITS.clients) },

@@ -239,6 +239,9 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
       case 'transfer':
         this.ask(host, { type: 'transferLeadership', to: action.to });
         return;
+      case 'askVote':
+        this.ask(host, { type: 'askVote', to: action.to });
+        return;
       case 'compact':
         this.ask(host, { type: 'compact' });
         return;

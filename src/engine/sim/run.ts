@@ -250,6 +250,8 @@ export type RaftAction =
   | { readonly type: 'setElectionMin'; readonly server: ServerId; readonly electionMin: Microseconds }
   /** The client sends its latest unanswered request to this server, with the same serial (§8). */
   | { readonly type: 'retryRequest'; readonly client: number; readonly to: ServerId }
+  /** A candidate sends its RequestVote to one server once more, in the same term (§5.1). */
+  | { readonly type: 'askVote'; readonly server: ServerId; readonly to: ServerId }
   /** Changes the options of all servers, including the broken rules. */
   | { readonly type: 'setOptions'; readonly options: RaftOptions }
   // Members (§6), snapshots (§7) and leadership (D§3.10).

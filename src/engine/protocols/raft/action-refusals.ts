@@ -36,6 +36,9 @@ function refuseServer(
       return refuseLeader(host) ?? refuseMembers(cluster, host, action);
     case 'transfer':
       return refuseLeader(host) ?? refuseTransfer(cluster, host, action.to);
+    case 'askVote':
+      if (status !== 'up') return status;
+      return server.role === 'candidate' && server.peers.includes(action.to) ? null : 'noChange';
     case 'compact':
       if (status !== 'up') return status;
       return server.lastApplied > snapshotLastIndex(server) ? null : 'nothingToCompact';

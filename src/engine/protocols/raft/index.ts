@@ -64,6 +64,7 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
     'retryRequest',
     'setElectionMin',
     'wipe',
+    'askVote',
   ],
   refuse: raftActionRefusalReason,
   operations: ['put', 'append', 'inc', 'cas', 'get', 'read'],

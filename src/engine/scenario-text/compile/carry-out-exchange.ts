@@ -99,6 +99,8 @@ export class ExchangeRunner {
             ? this.servers.leading(line.server)
             : this.servers.id(line.server),
         ];
+      case 'askVote':
+        return [this.servers.running(line.server)];
       case 'retry':
         return [this.servers.id(line.server)];
       case 'goOn':
@@ -123,6 +125,14 @@ export class ExchangeRunner {
         return this.recorder.fire(senders[senders.length - 1], watch);
       case 'heartbeats':
         return this.recorder.fire(id, watch);
+      case 'askVote': {
+        const [to] = this.servers.ids(line.only ?? []);
+        const { role, peers } = this.servers.host(id).server;
+        if (role !== 'candidate') refuse({ type: 'notStanding', server: this.servers.name(id) });
+        if (!peers.includes(to))
+          refuse({ type: to === id ? 'namedTwice' : 'notMember', server: this.servers.name(to) });
+        return recorder.act({ type: 'askVote', server: id, to }, watch) || recorder.settle(watch);
+      }
       case 'request':
         return line.operations.reduce((hasEnded, operation) => {
           const action = { type: 'clientRequest', client, operation, to: id } as const;

@@ -206,6 +206,8 @@ const ownNames = (names: readonly string[]) => (names.some((name, i) => name !==
 function runOf(scene: ParsedScenario): Run {
   const { table, names, options, timing } = scene;
   const clients = linesOfScene(scene).map(({ instruction }) => ('lost' in instruction && instruction.client) || 1);
+  // The board reads through a second client, whose answer does not wait for the first one's writes.
+  if (scene.steps.some(({ allows }) => allows?.includes('read'))) clients.push(2);
   const { rows, firstIndex } = table;
   // A run has at least three hosts. If the table has a single server, the other hosts are spares.
   const servers = Math.max(rows.length, RUN_LIMITS.serversLeast);

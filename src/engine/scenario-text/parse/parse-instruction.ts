@@ -28,7 +28,7 @@ export const isTimingLine = (text: string): boolean =>
 export const isInstruction = (text: string): boolean =>
   /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
   /^(?:(?:snapshot|wipe|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
-  /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text) ||
+  /^[^:"]+\s(?:times?\s?out|sends?\s|asks\s.+\svote\b)/i.test(text) ||
   isTimingLine(text) ||
   isDecisionLine(text);
 
@@ -155,6 +155,8 @@ function exchangeOf(text: string, names: readonly string[]): Exchange | null {
   if (timeout) return { type: 'timeout', servers: serverRefs(names, timeout[1]), ...reach() };
   const heartbeats = /^(.+) sends? (?:a )?heartbeats?$/i.exec(head);
   if (heartbeats) return { type: 'heartbeats', server: at(heartbeats[1]), ...reach() };
+  const vote = /^(.+) asks (.+) for (?:its|a|the) vote$/i.exec(head);
+  if (vote) return { type: 'askVote', server: at(vote[1]), ...reach(), only: [at(vote[2])] };
   if (/^go on$/i.test(head)) return { type: 'goOn', ...reach() };
   const retry = /^retry(?: at (.+))?$/i.exec(head);
   if (retry) return { type: 'retry', server: at(retry[1]), ...reach() };

@@ -69,6 +69,7 @@ interface DraftStep {
   readonly views: SourceLine[];
   readonly details: SourceLine[];
   note?: string;
+  hints?: readonly string[];
   next?: string;
   isSkipped?: true;
   teaching?: PartTeaching;
@@ -158,8 +159,10 @@ export class SceneReader {
       this.timing.push({ line, text: typed });
     } else if (isInstruction(text) || (this.step !== this.steps.at(-1) && RULE_OFF.test(text))) {
       this.hasBegun = true;
-      // What happens after a question is the next step, even without a sentence.
-      if (this.steps.at(-1)?.options) this.beginStep(line, '', null);
+      // What happens after a question or a goal is the next step, even without a sentence.
+      const last = this.steps.at(-1);
+      if (last?.options || last?.details.some((one) => stepLineOf(one.text)?.keyword === 'goal'))
+        this.beginStep(line, '', null);
       (this.step?.lines ?? this.setup).push({ line, text: typed });
     } else if (VIEW_LINE.test(text)) {
       (this.step?.views ?? this.views).push({ line, text });
@@ -298,6 +301,7 @@ function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceL
   const teaching = teachingWith(step.teaching, { keyword, rest });
   if (teaching !== null) step.teaching = teaching;
   else if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
+  else if (keyword === 'hint') step.hints = [...(step.hints ?? []), rest];
   // An unquoted button label is taken as typed, so that its punctuation is not normalized.
   else if (keyword === 'next' && !/^\p{Quotation_Mark}|\/\/| # /u.test(rest)) step.next = rest;
   else if (keyword !== 'predict' && keyword !== 'turn') step.details.push(source);

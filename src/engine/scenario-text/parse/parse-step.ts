@@ -3,12 +3,34 @@ import type { ServerId } from '../../cluster-model';
 import { closestSpelling } from '../../spelling-suggestions';
 import type { StepClaim, StepSubject } from '../../trace/step-subject';
 import { excerpt, refuse } from '../scenario-errors';
-import type { PartTeaching, StepDetails } from '../scenario-types';
+import type { PartTeaching, PuzzleGoal, StepDetails } from '../scenario-types';
 import { refuseLine } from '../syntax/line-examples';
 import { keyOf, type StepLine, stepLineOf } from '../syntax/line-kinds';
 import { findServer, namesIn, serverNamed, unquote } from '../syntax/words';
 
 const INVITATIONS = { write: '写入', crash: '宕机', cut: '分区' } as const;
+
+const ALLOWED = { restart: '重启', read: '读取', wipe: '清空磁盘' } as const;
+
+const GOAL_WORDS = {
+  'election-safety': '选举安全性',
+  'leader-append-only': '领导者只追加',
+  'log-matching': '日志匹配',
+  'leader-completeness': '领导者完整性',
+  'state-machine-safety': '状态机安全性',
+  linearizability: '线性一致性',
+  anything: '任意',
+} as const;
+
+const GOALS: Readonly<Record<keyof typeof GOAL_WORDS, PuzzleGoal>> = {
+  'election-safety': 'electionSafety',
+  'leader-append-only': 'leaderAppendOnly',
+  'log-matching': 'logMatching',
+  'leader-completeness': 'leaderCompleteness',
+  'state-machine-safety': 'stateMachineSafety',
+  linearizability: 'linearizability',
+  anything: 'anything',
+};
 
 const MARKS = {
   client: '客户端',
@@ -47,6 +69,12 @@ export function detailsOf(text: string, names: readonly string[]): StepDetails {
       return { next: /^".*"$/.test(rest) ? unquote(rest) : rest.replace(/^[“„«](.*)[“”»]$/, '$1') };
     case 'invite':
       return { invites: keyOf(INVITATIONS, rest) ?? refuseWord(rest, INVITATIONS) };
+    case 'goal':
+      return { goal: GOALS[keyOf(GOAL_WORDS, rest.replace(/\s+/g, '-')) ?? refuseWord(rest, GOAL_WORDS)] };
+    case 'allow': {
+      const words = rest.split(/[\s,]+|和/).filter((word) => !/^(?:and)?$/.test(word));
+      return { allows: [...new Set(words.map((word) => keyOf(ALLOWED, word) ?? refuseWord(word, ALLOWED)))] };
+    }
     default:
       return { about: subjectIn(rest, names) };
   }

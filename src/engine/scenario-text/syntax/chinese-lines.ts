@@ -67,6 +67,7 @@ const LINES = rewrites({
   '读取 (?!:)(.+)': 'read $1',
   [`(?:客户端)? [向在] ${WHO} 重试`]: 'retry at $1',
   '(?:客户端)? 重试': 'retry',
+  [`${WHO} 再?向 ${WHO} (?:拉票|要票)`]: '$1 asks $2 for its vote',
   [`${WHO} 同意投票`]: '$1 grants the vote',
   [`${WHO} 拒绝投票`]: '$1 refuses the vote',
   [`${WHO} 收下条目`]: '$1 takes the entries',

@@ -13,6 +13,7 @@ const examples = (pairs: readonly (readonly [string, string])[]): readonly LineE
 export const LINE_EXAMPLES = examples([
   ['S1 times out', 'S1 超时'],
   ['S1 and S2 time out', 'S1 和 S2 同时超时'],
+  ['S1 asks S3 for its vote', 'S1 向 S3 拉票'],
   ['S1 sends heartbeats', 'S1 发送心跳'],
   ['write x←3 at S1', '向 S1 写入 x←3'],
   ['read x at S1', '从 S1 读取 x'],
@@ -79,6 +80,9 @@ export const LESSON_EXAMPLES = examples([
   ['turn S1: Do you vote for S2?', '轮到 S1：你投给 S2 吗？'],
   ['if Yes: S2 wins without your entry.', '如果 投：S2 缺着你的条目当选了。'],
   ['scene after a miss', '场景 答错之后'],
+  ['goal election-safety', '目标 选举安全性'],
+  ['allow restart', '允许 重启'],
+  ['hint Who may vote twice?', '提示 谁能投两次票？'],
   ['paper §5.3', '论文 §5.3'],
   ['takes 5 minutes', '用时 5 分钟'],
   ['exercise Why is a majority enough?', '习题 为什么多数派就够了？'],

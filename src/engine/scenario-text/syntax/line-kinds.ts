@@ -49,6 +49,9 @@ const KEYWORDS = {
   takes: '用时',
   exercise: '习题',
   marking: '评分',
+  goal: '目标',
+  allow: '允许',
+  hint: '提示',
 } as const;
 
 /** The English key for a word in either language. */

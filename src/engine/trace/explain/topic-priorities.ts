@@ -167,6 +167,7 @@ export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microsec
   askPreVote: 60_000,
   crash: 120_000,
   wipe: 150_000,
+  askVote: 100_000,
   restartFromDisk: 100_000,
   pause: 100_000,
   resume: 100_000,

@@ -119,6 +119,8 @@ function actionFacts(
       return { client: action.client, command: describeOperation(action.operation), other: action.to ?? 0 };
     case 'crashClient':
       return { client: action.client };
+    case 'askVote':
+      return { other: action.to, count: events.length };
     case 'retryRequest':
       return { client: action.client, server: action.to, count: events.length };
     case 'restartClient':

@@ -220,6 +220,14 @@ export const simulatorEventExplanations = {
     (f) => `After ${range(f.latency)} of silence, ${me(f)} now takes a leader or a majority to be gone.`,
     (f) => `${me(f)} got its own minimum timeout`,
   ),
+  askVote: words(
+    (f) => `May ${me(f)} ask for a vote again?`,
+    (f) =>
+      f.count === 0
+        ? `${me(f)} is no candidate, so it asks nobody.`
+        : `${me(f)} asks ${you(f)} once more, in the same term. A request that got no answer may be repeated.`,
+    (f) => `${me(f)} asked for a vote again`,
+  ),
   retryRequest: words(
     (f) => `What does client ${f.client} do without an answer?`,
     (f) =>

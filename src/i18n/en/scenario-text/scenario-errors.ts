@@ -160,6 +160,8 @@ function describeProblem(problem: ScenarioProblem): string {
       return 'The client waits for no answer, so it has nothing to ask again.';
     case 'nothingUnderWay':
       return 'No message is under way. To let timers run, write “wait 300 ms”.';
+    case 'notStanding':
+      return `${problem.server} is no candidate, so it cannot ask for a vote. Let it time out first.`;
     case 'notCandidate':
       return `${problem.server} cannot be a candidate. A candidate does not lead, has voted for itself, and is in a later term than its last entry.`;
     case 'notAdded':

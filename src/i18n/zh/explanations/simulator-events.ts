@@ -208,6 +208,14 @@ export const simulatorEventExplanations: typeof en = {
     (f) => `从现在起，${range(f.latency)}没有消息，${me(f)} 就认为领导者或多数派已经失联。`,
     (f) => `${me(f)} 的最短选举超时改变`,
   ),
+  askVote: words(
+    (f) => `${me(f)} 可以再要一次票吗？`,
+    (f) =>
+      f.count === 0
+        ? `${me(f)} 不是候选人，不向谁要票。`
+        : `${me(f)} 在同一任期再向 ${you(f)} 要票。没有回音的请求可以重发。`,
+    (f) => `${me(f)} 再次要票`,
+  ),
   retryRequest: words(
     (f) => `客户端 ${f.client} 等不到回复怎么办？`,
     (f) =>

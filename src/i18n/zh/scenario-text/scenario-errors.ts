@@ -153,6 +153,8 @@ function describeProblem(problem: ScenarioProblem): string {
       return '客户端没有在等回复，也就没有请求可以重试。';
     case 'nothingUnderWay':
       return '路上没有消息了。想让定时器走起来，请写“等待 300 毫秒”。';
+    case 'notStanding':
+      return `${problem.server} 不是候选人，不能拉票。先让它超时。`;
     case 'notCandidate':
       return `${problem.server} 不可能是候选人：候选人不是领导者，票投给了自己，任期也比自己最后一个条目的大。`;
     case 'notAdded':

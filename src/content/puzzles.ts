@@ -1,0 +1,36 @@
+/** The puzzles of the board. Their texts are in `board/puzzles.ts` of each language. */
+
+export interface PuzzleEntry {
+  readonly id: string;
+  /** The step that teaches the rule, as `TOUR/STEP`. The part with that step offers the puzzle at its end. */
+  readonly taughtAt?: string;
+}
+
+/** From the easiest to the hardest. The last has all rules on, and no solution. */
+export const PUZZLES = [
+  { id: 'two-votes', taughtAt: 'tour/votes' },
+  { id: 'anybody-leads', taughtAt: 'tour/never' },
+  { id: 'half', taughtAt: 'tour/commits' },
+  { id: 'forgotten-vote', taughtAt: 'tour-2/voted-for' },
+  { id: 'old-leader', taughtAt: 'tour-2/older-term' },
+  { id: 'last-term-only', taughtAt: 'tour-2/length' },
+  { id: 'wiped-disk', taughtAt: 'tour-2/disk-first' },
+  { id: 'stale-read', taughtAt: 'tour-3/asks-first' },
+  { id: 'forgotten-term', taughtAt: 'tour-2/voted-for' },
+  { id: 'just-append', taughtAt: 'tour-2/check' },
+  { id: 'longest', taughtAt: 'tour-2/last-term' },
+  { id: 'figure-8', taughtAt: 'tour-2/own-term' },
+  { id: 'figure-8-five', taughtAt: 'tour-2/own-term' },
+  { id: 'raft' },
+] as const satisfies readonly PuzzleEntry[];
+
+export type PuzzleId = (typeof PUZZLES)[number]['id'];
+
+export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }) | null =>
+  PUZZLES.find((puzzle) => puzzle.id === id) ?? null;
+
+/** The puzzles whose rules these steps of a tour teach. */
+export const puzzlesTaughtIn = (tour: string, stepIds: readonly string[]): PuzzleId[] =>
+  PUZZLES.flatMap((puzzle) =>
+    'taughtAt' in puzzle && stepIds.some((step) => puzzle.taughtAt === `${tour}/${step}`) ? puzzle.id : [],
+  );

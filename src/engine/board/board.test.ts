@@ -1,0 +1,284 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { PUZZLES } from '../../content/puzzles';
+import { moveTexts as english } from '../../i18n/en/board/moves';
+import { puzzleTexts as en } from '../../i18n/en/board/puzzles';
+import { moveTexts as chinese } from '../../i18n/zh/board/moves';
+import { puzzleTexts as zh } from '../../i18n/zh/board/puzzles';
+import { runsOf, TEST_SEED } from '../../testing/seeded-sample';
+import { entriesBetween } from '../cluster-model';
+import { findViolations } from '../invariants';
+import { compileLesson } from '../scenario-text';
+import type { ServerHost } from '../sim';
+import {
+  adviceFor,
+  type BoardMove,
+  byRaftsRules,
+  formatMoves,
+  type Game,
+  harmOf,
+  MAX_MOVES,
+  type PlayedMove,
+  type Position,
+  type Puzzle,
+  parseMoves,
+  positionAt,
+  positionOf,
+  puzzleOf,
+  replay,
+  textOfGame,
+  winOf,
+  withMove,
+} from '.';
+import { wordOf } from './move-outcome';
+
+function puzzleIn(text: string, language = 'en'): Puzzle {
+  const lesson = compileLesson(text);
+  const puzzle = lesson.ok && puzzleOf(lesson.value, language);
+  if (!puzzle) throw new Error(JSON.stringify(lesson.ok || lesson.error));
+  return puzzle;
+}
+
+const play = (puzzle: Puzzle, moves: string) => replay(puzzle, parseMoves(moves));
+const told = (game: Game) => game.map(({ outcome }) => english.outcome(outcome));
+const wordsOf = ({ server: { log } }: ServerHost, upTo = log.index) => entriesBetween(log, 1, upTo).map(wordOf);
+const stateOf = ({ hosts }: Position) =>
+  hosts.map((host) => [
+    host.server.role,
+    host.server.currentTerm,
+    host.server.votedFor,
+    host.server.commitIndex,
+    wordsOf(host),
+  ]);
+
+/** The harm of the known solution, the move that goes differently with the rule on, and what it does then. */
+const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, instead?: string]>> = {
+  'two-votes': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
+  'anybody-leads': [
+    '“tea” was committed, and is lost.',
+    3,
+    'S3 asks for term 2, but S2 refuses: its own log is longer.',
+  ],
+  half: ['“tea” was committed, and is lost.', 2, 'S1 copies “tea” to S2. Two of four are no majority.'],
+  'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S2 restarts, and still knows term 1 and its vote for S1.'],
+  'old-leader': ['“tea” was committed, and is lost.', 3, 'S3 refuses S1, and tells it of term 2: S1 steps down.'],
+  'last-term-only': [
+    '“tea” was committed, and is lost.',
+    3,
+    'S3 asks for term 2, but S2 refuses: its own log is longer.',
+  ],
+  'wiped-disk': ['“tea” was committed, and is lost.'],
+  'stale-read': [
+    'The client read “milk”, although a newer word was committed.',
+    4,
+    'S1 answers no read before a majority confirms that it leads.',
+  ],
+  'forgotten-term': [
+    '“tea” was committed, and is lost.',
+    3,
+    'S3 restarts, and still knows term 2 and its vote for S2.',
+  ],
+  'just-append': [
+    'As entry 1, S1 has applied “tea”, but S3 has applied “jam”.',
+    6,
+    'S2 copies “tea” and “jam” to S3 and commits “jam”.',
+  ],
+  longest: [
+    '“jam” was committed, and is lost.',
+    6,
+    'S1 asks for term 3, but S2 refuses: its own last entry has a later term.',
+  ],
+  'figure-8': [
+    '“tea” was committed, and is lost.',
+    5,
+    'S1 wins term 3 with S2’s vote and copies “tea” to S2. It waits: an entry of an older term is not committed by counting copies.',
+  ],
+  'figure-8-five': [
+    '“tea” was committed, and is lost.',
+    8,
+    'S1 copies “tea” to S2. It waits: an entry of an older term is not committed by counting copies.',
+  ],
+};
+
+describe.each(PUZZLES.filter(({ id }) => id !== 'raft'))('the puzzle $id', ({ id }) => {
+  const puzzle = puzzleIn(en[id]);
+  const game = replay(puzzle, puzzle.solution ?? []);
+
+  test('is won by its solution, which ends in the harm, and goes differently with the rule on', () => {
+    const win = winOf(puzzle, game);
+    const again = byRaftsRules(puzzle, game)?.game;
+    const harm = win && english.harm(harmOf(win, positionOf(puzzle, game), puzzle.spelling).harm);
+    expect([harm, ...(again ? [again.length, told(again).at(-1)] : [])]).toEqual(ENDINGS[id]);
+  });
+
+  test.each([
+    ['en', en],
+    ['zh-CN', zh],
+  ])(
+    'in %s has the same solution, with which a game is a text, and only a lost disk breaks Raft',
+    (language, texts) => {
+      const own = puzzleIn(texts[id], language);
+      expect([own.solution, own.goal, own.task.allows, own.task.hints?.length]).toEqual([
+        puzzle.solution,
+        puzzle.goal,
+        puzzle.task.allows,
+        2,
+      ]);
+      const played = replay(own, own.solution ?? []);
+      expect(texts[id]).toContain(played.flatMap(({ lines }) => lines).join('\n'));
+      expect(puzzleIn(textOfGame(own, played), language).solution).toEqual(own.solution);
+      const raft = puzzleIn(
+        texts[id].replace(/^(?:without|关闭) .*\n/m, '').split(/\n> [^\n]*\n(?!goal|目标)/)[0],
+        language,
+      );
+      const { run, time } = positionOf(raft, replay(raft, own.solution ?? []));
+      expect(findViolations(run, time).length).toBe(Number(id === 'wiped-disk'));
+    },
+  );
+
+  test('can be won by following the hints, after a wasted move, too', () => {
+    let own = play(puzzle, '21');
+    for (let left = 30; left > 0 && winOf(puzzle, own) === null; left--) {
+      const advice = adviceFor(puzzle, own);
+      own = advice?.type === 'move' ? (withMove(puzzle, own, advice.move) ?? own) : own.slice(0, advice?.moves);
+    }
+    expect(winOf(puzzle, own)?.property).toBe(puzzle.goal);
+  });
+});
+
+test('Figure 8 is told in words that one could hand in', () => {
+  const puzzle = puzzleIn(en['figure-8']);
+  expect(told(replay(puzzle, puzzle.solution ?? []))).toEqual([
+    'S1 takes “tea”.',
+    'S3 wins term 2 with S2’s vote.',
+    'S3 takes “jam”.',
+    'S2 refuses S1, and tells it of term 2: S1 steps down.',
+    'S1 wins term 3 with S2’s vote, copies “tea” to S2 and commits it.',
+    'S2 refuses S3, and tells it of term 3: S3 steps down.',
+    'S3 wins term 4 with S2’s vote, copies “jam” to S2 in place of “tea” and commits it.',
+  ]);
+});
+
+test('another solution counts, and the rule stops it for its own reason', () => {
+  const puzzle = puzzleIn(en['stale-read']);
+  const game = play(puzzle, 'w1-12-23-r2');
+  expect(winOf(puzzle, game)?.property).toBe('linearizability');
+  expect(told(byRaftsRules(puzzle, game)?.game ?? []).at(-1)).toMatch(/committed an entry of its own term/);
+});
+
+test('a hint takes up her own way, and leads back from a dead end', () => {
+  const puzzle = puzzleIn(en['anybody-leads']);
+  expect(adviceFor(puzzle, play(puzzle, 'w1-13'))).toEqual({ type: 'move', move: { type: 'talk', from: 2, to: 3 } });
+  expect(adviceFor(puzzle, play(puzzle, 'w1-12-13'))).toEqual({ type: 'back', moves: 2 });
+  expect(adviceFor(puzzleIn(en.raft), [])).toBeNull();
+});
+
+test('a game stops at a win, at a move that cannot be made, and at the limit', () => {
+  const [votes, disk] = [puzzleIn(en['two-votes']), puzzleIn(en['wiped-disk'])];
+  expect(
+    ['12-32-13', '12-w2-13', '12-14', '12-11', '12-c2', '12-x', '12--32'].map((moves) => play(votes, moves).length),
+  ).toEqual([2, 1, 1, 1, 1, 1, 1]);
+  expect(play(disk, 'd2-d3').length).toBe(1);
+  expect(
+    play(
+      disk,
+      Array(MAX_MOVES + 1)
+        .fill('12')
+        .join('-'),
+    ).length,
+  ).toBe(MAX_MOVES);
+});
+
+test('only a candidate can ask for a vote', () => {
+  expect(compileLesson('servers 3\nS1 asks S2 for its vote')).toMatchObject({
+    error: { type: 'notStanding', line: 2 },
+  });
+});
+
+/** Holds what a sentence would say against the cluster before and after its move. */
+function expectTrue({ outcome, hosts }: PlayedMove, before: Position): void {
+  if (!('from' in outcome)) {
+    const host = hosts[outcome.server - 1];
+    if (outcome.type === 'write') expect(wordsOf(host)).toEqual([...wordsOf(before.hosts[host.id - 1]), outcome.word]);
+    if (outcome.type === 'answered') expect(host.store.values.get('x') ?? null).toBe(outcome.value);
+    if (outcome.type === 'wipe') expect([host.server.currentTerm, wordsOf(host)]).toEqual([0, []]);
+    if (outcome.type === 'restart')
+      expect([host.server.role, host.server.currentTerm]).toEqual(['follower', outcome.term]);
+    return;
+  }
+  const [from, to] = [hosts[outcome.from - 1], hosts[outcome.to - 1]];
+  const bystanders = (position: Pick<Position, 'hosts'>) =>
+    stateOf({ ...before, ...position }).filter((_, i) => i + 1 !== from.id && i + 1 !== to.id);
+  expect(bystanders({ hosts })).toEqual(bystanders(before));
+  const earlier = wordsOf(before.hosts[to.id - 1]);
+  if ('refusal' in outcome) {
+    const { refusal } = outcome;
+    expect(wordsOf(to)).toEqual(earlier);
+    expect(['silent', 'other']).not.toContain(outcome.type === 'noVote' && refusal.type);
+    if (refusal.type === 'laterTerm')
+      expect([from.server.role, from.server.currentTerm]).toEqual(['follower', refusal.term]);
+    if (refusal.type === 'voted')
+      expect([to.server.currentTerm, to.server.votedFor]).toEqual([outcome.term, refusal.candidate]);
+    if (refusal.type === 'lastTerm') expect(to.server.log.term).toBeGreaterThan(from.server.log.term);
+    if (refusal.type === 'length') expect(to.server.log.index).toBeGreaterThan(from.server.log.index);
+    return;
+  }
+  expect([from.server.role, from.server.currentTerm]).toEqual([
+    outcome.type === 'vote' ? 'candidate' : 'leader',
+    outcome.term,
+  ]);
+  if (outcome.type !== 'taken') expect(from.server.votesGranted).toContain(to.id);
+  if (outcome.type === 'vote') return;
+  expect(wordsOf(to)).toEqual(expect.arrayContaining([...outcome.copied]));
+  expect(wordsOf(to).length).toBe(earlier.length + outcome.copied.length - outcome.deleted.length);
+  expect(wordsOf(from, from.server.commitIndex)).toEqual(expect.arrayContaining([...outcome.committed]));
+  expect(wordsOf(to, to.server.commitIndex)).toEqual(expect.arrayContaining([...outcome.learned]));
+  if (outcome.waits !== null) expect(from.server.commitIndex).toBeLessThan(to.server.log.index);
+}
+
+/** Every move that the page offers. */
+function movesIn(puzzle: Puzzle, game: Game): BoardMove[] {
+  const { hosts } = positionOf(puzzle, game);
+  const allowed = (puzzle.task.allows ?? []).filter(
+    (type) => type !== 'wipe' || !game.some(({ move }) => move.type === type),
+  );
+  return hosts.flatMap(({ id, server }): BoardMove[] => [
+    ...hosts.filter((other) => other.id !== id).map((other) => ({ type: 'talk', from: id, to: other.id }) as const),
+    ...(['write', ...allowed] as const)
+      .filter((type) => server.role === 'leader' || (type !== 'write' && type !== 'read'))
+      .map((type) => ({ type, server: id })),
+  ]);
+}
+
+test('random moves can be made, are told truly, can be undone, and never break Raft itself', () => {
+  const puzzles = [...PUZZLES.map(({ id }) => en[id]), en.raft, en.raft.replace('servers 3', 'servers 5')].map((text) =>
+    puzzleIn(text),
+  );
+  fc.assert(
+    fc.property(fc.constantFrom(...puzzles), fc.array(fc.nat(), { minLength: 10, maxLength: 30 }), (puzzle, picks) => {
+      let game: Game = [];
+      for (const pick of picks) {
+        const before = positionOf(puzzle, game);
+        const state = stateOf(before);
+        const moves = movesIn(puzzle, game);
+        const longer = withMove(puzzle, game, moves[pick % moves.length]) ?? [];
+        const played = longer[game.length];
+        expectTrue(played, before);
+        for (const texts of [english, chinese]) expect(texts.outcome(played.outcome)).not.toMatch(/undefined|null|NaN/);
+        expect([stateOf(before), stateOf(positionAt(played.run, before.time))]).toEqual([state, state]);
+        game = longer;
+        const win = winOf(puzzle, game);
+        if (win === null) continue;
+        expect(puzzle.goal).not.toBe('anything');
+        expect(harmOf(win, played, puzzle.spelling).harm.type).not.toBe('other');
+        expect(byRaftsRules(puzzle, game) === null).toBe(puzzle.start.run.config.options.off.length === 0);
+        break;
+      }
+      const end = stateOf(positionOf(puzzle, game));
+      expect(stateOf(positionOf(puzzle, play(puzzle, formatMoves(game.map(({ move }) => move)))))).toEqual(end);
+      const written = compileLesson(textOfGame(puzzle, game));
+      expect(written.ok && stateOf(positionAt(written.value.scenes[0].run, written.value.scenes[0].end))).toEqual(end);
+    }),
+    { seed: TEST_SEED, numRuns: runsOf(120) },
+  );
+});

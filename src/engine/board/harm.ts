@@ -1,0 +1,81 @@
+/** What a win means for those who rely on the cluster. The safety checks fire early, so this may play on. */
+import { entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
+import type { PropertyId, Violation } from '../invariants';
+import { linesOfMove, type Spelling, serverNameIn } from './board-move';
+import { holdsEntry, type Word, wordOf } from './move-outcome';
+import { type Position, playLines, positionAt } from './position';
+
+export type Harm =
+  | { readonly type: 'twoLeaders'; readonly servers: readonly ServerId[]; readonly term: Term }
+  /** `lacks`: the leader lacks a committed word, but some server still has it. */
+  | { readonly type: 'lost' | 'lacks'; readonly word: Word; readonly leader: ServerId }
+  | {
+      readonly type: 'applied';
+      readonly index: LogIndex;
+      readonly by: readonly { readonly server: ServerId; readonly word: Word }[];
+    }
+  | { readonly type: 'staleRead'; readonly value: Word }
+  | { readonly type: 'other'; readonly property: PropertyId };
+
+export interface ShownHarm {
+  readonly harm: Harm;
+  /** Where the harm can be seen, if that is later than the win. */
+  readonly seenAt?: Position;
+}
+
+export function harmOf(violation: Violation, end: Position, spelling: Spelling): ShownHarm {
+  const { property, servers, proof } = violation;
+  const other = { harm: { type: 'other', property } } as const;
+  switch (property) {
+    case 'electionSafety':
+      return { harm: { type: 'twoLeaders', servers: servers.toSorted(), term: proof[proof.length - 1].term } };
+    case 'leaderCompleteness':
+      return lossOf(violation, end, spelling) ?? other;
+    case 'stateMachineSafety': {
+      const by = proof.flatMap((step) =>
+        step.server === null ? [] : { server: step.server, word: wordOf(entryOf(step, end)) },
+      );
+      return { harm: { type: 'applied', index: proof[0].index, by } };
+    }
+    case 'linearizability': {
+      const read = proof.find(({ role, operation }) => role === 'answered' && operation?.type === 'read');
+      return read === undefined ? other : { harm: { type: 'staleRead', value: read.value } };
+    }
+    default:
+      return other;
+  }
+}
+
+/** The entry that a step of a proof is about. */
+const entryOf = ({ server, at, index }: Violation['proof'][number], { run }: Position) =>
+  server === null ? null : entryAt(positionAt(run, at).hosts[server - 1].server.log, index);
+
+/** The leader that lacks the entry takes words until its log is as long, and sends them to all who hold the entry. */
+function lossOf({ proof, servers: [, leader] }: Violation, end: Position, spelling: Spelling): ShownHarm | null {
+  const commit = proof.find(({ role }) => role === 'committed');
+  const entry = commit && entryOf(commit, end);
+  if (!entry) return null;
+  const holdersIn = ({ hosts }: Position) => hosts.filter(({ server }) => holdsEntry(server.log, entry));
+  const harmIn = (position: Position): Harm => ({
+    type: holdersIn(position).length === 0 ? 'lost' : 'lacks',
+    word: wordOf(entry),
+    leader,
+  });
+  const { currentTerm, log } = end.hosts[leader - 1].server;
+  // A server of a later term would depose the leader.
+  const holders = holdersIn(end).filter(({ server, status }) => status === 'up' && server.currentTerm <= currentTerm);
+  if (holders.length === 0) return { harm: harmIn(end) };
+  let position = end;
+  for (let index = log.index; index < entry.index; index++) {
+    const write = linesOfMove({ type: 'write', server: leader }, position.run, position.hosts, spelling);
+    const longer = playLines(position, write);
+    if (!longer.ok) return { harm: harmIn(end) };
+    position = longer.value;
+  }
+  const name = (id: ServerId) => serverNameIn(end.run, id);
+  const sent = playLines(position, [spelling.send(name(leader), holders.map(({ id }) => name(id)).join(' '))]);
+  const overwriting = sent.ok && sent.value.transitions.findLast(({ rules }) => rules.includes('truncateConflict'));
+  if (!sent.ok || !overwriting) return { harm: harmIn(end) };
+  const seenAt = positionAt(sent.value.run, overwriting.at);
+  return { harm: harmIn(seenAt), seenAt };
+}

@@ -1,0 +1,58 @@
+/** A cluster between two moves. Every move is carried out by the scenario compiler, on the one simulator. */
+import { continueRun } from '../scenario-text/compile/compile-scenario';
+import type { ScenarioResult } from '../scenario-text/scenario-errors';
+import { advanceCluster, type Microseconds, type Run, type ServerHost, simulateRaftRun, type Transition } from '../sim';
+import { type BoardMove, linesOfMove, type Spelling } from './board-move';
+import { type MoveOutcome, outcomeOf } from './move-outcome';
+
+export interface Position {
+  readonly run: Run;
+  readonly time: Microseconds;
+  /** Index 0 is S1. */
+  readonly hosts: readonly ServerHost[];
+}
+
+/** The position after a move. */
+export interface PlayedMove extends Position {
+  readonly move: BoardMove;
+  readonly lines: readonly string[];
+  readonly outcome: MoveOutcome;
+}
+
+export const positionAt = (run: Run, time: Microseconds): Position => ({
+  run,
+  time,
+  hosts: simulateRaftRun(run, time).hosts,
+});
+
+/** Carries out lines of a scenario, and keeps the transitions that they cause. */
+export function playLines(
+  from: Position,
+  lines: readonly string[],
+): ScenarioResult<Position & { readonly transitions: readonly Transition[] }> {
+  let { run, time } = from;
+  for (const line of lines) {
+    const next = continueRun(run, time, line);
+    if (!next.ok) return next;
+    run = next.value.run;
+    time = next.value.end;
+  }
+  const cluster = simulateRaftRun(run, from.time);
+  const transitions: Transition[] = [];
+  advanceCluster(cluster, run, time, (transition) => void transitions.push(transition));
+  return { ok: true, value: { run, time, hosts: cluster.hosts, transitions } };
+}
+
+/** Fails with Raft's reason, for example if a write goes to a follower. The servers of the move must exist. */
+export function playMove(from: Position, move: BoardMove, spelling: Spelling): ScenarioResult<PlayedMove> {
+  const lines = linesOfMove(move, from.run, from.hosts, spelling);
+  const played = playLines(from, lines);
+  if (!played.ok) return played;
+  const { transitions, ...after } = played.value;
+  const outcome = outcomeOf(move, { before: from.hosts, after: after.hosts, transitions });
+  return { ok: true, value: { ...after, move, lines, outcome } };
+}
+
+/** The keys of the messages that the player has not let through since an instant. */
+export const withheldSince = ({ actions }: Run, since: Microseconds): number[] =>
+  actions.flatMap(({ at, action }) => (at > since && action.type === 'drop' ? action.message : []));

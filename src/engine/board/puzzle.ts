@@ -1,0 +1,118 @@
+/** A puzzle is a scenario's step with a goal. The steps after it in its scene are a solution. */
+import { findViolations, type Violation } from '../invariants';
+import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
+import { linesOf, parseLesson } from '../scenario-text/parse/parse-lesson';
+import type { Lesson, PuzzleGoal, ScenarioStep, Sentence, ServerAction } from '../scenario-text/scenario-types';
+import { type BoardMove, moveOfInstruction, type Spelling, spellingOf } from './board-move';
+import { type PlayedMove, type Position, playMove, positionAt } from './position';
+
+export const MAX_MOVES = 200;
+
+export interface Puzzle {
+  readonly lesson: Lesson;
+  /** The step that sets the task. */
+  readonly task: ScenarioStep;
+  readonly goal: PuzzleGoal;
+  readonly spelling: Spelling;
+  readonly start: Position;
+  /** The author's; null if the text has none that wins by the moves of the board. */
+  readonly solution: readonly BoardMove[] | null;
+  /** What the solution's last step says: the rule that prevents the harm. */
+  readonly moral: Sentence | null;
+  /** The story and step that teach that rule, as `STORY/STEP`. */
+  readonly chapter: string | null;
+  /** The text without the solution. */
+  readonly head: string;
+}
+
+/** The moves so far, each with the position after it. */
+export type Game = readonly PlayedMove[];
+
+/** The first puzzle of a text; null if it has none. @param language for the moves' lines, unless the text names one */
+export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
+  const place = lesson.scenes.findIndex(({ steps }) => steps.some(({ goal }) => goal));
+  const parsed = parseLesson(lesson.text);
+  if (place < 0 || !parsed.ok) return null;
+  const { run, steps } = lesson.scenes[place];
+  const index = steps.findIndex(({ goal }) => goal);
+  const task = steps[index];
+  const later = parsed.value.scenes[place].steps.slice(index + 1);
+  const end = later[0]?.line ?? lesson.scenes[place + 1]?.line ?? Number.POSITIVE_INFINITY;
+  const unsolved: Puzzle = {
+    lesson,
+    task,
+    goal: task.goal as PuzzleGoal,
+    spelling: spellingOf(lesson.language ?? language),
+    // Without the text, whose solution a link to the game would give away.
+    start: positionAt({ ...run, text: undefined, actions: run.actions.filter(({ at }) => at <= task.at) }, task.at),
+    solution: null,
+    moral: later.findLast(({ sentence }) => sentence.text !== '')?.sentence ?? null,
+    chapter: later.findLast(({ chapter }) => chapter)?.chapter ?? null,
+    head: linesOf(lesson.text)
+      .slice(0, end - 1)
+      .join('\n')
+      .trimEnd(),
+  };
+  const moves = later.flatMap(({ instructions }) =>
+    instructions.flatMap((line) => moveOfInstruction(line.instruction) ?? []),
+  );
+  const game = replay(unsolved, moves);
+  return winOf(unsolved, game) === null ? unsolved : { ...unsolved, solution: game.map(({ move }) => move) };
+}
+
+export const positionOf = ({ start }: Puzzle, game: Game): Position => game.at(-1) ?? start;
+
+/** What the player may do to a single server, besides a write. One disk at most is wiped. */
+export const actionsIn = ({ task }: Puzzle, game: Game): readonly ServerAction[] =>
+  (task.allows ?? []).filter((action) => action !== 'wipe' || game.every(({ move }) => move.type !== 'wipe'));
+
+/** The game after one more move; null if the puzzle or Raft does not allow that move. */
+export function withMove(puzzle: Puzzle, game: Game, move: BoardMove): Game | null {
+  const position = positionOf(puzzle, game);
+  const servers = move.type === 'talk' ? [move.from, move.to] : [move.server];
+  const isAllowed = move.type === 'talk' || move.type === 'write' || actionsIn(puzzle, game).includes(move.type);
+  const areServers = servers[0] !== servers[1] && servers.every((id) => id <= position.hosts.length);
+  if (!isAllowed || !areServers || game.length >= MAX_MOVES) return null;
+  const played = playMove(position, move, puzzle.spelling);
+  return played.ok ? [...game, played.value] : null;
+}
+
+/** Makes these moves, up to a win or to the first that cannot be made. */
+export function replay(puzzle: Puzzle, moves: readonly (BoardMove | null)[], from: Game = []): Game {
+  let game = from;
+  for (const move of moves) {
+    const longer = move && withMove(puzzle, game, move);
+    if (longer === null) break;
+    game = longer;
+  }
+  const win = winOf(puzzle, game);
+  return win === null ? game : game.slice(0, game.findIndex(({ time }) => time >= win.at) + 1);
+}
+
+/** The violation that reaches the goal. The safety checks judge, so any way to it counts. */
+export function winOf(puzzle: Puzzle, game: Game): Violation | null {
+  const { run, time } = positionOf(puzzle, game);
+  const { goal, start } = puzzle;
+  const violations = findViolations(run, time, SAFETY_PROPERTY_IDS.length);
+  return violations.find(({ property, at }) => at > start.time && (goal === 'anything' || property === goal)) ?? null;
+}
+
+/** The puzzle's text with a game in place of its solution. */
+export const textOfGame = ({ head }: Puzzle, game: Game): string =>
+  `${[head, '', ...game.flatMap(({ lines }) => lines)].join('\n').trimEnd()}\n`;
+
+/**
+ * The same moves with all rules on, up to the first that comes out differently. Null if there is none, as in a puzzle
+ * that has no rule off.
+ */
+export function byRaftsRules(puzzle: Puzzle, game: Game): { readonly start: Position; readonly game: Game } | null {
+  const { run, time } = puzzle.start;
+  const start = positionAt({ ...run, config: { ...run.config, options: { ...run.config.options, off: [] } } }, time);
+  let again: Game | null = [];
+  for (const { move, outcome } of game) {
+    again = withMove({ ...puzzle, start }, again, move);
+    if (again === null) return null;
+    if (JSON.stringify(again[again.length - 1].outcome) !== JSON.stringify(outcome)) return { start, game: again };
+  }
+  return null;
+}

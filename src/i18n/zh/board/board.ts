@@ -1,0 +1,49 @@
+import type { boardTexts as english } from '../../en/board/board';
+import { moveTexts } from './moves';
+
+const TAPS = { restart: '重启', read: '读取', wipe: '清空磁盘' };
+
+export const boardTexts: typeof english = {
+  ...moveTexts,
+  title: '攻破它',
+  notRaft: '不是 Raft',
+  firstGesture: (from, to) => `从 ${from} 拖到 ${to}，或者先点一个，再点另一个。`,
+  gesture: (canWrite, actions) =>
+    [
+      '从一个节点拖到另一个，让它们通信。',
+      canWrite && '按 + 写入。',
+      actions.length > 0 && `点一下节点，可以${actions.map((action) => TAPS[action]).join('或')}。`,
+    ]
+      .filter(Boolean)
+      .join(''),
+  yourMoves: '你的走法',
+  count: (count) => `${count} 步`,
+  undo: '悔一步',
+  hint: '提示',
+  nextHint: '再提示',
+  startOver: '重来',
+  tryMove: (move) => `试试这一步：${move}。`,
+  deadEnd: '从这里往下，我们不知道有什么近路。',
+  backTo: (count) => (count === 0 ? '回到开局' : `回到第 ${count} 步`),
+  full: (most) => `已经走了 ${most} 步，棋盘放不下更多了。`,
+  score: (count, fewest) => {
+    if (fewest === null) return `你用了 ${count} 步。`;
+    if (count > fewest) return `你用了 ${count} 步，其实 ${fewest} 步就够。`;
+    return count < fewest ? `只用 ${count} 步，比我们知道的还少！` : `${count} 步，已是已知的最少步数。`;
+  },
+  byTheRules: '按 Raft 的规则再来',
+  pick: '加上这条规则，你的哪一步最先走不一样？',
+  picked: (own, right) => (own === right ? `对，是第 ${right} 步。` : `你选了第 ${own} 步，其实是第 ${right} 步。`),
+  seeInTour: '去导览里看看',
+  nextPuzzle: '下一题',
+  playAgain: '再玩一次',
+  backToTour: '回到导览',
+  allPuzzles: '全部谜题',
+  copyMoves: '复制走法',
+  copyLink: '复制这一局的链接',
+  openInEditor: '在编辑器中打开',
+  openInFreePlay: '在沙盒中打开',
+  solved: '已解出',
+  noPuzzle: '没有这道谜题。现有的是这些：',
+  cutShort: (count) => `链接里的第 ${count} 步走不了，棋局停在它之前。`,
+};

@@ -1,0 +1,132 @@
+import type { Harm, MoveOutcome, Refusal, Replication, Word } from '../../../engine/board';
+import type { moveTexts as english } from '../../en/board/moves';
+import { commonPhrases } from '../core/common-phrases';
+import { propertyNames } from '../core/property-names';
+
+const { server, servers, number } = commonPhrases;
+
+const quoted = (word: Word, unnamed = '一个条目'): string => (word === null ? unnamed : `“${word}”`);
+
+const entries = (words: readonly Word[]): string =>
+  words.length === 1 || (words.length <= 3 && !words.includes(null))
+    ? words.map((word) => quoted(word)).join('')
+    : ` ${words.length} 个条目`;
+
+function reasonOf(refusal: Refusal): string {
+  switch (refusal.type) {
+    case 'laterTerm':
+      return `：它已到任期 ${refusal.term}`;
+    case 'voted':
+      return `：它已投给 ${server(refusal.candidate)}`;
+    case 'lastTerm':
+      return '：它末尾条目的任期更大';
+    case 'length':
+      return '：它的日志更长';
+    default:
+      return '';
+  }
+}
+
+function deedsOf({ copied, deleted, committed, answered }: Replication, follower: string): string[] {
+  return [
+    copied.length > 0 && `把${entries(copied)}复制给 ${follower}`,
+    deleted.length > 0 && (copied.length > 0 ? `顶掉${entries(deleted)}` : `让 ${follower} 删掉${entries(deleted)}`),
+    committed.length > 0 && `提交了${entries(committed)}`,
+    answered !== null && `用${quoted(answered.value, '空值')}回答了读请求`,
+  ].filter((deed) => deed !== false);
+}
+
+function waitOf({ waits }: Replication): string {
+  if (waits === null) return '';
+  if (waits === 'oldTerm') return '它先不提交：旧任期的条目不能靠数副本提交。';
+  return `${number(waits.of)}个里只有${number(waits.copies)}个，不够多数派。`;
+}
+
+function outcome(what: MoveOutcome): string {
+  switch (what.type) {
+    case 'write':
+      return `${server(what.server)} 收下${quoted(what.word)}。`;
+    case 'answered':
+      return `从 ${server(what.server)} 读到${quoted(what.value, '空值')}。`;
+    case 'unanswered':
+      return what.awaits === 'ownTerm'
+        ? `${server(what.server)} 还没提交本任期的条目，暂不回答读请求。`
+        : `多数派还没确认 ${server(what.server)} 在位，它暂不回答读请求。`;
+    case 'wipe':
+      return `${server(what.server)} 的磁盘被清空，任期、选票和日志全没了。`;
+    case 'restart': {
+      const vote = what.votedFor === null ? '' : `，也记得投给了 ${server(what.votedFor)}`;
+      const forgotten = { term: '忘了任期', vote: '忘了投给过谁' };
+      return `${server(what.server)} 重启，${what.forgets === null ? `仍记得任期 ${what.term}${vote}` : forgotten[what.forgets]}。`;
+    }
+    default:
+      return outcomeOfTalk(what);
+  }
+}
+
+function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
+  const [from, to] = [server(what.from), server(what.to)];
+  switch (what.type) {
+    case 'noVote':
+      return what.refusal.type === 'silent'
+        ? `${from} 向 ${to} 拉票，没有回音。`
+        : `${from} 竞选任期 ${what.term}，${to} 不投${reasonOf(what.refusal)}。`;
+    case 'notTaken':
+      if (what.refusal.type === 'laterTerm')
+        return `${to} 拒绝 ${from}，告诉它已是任期 ${what.refusal.term}，${from} 退位。`;
+      return what.refusal.type === 'silent' ? `${to} 没有回复 ${from}。` : `${to} 拒收 ${from} 的日志。`;
+    case 'vote':
+      return `${to} 在任期 ${what.term} 投给 ${from}。它有了 ${what.votes} 票，当选要 ${what.needed} 票。`;
+    case 'won':
+      return `${[`${from} 靠 ${to} 的选票在任期 ${what.term} 当选`, ...deedsOf(what, to)].join('，')}。${waitOf(what)}`;
+    case 'taken': {
+      const deeds = deedsOf(what, to);
+      if (deeds.length > 0) return `${from} ${deeds.join('，')}。${waitOf(what)}`;
+      if (what.learned.length > 0) return `${from} 告诉 ${to}，它已提交${entries(what.learned)}。`;
+      if (what.joins) return `${to} 收到 ${from} 的心跳，在任期 ${what.term} 跟随它。${waitOf(what)}`;
+      return `${from} 没有新内容给 ${to}。${waitOf(what)}`;
+    }
+  }
+}
+
+function harm(what: Harm): string {
+  switch (what.type) {
+    case 'twoLeaders':
+      return `${servers(what.servers)} 都在任期 ${what.term} 当选了。`;
+    case 'lost':
+      return `${quoted(what.word)}提交过，却丢了。`;
+    case 'lacks':
+      return `${quoted(what.word)}提交过，领导者 ${server(what.leader)} 却没有它。`;
+    case 'applied':
+      return `同是条目 ${what.index}，${what.by.map((one) => `${server(one.server)} 应用了${quoted(one.word)}`).join('，')}。`;
+    case 'staleRead':
+      return `新词早已提交，客户端却读到了${quoted(what.value, '空值')}。`;
+    case 'other':
+      return `这破坏了${propertyNames[what.property]}。`;
+  }
+}
+
+export const moveTexts: typeof english = {
+  talk: (kind, from, to) =>
+    ({
+      send: `${server(from)} 把日志发给 ${server(to)}`,
+      stand: `${server(from)} 发起选举，向 ${server(to)} 拉票`,
+      ask: `${server(from)} 再向 ${server(to)} 拉票`,
+    })[kind],
+  whom: (kind, from) =>
+    ({
+      send: `${server(from)} 要发送日志。发给谁？`,
+      stand: `${server(from)} 要发起选举。向谁拉票？`,
+      ask: `${server(from)} 的票还不够。向谁拉票？`,
+    })[kind],
+  choose: (kind, from) => `让 ${server(from)} ${kind === 'send' ? '发送日志' : '拉票'}`,
+  actions: {
+    write: (id) => `向 ${server(id)} 写入`,
+    read: (id) => `从 ${server(id)} 读取`,
+    restart: (id) => `重启 ${server(id)}`,
+    wipe: (id) => `清空 ${server(id)} 的磁盘`,
+  },
+  outcome,
+  mayStand: (id) => `这一步不白走：${server(id)} 现在才能再次竞选。`,
+  harm,
+};
