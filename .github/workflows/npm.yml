@@ -25,7 +25,8 @@ jobs:
           cache: npm
       - run: test "$GITHUB_REF_NAME" = "v$(npm pkg get version | tr -d '"')"
       - run: npm ci
-      - run: npm run test:full
+      # The nightly test looks for new faults with new seeds. A release must not depend on luck.
+      - run: RAFTARIUM_SEED=1 npm run test:full
 
   publish:
     needs: test

@@ -104,6 +104,15 @@ test.each<readonly [string, string, (truth: RealClusterGroundTruth) => Partial<R
   expect(findFalseReportClaims(reportOn(logs), { ...truth, ...change(truth) }).join('\n')).toMatch(fault);
 });
 
+test('a start just before the election does not end a leadership, in excerpts pasted into one file', () => {
+  const { truth, logs } = loadScenario('etcd/restart-all-text');
+  const [m1, m2, m3] = logs.map(({ lines }) => lines);
+  const lines = [...m1.slice(107, 136), ...m2.slice(45, 63), ...m3.slice(49)];
+  const report = reportOn([{ name: 'all.log', lines }]);
+  expect(findFalseReportClaims(report, truth, { isPasted: true })).toEqual([]);
+  expect(report.groups[0].leaderships.at(-1)?.end).toBe('open');
+});
+
 test('a report that calls a server after the only file says that it assumes one writer', () => {
   const lines = [
     '2026-12-28T07:49:30.019Z [INFO]  nomad: serf: EventMemberJoin: m1.global 127.0.59.1',

@@ -124,9 +124,10 @@ function directionsOf({ sections, facts }: LogFactCollector): ReadonlyMap<LogFil
     const fileTrend =
       file.reduce((sum, { trend }) => sum + trend, 0) ||
       termTrend(facts.filter(({ section }) => section.file === file[0].file));
-    // A jump back, as to the log of another server, does not outweigh steps forward.
+    // A jump back, as to the log of another server, does not outweigh steps forward. Nor does one small step
+    // back, which threads can cause.
     const directionOf = ({ direction, trend }: LogFileSection) =>
-      direction < 0 && (trend || fileTrend) > 0 ? 1 : direction;
+      direction < 0 && (trend === 0 || trend === -1 ? fileTrend : trend) > 0 ? 1 : direction;
     const fileDirection = file.reduce((sum, section) => sum + directionOf(section), 0);
     for (const section of file)
       directions.set(section, (directionOf(section) || fileDirection || section.trend) < 0 ? -1 : 1);
