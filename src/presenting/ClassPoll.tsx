@@ -19,6 +19,8 @@ interface HallProps {
   readonly lines: readonly string[];
   /** The answer is revealed: bars mark it, and phones show the run. */
   readonly isRevealed: boolean;
+  /** The wrong option whose harm is on stage. */
+  readonly played?: number;
 }
 
 /** The audience sees these texts, so a lesson's own labels replace them. */
@@ -28,6 +30,8 @@ function usePollWords(): ClassPollTexts {
   const { ask = words.ask, hands = words.hands, results: show = words.show } = labels;
   const signs = {
     again: `↻ ${ask}`,
+    chose: (choice: string) => `✕ ${choice}`,
+    takenBack: (choice: string) => `↶ ${choice}`,
     vote: (round: number) => `${round}.`,
     answered: (count: number, all: number) => `${count} / ${all}`,
   };
@@ -52,16 +56,27 @@ function useVotes(poll: ClassPollQuestion) {
   };
 }
 
-function HallContent({ poll, lines, isRevealed }: HallProps) {
+function HallContent({ poll, lines, isRevealed, played }: HallProps) {
   const words = usePollWords();
   const { isReachable, asked, close, rounds } = useVotes(poll);
-  const mustShow = isReachable && isRevealed && asked !== null && !asked.isShown;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the answer is told.
+  const { index, turn } = useLectureState().place;
+  const step = useLectureSession().plan.steps[index];
+  const phonesFollow = isReachable && asked !== null && (isRevealed || !asked.isOpen);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each picture after the vote.
   useEffect(() => {
-    if (mustShow) close(true);
-  }, [mustShow]);
-  if (rounds.length === 0 || (asked?.isOpen && !isRevealed)) return <SlideLines lines={lines} />;
-  return <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} words={words} />;
+    if (phonesFollow) close(isRevealed);
+  }, [phonesFollow, isRevealed, step]);
+  const { choices } = poll.parts[0];
+  const wrong = played ?? (turn?.index === index ? turn.detour : null);
+  const say = played === undefined ? words.takenBack : words.chose;
+  const hasBars = rounds.length > 0 && (isRevealed || !asked?.isOpen);
+  return (
+    <>
+      {hasBars && <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} wrong={wrong} words={words} />}
+      {!hasBars && played === undefined && <SlideLines lines={lines} />}
+      {wrong !== null && <p className="hall__choice">{say(choices[wrong])}</p>}
+    </>
+  );
 }
 
 /** The buttons to ask the class, on the slide or in the presenter window. */
@@ -128,11 +143,13 @@ const longOf = ({ parts }: ClassPollQuestion): string =>
 
 interface BarsProps extends Pick<HallProps, 'poll' | 'isRevealed'> {
   readonly rounds: readonly PollTally[];
+  /** The wrong option that has been played. */
+  readonly wrong: number | null;
   readonly words: ClassPollTexts;
 }
 
 /** How many chose what; two votes side by side. */
-function Bars({ poll, rounds, isRevealed, words }: BarsProps) {
+function Bars({ poll, rounds, isRevealed, wrong, words }: BarsProps) {
   const shown = rounds.slice(-2);
   return (
     <div className={`hall__bars${longOf(poll)}`}>
@@ -156,7 +173,10 @@ function Bars({ poll, rounds, isRevealed, words }: BarsProps) {
           )}
           <tbody>
             {choices.map((choice, place) => (
-              <tr key={choice} className={isRevealed && answer.includes(place) ? 'is-right' : undefined}>
+              <tr
+                key={choice}
+                className={isRevealed && answer.includes(place) ? 'is-right' : place === wrong ? 'is-wrong' : undefined}
+              >
                 <th scope="row">
                   {choice}
                   {isRevealed && answer.includes(place) ? <span className="unseen"> {words.right}</span> : null}

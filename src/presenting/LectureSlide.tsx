@@ -149,7 +149,12 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       <SlideLines lines={step?.lines} />
     ) : (
       <>
-        <ClassPoll poll={step.poll} lines={step.lines ?? []} isRevealed={step.isQuestion !== true} />
+        <ClassPoll
+          poll={step.poll}
+          lines={step.lines ?? []}
+          isRevealed={!step.isQuestion && step.played === undefined}
+          played={step.played}
+        />
         {quiet || !step.isQuestion ? null : <AskClassButtons key={step.id} poll={step.poll} />}
       </>
     );

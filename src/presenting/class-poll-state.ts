@@ -1,5 +1,5 @@
 /** A class poll on a question of a lecture, and how a presenter's remote steps through it. */
-import { useLayoutEffect } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import { choiceOfHall } from '../steps/turns';
 import type { LectureSession } from './lecture-session';
 import type { LectureOverlayState } from './overlay-state';
@@ -61,6 +61,8 @@ function wordingOf(
  */
 export function usePollRemoteControl(session: LectureSession): void {
   const desk = useLecturerState();
+  /** A vote is played once, however often the lecturer goes back. */
+  const playedVotes = useRef(new Set<string>());
   useLayoutEffect(() => {
     // An unreachable class server must not block the lecture.
     const hasClass = desk?.outage === null;
@@ -76,10 +78,14 @@ export function usePollRemoteControl(session: LectureSession): void {
       if (poll === undefined || !isQuestion) return false;
       const { asked, rounds, ask, close } = classPollStateOf(poll, projectionOf(step, steps), desk, show.hands);
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
-      const choice = isAtQuestion ? choiceOfHall(steps, place, rounds.at(-1)?.[0] ?? []) : null;
+      const vote = `${poll.question} ${rounds.length}`;
+      const isNew = isAtQuestion && !playedVotes.current.has(vote);
+      const choice = isNew ? choiceOfHall(steps, place, rounds.at(-1)?.[0] ?? []) : null;
       if (hasClass && asked?.isOpen) close(false);
-      else if (choice !== null) session.choose(choice);
-      else if (hasClass && isAtQuestion && asked === null && rounds.length === 0) ask();
+      else if (choice !== null) {
+        playedVotes.current.add(vote);
+        session.choose(choice);
+      } else if (hasClass && isAtQuestion && asked === null && rounds.length === 0) ask();
       else return false;
       return true;
     });

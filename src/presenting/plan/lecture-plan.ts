@@ -27,6 +27,8 @@ export interface SlideStep extends Step {
   readonly poll?: ClassPollQuestion;
   /** The step asks what will happen, and the next one answers. */
   readonly isQuestion?: true;
+  /** The step shows the harm of this wrong option. */
+  readonly played?: number;
   /** Counts as one step with the previous slide, as an answer does with its question. */
   readonly continues?: true;
   /** The steps of released links that now mean this one. */

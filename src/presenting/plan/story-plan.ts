@@ -51,7 +51,7 @@ export async function planOfStory(story: Story, language: Language, word = store
     const asked = answerTo(asking);
     const outcomes = Object.entries(detours).map(([option, step]) => {
       const lines = [`✕ ${asked?.poll.parts[0].choices[Number(option)]}`];
-      return [option, { ...slideOf(step), ...asked, lines }];
+      return [option, { ...slideOf(step), ...asked, lines, played: Number(option) }];
     });
     return { detours: Object.fromEntries(outcomes), secondCase: again && [again, answer], goesOn };
   };

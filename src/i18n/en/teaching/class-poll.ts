@@ -58,6 +58,8 @@ export const classPollTexts = {
   hands: 'Count hands',
   play: (choice: string) => `Play ${choice}`,
   answered: (count: number, phones: number): string => `${formatNumber(count)} of ${formatNumber(phones)} answered`,
+  chose: (choice: string) => `The hall chose ${choice}:`,
+  takenBack: (choice: string) => `${choice} is taken back.`,
   show: 'Show the answers',
   again: 'Vote again',
   vote: (round: number): string => `Vote ${round}`,

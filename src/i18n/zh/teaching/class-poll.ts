@@ -50,6 +50,8 @@ export const classPollTexts: typeof en = {
   hands: '数举手',
   play: (choice: string) => `演示 ${choice}`,
   answered: (count, phones) => `${formatNumber(phones)} 人中已有 ${formatNumber(count)} 人作答`,
+  chose: (choice) => `大家选了 ${choice}：`,
+  takenBack: (choice) => `现在撤回 ${choice}。`,
   show: '显示结果',
   again: '再投一次',
   vote: (round) => `第 ${round} 次`,
