@@ -1,6 +1,6 @@
 /** The question of a step: the reader chooses, and then the run decides. */
 import './step-question.css';
-import { type ReactNode, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, type Ref, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { QuestionOption, Sentence } from '../engine/scenario-text';
 import { STEP_QUESTION_TEXTS, useTexts } from '../i18n';
 import { Button, Icon, UnstyledButton } from '../ui';
@@ -10,6 +10,7 @@ import type { StepPlayer } from './step-player';
 import { isTurnAt } from './turns';
 
 interface QuestionOptionsProps {
+  readonly boxRef?: Ref<HTMLFieldSetElement>;
   /** The question, for screen readers. */
   readonly label: Sentence;
   readonly voice?: Voice;
@@ -47,6 +48,8 @@ export function QuestionOptions(props: QuestionOptionsProps) {
   const isJudged = right.length > 0 && chosen.length > 0 && !missed?.length;
   return (
     <fieldset
+      ref={props.boxRef}
+      tabIndex={-1}
       className={`step-question wrap${onChoose ? ' is-open' : ''}`}
       aria-label={label.text}
       lang={voice?.language}
@@ -106,9 +109,21 @@ interface StepQuestionProps {
  */
 export function StepQuestion({ player, onAnswered, children }: StepQuestionProps) {
   const question = useQuestion(player, onAnswered);
+  const box = useRef<HTMLFieldSetElement>(null);
+  const openId = question?.onChoose ? question.id : null;
+  // The focus leaves Next, which now skips, so that whoever reads by Enter stops here. Tab reaches the first answer.
+  useLayoutEffect(() => {
+    const fieldset = box.current;
+    const isReading = document.hasFocus() && document.activeElement?.matches('body, .controls__next');
+    if (openId === null || onAnswered === undefined || fieldset === null || !isReading) return;
+    fieldset.focus({ preventScroll: true });
+    return () => {
+      if (document.activeElement === fieldset) onAnswered();
+    };
+  }, [openId, onAnswered]);
   return (
     <>
-      {question && <QuestionOptions key={question.id} {...question} />}
+      {question && <QuestionOptions key={question.id} {...question} boxRef={box} />}
       {children?.(Boolean(question?.onChoose))}
     </>
   );

@@ -10,9 +10,9 @@ export interface StoryKeys {
 const NEXT = [' ', 'Enter', 'ArrowRight', 'ArrowDown', 'PageDown'];
 const BACK = ['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'];
 
-/** Elements that handle Space and Enter themselves. */
+/** Elements that handle Space and Enter themselves, and an open question, which they must not skip. */
 const HANDLES_ACTIVATION_KEYS =
-  'a[href], button, summary, input, select, textarea, [role="menuitem"], [role="menuitemradio"]';
+  'a[href], button, summary, input, select, textarea, [role="menuitem"], [role="menuitemradio"], .step-question.is-open';
 /** Elements that handle the arrow keys themselves. */
 const HANDLES_ARROW_KEYS = 'input, select, textarea, [role="menu"], [role="group"][tabindex="0"]';
 

@@ -29,7 +29,7 @@ export function useGlossaryTerms(pieces: readonly string[]): readonly ReactNode[
   );
 }
 
-/** Keeps punctuation on the term's line: browsers break around buttons even without a space. */
+/** Keeps a term on one line, with its punctuation. */
 function BoundTerm({ term, text, before, after }: GlossaryMatch) {
   return (
     <span className="term-bound">
@@ -48,7 +48,7 @@ const WAIT = { open: 350, close: 250 };
 
 function Term({ id, text }: { readonly id: GlossaryTermId; readonly text: string }) {
   const [opened, setOpened] = useState<OpenTrigger>(null);
-  const button = useRef<HTMLButtonElement>(null);
+  const button = useRef<HTMLSpanElement>(null);
   const timer = useRef(0);
   useEffect(() => () => window.clearTimeout(timer.current), []);
   const after = (wait: number, change: (opened: OpenTrigger) => OpenTrigger) => {
@@ -59,9 +59,16 @@ function Term({ id, text }: { readonly id: GlossaryTermId; readonly text: string
   const leave = () => after(WAIT.close, (now) => (now === 'pointed' ? null : now));
   return (
     <>
-      <button
+      {/* biome-ignore lint/a11y/useSemanticElements: a line may break after a <button>, even before a full stop. */}
+      <span
         ref={button}
-        type="button"
+        role="button"
+        tabIndex={0}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' && event.key !== ' ') return;
+          event.preventDefault();
+          event.currentTarget.click();
+        }}
         className="term"
         aria-haspopup="dialog"
         aria-expanded={opened !== null}
@@ -75,7 +82,7 @@ function Term({ id, text }: { readonly id: GlossaryTermId; readonly text: string
         onPointerLeave={leave}
       >
         {text}
-      </button>
+      </span>
       {opened === null || button.current === null
         ? null
         : createPortal(
