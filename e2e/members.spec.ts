@@ -129,7 +129,6 @@ test('options change the protocol: with PreVote a server asks before it starts a
   await runPaletteCommand(page, 'Protocol options');
   const options = sheet(page, 'Protocol options');
   await options.getByRole('checkbox', { name: 'PreVote' }).check();
-  await options.getByRole('button', { name: 'Apply' }).click();
   await page.keyboard.press('Escape');
   const follower = page.getByRole('button', { name: /^S\d, follower/ }).first();
   const id = ((await follower.getAttribute('aria-label')) ?? '').charAt(1);

@@ -1,9 +1,10 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import type { RaftOptions } from '../../engine/raft';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
+import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppStore } from '../../store';
-import { Button, Checkbox, FieldGroup, NumberField } from '../../ui';
+import { useAppStore, useFrameSelector } from '../../store';
+import { Checkbox, FieldGroup, NumberField } from '../../ui';
 import { formatNumberInput, type ParsedNumberInput, parseNumberInput } from './number-input';
 
 const BATCH = { min: 1, max: RUN_LIMITS.batch, factor: 1 };
@@ -13,60 +14,63 @@ const PRIORITY = { min: 0, max: RUN_LIMITS.priority, factor: 1 };
 const SWITCHES = ['preVote', 'checkQuorum', 'stickyLeader', 'noop', 'conflictHint', 'pipeline'] as const;
 /** A run has these options only while they are on. */
 const OPTIONAL_SWITCHES = ['heartbeatsWait', 'followerReads'] as const;
-type Switch = (typeof SWITCHES)[number] | (typeof OPTIONAL_SWITCHES)[number];
 
-/** The protocol options, which can be changed at the play head. */
+/** The protocol options, which apply at the play head as soon as they are changed. */
 export function RaftOptionsPanel() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;
   const words = useTexts(DIALOG_TEXTS).options;
   const { servers } = store.frame();
-  const [options] = useState(() => store.frame().options as RaftOptions);
-  const [flags, setFlags] = useState(() => flagsOf(options));
+  const options = useFrameSelector(optionsOf);
   const [batch, setBatch] = useState(formatNumberInput(options.batchMax, BATCH));
   const [every, setEvery] = useState(formatNumberInput(options.snapshotEvery, SNAPSHOT_INTERVAL_RANGE));
   const [typed, setTyped] = useState<readonly string[]>([]);
   // Servers may join while the panel is open.
   const wanted = servers.map(({ id }, i) => typed[i] ?? String(priorityOf(options, id)));
-  const batchMax = parseNumberInput(batch, BATCH, texts.faults);
-  const snapshotEvery = parseNumberInput(every, SNAPSHOT_INTERVAL_RANGE, texts.faults);
-  const priorities = wanted.map((text) => parseNumberInput(text, PRIORITY, texts.faults));
-  const isFaulty = [batchMax, snapshotEvery, ...priorities].some(({ fault }) => fault !== null);
-  const apply = (event: FormEvent) => {
-    event.preventDefault();
-    if (isFaulty) return;
-    const numbers = { batchMax: batchMax.value, snapshotEvery: snapshotEvery.value };
-    const next: RaftOptions = {
-      ...(store.frame().options as RaftOptions),
-      ...flags,
-      ...numbers,
-      priorities: compactPriorities(priorities),
-    };
-    for (const name of OPTIONAL_SWITCHES)
-      if (!flags[name]) delete (next as { -readonly [Name in keyof RaftOptions]: RaftOptions[Name] })[name];
+  const readBatch = (text: string) => parseNumberInput(text, BATCH, texts.faults);
+  const readEvery = (text: string) => parseNumberInput(text, SNAPSHOT_INTERVAL_RANGE, texts.faults);
+  const readPriority = (text: string) => parseNumberInput(text, PRIORITY, texts.faults);
+  const apply = (change: Partial<RaftOptions>) => {
+    const next = { ...optionsOf(store.frame()), ...change };
+    for (const name of OPTIONAL_SWITCHES) if (!next[name]) delete next[name];
     store.act({ type: 'setOptions', options: next });
   };
+  const onBatch = (text: string) => {
+    setBatch(text);
+    const { fault, value } = readBatch(text);
+    if (fault === null) apply({ batchMax: value });
+  };
+  const onEvery = (text: string) => {
+    setEvery(text);
+    const { fault, value } = readEvery(text);
+    if (fault === null) apply({ snapshotEvery: value });
+  };
+  const onPriorities = (all: readonly string[]) => {
+    setTyped(all);
+    const readings = all.map(readPriority);
+    if (readings.every(({ fault }) => fault === null)) apply({ priorities: compactPriorities(readings) });
+  };
   return (
-    <form className="panel-stack" onSubmit={apply}>
+    <div className="panel-stack">
       <p>{words.intro}</p>
       {[...SWITCHES, ...OPTIONAL_SWITCHES].map((name) => (
         <Checkbox
           key={name}
           label={words[name]}
-          checked={flags[name]}
-          onChange={(on) => setFlags({ ...flags, [name]: on })}
+          checked={options[name] === true}
+          onChange={(on) => apply({ [name]: on })}
         >
           {words[`${name}Hint`]}
         </Checkbox>
       ))}
       <div className="field-grid">
-        <NumberField label={words.batchMax} text={batch} fault={batchMax.fault} onChange={setBatch} />
+        <NumberField label={words.batchMax} text={batch} fault={readBatch(batch).fault} onChange={onBatch} />
         <NumberField
           label={words.snapshotEvery}
           unit={words.snapshotHint}
           text={every}
-          fault={snapshotEvery.fault}
-          onChange={setEvery}
+          fault={readEvery(every).fault}
+          onChange={onEvery}
         />
       </div>
       <FieldGroup label={words.priorities}>
@@ -77,18 +81,13 @@ export function RaftOptionsPanel() {
               key={id}
               id={id}
               text={wanted[i]}
-              reading={priorities[i]}
-              onChange={(text) => setTyped(wanted.map((other, at) => (at === i ? text : other)))}
+              reading={readPriority(wanted[i])}
+              onChange={(text) => onPriorities(wanted.map((other, at) => (at === i ? text : other)))}
             />
           ))}
         </div>
       </FieldGroup>
-      <div className="wrap">
-        <Button type="submit" variant="primary" disabled={isFaulty}>
-          {texts.apply}
-        </Button>
-      </div>
-    </form>
+    </div>
   );
 }
 
@@ -104,11 +103,7 @@ function Priority({ id, text, reading, onChange }: PriorityProps) {
   return <NumberField label={common.server(id)} text={text} fault={reading?.fault ?? null} onChange={onChange} />;
 }
 
-const flagsOf = (options: RaftOptions) =>
-  Object.fromEntries([...SWITCHES, ...OPTIONAL_SWITCHES].map((name) => [name, options[name] === true])) as Record<
-    Switch,
-    boolean
-  >;
+const optionsOf = ({ options }: Frame) => options as RaftOptions;
 
 const priorityOf = ({ priorities }: RaftOptions, id: number): number =>
   priorities.length === 0 ? 1 : (priorities[id - 1] ?? 0);

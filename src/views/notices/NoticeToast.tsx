@@ -11,7 +11,7 @@ import { NoticeBox } from './NoticeBox';
 export function NoticeToast() {
   const notice = useAppState((state) => state.view.notice);
   return (
-    <div className="notices">
+    <div className="notices" data-notice={notice?.type}>
       <div role="status">
         {/* A notice fades out when it is dismissed, but the next one replaces it at once. */}
         <AnimatePresence key={useLatestId(notice)}>

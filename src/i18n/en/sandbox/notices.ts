@@ -137,7 +137,7 @@ export const noticeTexts = {
   oneFile: (facts: { readonly name: string }): string =>
     `Only ${facts.name} was opened. Merge the recordings of several servers into one file, sorted by time.`,
   notSaved: (): string => 'There is not enough memory for this file.',
-  offerPlay: (): string => 'Nothing moves until you press Play, because your system asks for reduced motion.',
+  offerPlay: (): string => 'Your system asks for reduced motion. Press Play to begin.',
   /** Labels of the buttons in notices. */
   back: 'Go back to it',
   play: 'Play',

@@ -108,7 +108,7 @@ export const noticeTexts: typeof enNotices = {
   saved: ({ name }) => `已保存为 ${name}。`,
   oneFile: ({ name }) => `只打开了 ${name}。多个节点的日志须先按时间顺序合并为一个文件。`,
   notSaved: () => '内存不足，无法生成这个文件。',
-  offerPlay: () => '系统要求减少动态效果，所以按下“播放”之前一切静止。',
+  offerPlay: () => '系统要求减少动态效果，按“播放”才开始。',
   back: '返回该分支',
   play: '播放',
   dismiss: '关闭',
