@@ -37,3 +37,8 @@ test('a right function ends with 0, and a file without any with 2', async () => 
   expect((await hunt('const countVotes = (me) => me.votes.length > me.servers.length / 2;'))[0]).toBe(0);
   expect(await hunt('const other = 1;')).toEqual([2, expect.stringContaining('none of the functions grantVote')]);
 });
+
+test.each(['grantVote', 'receive'])('a syntax error in %s is told once, and ends with 2', async (name) => {
+  const [code, text] = await hunt(`function ${name}(me) {\n  return me.);\n}`);
+  expect([code, text.match(/RULE\.JS:2: syntax error/g)?.length]).toEqual([2, 1]);
+});

@@ -9,6 +9,7 @@ import {
   fuzzUserFunction,
   USER_FUNCTION_IDS as IDS,
   raftReasonSentence,
+  syntaxErrorOffset,
   UserCodeException,
   type UserFunctionCallReport,
   type UserFunctionId,
@@ -18,11 +19,14 @@ import { printUsageError, readTextFile } from './arguments';
 import { definesUserProtocol, fuzzProtocolFile } from './fuzz-user-protocol';
 import { localSiteUrl } from './package-info';
 
-/** Exits with 1 if a function causes a violation or is invalid, with 2 if the file defines none. */
+/** Exits with 1 if a function causes a violation or is invalid, with 2 if the file cannot be read or defines none. */
 export async function fuzzFunctionsFile(path: string, seed: number, runs: number): Promise<number> {
   const text = readTextFile(path);
   if (!text.ok) return printUsageError('hunt', text.error);
   const source = text.value;
+  const fault = syntaxErrorOffset(source);
+  if (fault !== null)
+    return printUsageError('hunt', `${path}:${source.slice(0, fault).split('\n').length}: syntax error`);
   if (definesUserProtocol(source)) return fuzzProtocolFile(source, seed, runs);
   const found = IDS.filter((id) => mayDefine(source, id));
   if (found.length === 0) return printUsageError('hunt', `${path} has none of the functions ${IDS.join(', ')}`);
