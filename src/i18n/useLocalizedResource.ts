@@ -16,7 +16,9 @@ export function useLocalizedResource<Value>(
   const [{ tries, failed }, setState] = useState({ tries: 0, failed: false });
   const last = useRef<{ readonly source: unknown; readonly id: string; readonly data: Value }>(undefined);
   const now = typeof source === 'function' ? undefined : source?.peek(language, id);
-  if (now !== undefined) last.current = { source, id, data: now };
+  useEffect(() => {
+    if (now !== undefined) last.current = { source, id, data: now };
+  }, [source, id, now]);
   const isHere = now !== undefined;
   useEffect(() => {
     if (source === null || isHere) return;
@@ -36,9 +38,9 @@ export function useLocalizedResource<Value>(
       isWanted = false;
     };
   }, [source, language, id, tries, isHere]);
-  const isAsked = last.current?.source === source && last.current.id === id;
+  const data = now ?? (last.current?.source === source && last.current.id === id ? last.current.data : undefined);
   return {
-    data: isAsked ? withProtocolTextOverrides(texts, source, last.current?.data) : undefined,
+    data: data === undefined ? undefined : withProtocolTextOverrides(texts, source, data),
     failed,
     retry: () => setState({ tries: tries + 1, failed: false }),
   };

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { useAppState, useAppStore } from '../store';
+import { useLatest } from '../ui/useLatest';
 import {
   useCurrentStep,
   useLecturePermissions,
@@ -78,8 +79,7 @@ function Line() {
   const seen = useRef<HTMLDivElement>(null);
   /** As fractions of the line's length. */
   const xOf = (time: number) => Math.min(1, Math.max(0, (time - from) / (to - from)));
-  const position = useRef(xOf);
-  position.current = xOf;
+  const position = useLatest(xOf);
   // biome-ignore lint/correctness/useExhaustiveDependencies: recompute when the run or its range changes.
   useEffect(() => {
     const show = (time: number) => {

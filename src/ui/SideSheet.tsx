@@ -3,6 +3,7 @@ import { IconButton } from './Button';
 import { Icon } from './icons';
 import { useFocusableScroll } from './useFocusableScroll';
 import { useFocusInside } from './useFocusInside';
+import { useLatest } from './useLatest';
 import { usePanelMotion } from './usePanelMotion';
 
 const firstIn = (sheet: HTMLElement) => sheet.querySelector<HTMLElement>('[data-first]') ?? sheet;
@@ -43,8 +44,7 @@ export function SideSheet({ title, closeLabel, onClose, children }: SheetProps) 
 
 /** Closes wherever the focus is, unless something else takes the key, such as a menu or the keys of the page. */
 function useEscape(onClose: () => void): void {
-  const close = useRef(onClose);
-  close.current = onClose;
+  const close = useLatest(onClose);
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;

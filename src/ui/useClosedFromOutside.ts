@@ -1,9 +1,9 @@
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
+import { useLatest } from './useLatest';
 
 /** Closes a menu or a card on a press elsewhere, and when the window changes its size. */
 export function useClosedFromOutside(ref: { readonly current: HTMLElement | null }, onClose: () => void): void {
-  const close = useRef(onClose);
-  close.current = onClose;
+  const close = useLatest(onClose);
   useEffect(() => {
     const onPointer = (event: PointerEvent) => {
       const target = event.target as Element;

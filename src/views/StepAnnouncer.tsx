@@ -1,8 +1,9 @@
-import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { transitionAt } from '../engine/trace/trace-operations';
 import { CLIENT_TEXTS, SCREEN_READER_TEXTS, useTexts } from '../i18n';
 import { leaderWhoseIndexesAreShown } from '../picture/primitives/geometry';
 import { useAppStore } from '../store';
+import { useLatest } from '../ui/useLatest';
 import { operationRowForDisplay } from './client/latest-operations';
 import { userOperations } from './client/user-operations';
 import { loadNarrator } from './explain/load-narrator';
@@ -60,8 +61,7 @@ function useStepWords(): ReactNode {
     const leader = leaderWhoseIndexesAreShown(servers, null);
     return now(time, leader?.term ?? Math.max(...servers.map(({ term }) => term)), leader?.id ?? null);
   };
-  const latest = useRef(words);
-  latest.current = words;
+  const latest = useLatest(words);
   useEffect(() => {
     let before = store.getState();
     let seen = before;
@@ -104,8 +104,7 @@ function useAnswerWords(): ReactNode {
   const { outcome } = useTexts(CLIENT_TEXTS);
   const { answered } = useTexts(SCREEN_READER_TEXTS);
   const [announcement, announce] = useAnnouncement();
-  const latest = useRef({ outcome, answered });
-  latest.current = { outcome, answered };
+  const latest = useLatest({ outcome, answered });
   useEffect(() => {
     let known = new Map<string, string>();
     return store.subscribeTransition((frame) => {

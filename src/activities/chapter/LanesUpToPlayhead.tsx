@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
 import { useAppStore } from '../../store';
+import { useLatest } from '../../ui/useLatest';
 
 interface PastProps {
   /** The centre of each lane, in pixels. */
@@ -50,8 +51,7 @@ function UpToPlayhead({ axis, children }: Pick<PastProps, 'axis' | 'children'>) 
  */
 export function usePlayheadPosition(axis: TimeAxis, move: (x: number) => void): void {
   const store = useAppStore();
-  const latest = useRef(move);
-  latest.current = move;
+  const latest = useLatest(move);
   useEffect(() => {
     let shown: number | null = null;
     const show = () => {

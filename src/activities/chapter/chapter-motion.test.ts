@@ -12,12 +12,9 @@ import {
 import { type Film, findMotionFaults } from '../../testing/find-motion-faults';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 
-test.each(IS_FULL_TEST ? CORE_CHAPTER_IDS : ['consistency-check'])(
-  'every step of %s can be followed frame by frame',
-  async (id) => {
-    expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
-  },
-);
+test.each(IS_FULL_TEST ? CORE_CHAPTER_IDS : ['tour'])('every step of %s can be followed frame by frame', async (id) => {
+  expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
+});
 
 test.each(sampleUnlessFull(['log-replication', 'partition'], 1))(
   'a frame of %s does not depend on the frames before it',

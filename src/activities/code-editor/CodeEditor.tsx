@@ -2,7 +2,7 @@
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { javascript } from '@codemirror/lang-javascript';
 import { type Diagnostic, linter } from '@codemirror/lint';
-import { useRef } from 'react';
+import { useLatest } from '../../ui/useLatest';
 import { syntaxErrorOffset } from '../../user-code/rules';
 import { TextEditor, type TextEditorProps } from './TextEditor';
 
@@ -14,8 +14,7 @@ export interface CodeEditorProps extends TextEditorProps {
 }
 
 export function CodeEditor({ fields, syntaxError, ...editor }: CodeEditorProps) {
-  const current = useRef({ fields, syntaxError });
-  current.current = { fields, syntaxError };
+  const current = useLatest({ fields, syntaxError });
   const language = () => {
     const complete = (context: CompletionContext) => {
       const word = context.matchBefore(/\b[a-z][\w.]*/i);

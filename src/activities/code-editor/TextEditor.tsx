@@ -7,6 +7,7 @@ import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
 import { useEffect, useId, useRef } from 'react';
+import { useLatest } from '../../ui/useLatest';
 import { changedRange } from './changed-range';
 
 export interface TextEditorProps {
@@ -53,8 +54,7 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
   const box = useRef<HTMLDivElement>(null);
   const hintId = useId();
   const view = useRef<EditorView | null>(null);
-  const current = useRef(props);
-  current.current = props;
+  const current = useLatest(props);
   useEffect(() => {
     if (box.current === null) return;
     const editor = new EditorView({

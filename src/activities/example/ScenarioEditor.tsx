@@ -1,8 +1,8 @@
 /** The editor for a scenario's text. */
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { StreamLanguage } from '@codemirror/language';
-import { useRef } from 'react';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { useLatest } from '../../ui/useLatest';
 import { TextEditor, type TextEditorProps } from '../code-editor/TextEditor';
 import { completionsOf } from './completions';
 
@@ -27,8 +27,7 @@ const SCENARIO_LANGUAGE = StreamLanguage.define({
 
 export function ScenarioEditor({ names, ...editor }: ScenarioEditorProps) {
   const { spelling } = useTexts(EXAMPLE_TEXTS).grammar;
-  const current = useRef({ names, spelling });
-  current.current = { names, spelling };
+  const current = useLatest({ names, spelling });
   const complete = ({ state, pos, explicit }: CompletionContext) => {
     const line = state.doc.lineAt(pos);
     const typed = line.text.slice(0, pos - line.from);

@@ -1,4 +1,5 @@
-import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useState } from 'react';
+import { useLatest } from '../../ui/useLatest';
 import { preventTouchScroll } from '../gestures/prevent-touch-scroll';
 import { type LogTableLayout, maxLogScrollIndex } from './log-table-layout';
 
@@ -39,8 +40,7 @@ export function useLogScroll(
     setWanted(next >= most ? null : next);
   };
   const page = Math.max(1, layout.room - 3);
-  const latest = useRef({ move, page, pitch: layout.pitch });
-  latest.current = { move, page, pitch: layout.pitch };
+  const latest = useLatest({ move, page, pitch: layout.pitch });
   useEffect(() => listen(table.current, latest), [table]);
 
   const keys: Record<string, () => void> = {

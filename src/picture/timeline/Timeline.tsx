@@ -14,6 +14,7 @@ import {
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
+import { useLatest } from '../../ui/useLatest';
 import { useSize } from '../../ui/useSize';
 import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../gestures/pointer-gestures';
 import { useTextScale } from '../primitives/useTextScale';
@@ -244,8 +245,7 @@ interface TimelineGestures {
 
 /** Handles pointer, wheel and pinch. Buttons and the overview strip keep their own events. */
 function useTimelinePointer(element: RefObject<HTMLElement | null>, gestures: TimelineGestures): void {
-  const latest = useRef(gestures);
-  latest.current = gestures;
+  const latest = useLatest(gestures);
   useEffect(() => (element.current === null ? undefined : listen(element.current, latest)), [element]);
 }
 

@@ -3,6 +3,7 @@ import { type KeyboardEvent, memo, type RefObject, useEffect, useRef, useState, 
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
+import { useLatest } from '../../ui/useLatest';
 import { ServerBadge } from '../marks/badges';
 import { leaderWhoseIndexesAreShown } from '../primitives/geometry';
 import { checkPath, crossPath } from '../primitives/svg-paths';
@@ -140,8 +141,7 @@ export function TimelineSlider({ source, trace, span, onSeek, onZoom }: Timeline
       'aria-valuetext': texts.now(time, term, leader?.id ?? null),
     };
   };
-  const latest = useRef(values);
-  latest.current = values;
+  const latest = useLatest(values);
   useEffect(
     () =>
       throttledFrameSourceOf(source).subscribe((frame) => {
@@ -206,8 +206,7 @@ export function TimelineMarkerButtons({ driver, y, onSeek, onTip }: TimelineMark
   const row = useRef<HTMLDivElement>(null);
   const [current, setCurrent] = useState(0);
   const reachable = Math.max(0, Math.min(current, marks.length - 1));
-  const actions = useRef({ onSeek, onTip, setCurrent });
-  actions.current = { onSeek, onTip, setCurrent };
+  const actions = useLatest({ onSeek, onTip, setCurrent });
   const onKeyDown = (event: KeyboardEvent) => {
     const next = nextOf(event.key, reachable, marks.length);
     if (next === null) return;

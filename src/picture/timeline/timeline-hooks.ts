@@ -1,5 +1,6 @@
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { Trace } from '../../engine/trace/trace-types';
+import { useLatest } from '../../ui/useLatest';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
 import { type CanvasPalette, readCanvasPalette } from './palette';
 import type { TimeWindow } from './time-axis';
@@ -51,8 +52,7 @@ export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWin
     },
     [onWindow],
   );
-  const latest = useRef(window);
-  latest.current = window;
+  const latest = useLatest(window);
   useEffect(() => {
     const { from, to } = latest.current;
     if (!chosen.current && to - from !== span)

@@ -4,7 +4,7 @@ import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/challenges.css';
 import '../../activities/level/level.css';
 import '../../presenting/class-poll.css';
-import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { decisionAnswerText, decisionPromptContent } from '../../activities/level/decision-texts';
 import { LastLevelDecision } from '../../activities/level/LevelDecisionPanel';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
@@ -21,6 +21,7 @@ import {
 import { type AppStore, useAppStore } from '../../store';
 import { replaceAddressUnlessNavigated } from '../../store/route';
 import { Button } from '../../ui';
+import { useLatest } from '../../ui/useLatest';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
@@ -39,23 +40,21 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
   const words = useTexts(CLASS_POLL_TEXTS);
   const [rolePlay, setRolePlay] = useState<ClassRolePlay | null>(null);
   const found = useLecturerState();
-  const players = useRef<readonly number[]>([]);
-  players.current = (found?.groups ?? []).flatMap((size, i) => (size > 0 ? [i + 1] : []));
+  const players = useLatest((found?.groups ?? []).flatMap((size, i) => (size > 0 ? [i + 1] : [])));
   useEffect(() => {
     saveLecturerKey(desk);
     replaceAddressUnlessNavigated(lecturerPageAddress(code, desk, true));
     document.title = `${words.groups.title} · Raftarium`;
   }, [code, desk, words]);
   /** The state of the class when the page opened, to resume after a reload. */
-  const first = useRef<PhoneDisplayState | null>(null);
-  first.current ??= found?.steering ?? null;
-  const hasClass = first.current !== null;
+  const [first, setFirst] = useState<PhoneDisplayState | null>(null);
+  if (first === null && found) setFirst(found.steering);
   useEffect(() => {
-    if (!hasClass) return;
+    if (first === null) return;
     let created: ClassRolePlay | null = null;
     let isOver = false;
     const begin = async () => {
-      const { groups, look = null } = first.current ?? {};
+      const { groups, look = null } = first;
       const before = groups === undefined || look === null ? null : await parseProjectedRunState(look);
       if (isOver) return;
       store.setAuto(true);
@@ -68,7 +67,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
       created?.dispose();
       sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     };
-  }, [store, hasClass]);
+  }, [store, first]);
   const isAsking = useSyncExternalStore(rolePlay?.subscribe ?? subscribeToNothing, () => rolePlay?.state().due != null);
   return (
     <EditorAndClusterLayout
@@ -82,7 +81,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
       </p>
       {rolePlay !== null ? (
         <Turn rolePlay={rolePlay} store={store} />
-      ) : hasClass ? null : (
+      ) : first ? null : (
         <p role="status">{words.desk.connecting}</p>
       )}
       <ClassConnectionWarning />

@@ -32,6 +32,7 @@ import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon } from '../../ui';
+import { useLatest } from '../../ui/useLatest';
 import { LiveStage } from '../../views/LiveStage';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
 import { useSandboxContext } from '../../views/useSandboxContext';
@@ -64,8 +65,7 @@ export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUnd
   const detour = taken?.from === preview ? taken : null;
   const [player, setPlayer] = useState<StepPlayer<PreviewStep> | null>(null);
   const played = useRef<ScenarioPreview | null>(null);
-  const latest = useRef(cursor);
-  latest.current = cursor;
+  const latest = useLatest(cursor);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cursor alone needs no new player.
   useLayoutEffect(() => {
     const { steps } = detour ?? preview;

@@ -1,5 +1,5 @@
 import '../../views/layout/panels.css';
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { StageLegend } from '../../picture/legend/StageLegend';
 import { TimelineLegend } from '../../picture/timeline/TimelineParts';
@@ -82,9 +82,9 @@ export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
 /** A number that changes with each newly opened cluster, but not with actions on it. */
 function useClusterNumber(): number {
   const { config } = useAppState(({ session }) => session.run);
-  const last = useRef({ config, number: 0 });
-  if (last.current.config !== config) last.current = { config, number: last.current.number + 1 };
-  return last.current.number;
+  const [last, setLast] = useState({ config, number: 0 });
+  if (last.config !== config) setLast({ config, number: last.number + 1 });
+  return last.number;
 }
 
 interface ContentProps extends ActivePanelProps {

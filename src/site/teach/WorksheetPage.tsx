@@ -1,7 +1,7 @@
 import '../../activities/challenge/challenges.css';
 import '../../presenting/handout.css';
 import './worksheet.css';
-import { Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { Suspense, useEffect, useMemo, useState } from 'react';
 import { CHALLENGE_TOPICS, CHALLENGES, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
 import {
   parseWorksheet,
@@ -81,9 +81,8 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
   const written = asked.data?.questions.length ? asked.data : null;
   const isReady = data !== undefined && asked.data !== undefined;
   // While others load, the previous ones stay.
-  const last = useRef<readonly WorksheetQuestion[]>([]);
-  if (data !== undefined) last.current = data;
-  const questions = last.current;
+  const [questions, setQuestions] = useState<readonly WorksheetQuestion[]>([]);
+  if (data !== undefined && data !== questions) setQuestions(data);
   const isEmpty = chosen.length === 0 && written === null;
   const hasFailed = failed || asked.failed;
   // Written questions have no variants, so a sheet with only those has one version.

@@ -8,7 +8,7 @@ import { plannedMinutesUntil } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { importLinkCodec } from '../../store';
-import { sampleUnlessFull } from '../../testing/seeded-sample';
+import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { embedAddressOfParts, lectureOfParts, textOfParts } from './chosen-parts';
 
 function stepsOf(text: string) {
@@ -28,7 +28,7 @@ const seenIn = (steps: readonly Step[]) =>
     hasSecondCase: question?.turn?.secondCase !== undefined,
   }));
 
-test.each(sampleUnlessFull(['en', 'zh-CN'], 1))(
+test.each(IS_FULL_TEST ? ['en', 'zh-CN'] : ['zh-CN'])(
   'in %s, the text of any parts has their steps and no others',
   async (language) => {
     const all = await TOUR_PARTS.load(language);

@@ -17,6 +17,7 @@ import { useAppState, useAppStore } from '../../store';
 import { registerDiagramControl } from '../../store/active-diagram-registry';
 import { useFrameSource } from '../../store/playback/frame-source-hooks';
 import { Button, Icon, IconButton, useSize } from '../../ui';
+import { useLatest } from '../../ui/useLatest';
 import { SpacetimeDiagramController } from './diagram-controller';
 import type { DiagramState } from './diagram-state';
 import { messageLineTexts } from './diagram-texts';
@@ -141,8 +142,7 @@ function useDiagramPointer(
   driver: SpacetimeDiagramController,
   onHover: OnHover,
 ): void {
-  const latest = useRef(onHover);
-  latest.current = onHover;
+  const latest = useLatest(onHover);
   useEffect(
     () => (box.current === null ? undefined : listen(box.current, driver, (...args) => latest.current(...args))),
     [box, driver],
