@@ -18,6 +18,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   ],
   challenges: [['#challenges', 'a[href^="#challenge="]']],
   challenge: randomSample(CHALLENGES, 3).map(({ id }) => [`#challenge=${id}`, 'main form']),
+  puzzle: [['#puzzle=figure-8&moves=w1-32', '.board-handles']],
   summary: [['#summary=commit', '.summary__figure .stage-svg']],
   levels: [['#levels', `main:has(.opening ${STAGE}) a[href^="#server="]`]],
   server: [['#server=restart', STAGE]],

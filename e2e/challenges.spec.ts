@@ -125,7 +125,8 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
 
 test('a task is completed in the sandbox, and the user’s run is saved', async ({ page }) => {
   await presetSettings(page, { theme: 'projector' });
-  await page.goto('./#challenges');
+  await page.goto('./#course=weeks');
+  await page.locator('.teach__fold > summary').click();
   await page.getByRole('link', { name: /^Two leaders at once/ }).click();
   const task = page.getByRole('region', { name: 'Task' });
   await expect(task.getByText('two servers lead: not yet')).toBeAttached();

@@ -85,9 +85,12 @@ test('the reader does the tour, and takes over', async ({ page }) => {
   await page.getByRole('link', { name: 'Raft in ten minutes' }).first().click();
   await expect(page).toHaveURL(/cue=server$/);
   await doTheTour(page);
-  await page.getByRole('button', { name: 'Break it yourself' }).click();
+  await page.getByRole('button', { name: 'Take over' }).click();
   await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
   await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
+  await page.goBack();
+  await page.getByRole('link', { name: 'Now you break it' }).click();
+  await expect(page).toHaveURL(/#puzzle=two-votes$/);
 });
 
 test('it plays by itself, and opens as a text, which can be read', async ({ page }) => {

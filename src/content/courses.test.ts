@@ -5,6 +5,7 @@ import { findSandboxGoalTask } from './challenges/sandbox-tasks';
 import { parseWorksheet, serializeWorksheet } from './challenges/worksheet-items';
 import { CHAPTERS } from './chapters';
 import { COURSES, COURSES_OF_CHAPTERS, type CourseItem, READY_LECTURE } from './courses';
+import { findPuzzle } from './puzzles';
 
 const parts = await TOUR_PARTS.load('en');
 const keys = parts.map(({ key }) => key);
@@ -13,7 +14,7 @@ const isThere = ({ kind, id }: CourseItem): boolean => {
   if (kind === 'quiz') return serializeWorksheet(parseWorksheet(id)) === id;
   if (kind === 'part') return keys.includes(id);
   if (kind === 'chapter') return CHAPTERS.some((chapter) => chapter.id === id);
-  return { challenge: findChallenge, task: findSandboxGoalTask }[kind](id) !== null;
+  return { challenge: findChallenge, puzzle: findPuzzle, task: findSandboxGoalTask }[kind](id) !== null;
 };
 
 const partsIn = (items: readonly CourseItem[]) => items.flatMap(({ kind, id }) => (kind === 'part' ? id : []));
@@ -24,7 +25,7 @@ it('a course names only what exists', () => {
   expect(keys).toEqual(expect.arrayContaining([...READY_LECTURE]));
 });
 
-it('the two weeks have every part in its order, and challenges, tasks and quizzes', () => {
+it('the two weeks have every part in its order, and challenges, puzzles and quizzes', () => {
   expect(partsIn(COURSES.weeks)).toEqual(keys);
   expect(new Set(COURSES.weeks.map(({ kind }) => kind)).size).toBe(4);
 });

@@ -1,6 +1,6 @@
-/** The ready lecture, and courses to copy: parts of the tours, challenges, tasks for the sandbox and quizzes in order. */
+/** The ready lecture, and courses to copy: parts of the tours, challenges, puzzles and quizzes in order. */
 export interface CourseItem {
-  readonly kind: 'part' | 'chapter' | 'challenge' | 'task' | 'quiz';
+  readonly kind: 'part' | 'chapter' | 'challenge' | 'puzzle' | 'task' | 'quiz';
   /** For a part: its tour and first step. For a quiz: its questions, in the format of `serializeWorksheet`. */
   readonly id: string;
   /** Minutes of a lecture, or the day of a self-study. In a lecture, a part knows its own. */
@@ -11,6 +11,7 @@ const parts = (tour: string, ids: string, when?: number): CourseItem[] =>
   ids.split(' ').map((id) => ({ kind: 'part', id: `${tour}/${id}`, when }));
 const chapter = (id: string, when: number): CourseItem => ({ kind: 'chapter', id, when });
 const challenge = (id: string, when: number): CourseItem => ({ kind: 'challenge', id, when });
+const puzzle = (id: string, when: number): CourseItem => ({ kind: 'puzzle', id, when });
 const task = (id: string, when: number): CourseItem => ({ kind: 'task', id, when });
 const quiz = (id: string, when: number): CourseItem => ({ kind: 'quiz', id, when });
 
@@ -33,7 +34,7 @@ export const COURSES = {
     challenge('near-tie', 2),
     ...parts('tour', 'five kept', 3),
     challenge('four-or-five', 3),
-    task('two-leaders', 3),
+    puzzle('two-votes', 3),
     ...parts('tour-2', 'entries append', 4),
     challenge('whose-answer', 4),
     ...parts('tour-2', 'repair longest', 5),
@@ -41,7 +42,7 @@ export const COURSES = {
     quiz('first-candidate.5,near-tie.5,whose-answer.5,legal-logs.5,short-log.5', 5),
     ...parts('tour-2', 'on-majority', 6),
     challenge('figure-8', 6),
-    task('overwritten', 6),
+    puzzle('figure-8', 6),
     ...parts('tour-2', 'completeness disk', 7),
     challenge('forgotten-vote', 7),
     ...parts('tour-3', 'no-answer read', 8),
@@ -100,6 +101,7 @@ export const COURSES_OF_CHAPTERS = {
 /** The URL fragment of an item. A task links to the list of challenges: its own link needs an encoded run. */
 export function courseItemAddress({ kind, id }: CourseItem): string {
   if (kind === 'task') return '#challenges';
+  if (kind === 'puzzle') return `#puzzle=${id}`;
   if (kind === 'quiz') return `#quiz=${id}`;
   return kind === 'challenge' ? `#challenge=${id}&v=1` : `#story=${id.replace('/', '&cue=')}`;
 }

@@ -29,6 +29,10 @@ export type PuzzleId = (typeof PUZZLES)[number]['id'];
 export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }) | null =>
   PUZZLES.find((puzzle) => puzzle.id === id) ?? null;
 
+/** The first puzzle that is not solved, after this one if any is given. */
+export const nextPuzzleOf = (solved: object, after?: string): PuzzleId | undefined =>
+  PUZZLES.slice(PUZZLES.findIndex(({ id }) => id === after) + 1).find(({ id }) => !(id in solved))?.id;
+
 /** The puzzles whose rules these steps of a tour teach. */
 export const puzzlesTaughtIn = (tour: string, stepIds: readonly string[]): PuzzleId[] =>
   PUZZLES.flatMap((puzzle) =>

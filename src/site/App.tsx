@@ -233,6 +233,8 @@ function PageOf({ route }: { readonly route: Route }) {
       return <PAGES.challenges place={null} assignedVariant={route.variant} />;
     case 'challenge':
       return <PAGES.challenges place={route} />;
+    case 'puzzle':
+      return <PAGES.puzzle link={route} />;
     case 'summary':
       return <PAGES.summary link={route} />;
     case 'levels':

@@ -1,6 +1,7 @@
 /** The code and content of each page. Nothing here imports React, so that a page downloads while React does. */
 import {
   ANSWER_TEXTS,
+  BOARD_TEXTS,
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   CLASS_POLL_TEXTS,
@@ -20,12 +21,14 @@ import {
   negotiateLanguage,
   PROGRESS_TEXTS,
   PROTOCOL_TEXTS,
+  PUZZLE_TEXTS,
   preferredLanguages,
   SCENARIO_ERROR_TEXTS,
   SCENARIO_EXAMPLES,
   SCENARIO_TEXTS,
   SUMMARY_TEXTS,
   TEACH_PAGE_TEXTS,
+  TOUR_TEXTS,
   USER_FUNCTION_TEXTS,
   USER_PROTOCOL_TEXTS,
   WORKSHEET_TEXTS,
@@ -56,7 +59,7 @@ const challenges = page(
 );
 const teach = page(
   async () => (await import('./teach/TeachPage')).TeachPage,
-  [TEACH_PAGE_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS, CHALLENGE_LIST_TEXTS],
+  [TEACH_PAGE_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS, CHALLENGE_LIST_TEXTS, PUZZLE_TEXTS],
 );
 
 export const PAGE_IMPORTS = {
@@ -66,7 +69,7 @@ export const PAGE_IMPORTS = {
   play: page(async () => (await import('./sandbox/SandboxPage')).SandboxPage, [INSPECTOR_TEXTS]),
   example: page(
     async () => (await import('./example/ExamplePage')).ExamplePage,
-    [EXAMPLE_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],
+    [EXAMPLE_TEXTS, BOARD_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],
   ),
   questions: page(async () => (await import('./questions/FaqPage')).FaqPage),
   challenges,
@@ -75,6 +78,7 @@ export const PAGE_IMPORTS = {
     async () => (await import('./be-a-server/BeAServerPage')).BeAServerPage,
     [CHALLENGE_LIST_TEXTS, LEVEL_TEXTS],
   ),
+  puzzle: page(async () => (await import('./puzzle/PuzzlePage')).PuzzlePage, [BOARD_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS]),
   levels: page(async () => (await import('./be-a-server/LevelsPage')).LevelsPage, [LEVEL_TEXTS]),
   summary: page(async () => (await import('./summary/SummaryPage')).SummaryPage, [SUMMARY_TEXTS, GLOSSARY_TEXTS]),
   embed: page(async () => {

@@ -23,6 +23,17 @@ export interface ChallengeLink {
   readonly tour?: string | undefined;
 }
 
+/** A puzzle, and a game of it. */
+export interface PuzzleLink {
+  readonly puzzle: string;
+  /** A run that holds a typed puzzle, as in links. The puzzle is then `own`. */
+  readonly run?: string | undefined;
+  /** Read in engine/board/move-list-format.ts. */
+  readonly moves?: string | undefined;
+  /** The step of a tour at which the reader goes on, as `STORY/STEP`. */
+  readonly from?: string | undefined;
+}
+
 /** Where the sandbox was opened from, for its way back. */
 export type SandboxOrigin =
   | ChapterLink
@@ -57,6 +68,7 @@ export type Route =
   /** `link`: the run to embed, from `#` on. */
   | { readonly page: 'embed'; readonly link: string | null }
   | ({ readonly page: 'challenge' } & ChallengeLink)
+  | ({ readonly page: 'puzzle' } & PuzzleLink)
   /** "Raft on one page". `place`: a line or the glossary; empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
   /** The list of the levels of "Be a server". */
@@ -104,6 +116,11 @@ export function parseRoute(hash: string): Route | null {
       stepId: fields.get('cue') ?? undefined,
     };
   if (fields.get('challenges') === '') return { page: 'challenges', variant: readVariant(fields.get('v')) };
+  const puzzle = fields.get('puzzle');
+  if (puzzle !== null) {
+    const [run, moves, from] = ['run', 'moves', 'from'].map((name) => fields.get(name) ?? undefined);
+    return { page: 'puzzle', puzzle, run, moves, from: /^[\w-]+\/[\w-]+$/.exec(from ?? '')?.[0] };
+  }
   const place = fields.get('summary');
   if (place !== null) return { page: 'summary', place };
   const challenge = fields.get('challenge');
@@ -145,6 +162,17 @@ export function parseRoute(hash: string): Route | null {
 /** The address of a step, from `#` on. */
 export function chapterAddress({ chapter, run, stepId, from }: ChapterLink): string {
   const fields = Object.entries({ story: chapter, run, cue: stepId, from }).filter(([, value]) => value != null);
+  return `#${fields.map((field) => field.join('=')).join('&')}`;
+}
+
+/** @param place `STORY` or `STORY/STEP` */
+export function stepAddress(place: string): string {
+  const [chapter, stepId = null] = place.split('/');
+  return chapterAddress({ chapter, stepId });
+}
+
+export function puzzleAddress({ puzzle, run, moves, from }: PuzzleLink): string {
+  const fields = Object.entries({ puzzle, run, moves, from }).filter(([, value]) => value);
   return `#${fields.map((field) => field.join('=')).join('&')}`;
 }
 
@@ -260,6 +288,7 @@ export function scenarioAddress(id: string): string {
 const placeOf = (hash: string): string => {
   const route = parseRoute(hash);
   if (route?.page === 'story') return `story ${route.chapter}`;
+  if (route?.page === 'puzzle') return `puzzle ${route.puzzle}`;
   return route?.page === 'challenge' ? `challenge ${route.challenge}` : (route?.page ?? '');
 };
 

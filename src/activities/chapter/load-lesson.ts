@@ -1,5 +1,6 @@
 /** Loads the stories that are written as text. Unlike chapters, they need the scenario compiler. */
 import { compileLesson, lessonOfRun } from '../../engine/scenario-text/compile/compile-scenario';
+import { hasPuzzle, parseLesson } from '../../engine/scenario-text/parse/parse-lesson';
 import type { AnyRun } from '../../engine/sim';
 import { type Language, languageFolder } from '../../i18n/language';
 import { storyOfLesson } from '../../steps/lesson-story';
@@ -15,6 +16,12 @@ export async function loadTour(language: Language, id: string): Promise<Story> {
   // A tour is identified by its id, so its runs need not carry its text. That keeps links to them short.
   const scenes = lesson.value.scenes.map((scene) => ({ ...scene, run: { ...scene.run, text: undefined } }));
   return storyOfLesson({ ...lesson.value, scenes }, id);
+}
+
+/** Whether the run is the unchanged run of a text that sets a puzzle. */
+export function isPuzzleRun(run: AnyRun): boolean {
+  const parsed = parseLesson(run.text ?? '');
+  return parsed.ok && hasPuzzle(parsed.value) && lessonOfRun(run) !== null;
 }
 
 /** Null if the run has no text, or if somebody has changed it since. */

@@ -160,7 +160,7 @@ async function embedCode(embed: EmbedModel): Promise<string> {
   const { options, content } = state();
   const own = { ...options, theme, lang, protocol: null, scenario: null, story: null, challenge: null, seed: null };
   const { challenge } = content;
-  if (challenge !== null)
+  if (challenge !== null && content.what.run === null)
     return iframeCode({ ...own, t: undefined, challenge: challenge.id, seed: challenge.variant }, fullPageUrl(hash));
   const [story, run, stepId] = ['story', 'run', 'cue'].map((name) => fields.get(name));
   const { from, to } = content.what;

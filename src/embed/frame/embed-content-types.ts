@@ -10,6 +10,7 @@ import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { Step, Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
+import type { PuzzleLink } from '../../store/route';
 import type { UserFunctionExercise } from '../../user-code/rules/exercises';
 import type { createBookmarkPlayer } from './bookmark-player';
 
@@ -40,6 +41,13 @@ export interface EmbedExerciseIdentity {
 export interface EmbedLevelContent extends EmbedExerciseIdentity {
   readonly level: BeAServerLevel;
   readonly createPlayer: typeof createLevelPlayer;
+}
+
+/** A puzzle of the board, with the moves made so far. */
+export interface EmbedPuzzleContent extends EmbedExerciseIdentity {
+  readonly puzzle: PuzzleLink;
+  /** Of a typed puzzle. */
+  readonly text?: string;
 }
 
 /** A user function exercise. */
@@ -73,7 +81,7 @@ export interface EmbedContent {
   readonly until: Microseconds | null;
   readonly story: EmbedStoryContent | null;
   readonly bookmarks: EmbedBookmarks | null;
-  readonly challenge: EmbedChallengeContent | EmbedLevelContent | EmbedCodeExerciseContent | null;
+  readonly challenge: EmbedChallengeContent | EmbedLevelContent | EmbedCodeExerciseContent | EmbedPuzzleContent | null;
   readonly fault: EmbedLoadErrorKind | null;
 }
 

@@ -129,7 +129,7 @@ export const embedErrorMessage = (error: unknown): string =>
 
 /** Shows a challenge, paused. */
 function ask(store: AppStore, { challenge }: EmbedContent): ExercisePlayer | null {
-  if (challenge === null || 'exercise' in challenge) return null;
+  if (challenge === null || 'exercise' in challenge || 'puzzle' in challenge) return null;
   if ('level' in challenge) {
     const player = challenge.createPlayer(store, challenge.level);
     // A level plays up to its first decision; a challenge stays paused.

@@ -40,8 +40,8 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
       return;
     }
     // A challenge has its own form, and moving through the run would reveal the answer.
-    const found =
-      hotkeys === 'off' || exercisePlayer !== null ? null : uiCommandForKey(event, store.getState().settings.shortcuts);
+    const isAsking = exercisePlayer !== null || (content.challenge !== null && 'puzzle' in content.challenge);
+    const found = hotkeys === 'off' || isAsking ? null : uiCommandForKey(event, store.getState().settings.shortcuts);
     if (found?.entry.id === 'lecture') {
       event.preventDefault();
       openLecture(embed, false);

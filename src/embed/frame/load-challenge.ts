@@ -1,6 +1,17 @@
 /** Loads challenges. */
 import { challengeVariantOfSeed } from '../../content/challenges/variant-numbers';
+import { findPuzzle } from '../../content/puzzles';
+import { type PuzzleLink, puzzleAddress } from '../../store/route';
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
+
+const PUZZLE = 'puzzle-';
+
+/** The board opens the puzzle's run itself. */
+export const withPuzzle = (content: EmbedContent, puzzle: PuzzleLink, text?: string): EmbedContent => ({
+  ...content,
+  time: 0,
+  challenge: { id: PUZZLE + puzzle.puzzle, variant: 1, address: puzzleAddress(puzzle), puzzle, text },
+});
 
 /** The first picture is the paused run. The question and its texts are loaded after it. */
 export async function fetchEmbedChallenge(
@@ -9,6 +20,10 @@ export async function fetchEmbedChallenge(
   { seed, code }: EmbedContentOptions,
 ): Promise<EmbedContent> {
   if (id.startsWith('server-')) return fetchLevel(plain, id);
+  if (id.startsWith(PUZZLE)) {
+    const entry = findPuzzle(id.slice(PUZZLE.length));
+    return entry === null ? { ...plain, fault: 'challenge' } : withPuzzle(plain, { puzzle: entry.id });
+  }
   if (id.startsWith('write-')) return fetchExercise(plain, id, code);
   const [{ findChallenge }, { challengeInstanceOf }] = await Promise.all([
     import('../../content/challenges/catalogue'),

@@ -37,7 +37,10 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
     import('./bookmark-player'),
     import('./views/EmbedBookmarkCaption'),
   ]);
-  const story = run.bookmarks ? null : (await import('../../activities/chapter/load-lesson')).storyOfRun(run);
+  const lessons = run.bookmarks ? null : await import('../../activities/chapter/load-lesson');
+  if (what.story === null && lessons?.isPuzzleRun(run))
+    return (await import('./load-challenge')).withPuzzle(content, { puzzle: 'own', run: what.run }, run.text);
+  const story = lessons?.storyOfRun(run) ?? null;
   if (story !== null && (what.story === 'own' || needsReader(story))) {
     const [{ withStory }, { encodeRun }] = await Promise.all([import('./load-story'), importLinkCodec()]);
     const scene = [...new Set(story.steps.map((step) => step.run))].find((one) => encodeRun(one) === what.run);

@@ -8,7 +8,7 @@ export {
 export { subjectOfStep } from './compile/step-subject';
 export { notesOfLesson } from './lesson-notes';
 export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './parse/figure-options';
-export { linesOf, parseLesson, parseScenario } from './parse/parse-lesson';
+export { hasPuzzle, linesOf, parseLesson, parseScenario } from './parse/parse-lesson';
 export { SCENARIO_OPTIONS } from './parse/parse-scenario';
 export { beginsAsScenario, isScenarioText, runFromAnyText } from './read-run';
 export {

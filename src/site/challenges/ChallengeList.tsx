@@ -1,25 +1,22 @@
 import '../../activities/challenge/list.css';
 import { type ReactNode, useId, useState } from 'react';
 import { getChallengeProgressStore, useChallengeProgress } from '../../activities/challenge/progress-store';
-import { runAddress } from '../../activities/challenge/run-address';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
   challengeScoreOf,
   firstUnansweredVariant,
   MAX_CHALLENGE_VARIANTS,
-  type SandboxGoalTask,
   serializeChallengeProgress,
 } from '../../content/challenges';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { challengeAddress, challengeListAddress, withSandboxOrigin } from '../../store/route';
+import { challengeAddress, challengeListAddress } from '../../store/route';
 import { Button, Icon } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import { CopyLink } from '../../views/CopyLink';
 import { PageHeading } from '../../views/layout/PageHeading';
 
 export interface ChallengeListProps {
-  readonly tasks: readonly SandboxGoalTask[];
   /** The variant in all links; null: the first one not answered yet. */
   readonly assignedVariant: number | null;
   /** The address names an unknown challenge. */
@@ -28,8 +25,8 @@ export interface ChallengeListProps {
   readonly first: ReactNode;
 }
 
-/** All challenges and tasks. */
-export function ChallengeList({ tasks, assignedVariant, fault, first }: ChallengeListProps) {
+/** All challenges. */
+export function ChallengeList({ assignedVariant, fault, first }: ChallengeListProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const lost = fault ? (
     <p className="chapters__fault" role="status">
@@ -54,15 +51,6 @@ export function ChallengeList({ tasks, assignedVariant, fault, first }: Challeng
           </ol>
         </section>
       ))}
-      <section className="challenges__topic challenges__tasks">
-        <h2>{contents.tasksTitle}</h2>
-        <p>{contents.tasksAbout}</p>
-        <ol className="ruled">
-          {tasks.map(({ id, start }) => (
-            <TaskRow key={id} id={id} href={withSandboxOrigin(runAddress(start), { task: id })} />
-          ))}
-        </ol>
-      </section>
       <ProgressBox />
       <ClassBox assignedVariant={assignedVariant} />
     </main>
@@ -94,26 +82,6 @@ function ChallengeRow({ id, study, assignedVariant }: ChallengeRowProps) {
           </span>
         )}
       </a>
-    </li>
-  );
-}
-
-function TaskRow({ id, href }: { readonly id: string; readonly href: string }) {
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const { title, goal } = contents.tasks[id as keyof typeof contents.tasks];
-  const link = useChallengeProgress().tasks[id];
-  return (
-    <li>
-      <a className="challenges__row challenges__task" href={href}>
-        <span>{title}</span>
-        <span className="challenges__goal">{goal}</span>
-      </a>
-      {link === undefined ? null : (
-        <a className="challenges__own" href={link}>
-          <Icon name="check" size={13} />
-          {contents.task.done} {contents.task.yourRun}
-        </a>
-      )}
     </li>
   );
 }
@@ -165,7 +133,7 @@ function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null
   );
 }
 
-/** The overall result, with buttons to save, load and clear it. */
+/** The overall result and the runs of finished tasks, with buttons to save, load and clear it. */
 function ProgressBox() {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const progress = useChallengeProgress();
@@ -189,6 +157,14 @@ function ProgressBox() {
         {certain === 0 ? '' : ` · ${contents.certain(certainRight, certain)}`} ·{' '}
         <span className="quiet">{getChallengeProgressStore().isSaved() ? texts.kept : texts.notKept}</span>
       </p>
+      {Object.entries(progress.tasks).map(([id, link]) => (
+        <p key={id}>
+          {contents.tasks[id as keyof typeof contents.tasks]?.title}{' '}
+          <a href={link}>
+            {contents.task.done} {contents.task.yourRun}
+          </a>
+        </p>
+      ))}
       {isEmpty ? null : (
         <div className="wrap">
           {asks ? (

@@ -8,9 +8,7 @@ import {
   challengeScoreOf,
   findChallenge,
   firstUnansweredVariant,
-  loadSandboxTasks,
   MAX_CHALLENGE_VARIANTS,
-  type SandboxGoalTask,
 } from '../../content/challenges';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
@@ -55,7 +53,6 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
         <PageLoadingFallback failed={failed} retry={retry} />
       ) : (
         <book.List
-          tasks={book.tasks}
           assignedVariant={assignedVariant}
           fault={place !== null}
           first={<book.Live key={assignedVariant} {...book.first} variant={assignedVariant ?? book.first.variant} />}
@@ -69,7 +66,6 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
 type ChallengesContent =
   | {
       readonly List: ComponentType<ChallengeListProps>;
-      readonly tasks: readonly SandboxGoalTask[];
       readonly Live: ComponentType<InlineChallengeProps>;
       /** The question on top: the first challenge without an answer. */
       readonly first: InlineChallengeProps;
@@ -86,16 +82,14 @@ async function loadContent(language: Language, id: string): Promise<ChallengesCo
     const { answers } = getChallengeProgressStore().getState();
     const open =
       CHALLENGES.find(({ id }) => challengeScoreOf({ answers, tasks: {} }, id).answered === 0) ?? CHALLENGES[0];
-    const [{ ChallengeList: List }, { SANDBOX_GOAL_TASKS: tasks }, { InlineChallenge: Live }, found] =
-      await Promise.all([
-        import('./ChallengeList'),
-        loadSandboxTasks(),
-        import('../activity/ChallengePage'),
-        loadChallenge(open, language),
-        CHALLENGE_LIST_TEXTS.load(language),
-      ]);
+    const [{ ChallengeList: List }, { InlineChallenge: Live }, found] = await Promise.all([
+      import('./ChallengeList'),
+      import('../activity/ChallengePage'),
+      loadChallenge(open, language),
+      CHALLENGE_LIST_TEXTS.load(language),
+    ]);
     const first = { ...found, variant: firstUnansweredVariant(open.id, answers) };
-    return { List, tasks, Live, first };
+    return { List, Live, first };
   }
   const [{ ChallengePage: Page }, found] = await Promise.all([
     import('../activity/ChallengePage'),

@@ -2,16 +2,19 @@ import './chapters.css';
 import { type ReactNode, useState } from 'react';
 import { useChallengeProgress } from '../../activities/challenge/progress-store';
 import { nextStepOf, resumeAddress } from '../../activities/progress/next-step';
+import { PuzzleRow } from '../../activities/progress/PuzzleRow';
 import {
   isLastChapterStep,
   loadReadingProgress,
   type ReadingPosition,
   type ReadingProgress,
 } from '../../activities/progress/reading-progress';
+import { solvedPuzzles } from '../../activities/progress/solved-puzzles';
 import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../content/challenges/self-test';
+import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
 import { isTour, TOURS } from '../../content/tours/catalogue';
 import { type ChapterListTexts, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
+import { MISTAKES_ADDRESS, puzzleAddress, SELF_TEST_ADDRESS } from '../../store/route';
 import { CHAPTER_SYLLABUS, chapterNumberOf, readingMinutesOf, type SyllabusChapter } from '../../store/texts/syllabus';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -146,6 +149,15 @@ function Path({ reading, contents }: PathProps) {
           </li>
         ))}
         <li>
+          <Card
+            href={puzzleAddress({ puzzle: nextPuzzleOf(solvedPuzzles()) ?? PUZZLES[0].id })}
+            picture={<Sign name="hand" />}
+            title={words.puzzles}
+            about={words.puzzlesAbout}
+          />
+          <PuzzleRow />
+        </li>
+        <li>
           <Card href="#summary" picture={<Sign name="menu" />} title={summary} about={words.summaryAbout} />
         </li>
         <li>
@@ -167,7 +179,7 @@ function Path({ reading, contents }: PathProps) {
   );
 }
 
-const Sign = ({ name }: { readonly name: 'menu' | 'check' }) => (
+const Sign = ({ name }: { readonly name: 'menu' | 'check' | 'hand' }) => (
   <div className="still still--sign">
     <Icon name={name} size={32} />
   </div>

@@ -26,7 +26,6 @@ import {
 } from '../../store/route';
 import { storedWord, storeWord } from '../../store/stored-keys';
 import { endsCore, nextChapterOf } from '../../store/texts/syllabus';
-import { Button } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -36,6 +35,7 @@ import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
 import { LazyMissedTurns } from './LazyMissedTurns';
+import { PuzzleOffer } from './PuzzleOffer';
 import { StoryHeader } from './StoryHeader';
 
 interface StoryReaderProps {
@@ -142,10 +142,10 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
             </a>
           )}
           {isLookedUp && !wayBack && <LazyNextStepLink className="button" />}
+          {tour && <PuzzleOffer tour={tour.id} steps={player.steps} index={index} />}
           {tour !== undefined && isLast && (
             <>
               <LazyMissedTurns tour={tour.id} />
-              <Button onClick={() => takeOver()}>{texts.breakIt}</Button>
               {tour.offersSummary && (
                 <a className="button" href={summaryAddress()}>
                   {pages.summary}
@@ -222,12 +222,7 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
     const { group = 1 } = step === here ? store.getState().session : step;
     const time = Math.max(0, (step === here ? store.time() : step.time) + (beside?.shift ?? 0));
     const back = story.id === null ? null : { chapter: story.id, stepId: here.id, ...(group > 1 && { group }) };
-    const open = async () => {
-      if (back === null || !isTour(story.id) || step !== player.steps.at(-1))
-        return continueInSandbox(beside ? { run: beside.run, time } : runToTakeOver(story, step, time), back);
-      const { handOver } = await import('./hand-over');
-      return handOver({ run: step.run, time, words: step.picture?.words }, back);
-    };
+    const open = () => continueInSandbox(beside ? { run: beside.run, time } : runToTakeOver(story, step, time), back);
     preloadSandbox(language)
       .catch(() => undefined)
       .then(open)

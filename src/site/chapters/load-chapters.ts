@@ -9,6 +9,7 @@ import {
   type Language,
   LEVEL_TEXTS,
   PROGRESS_TEXTS,
+  PUZZLE_TEXTS,
   STEP_QUESTION_TEXTS,
   TOUR_TEXTS,
 } from '../../i18n';
@@ -33,7 +34,9 @@ export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') =>
 });
 
 async function loadList(language: Language) {
-  const bundles = [PROGRESS_TEXTS, CHALLENGE_LIST_TEXTS, LEVEL_TEXTS].map((texts) => texts.load(language));
+  const bundles = [PROGRESS_TEXTS, CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, PUZZLE_TEXTS].map((texts) =>
+    texts.load(language),
+  );
   const [{ ChapterList }] = await Promise.all([import('./ChapterList'), ...bundles]);
   return ChapterList;
 }

@@ -1,6 +1,6 @@
 /** Takes an example elsewhere: to the projector, into a link, a file, a lecture, an embed or a handout. */
 import { useState } from 'react';
-import type { Lesson } from '../../engine/scenario-text';
+import { hasPuzzle, type Lesson } from '../../engine/scenario-text';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import { DownloadsDialog } from '../../presenting/DownloadsDialog';
@@ -31,6 +31,7 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
   const [isAdding, setAdding] = useState(false);
   const [isInClass, setInClass] = useState(false);
   const hasNotes = hasSpeakerNotes({ text });
+  const isPuzzle = whole !== null && hasPuzzle(whole);
   const go =
     (addressOf: (run: string) => string, isForAudience = false) =>
     () => {
@@ -78,8 +79,8 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
       <Button icon={<Icon name="expand" />} disabled={whole === null} onClick={go(lectureOf)}>
         {words.present}
       </Button>
-      <Button disabled={whole === null} onClick={go((run) => `#story=own&${run}`, true)}>
-        {words.read}
+      <Button disabled={whole === null} onClick={go((run) => `#${isPuzzle ? 'puzzle' : 'story'}=own&${run}`, true)}>
+        {isPuzzle ? words.play : words.read}
       </Button>
       <CopyLink
         text={header.copy}

@@ -1,11 +1,12 @@
 import { useState } from 'react';
 import { runAddress } from '../../activities/challenge/run-address';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { findSandboxGoalTask } from '../../content/challenges/sandbox-tasks';
 import { parseWorksheet } from '../../content/challenges/worksheet-items';
 import { COURSES, COURSES_OF_CHAPTERS, type CourseItem, courseItemAddress } from '../../content/courses';
 import { escapeHtml } from '../../engine/share/text-encoding';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -28,6 +29,7 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
   const partOf = ({ id }: CourseItem) => parts.find(({ key }) => key === id);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const challenges = useTexts(CHALLENGE_LIST_TEXTS);
+  const puzzles = useTexts(PUZZLE_TEXTS);
   const [copied, setCopied] = useState(false);
   const items: readonly CourseItem[] = COURSES[id];
   const titles: Readonly<Record<string, string>> = challenges.titles;
@@ -35,6 +37,7 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
     const part = partOf(item);
     if (part !== undefined) return common.labelled(part.tour.title, part.title);
     if (item.kind === 'chapter') return chapters[item.id].title;
+    if (item.kind === 'puzzle') return puzzleTitleOf(puzzles[item.id as keyof typeof puzzles]);
     if (item.kind === 'quiz') return texts.quizOf(parseWorksheet(item.id).length);
     return item.kind === 'challenge'
       ? titles[item.id]

@@ -5,7 +5,7 @@ import type { Language } from '../../../i18n';
 
 /** One part of the question, with its choices in words. */
 interface AnsweredPart {
-  readonly part: ChallengeQuestionPart;
+  readonly part: Pick<ChallengeQuestionPart, 'id'>;
   readonly question: string;
   /** The prediction, and what happened. */
   readonly yours: string;
@@ -16,6 +16,8 @@ interface AnsweredPart {
 export interface ReportedPrediction {
   readonly id: string;
   readonly variant: number;
+  /** On the full page, from `#` on. By default that of the challenge's variant. */
+  readonly address?: string;
   readonly title: string;
   /** The whole question. */
   readonly question: string;
@@ -62,6 +64,24 @@ export function challengeAnswerEventPayload(predicted: ReportedPrediction): obje
   };
 }
 
+interface WonPuzzle extends Omit<ReportedPrediction, 'variant' | 'question' | 'confidence' | 'parts'> {
+  readonly task: string;
+  /** In words. */
+  readonly moves: readonly string[];
+  /** The length of the author's solution; null if there is none. */
+  readonly fewest: number | null;
+  /** Of her game. */
+  readonly link: string;
+}
+
+/** The fields of `challenge:answer` for a puzzle. Any game that wins is a right answer. */
+export function puzzleWinEventPayload({ task, moves, fewest, link, ...won }: WonPuzzle): object {
+  const game = moves.join(' ');
+  const parts = [{ part: { id: 'moves' }, question: task, yours: game, truth: game, isRight: true }];
+  const answer = challengeAnswerEventPayload({ ...won, variant: 1, question: task, confidence: 'certain', parts });
+  return { ...answer, moves: moves.length, fewest, link };
+}
+
 /** The reader is an anonymous account, which the host page replaces. */
 function statement(event: StatementKind, predicted: ReportedPrediction): object {
   const { base, language, parts, responseTimeMs, now, uuid } = predicted;
@@ -89,12 +109,12 @@ function statement(event: StatementKind, predicted: ReportedPrediction): object 
 
 function activity(
   event: StatementKind,
-  { base, id, variant, title, question, language, parts }: ReportedPrediction,
+  { base, id, variant, address, title, question, language, parts }: ReportedPrediction,
 ): object {
   const asked = parts.length === 1 ? question : `${question} ${parts.map((part) => `(${part.question})`).join(' ')}`;
   return {
     objectType: 'Activity',
-    id: `${base}#challenge=${id}&v=${variant}`,
+    id: base + (address ?? `#challenge=${id}&v=${variant}`),
     definition: {
       type: 'http://adlnet.gov/expapi/activities/cmi.interaction',
       interactionType: 'other',

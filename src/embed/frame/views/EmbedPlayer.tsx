@@ -1,5 +1,5 @@
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
-import { EMBED_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
+import { BOARD_TEXTS, EMBED_TEXTS, PUZZLE_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
 import { useToldStep } from '../../../steps/usePlayer';
 import { useAppState, useLatestViolation } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
@@ -9,6 +9,7 @@ import { useDocumentSettings } from '../../../views/layout/document-hooks';
 import { LazyExplanationPane, LazyHeadline } from '../../../views/why/LazyExplanationPane';
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
+import type { EmbedPuzzleProps } from '../challenges/EmbedPuzzle';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { isUnnamedCluster } from '../load-content';
 import { suggestParameterName } from '../misspelt-parameters';
@@ -45,6 +46,13 @@ const Exercise = lazyComponent<EmbedCodeExerciseProps>(
   ({ fallback, children }) => children ?? fallback,
 );
 
+const Puzzle = lazyComponent<EmbedPuzzleProps>(
+  async (language) =>
+    (
+      await Promise.all([import('../challenges/EmbedPuzzle'), BOARD_TEXTS.load(language), PUZZLE_TEXTS.load(language)])
+    )[0].EmbedPuzzle,
+);
+
 /** The whole embed: a challenge, or a run to play. */
 export function EmbedPlayer() {
   const { language, protocolOverrides } = useTexts();
@@ -60,6 +68,8 @@ export function EmbedPlayer() {
   if (story && player)
     return <LazyEmbedStory story={story} player={player} layOut={(parts) => <RunView scale={scale} {...parts} />} />;
   if (challenge === null) return <RunView scale={scale} />;
+  if ('puzzle' in challenge)
+    return <Puzzle key={challenge.id + challenge.puzzle.run} embed={embed} challenge={challenge} />;
   return (
     <ChallengeView controls={controls}>
       {(fallback) =>

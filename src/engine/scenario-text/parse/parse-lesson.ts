@@ -33,6 +33,9 @@ export const parseLesson = (text: string): ScenarioResult<Lesson<ParsedScenario>
 export const parseScenario = (text: string): ScenarioResult<ParsedScenario> =>
   attempt(() => readLesson(text).scenes[0]);
 
+export const hasPuzzle = ({ scenes }: Lesson | Lesson<ParsedScenario>): boolean =>
+  scenes.some(({ steps }) => steps.some(({ goal }) => goal));
+
 export function readLesson(text: string): Lesson<ParsedScenario> {
   const head = text.slice(0, SCENARIO_LIMITS.characters + 1);
   const lines = linesOf(head.trimEnd()).map(withUsualMarks);

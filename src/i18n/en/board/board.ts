@@ -46,12 +46,11 @@ export const boardTexts = {
   nextPuzzle: 'Next puzzle',
   playAgain: 'Play again',
   backToTour: 'Back to the tour',
-  allPuzzles: 'All puzzles',
-  copyMoves: 'Copy your moves',
-  copyLink: 'Copy a link to this game',
+  saveMoves: 'Save your moves as text',
   openInEditor: 'Open in the editor',
   openInFreePlay: 'Open in free play',
-  solved: 'solved',
+  listed: (number: number, title: string, isSolved: boolean): string =>
+    `${number}. ${title}${isSolved ? ' (solved)' : ''}`,
   noPuzzle: 'There is no such puzzle. These are the ones that we have:',
   cutShort: (count: number): string => `Move ${count} of the link cannot be made, so the game stops before it.`,
 };

@@ -195,8 +195,6 @@ export const challengeListTexts = {
     sheet: 'Print an exercise sheet',
   },
 
-  tasksTitle: 'Make it happen',
-  tasksAbout: 'Tasks for the sandbox. The simulator watches, and tells you when you have done it.',
   tasks: {
     'two-leaders': {
       title: 'Two leaders at once',

@@ -23,6 +23,7 @@ export const exampleTexts = {
   backToExample: 'Back to your example',
   actions: {
     read: 'Read',
+    play: 'Play the puzzle',
     translate: 'Insert the labels to translate',
     download: 'Video and slides',
     present: 'Present',

@@ -11,6 +11,8 @@ export const progressTexts = {
     practice: 'Practice: running etcd, Consul, Kafka or ZooKeeper',
     others: 'Beyond Raft',
   },
+  puzzles: 'Now you break it',
+  puzzlesAbout: 'One rule is off. Find the moves that do harm.',
   summaryAbout: 'Every rule in a line, to play or to print.',
   test: 'Test yourself',
   testAbout: 'Ten questions show what has stuck.',

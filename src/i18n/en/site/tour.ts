@@ -4,7 +4,7 @@ export const tourTexts = {
   clickToCrash: (server: string) => `Click ${server} to crash it.`,
   drawCut: 'Draw the cut along the dots.',
   cutAgain: (sides: readonly string[]) => `Once more: cut ${sides.join(' from ')}.`,
-  breakIt: 'Break it yourself',
+  breakIt: 'Now you break it',
   play: 'Play by itself',
   pause: 'Pause',
   skip: 'Skip',

@@ -190,8 +190,6 @@ export const challengeListTexts: typeof en = {
     sheet: '打印练习卷',
   },
 
-  tasksTitle: '让它发生',
-  tasksAbout: '在沙盒里完成的任务。模拟器一直看着，完成了就告诉你。',
   tasks: {
     'two-leaders': {
       title: '同时有两个领导者',

@@ -22,6 +22,7 @@ export const exampleTexts: typeof english = {
   backToExample: '回到你的例子',
   actions: {
     read: '阅读',
+    play: '玩这道谜题',
     translate: '插入待翻译的标签',
     download: '视频和幻灯片',
     present: '演示',

@@ -12,6 +12,8 @@ export const progressTexts: typeof en = {
     practice: '实践：运维 etcd、Consul、Kafka、ZooKeeper',
     others: 'Raft 之外',
   },
+  puzzles: '你来攻破它',
+  puzzlesAbout: '少了一条规则，找出会出事的走法。',
   summaryAbout: '每条规则一句话，可以播放，也可以打印。',
   test: '自测',
   testAbout: '做十道题，看看掌握了多少。',

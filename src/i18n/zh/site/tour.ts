@@ -5,7 +5,7 @@ export const tourTexts: typeof english = {
   clickToCrash: (server) => `点一下 ${server}，让它宕机。`,
   drawCut: '沿着虚线划一刀。',
   cutAgain: (sides) => `再划一次：${sides.map((side) => `${side} 一边`).join('，')}。`,
-  breakIt: '亲手折腾',
+  breakIt: '你来攻破它',
   play: '自动播放',
   pause: '暂停',
   skip: '跳过',

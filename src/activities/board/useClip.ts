@@ -1,0 +1,60 @@
+/** Plays a few steps in a row, at the pace of a game. */
+import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
+import { clamp } from '../../engine/utils';
+import { planMove } from '../../steps/move';
+import type { Step, StepPlayback } from '../../steps/step';
+import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { useAppStore } from '../../store';
+import { storePlayback } from '../../store/playback/store-playback';
+import { subscribeToNothing } from '../../ui/useStoreSelector';
+
+export interface Clip<S extends Step> {
+  readonly steps: readonly S[];
+  /** It goes from the last step to the first. */
+  readonly isRewind?: boolean;
+}
+
+/** How long a move should take, in real milliseconds, and how much faster than in a tour it may play for that. */
+export const MOVE_MS = 1100;
+const MOST_SPEED = 4;
+
+const hurried = (playback: StepPlayback, speed: () => number): StepPlayback => ({
+  ...playback,
+  animate: (step) => playback.animate((passed) => step(passed * speed())),
+  playTo: ({ pace, ...request }) => playback.playTo({ ...request, pace: pace && ((passed) => pace(passed * speed())) }),
+});
+
+/** `index` is the step that was reached last. The player is null in the first render. */
+export function useClip<S extends Step>(clip: Clip<S>) {
+  const store = useAppStore();
+  const [started, setStarted] = useState<{ clip: Clip<S>; player: StepPlayer<S> } | null>(null);
+  const last = clip.steps.length - 1;
+  const [first, end] = clip.isRewind ? [last, 0] : [0, last];
+  useLayoutEffect(() => {
+    const { steps, isRewind } = clip;
+    let speed = 2;
+    const playback = hurried(storePlayback(store), () => speed);
+    const player = createStepPlayer(playback, steps, { first });
+    const goOn = () => {
+      const { index, goal } = player.position();
+      if (goal !== null || index === end || player.progress.getSnapshot().motion !== null) return;
+      if (!isRewind) speed = clamp(planMove(steps[index], steps[index + 1]).duration / MOVE_MS, 1, MOST_SPEED);
+      if (isRewind) player.back();
+      else player.next();
+    };
+    let isOver = false;
+    // Not from within the player's own call.
+    const later = () => queueMicrotask(() => isOver || goOn());
+    player.subscribe(later);
+    player.progress.subscribe(later);
+    setStarted({ clip, player });
+    goOn();
+    return () => {
+      isOver = true;
+      player.dispose();
+    };
+  }, [store, clip, first, end]);
+  const read = () => (started?.clip === clip ? started.player.position().index : first);
+  const index = useSyncExternalStore(started?.player.subscribe ?? subscribeToNothing, read, read);
+  return { player: started?.player ?? null, index, isOver: index === end };
+}

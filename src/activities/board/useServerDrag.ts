@@ -1,0 +1,89 @@
+/** Dragging from one server to another. It listens on the whole stage, so a click still reaches what lies under it. */
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { ServerId } from '../../engine/cluster-model';
+import { distance, type Point } from '../../picture/primitives/geometry';
+import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { BoardGesture } from './useBoardGesture';
+
+/** A press that moves less than this is a tap. In the stage's pixels. */
+const LEAST_DRAG = 10;
+
+export const reachOf = ({ r }: StageLayout): number => Math.max(22, r + 5);
+
+/** In rows, a drag may end anywhere on a server's row. */
+function serverAt(layout: StageLayout, among: readonly ServerId[], point: Point, isEnd: boolean): ServerId | null {
+  const isRow = isEnd && layout.arrangement === 'rows';
+  const gapTo = (id: ServerId) => {
+    const seat = layout.seats[id - 1];
+    return isRow ? Math.abs(seat.y - point.y) : distance(seat, point);
+  };
+  const [nearest] = among.toSorted((a, b) => gapTo(a) - gapTo(b));
+  return nearest !== undefined && gapTo(nearest) <= reachOf(layout) * (isEnd ? 1.6 : 1) ? nearest : null;
+}
+
+export interface Draggable {
+  readonly layout: StageLayout;
+  readonly gesture: BoardGesture;
+  readonly senders: readonly ServerId[];
+  readonly receivers: readonly ServerId[];
+}
+
+/** Returns where the pointer is during a drag, in the coordinates of `group`. */
+export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: Draggable): Point | null {
+  const [pointer, setPointer] = useState<Point | null>(null);
+  const latest = useRef(draggable);
+  useLayoutEffect(() => {
+    latest.current = draggable;
+  });
+  useEffect(() => {
+    const svg = group.current?.ownerSVGElement;
+    if (!svg) return;
+    let press: { readonly from: ServerId; readonly at: Point; isDrag: boolean } | null = null;
+    const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
+      // WebKit's `getScreenCTM` ignores CSS zoom, which slides use. The frame of the stage is measured instead.
+      const { left, top, width } = group.current?.firstElementChild?.getBoundingClientRect() ?? new DOMRect();
+      const scale = latest.current.layout.size.width / width;
+      return { x: (clientX - left) * scale, y: (clientY - top) * scale };
+    };
+    const targetOf = (event: PointerEvent) => {
+      const id = serverAt(latest.current.layout, latest.current.receivers, pointOf(event), true);
+      return id === press?.from ? null : id;
+    };
+    const end = (to: ServerId | null) => {
+      const { gesture } = latest.current;
+      if (press?.isDrag && to !== null) gesture.make({ type: 'talk', from: press.from, to });
+      else if (press?.isDrag) gesture.begin(null);
+      press = null;
+      setPointer(null);
+    };
+    const onDown = (event: PointerEvent) => {
+      const at = pointOf(event);
+      const from = serverAt(latest.current.layout, latest.current.senders, at, false);
+      press = from === null || event.button !== 0 || !event.isPrimary ? null : { from, at, isDrag: false };
+    };
+    const onMove = (event: PointerEvent) => {
+      if (press === null || event.buttons === 0) return;
+      const at = pointOf(event);
+      if (!press.isDrag) {
+        if (distance(at, press.at) < LEAST_DRAG) return;
+        press.isDrag = true;
+        svg.setPointerCapture(event.pointerId);
+        latest.current.gesture.begin(press.from);
+      }
+      setPointer(at);
+      latest.current.gesture.pointAt(targetOf(event));
+    };
+    const onTouchMove = (event: TouchEvent) => {
+      if (press !== null && event.cancelable) event.preventDefault();
+    };
+    const ending = new AbortController();
+    const { signal } = ending;
+    svg.addEventListener('pointerdown', onDown, { signal });
+    svg.addEventListener('pointermove', onMove, { signal });
+    svg.addEventListener('pointerup', (event) => end(targetOf(event)), { signal });
+    svg.addEventListener('pointercancel', () => end(null), { signal });
+    svg.addEventListener('touchmove', onTouchMove, { signal, passive: false });
+    return () => ending.abort();
+  }, [group]);
+  return pointer;
+}

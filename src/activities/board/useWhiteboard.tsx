@@ -1,0 +1,70 @@
+/** The board on a stage that shows somebody's own cluster: in the editor, and on a slide. */
+import type { ReactNode } from 'react';
+import { type PlayedMove, type Position, playMove, spellingOf, withheldSince } from '../../engine/board';
+import type { ScenarioError } from '../../engine/scenario-text';
+import { MILLISECOND, type Microseconds, type Run } from '../../engine/sim';
+import type { StepSubject } from '../../engine/trace/step-subject';
+import { BOARD_TEXTS, useTexts } from '../../i18n';
+import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { LogColumns } from '../../picture/table/log-columns';
+import { type AppStore, seekSynchronously } from '../../store';
+import type { MenuItem } from '../../ui';
+import { BoardHandles, type BoardHandlesProps } from './BoardHandles';
+import { gestureInWords, moveInWords } from './puzzle-words';
+import { useBoardGesture } from './useBoardGesture';
+import { MOVE_MS } from './useClip';
+
+interface WhiteboardOptions extends Pick<BoardHandlesProps, 'hasTaps' | 'hasWrites'> {
+  /** Of the lines and the written words. */
+  readonly language: string;
+  readonly onMove: (played: PlayedMove, from: Position) => void;
+  readonly onRefused?: (error: ScenarioError) => void;
+}
+
+/** @param position null: no move can be made now */
+export function useWhiteboard(
+  position: Position | null,
+  { language, onMove, onRefused, ...handles }: WhiteboardOptions,
+) {
+  const texts = useTexts(BOARD_TEXTS);
+  const gesture = useBoardGesture((move) => {
+    if (position === null) return;
+    const played = playMove(position, move, spellingOf(language));
+    if (played.ok) onMove(played.value, position);
+    else onRefused?.(played.error);
+  });
+  const hosts = position?.hosts ?? [];
+  const isBegun = gesture.from !== null && gesture.from <= hosts.length;
+  return {
+    overlay: (layout: StageLayout, columns: LogColumns): ReactNode =>
+      position && <BoardHandles layout={layout} columns={columns} hosts={hosts} gesture={gesture} {...handles} />,
+    /** What the gesture will do; null if none has begun. */
+    words: isBegun ? gestureInWords(gesture, hosts, texts) : null,
+    /** The moves of a server, for a page on which a tap opens its menu. */
+    itemsOf: (server: number): MenuItem[] => {
+      if (hosts[server - 1]?.status !== 'up') return [];
+      const talks = hosts.flatMap(({ id }) => (id === server ? [] : ({ type: 'talk', from: server, to: id } as const)));
+      const writes = hosts[server - 1].server.role === 'leader' ? [{ type: 'write', server } as const] : [];
+      return [...talks, ...writes].map((move) => {
+        const label = moveInWords(move, hosts, texts);
+        return { type: 'item', id: label, label, onSelect: () => gesture.make(move) };
+      });
+    },
+  };
+}
+
+/** Plays the move between two instants of the run on stage. */
+export function playOnStage(store: AppStore, from: Microseconds, until: Microseconds): void {
+  seekSynchronously(store, store.isMotionReduced() ? until : from);
+  if (!store.isMotionReduced())
+    store.playTo({ until, rate: Math.min(MAX_RATE, (until - from) / MILLISECOND / MOVE_MS), passesViolations: true });
+}
+
+/** Any faster, and the stage leaves out the effects. */
+const MAX_RATE = 0.05;
+
+/** Draws only the messages that the player has let through since an instant. */
+export const subjectOfMoves = (run: Run, since: Microseconds): StepSubject => ({
+  untold: withheldSince(run, since),
+  heartbeats: true,
+});

@@ -1,0 +1,29 @@
+/** All puzzles, from the easiest to the hardest, with those ticked that the reader has solved. */
+import './puzzle-row.css';
+import { PUZZLES } from '../../content/puzzles';
+import { PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
+import { puzzleAddress } from '../../store/route';
+import { Icon } from '../../ui';
+import { solvedPuzzles } from './solved-puzzles';
+
+/** The first line of its text. Lists do without the parser. */
+export const puzzleTitleOf = (text: string): string => text.slice('# '.length, text.indexOf('\n'));
+
+export function PuzzleRow() {
+  const texts = useTexts(PUZZLE_TEXTS);
+  const { done } = useTexts(PROGRESS_TEXTS);
+  const solved = solvedPuzzles();
+  return (
+    <ol className="puzzle-row">
+      {PUZZLES.map(({ id }, i) => (
+        <li key={id}>
+          <a href={puzzleAddress({ puzzle: id })}>
+            {id in solved ? <Icon name="check" size={14} /> : <span className="quiet">{i + 1}</span>}
+            {puzzleTitleOf(texts[id])}
+            {id in solved && <span className="unseen"> ({done})</span>}
+          </a>
+        </li>
+      ))}
+    </ol>
+  );
+}

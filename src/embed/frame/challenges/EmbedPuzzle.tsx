@@ -1,0 +1,88 @@
+/** A puzzle in an embed. A win is reported as the answer to a challenge. */
+import '../views/embed-story.css';
+import { useEffect, useMemo, useReducer, useState } from 'react';
+import { Board } from '../../../activities/board/Board';
+import { builtInPuzzle, puzzleOfText } from '../../../activities/board/load-puzzle';
+import { openPuzzle, puzzleReducer } from '../../../activities/board/puzzle-state';
+import { PUZZLES } from '../../../content/puzzles';
+import { formatMoves, type Puzzle, parseMoves } from '../../../engine/board';
+import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
+import { puzzleAddress } from '../../../store/route';
+import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
+import type { EmbedPuzzleContent } from '../embed-content-types';
+import type { EmbedModel } from '../embed-state-types';
+import { fullPageUrl } from '../full-page-url';
+import { FullPageLink } from '../views/EmbedControlBar';
+import { puzzleWinEventPayload } from './xapi-statements';
+
+export interface EmbedPuzzleProps {
+  readonly embed: EmbedModel;
+  readonly challenge: EmbedPuzzleContent;
+}
+
+/** The height that a puzzle requests from the host page, in pixels. */
+const HEIGHT = 580;
+
+export function EmbedPuzzle({ embed, challenge }: EmbedPuzzleProps) {
+  const { language } = useTexts();
+  const texts = useTexts(PUZZLE_TEXTS);
+  const { text, puzzle: link } = challenge;
+  const puzzle = useMemo(
+    () => (text === undefined ? builtInPuzzle(link.puzzle, texts, language) : puzzleOfText(text, language)),
+    [text, link.puzzle, texts, language],
+  );
+  return puzzle && <Game key={language} embed={embed} challenge={challenge} puzzle={puzzle} />;
+}
+
+function Game({ embed, challenge, puzzle }: EmbedPuzzleProps & { readonly puzzle: Puzzle }) {
+  const { language } = useTexts();
+  const texts = useTexts(BOARD_TEXTS);
+  const className = layoutClassNames(useMeasuredPageLayout(), 'reader');
+  const [first] = useState(() => ({
+    state: openPuzzle(puzzle, parseMoves(challenge.puzzle.moves ?? '')),
+    at: performance.now(),
+  }));
+  const [state, dispatch] = useReducer(puzzleReducer, first.state);
+  const { game, win } = state;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a move is news for the host.
+  useEffect(() => {
+    if (game === first.state.game) return;
+    // The full page opens with her game.
+    const link = { ...challenge.puzzle, moves: formatMoves(game.map(({ move }) => move)) };
+    const address = puzzleAddress(link);
+    embed.set({ content: { ...embed.state().content, challenge: { ...challenge, puzzle: link, address } } });
+    if (win === null) return;
+    const payload = puzzleWinEventPayload({
+      id: challenge.id,
+      address: puzzleAddress({ ...link, moves: '' }),
+      title: puzzle.lesson.title ?? '',
+      task: puzzle.task.sentence.text,
+      moves: game.map(({ outcome }) => texts.outcome(outcome)),
+      fewest: puzzle.solution?.length ?? null,
+      link: fullPageUrl(address),
+      base: new URL('.', window.location.href).href,
+      language,
+      responseTimeMs: performance.now() - first.at,
+      now: Date.now(),
+      uuid: globalThis.crypto?.randomUUID?.(),
+    });
+    embed.emit('challenge:answer', payload);
+  }, [game]);
+  return (
+    <Board
+      state={state}
+      dispatch={dispatch}
+      isFirst={challenge.puzzle.puzzle === PUZZLES[0].id}
+      layOut={(scene, controls) => (
+        <main className={`embed ${className}`} data-wanted={HEIGHT}>
+          {scene}
+          <div className="embed__controls">
+            <div className="reader__bar">{controls}</div>
+          </div>
+        </main>
+      )}
+    >
+      <FullPageLink />
+    </Board>
+  );
+}

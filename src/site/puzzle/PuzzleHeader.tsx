@@ -1,0 +1,73 @@
+/** The header of a puzzle: its name, which opens the list of all, and one menu for taking the game elsewhere. */
+import type { PuzzleState } from '../../activities/board/puzzle-state';
+import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
+import { solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { PUZZLES } from '../../content/puzzles';
+import { positionOf, textOfGame } from '../../engine/board';
+import { encodeRun } from '../../engine/share/run-link';
+import { BOARD_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
+import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import { exampleAddress, type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
+import { Icon, MenuButton, type MenuItem } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { HeaderFrame } from '../shell/PageHeader';
+import { LanguageButton } from '../shell/PreferenceButtons';
+import { linkItem, useSiteMenuItems } from '../shell/site-menu';
+
+interface PuzzleHeaderProps {
+  readonly link: PuzzleLink;
+  readonly state: PuzzleState;
+  readonly title: string;
+  readonly onStartOver: () => void;
+}
+
+export function PuzzleHeader({ link, state: { puzzle, game }, title, onStartOver }: PuzzleHeaderProps) {
+  const texts = useTexts(BOARD_TEXTS);
+  const tour = useTexts(TOUR_TEXTS);
+  const all = useTexts(PUZZLE_TEXTS);
+  const siteItems = useSiteMenuItems();
+  const isNarrow = usePageLayout().form === 'narrow';
+  const puzzles = (): MenuItem[] => {
+    const solved = solvedPuzzles();
+    return PUZZLES.map(({ id }, i) => ({
+      ...linkItem(id, texts.listed(i + 1, puzzleTitleOf(all[id]), id in solved), puzzleAddress({ puzzle: id })),
+      checked: id === link.puzzle,
+    }));
+  };
+  const item = (label: string, onSelect: () => void, disabled = false): MenuItem => ({
+    type: 'item',
+    id: label,
+    label,
+    onSelect,
+    disabled,
+  });
+  const saveMoves = () => {
+    const moves = game.map(({ outcome }, i) => `${i + 1}. ${texts.outcome(outcome)}`);
+    const text = [title, puzzle.task.sentence.text, '', ...moves, '', window.location.href, ''].join('\n');
+    downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'txt');
+  };
+  const others = (): MenuItem[] => [
+    ...(link.from ? [linkItem('back', texts.backToTour, stepAddress(link.from))] : []),
+    item(texts.startOver, onStartOver, game.length === 0),
+    item(texts.saveMoves, saveMoves, game.length === 0),
+    linkItem('editor', texts.openInEditor, exampleAddress(textOfGame(puzzle, game))),
+    item(texts.openInFreePlay, () => void continueInSandbox(positionOf(puzzle, game), null)),
+    linkItem('lecture', tour.present, `#lecture=own&run=${encodeRun(puzzle.lesson.scenes[0].run)}`),
+    { type: 'rule' },
+    ...siteItems(),
+  ];
+  return (
+    <HeaderFrame page="puzzle" content="narration">
+      <MenuButton className="button button--plain reader__place" label={`${texts.title} / ${title}`} items={puzzles}>
+        <span className="reader__title">{`${texts.title} / `}</span>
+        <span>{title}</span>
+      </MenuButton>
+      <div className="head__space" />
+      {!isNarrow && <LanguageButton />}
+      <MenuButton className="button button--plain button--icon" label={tour.more} items={others} hideArrow>
+        <Icon name="more" size={18} />
+      </MenuButton>
+    </HeaderFrame>
+  );
+}

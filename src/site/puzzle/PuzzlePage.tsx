@@ -1,0 +1,121 @@
+/** The page of a puzzle. Its address holds the moves, so a game is a link. */
+import { useEffect, useMemo, useReducer, useState } from 'react';
+import { Board } from '../../activities/board/Board';
+import { builtInPuzzle, puzzleOfText } from '../../activities/board/load-puzzle';
+import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
+import { PuzzleRow } from '../../activities/progress/PuzzleRow';
+import { saveSolvedPuzzle, solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
+import { formatMoves, type Puzzle, parseMoves, winOf } from '../../engine/board';
+import { decodeRun } from '../../engine/share/run-link';
+import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
+import { type PuzzleLink, puzzleAddress, replaceAddressUnlessNavigated, stepAddress } from '../../store/route';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { PageShell } from '../shell/PageShell';
+import { PuzzleHeader } from './PuzzleHeader';
+
+export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
+  const { language } = useTexts();
+  const texts = useTexts(PUZZLE_TEXTS);
+  const puzzle = useMemo(() => {
+    if (link.run === undefined) return builtInPuzzle(link.puzzle, texts, language);
+    const run = decodeRun(link.run);
+    return run.ok ? puzzleOfText(run.value.text ?? '', language) : null;
+  }, [link, texts, language]);
+  // Another language keeps the game, and another link begins its own.
+  const [played, setPlayed] = useState({ link, opened: 0, moves: link.moves ?? '' });
+  if (played.link !== link) setPlayed({ link, opened: played.opened + 1, moves: link.moves ?? '' });
+  if (puzzle === null) return <NoPuzzle />;
+  return (
+    <PlayedPuzzle
+      key={`${played.opened} ${language}`}
+      link={link}
+      puzzle={puzzle}
+      firstMoves={played.moves}
+      onMoves={(moves) => setPlayed((before) => (before.moves === moves ? before : { ...before, moves }))}
+    />
+  );
+}
+
+function NoPuzzle() {
+  const texts = useTexts(BOARD_TEXTS);
+  usePageTitle(`${texts.title} · Raftarium`);
+  return (
+    <PageShell page="puzzle">
+      <main className="page-body stack">
+        <PageHeading>{texts.title}</PageHeading>
+        <p role="status">{texts.noPuzzle}</p>
+        <PuzzleRow />
+      </main>
+    </PageShell>
+  );
+}
+
+interface PlayedPuzzleProps {
+  readonly link: PuzzleLink;
+  readonly puzzle: Puzzle;
+  /** As in an address. Only the first value is used. */
+  readonly firstMoves: string;
+  readonly onMoves: (moves: string) => void;
+}
+
+function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) {
+  const texts = useTexts(BOARD_TEXTS);
+  const layout = useMeasuredPageLayout();
+  const [first] = useState(() => {
+    const moves = parseMoves(firstMoves);
+    const state = openPuzzle(puzzle, moves);
+    return { state, isCutShort: state.game.length < moves.length && winOf(puzzle, state.game) === null };
+  });
+  const [state, dispatch] = useReducer(puzzleReducer, first.state);
+  const { game, win } = state;
+  const isFromLink = game === first.state.game;
+  const title = puzzle.lesson.title ?? texts.title;
+  usePageTitle(`${title} · Raftarium`);
+  useEffect(() => {
+    const moves = formatMoves(game.map(({ move }) => move));
+    onMoves(moves);
+    replaceAddressUnlessNavigated(puzzleAddress({ ...link, moves }));
+  }, [game, link, onMoves]);
+  useEffect(() => {
+    // A won game that somebody has sent her is not her solution.
+    if (win !== null && !isFromLink && link.run === undefined) saveSolvedPuzzle(link.puzzle, game.length);
+  }, [win, isFromLink, link, game]);
+  const to = (label: string, address: string) => ({ label, go: () => window.location.assign(address) });
+  const next = link.run === undefined ? nextPuzzleOf(solvedPuzzles(), link.puzzle) : undefined;
+  const nextAddress = next && puzzleAddress({ puzzle: next });
+  const wayBack = link.from && stepAddress(link.from);
+  return (
+    <PageLayoutProvider value={layout}>
+      <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
+        <PuzzleHeader
+          link={link}
+          state={state}
+          title={title}
+          onStartOver={() => dispatch({ type: 'back', moves: 0 })}
+        />
+        <Board
+          state={state}
+          dispatch={dispatch}
+          isFirst={link.puzzle === PUZZLES[0].id}
+          notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
+          lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
+          end={wayBack ? to(texts.backToTour, wayBack) : nextAddress ? to(texts.nextPuzzle, nextAddress) : undefined}
+          layOut={(scene, controls) => (
+            <>
+              <main>
+                <PageHeading className="unseen">{title}</PageHeading>
+                {scene}
+              </main>
+              <footer>{controls}</footer>
+            </>
+          )}
+        >
+          {wayBack && win === null && layout.form !== 'narrow' && <a href={wayBack}>{texts.backToTour}</a>}
+        </Board>
+      </div>
+    </PageLayoutProvider>
+  );
+}
