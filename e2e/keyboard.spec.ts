@@ -172,15 +172,15 @@ test('without a selection, keys act on the focused server, or on the leader', as
   await expect(serverLocator(page, leader)).toHaveAccessibleName(/crashed/);
 });
 
-test('the legend of a mark appears on hover and on focus', async ({ page }) => {
+test('the sentence explains a mark on hover and on focus', async ({ page }) => {
   await openPage(page, '#scenario=split-vote&t=145');
-  const sign = page.locator('.sign');
+  const sign = page.locator('.sandbox__words');
   await serverLocator(page, 2).focus();
-  await expect(sign).toHaveText(/^Candidate: .*asks the others/);
+  await expect(sign).toContainText('S2 is asking for votes');
   await serverLocator(page, 3).hover();
-  await expect(sign).toHaveText(/^Follower: .*rim is its election timer/);
+  await expect(sign).toContainText('S3 is a follower');
   await page.mouse.move(5, 300);
-  await expect(sign).toBeHidden();
+  await expect(sign).not.toContainText('S3 is a follower');
 
   const moment = page.getByRole('toolbar', { name: 'Moments' }).getByRole('button').first();
   await moment.hover();

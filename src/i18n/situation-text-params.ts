@@ -11,40 +11,81 @@ interface OfWrite {
   readonly server: ServerId;
 }
 
+interface OfRead {
+  readonly server: ServerId;
+  readonly key: string;
+  /** Null: the key is empty. */
+  readonly value: string | null;
+}
+
+/** What went wrong in the term before, or why a follower timed out although it had a leader. */
+export type ElectionCause = 'split' | 'lostVotes' | 'lostHeartbeats' | 'lateHeartbeats' | 'cutLink';
+
 /** What is going on in a cluster, by its type. */
 interface SituationFacts {
   /** `fallen`: the server that led last, if it is down. */
-  leaderless: { readonly fallen: ServerId | null };
+  leaderless: { readonly fallen: ServerId | null; readonly isPaused: boolean };
+  /** It reaches a majority, but they know of `term`. */
+  outdatedLeader: { readonly leader: ServerId; readonly term: Term };
   election: {
     readonly candidates: readonly ServerId[];
     readonly term: Term;
     readonly isPreVote: boolean;
-    readonly isAfterTie: boolean;
+    readonly cause: ElectionCause | null;
   };
+  tooSlow: { readonly remedy?: Action };
   elected: { readonly leader: Leader; readonly isAfterTie: boolean };
   deposed: { readonly server: ServerId; readonly term: Term };
   heartbeats: { readonly leader: ServerId };
   /** Clients keep asking by themselves. */
   stream: { readonly leader: ServerId };
   /** Followers that are down or cut off, while the leader still has a majority. */
-  away: { readonly servers: readonly ServerId[]; readonly areDown: boolean; readonly leader: ServerId };
+  away: {
+    readonly servers: readonly ServerId[];
+    readonly how: 'crashed' | 'paused' | 'unreachable';
+    readonly leader: ServerId;
+  };
+  /** Followers that hold elections behind a cut. */
+  termClimbs: { readonly servers: readonly ServerId[] };
+  /** Such a follower is back, and the leader has not heard its term yet. */
+  returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
+  disrupted: { readonly server: ServerId; readonly leader: ServerId };
+  back: { readonly server: ServerId };
+  healed: unknown;
+  snapshotTaken: { readonly server: ServerId; readonly index: number };
+  snapshotSent: { readonly server: ServerId; readonly leader: ServerId };
   catchingUp: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   caughtUp: { readonly servers: readonly ServerId[] };
   /** The follower has lost entries that the leader still counts, up to `index`. */
   matchTooHigh: { readonly server: ServerId; readonly leader: ServerId; readonly index: number };
-  seeksLeader: Pick<OfWrite, 'write'>;
+  /** Here and in `unanswered`, `write` is null for a read. */
+  seeksLeader: { readonly write: string | null };
+  sending: OfWrite;
   copying: OfWrite;
   stuck: OfWrite;
   /** `isByRules`: no rule is off, so a majority has it. */
   committed: OfWrite & { readonly isByRules: boolean };
-  unanswered: OfWrite & { readonly remedy: Action };
+  unanswered: {
+    readonly write: string | null;
+    readonly server: ServerId;
+    readonly isDown: boolean;
+    readonly remedy: Action;
+  };
+  /** It was sent before `after`, and comes after it in the log. */
+  lateWrite: { readonly write: string; readonly after: string };
+  /** An entry that a majority had, but that was not committed. */
+  overwriting: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
+  reading: { readonly server: ServerId; readonly isChecked: boolean };
+  readWaits: { readonly server: ServerId };
+  read: OfRead & { readonly how: 'log' | 'confirmed' | 'lease' | 'unchecked' };
+  staleRead: OfRead & { readonly newer: string };
   /** Only with a rule off, or after a disk was wiped. */
   lostCommit: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
   sharedTerm: { readonly servers: readonly ServerId[]; readonly term: Term };
   /** Oldest first. `able`: the one that can commit. */
   twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | null };
   leaderCutOff: { readonly leader: ServerId };
-  tooFewUp: { readonly down: number; readonly all: number };
+  tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };
   noMajority: unknown;
   /** It starts elections, because no leader has told it. */
   removed: { readonly server: ServerId; readonly remedy: Action };
@@ -106,3 +147,19 @@ export type Dare =
   | { readonly type: 'lost'; readonly word: string; readonly leader: ServerId };
 
 export type DareText = readonly [sentence: string, button?: string];
+
+export type ProposalId =
+  | 'cutLeader'
+  | 'fallBehind'
+  | 'readOld'
+  | 'slowDown'
+  | 'cutLink'
+  | 'crashMajority'
+  | 'cutFollower'
+  | 'crashAll';
+
+export type ProposalTexts = Readonly<
+  Record<ProposalId, readonly [line: string, finding: (server: string) => string]>
+> & {
+  readonly puzzles: string;
+};

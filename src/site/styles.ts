@@ -59,7 +59,6 @@ import '../picture/legend/legend.css';
 import '../picture/timeline/History.css';
 import '../views/safety/safety.css';
 import '../views/safety/violation-badge.css';
-import '../views/hover-legend.css';
 import '../tools/bookmarks/bookmarks.css';
 import '../picture/timeline/TimelineViolationProof.css';
 import '../views/inspector/inspector.css';

@@ -39,20 +39,37 @@ function ClusterActions(mode: PartitionDrawMode) {
   const { few } = useTexts().app;
   const store = useAppStore();
   const selected = useAppState(({ view: { selection } }) => (selection?.type === 'server' ? selection.id : 0));
-  const first = useFrameSelector(leaderOrCandidate);
-  const target = selected || first;
-  const otherDown = useFrameSelector(
+  const run = useAppState(({ session }) => session.run);
+  const fallen = useFrameSelector(
     useCallback(
-      ({ servers }: Frame) => servers.find(({ id, status }) => status === 'crashed' && id !== target)?.id,
-      [target],
+      ({ servers, time }: Frame) => {
+        const crashedAt = (id: number) =>
+          run.actions.findLastIndex(({ at, action }) => at <= time && action.type === 'crash' && action.server === id);
+        const down = servers.filter(({ status }) => status === 'crashed').map(({ id }) => id);
+        return down.sort((a, b) => crashedAt(b) - crashedAt(a)).join('');
+      },
+      [run],
     ),
   );
+  const [last, beforeLast] = [...fallen].map(Number);
+  // After a crash its button offers the restart, and nobody else is offered until there is a new leader.
+  const first = useFrameSelector(
+    useCallback(
+      (frame: Frame) => {
+        const { id, role, term } = frame.servers[leaderOrCandidate(frame) - 1];
+        return last === undefined || (role === 'leader' && term >= frame.servers[last - 1].term) ? id : last;
+      },
+      [last],
+    ),
+  );
+  const target = selected || first;
+  const otherDown = target === last ? beforeLast : last;
   const canGoBack = useUiCommand('toStart').enabled;
   return (
     <fieldset className="few" aria-label={few.label}>
       <div className="few__faults">
-        {otherDown !== undefined && <CrashButton id={otherDown} />}
         <CrashButton id={target} isFirst />
+        {otherDown !== undefined && <CrashButton id={otherDown} />}
         <CutButton {...mode} />
       </div>
       <OperationInput />

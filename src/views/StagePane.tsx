@@ -1,12 +1,13 @@
 import './stage-pane.css';
-import { type RefObject, useEffect, useMemo, useRef } from 'react';
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { useTexts } from '../i18n';
+import type { PointedMark } from '../picture/stage/pointed-mark';
 import type { StageView } from '../picture/stage/stage-view';
 import { useAppStore } from '../store';
-import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { mentionsInCaption } from '../store/texts/caption-mentions';
-import { HoverLegend } from './HoverLegend';
 import { LiveStage, type LiveStageProps } from './LiveStage';
+import { MarkMenu } from './MarkMenu';
+import { NetworkSign } from './NetworkSign';
 import type { PartitionDrawMode } from './QuickActions';
 import { RaftGroupChooser } from './raft/RaftGroupChooser';
 import { useRaftGroups } from './raft/useRaftGroups';
@@ -14,13 +15,13 @@ import type { StageContextMenuState } from './StageContextMenu';
 import { CurrentViolationBadge } from './safety/CurrentViolationBadge';
 import { useCurrentClimaxTexts } from './useCurrentClimaxTexts';
 
-export interface StagePaneProps extends PartitionDrawMode {
+export interface StagePaneProps extends PartitionDrawMode, Pick<LiveStageProps, 'onPoint'> {
   readonly onMenu: (menu: StageContextMenuState) => void;
   readonly view: Partial<StageView>;
 }
 
 /** The stage of a cluster that the reader can act on. */
-export function StagePane({ cutting, onCutting, onMenu, view }: StagePaneProps) {
+export function StagePane({ cutting, onCutting, onMenu, onPoint, view }: StagePaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const states = useRaftGroups();
@@ -44,6 +45,11 @@ export function StagePane({ cutting, onCutting, onMenu, view }: StagePaneProps) 
     store.pick(target);
     onMenu({ target, anchor });
   };
+  const [pressed, setPressed] = useState<{ readonly mark: PointedMark; readonly anchor: DOMRect } | null>(null);
+  const point: LiveStageProps['onPoint'] = (mark, anchor) => {
+    onPoint?.(mark, anchor);
+    if (anchor !== undefined) setPressed(mark && { mark, anchor });
+  };
   const cut = (groups: number[][]) => {
     onCutting(false);
     store.act({ type: 'partition', groups });
@@ -58,11 +64,12 @@ export function StagePane({ cutting, onCutting, onMenu, view }: StagePaneProps) 
           onSelect={store.pick}
           onMenu={openMenu}
           onCut={cutting ? cut : undefined}
+          onDragCut={cut}
+          onPoint={onPoint && !cutting ? point : undefined}
         />
-        <LoadBoundary>
-          <HoverLegend />
-        </LoadBoundary>
+        <NetworkSign />
       </div>
+      {pressed && <MarkMenu {...pressed} onMore={onMenu} onClose={() => setPressed(null)} />}
     </section>
   );
 }

@@ -2,14 +2,17 @@
 import './reader.css';
 import { type ComponentType, type ReactNode, useSyncExternalStore } from 'react';
 import type { Sentence } from '../../engine/scenario-text';
-import { TOUR_TEXTS, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
 import { SentenceText } from '../../steps/SentenceText';
 import { toldStepIndex } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { MAX_WORD_LENGTH } from '../../store/stored-keys';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
+import { usePointing } from '../../views/usePointing';
+import type { MarkSentenceProps } from '../../views/why/MarkSentence';
 import { focusNext } from './ReaderControls';
 import { useInvitation } from './useInvitation';
 
@@ -32,6 +35,12 @@ const PlainWords = ({ sentence }: { readonly sentence: Sentence }) => (
   <SentenceText sentence={sentence} target="_blank" />
 );
 
+const MarkSentence = lazyComponent<MarkSentenceProps>(
+  async (language) =>
+    (await Promise.all([import('../../views/why/MarkSentence'), EXPLANATION_TEXTS.load(language)]))[0].MarkSentence,
+  ({ usual }) => usual,
+);
+
 export function LessonScene({ player, view, word, onWord, picture, Words = PlainWords, children }: LessonSceneProps) {
   const { app, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
@@ -46,10 +55,23 @@ export function LessonScene({ player, view, word, onWord, picture, Words = Plain
     focusNext();
   };
   const { hint, ...handlers } = useInvitation(player, goOn);
+  const [pointed, point] = usePointing(step);
+  // An explanation could give away the answer to a question, and a lesson in its own words has no use for ours.
+  const explains = position.goal === null && !question && hint === undefined && !voice?.isForeign;
+  const usual = <Words sentence={{ ...sentence, spans }} />;
   return (
     <div className="tour__main" lang={voice?.language}>
       <section className={`tour__stage${handlers.onCut ? ' is-cutting' : ''}`} aria-label={app.regions.stage}>
-        {picture ?? <LiveStage player={player} view={view} selection={null} onSelect={undefined} {...handlers} />}
+        {picture ?? (
+          <LiveStage
+            player={player}
+            view={view}
+            selection={null}
+            onSelect={undefined}
+            onPoint={explains ? point : undefined}
+            {...handlers}
+          />
+        )}
       </section>
       {player.steps.some(({ run }) => run.config.options.off.length > 0) && (
         <div className="tour__rules">
@@ -64,7 +86,11 @@ export function LessonScene({ player, view, word, onWord, picture, Words = Plain
           aria-atomic="true"
         >
           <span key={id}>
-            <Words sentence={{ ...sentence, spans }} />
+            {explains && pointed ? (
+              <MarkSentence mark={pointed} without={step.picture?.without} usual={usual} />
+            ) : (
+              usual
+            )}
             {question?.sentence && <span className="unseen"> {question.sentence.text}</span>}
           </span>
         </p>

@@ -32,12 +32,7 @@ export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null })
       <div className="head__space" />
       {!isNarrow && <RunName />}
       <RulesOff />
-      {!isNarrow && back === null && (
-        <>
-          <ProtocolButton />
-          <ServersButton />
-        </>
-      )}
+      {!isNarrow && back === null && <ProtocolButton />}
       {!isNarrow && (
         <>
           <MenuButton className="button button--plain" label={label} items={views}>
@@ -100,6 +95,7 @@ function ProtocolButton() {
   const hasCode = useAppState(({ session }) => session.run.config.code !== undefined);
   const isOwn = recorded || hasCode;
   const isTight = usePageLayout().form === 'narrow';
+  const serversItem = useServersItem();
   if (isOwn && isTight) return <RunName />;
   const name = isOwn ? app.header.protocol : (names[id] ?? protocolOverrides?.name ?? '');
   const openExample = () => {
@@ -109,6 +105,7 @@ function ProtocolButton() {
   const items = (): MenuItem[] => [
     ...protocolMenuItems(app.header.protocols, isOwn ? '' : id),
     { type: 'rule' },
+    serversItem(),
     { type: 'item', id: 'example', label: pages.example, onSelect: openExample },
     { type: 'item', id: 'logs', label: app.header.ownLogs, onSelect: () => store.showPanel('open') },
   ];
@@ -131,7 +128,8 @@ function ProtocolButton() {
 
 const ON_SERVERS = ['addServer', 'members', 'restartAll', 'alignTimers', 'spreadTimers', 'newCluster'] as const;
 
-function ServersButton() {
+/** The submenu for the size and the members of the cluster. */
+function useServersItem(): () => MenuItem {
   const store = useAppStore();
   const texts = useTexts();
   const { header } = texts.app;
@@ -150,11 +148,7 @@ function ServersButton() {
     { type: 'rule' },
     ...commandMenuItems(ON_SERVERS, uiCommandContextOf(store), texts),
   ];
-  return (
-    <MenuButton className="button button--plain" label={header.chooseServers(count)} items={items}>
-      {header.servers(count)}
-    </MenuButton>
-  );
+  return () => ({ type: 'group', id: 'servers', label: header.servers(count), items: items() });
 }
 
 /** Shows that this is a recording, with its file name. */

@@ -1,6 +1,7 @@
 /** One picture, one sentence, and one row of what to do. */
 import { useTexts } from '../../i18n';
 import type { Step } from '../../steps/step';
+import { useAppState } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import type { SandboxOrigin } from '../../store/route';
@@ -9,6 +10,7 @@ import { TimelinePane, TimelinePicture } from '../../tools/TimelinePane';
 import { BriefPlaybackControls } from '../../views/PlaybackControls';
 import { QuickActions } from '../../views/QuickActions';
 import { StagePane, type StagePaneProps } from '../../views/StagePane';
+import { usePointing } from '../../views/usePointing';
 import { CopyLinkButton } from './CopyLinkButton';
 import { SandboxWords } from './SandboxWords';
 import { DrawerBox } from './tools';
@@ -22,10 +24,11 @@ interface SandboxMainProps extends StagePaneProps {
 
 export function SandboxMain({ back, step, ...stage }: SandboxMainProps) {
   const recorded = useIsViewingRecording();
+  const [pointed, point] = usePointing(useAppState(({ session }) => session.run));
   return (
     <main className={recorded ? 'sandbox sandbox--recorded' : 'sandbox'}>
-      <StagePane {...stage} />
-      <SandboxWords back={back} step={step} cutting={stage.cutting} />
+      <StagePane {...stage} onPoint={point} />
+      <SandboxWords back={back} step={step} cutting={stage.cutting} pointed={pointed} />
       <div className="sandbox__actions">
         {recorded ? <Recording /> : <QuickActions cutting={stage.cutting} onCutting={stage.onCutting} />}
       </div>

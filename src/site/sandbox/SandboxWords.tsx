@@ -1,6 +1,7 @@
 /** What stands between the stage and its buttons: one sentence, and below it what to try. */
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { BOOKMARK_TEXTS, EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import type { PointedMark } from '../../picture/stage/pointed-mark';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
 import { useAppState, useAppStore } from '../../store';
@@ -14,12 +15,19 @@ import { LazyHeadline } from '../../views/why/LazyExplanationPane';
 import { WhyButton } from '../../views/why/WhyButton';
 import { isDared } from './dare-origin';
 import { MentionedPanelButtons } from './MentionedPanelButtons';
+import type { ProposalProps } from './Proposal';
 
 const Dare = lazyComponent<{ readonly waits: boolean }>(
   async (language) => (await Promise.all([import('./DareCaption'), EXPLANATION_TEXTS.load(language)]))[0].DareCaption,
 );
 
+const Proposal = lazyComponent<ProposalProps>(
+  async (language) => (await Promise.all([import('./Proposal'), EXPLANATION_TEXTS.load(language)]))[0].Proposal,
+  () => null,
+);
+
 interface SandboxWordsProps {
+  readonly pointed: PointedMark | null;
   /** Where the sandbox was opened from. */
   readonly back: SandboxOrigin | null;
   /** The step that was taken over. */
@@ -27,7 +35,7 @@ interface SandboxWordsProps {
   readonly cutting: boolean;
 }
 
-export function SandboxWords({ back, step, cutting }: SandboxWordsProps) {
+export function SandboxWords({ back, step, cutting, pointed }: SandboxWordsProps) {
   const { app, pages } = useTexts();
   const { told } = useTexts(BOOKMARK_TEXTS);
   const scroll = useFocusableScroll<HTMLDivElement>(pages.story.narration);
@@ -38,9 +46,10 @@ export function SandboxWords({ back, step, cutting }: SandboxWordsProps) {
   const hasTasks = useAppState(({ session }) => session.scenario !== null) || back !== null;
   const bookmark = useBookmarkCaption();
   const isAtStep = useIsAtStep(step);
-  const isAsked = useSelectedMessage() !== null;
+  const isAsked = useSelectedMessage() !== null || pointed !== null;
+  const [finding, setFinding] = useState<string | null>(null);
   const stepSentence = step !== undefined && isAtStep && <SentenceText sentence={step.sentence} target="_blank" />;
-  const written = cutting ? app.hints.cut : !isAsked && (bookmark || climax?.sees || stepSentence);
+  const written = cutting ? app.hints.cut : !isAsked && (finding || bookmark || climax?.sees || stepSentence);
   return (
     <div className={hasTasks ? 'sandbox__words has-tasks' : 'sandbox__words'} {...scroll}>
       <section className={written ? 'told' : undefined} aria-label={written ? told : undefined} aria-live="polite">
@@ -51,9 +60,10 @@ export function SandboxWords({ back, step, cutting }: SandboxWordsProps) {
           </p>
         )}
       </section>
-      {!written && <LazyHeadline hasButtons inWords={isDared(back)} />}
+      {!written && <LazyHeadline hasButtons pointed={pointed} inWords={isDared(back)} />}
       <div className="moment" aria-live="polite">
         {isDared(back) && <Dare waits={step !== undefined} />}
+        {!hasTasks && task === undefined && <Proposal onFinding={setFinding} />}
         {task !== undefined && (
           <>
             <p className="moment__tries">{task}</p>

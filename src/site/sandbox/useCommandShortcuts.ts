@@ -31,7 +31,7 @@ export function useCommandShortcuts(): void {
     const onPointedKey = (event: KeyboardEvent) => {
       const { key, repeat, ctrlKey, metaKey, altKey, shiftKey } = event;
       if (pointed === null || pointed !== document.activeElement || !wouldTake(pointed, key)) return;
-      if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
+      if (document.querySelector('dialog[open], [role="menu"]:focus-within') !== null) return;
       const press = { key, repeat, ctrlKey, metaKey, altKey, shiftKey };
       const found = uiCommandForKey(press, store.getState().settings.shortcuts);
       if (found === null) return;

@@ -3,8 +3,9 @@ import { type Action, SECOND } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
 import { hasRunningLeader } from '../store-internals';
-import { defineActionCommand, definePanelCommand } from './cluster-commands';
+import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
 import { requestByHand, unusedNumber, valuesWrittenIn } from './requests-by-hand';
+import { readByHand } from './send-by-hand';
 import {
   availableEverywhere,
   availableInEmbeds,
@@ -97,8 +98,24 @@ const write: UiCommand<'write'> = {
 
 const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().view.client - 1] ?? null;
 
+/** `readHere` asks the selected server, which answers from its own copy. */
+const read = <Id extends 'read' | 'readHere'>(id: Id): UiCommand<Id> => ({
+  id,
+  group: 'client',
+  keys: [],
+  acts: ['clientRequest'],
+  enabled: (context) => {
+    const { trace } = context.store.getState().session;
+    const isPossible = trace.kit.operations.includes(id === 'read' ? 'get' : 'read') && !isImportedRecording(trace);
+    return isPossible && clientOf(context) !== null && (id === 'read' || commandTargetServer(context) !== null);
+  },
+  run: (context) => readByHand(context.store, id === 'read' ? null : commandTargetServer(context), id !== 'read'),
+});
+
 export const clientUiCommands = [
   availableInEmbeds(write),
+  read('read'),
+  read('readHere'),
   defineActionCommand('client', {
     id: 'crashClient',
     keys: ['Shift+k'],

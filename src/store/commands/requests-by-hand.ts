@@ -8,11 +8,11 @@ import { protocolSupportsAction } from '../action-refusal';
 
 /**
  * Whom a client asks if the reader names nobody. Null: it finds out by itself, and begins with whoever answered last. If
- * none has, or that server is down, the reader means the leader in the picture.
+ * none has, or that server no longer leads, the reader means the leader in the picture.
  */
 export function defaultRequestReceiver({ clients, servers }: Frame, client: number): ServerId | null {
   const last = clients[client - 1]?.leader ?? null;
-  if (last !== null && servers[last - 1].status !== 'crashed') return null;
+  if (last !== null && servers[last - 1].status !== 'crashed' && servers[last - 1].role === 'leader') return null;
   return leaderWhoseIndexesAreShown(servers, null)?.id ?? null;
 }
 

@@ -1,7 +1,8 @@
 import { type FormEvent, useCallback, useId, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
-import { requestByHand, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
+import { unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
+import { plainRead, readByHand, sendByHand } from '../../store/commands/send-by-hand';
 import { parseOperation } from '../../store/texts/operation-text';
 import { Button, Icon, IconButton, SelectField } from '../../ui';
 import { RecentOperations } from './RecentOperations';
@@ -91,7 +92,6 @@ export function OperationInput() {
   const { operations } = useAppState(({ session }) => session.trace.kit);
   const id = useId();
   const targets = useRequestTargets();
-  const client = useAppState(({ view }) => view.client);
   const example = useExample();
   const [target, setTarget] = useTarget(targets.length);
   const [text, setText] = useState('');
@@ -102,8 +102,15 @@ export function OperationInput() {
     const isKnown = operation !== null && operations.includes(operation.type);
     setFaulty(!isKnown);
     if (!isKnown) return;
-    const { trace } = store.getState().session;
-    if (store.act(requestByHand(trace, store.frame(), client, operation, requestTargetOf(target))).ok) setText('');
+    const isPlainRead = operation.type === 'get' && !/log\s*$/i.test(text);
+    if (sendByHand(store, isPlainRead ? plainRead(store, operation.key) : operation, requestTargetOf(target)))
+      setText('');
+  };
+  const read = () => {
+    const chosen = requestTargetOf(target);
+    // A follower would only send the client on to the leader.
+    const isFollower = chosen !== null && store.frame().servers[chosen - 1].role !== 'leader';
+    readByHand(store, chosen, isFollower && operations.includes('read'));
   };
   return (
     <form className="composer" onSubmit={send} autoComplete="off">
@@ -121,6 +128,11 @@ export function OperationInput() {
           setFaulty(false);
         }}
       />
+      {operations.includes('get') && (
+        <Button type="button" variant="plain" onClick={read}>
+          {texts.read}
+        </Button>
+      )}
       <Button type="submit" variant="primary">
         {texts.send}
       </Button>

@@ -24,7 +24,9 @@ export function expectedReceiverText(frame: Frame, client: number, words: Words)
   if (leader !== null) return words.toLeader(leader);
   const last = frame.clients[client - 1]?.leader ?? null;
   if (last === null) return words.toAnybody;
-  return frame.servers[last - 1].status === 'crashed' ? words.toCrashed(last) : words.toLast(last);
+  const { status, role } = frame.servers[last - 1];
+  if (status === 'crashed') return words.toCrashed(last);
+  return role === 'leader' ? words.toLast(last) : words.toAnybody;
 }
 
 export function useRequestTargets() {

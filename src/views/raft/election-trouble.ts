@@ -2,10 +2,11 @@
 import { isMember } from '../../engine/cluster-model';
 import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
-import { type Action, isLinkCut, type Microseconds } from '../../engine/sim';
+import { type Action, defaultRunConfig, isLinkCut, type Microseconds } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
+import { causeOfElection, failureOf, isSlow } from './election-causes';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
 /** A server that keeps deposing leaders, or tries to. */
@@ -32,6 +33,7 @@ function removedServer({ spans, run }: Trace, frame: Frame): Situation | null {
     (one) =>
       isUp(one) &&
       isHeard(frame, one) &&
+      isMember(one.configuration, one.id) &&
       one.configurationIndex < newest.configurationIndex &&
       !isMember(newest.configuration, one.id) &&
       spans[one.id - 1].some(({ role, from }) => role === 'candidate' && from > change.at && from <= frame.time),
@@ -99,23 +101,23 @@ export function election(trace: Trace, frame: Frame): Situation | null {
   const term = Math.max(...all.map((one) => one.term));
   const standing = all.filter((one) => one.term === term);
   const candidates = standing.map(({ id }) => id);
+  const cause = isPreVote ? null : causeOfElection(trace, frame, term);
+  if (cause === 'slow' && led < 0) return { type: 'tooSlow', remedy: usualNetwork(frame) };
   if (!isPreVote && frame.options.off.length === 0) {
     const stale = staleCandidate(frame);
     if (stale !== null && standing.length === 1) return stale;
     const isUndecided = (voter: ServerView) => voter.term < term || (voter.term === term && voter.votedFor === null);
-    if (standing.length > 1 && !standing.some((one) => canWinWith(frame, one, isUndecided)))
+    const isOpen = standing.some((one) => canWinWith(frame, one, isUndecided));
+    if (standing.length > 1 && !isOpen && failureOf(trace, frame, term) === 'split')
       return { type: 'splitVote', term, candidates };
   }
-  return { type: 'election', candidates, term, isPreVote, isAfterTie: wasTied(trace, frame, term - 1) };
+  return { type: 'election', candidates, term, isPreVote, cause: cause === 'slow' ? null : cause };
 }
 
-/** Whether several servers that reach a majority stood in a term, and none won it. */
-function wasTied({ spans }: Trace, frame: Frame, term: number): boolean {
-  const having = (wanted: ServerView['role']) =>
-    frame.servers.filter(({ id }) =>
-      spans[id - 1].some((span) => span.role === wanted && span.term === term && span.from <= frame.time),
-    );
-  return having('leader').length === 0 && having('candidate').filter((one) => reachesMajority(frame, one)).length > 1;
+/** Gives messages their usual speed back, unless the timeouts are too short for that, too. */
+function usualNetwork(frame: Frame): Action | undefined {
+  const quality = { ...frame.network.quality, latency: defaultRunConfig().network.latency };
+  return isSlow({ ...frame, network: { ...frame.network, quality } }) ? undefined : { type: 'setNetwork', quality };
 }
 
 /** The situation if a server has become leader, or has stepped down, since an instant. */
@@ -130,7 +132,7 @@ export function newCrown(trace: Trace, frame: Frame, since: Microseconds): Situa
       return { type: 'deposed', server: server.id, term: server.term };
     if (server === leader && before.role !== 'leader') {
       const { id, term } = leader;
-      return { type: 'elected', leader: { id, term }, isAfterTie: wasTied(trace, frame, term - 1) };
+      return { type: 'elected', leader: { id, term }, isAfterTie: failureOf(trace, frame, term - 1) === 'split' };
     }
   }
   return null;

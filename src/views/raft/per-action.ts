@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import type { Trace } from '../../engine/trace/trace-types';
+import type { Frame } from '../../engine/trace/frame-types';
+import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 
 export type ActionOfRun = Trace['run']['actions'][number];
 
@@ -18,6 +19,15 @@ export function perAction<Result>(compute: (trace: Trace, action: ActionOfRun) =
 }
 
 export const frameBefore = perAction((trace, { at }) => frameAt(trace, Math.max(0, at - 1)));
+
+const framesBefore = new WeakMap<ServerRolePeriod, Frame>();
+
+/** The cluster just before a server took a role. */
+export function frameBeforeSpan(trace: Trace, span: ServerRolePeriod): Frame {
+  const frame = framesBefore.get(span) ?? frameAt(trace, Math.max(0, span.from - 1));
+  framesBefore.set(span, frame);
+  return frame;
+}
 
 /** The actions up to an instant, without the settings that set the scene: those made at the start, or while timers stood still. */
 export function readersActions({ run }: Trace, time: Microseconds): ActionOfRun[] {

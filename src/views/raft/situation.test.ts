@@ -22,6 +22,8 @@ import { type Situation, situationText } from '../../i18n/situation-text-params'
 import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
 import { runArbitrary } from '../../testing/arbitrary-actions';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
+import { type HeldSentence, holdSentence } from '../why/hold-sentence';
+import { isTrueOf } from './conditions';
 import { situationAt } from './situation';
 
 type Step = readonly [milliseconds: number, action: Action];
@@ -68,7 +70,7 @@ const once = (at: number, value: string, to: number): Step => [
 test('an election, a write and a crash are told as they go on', () => {
   const trace = traceOf(write(300, 1), crash(600, 1), [700, { type: 'expireTimer', server: 2 }]);
   expect(typesOf(trace, 0, 1500).join(' ')).toBe(
-    'leaderless election elected heartbeats copying committed heartbeats leaderless election elected away',
+    'leaderless election elected heartbeats sending copying committed heartbeats leaderless election elected away',
   );
   expect(said(trace, 250)).toBe('S1 leads. The dots are its heartbeats, which refill the others’ timers.');
   expect(said(trace, 650)).toMatch(/^S1 is down\. Without its heartbeats/);
@@ -140,21 +142,20 @@ test('a split vote is named, also behind a cut, and so is its end', () => {
 
 test('candidates in a minority are no split vote', () => {
   const trace = traceOf([200, { type: 'partition', groups: [[4, 5]] }]);
-  for (let at = 200; at < 3000; at += 50)
-    expect(said(trace, at)).toBe('S4 and S5 are out of reach, but S1 still has a majority.');
+  expect(typesOf(trace, 200, 3000)).toEqual(['away', 'termClimbs']);
 });
 
 test('a write is lost once it is overwritten, and not before', () => {
   const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatch(/^Two leaders/);
-  for (const at of [9300, 11_999])
-    expect(said(trace, at)).toBe('Your x←8 is lost: it was never committed, so S3 overwrote it.');
+  expect(said(trace, 9300)).toBe('Your x←8 is lost: it was never committed, so S3 overwrote it.');
+  expect(said(trace, 11_999)).toMatch(/^S3 leads/);
   expect(said(trace, 12_100)).toMatch(/^S5 is down/);
 });
 
 test('a write that its client has sent again names its new entry', () => {
   const trace = traceOf(...CUT, write(400, 1), [500, { type: 'heal' }]);
-  expect(said(trace, 3000)).toBe('S3 overwrote x←8. Sent again, it became entry 3.');
+  expect(said(trace, 900)).toBe('S3 overwrote x←8. Sent again, it became entry 3.');
 });
 
 test('a lost message is named with its sender and its receiver', () => {
@@ -172,7 +173,7 @@ test('a sixth server waits, joins and has joined', () => {
   );
   expect(said(trace, 250)).toMatch(/^S6 is no member yet/);
   expect(said(trace, 310)).toMatch(/^S6 is joining/);
-  expect(said(trace, 900)).toBe('S6 has joined. A majority is now four of six.');
+  expect(said(trace, 600)).toBe('S6 has joined. A majority is now four of six.');
 });
 
 test.each([
@@ -191,6 +192,63 @@ test('one broken link is named, with whom it leaves without heartbeats', () => {
   const trace = traceOf(cut(200, 3, 1), cut(300, 1, 3));
   expect(said(trace, 250)).toBe('The link from S3 to S1 is broken. A leader needs a majority, not every link.');
   expect(said(trace, 310)).toBe('The link between S1 and S3 is broken. S3 gets no heartbeats. So S3 times out.');
+});
+
+test('slow messages and a healed cut are no split vote', () => {
+  const quality = { ...defaultRunConfig().network, latency: { min: 300_000, max: 400_000 } };
+  const slow = typesOf(traceOf([200, { type: 'setNetwork', quality }]), 200, 2000);
+  expect(slow).toContain('tooSlow');
+  expect(slow).not.toContain('splitVote');
+  const healed = typesOf(traceOf([200, { type: 'isolate', server: 4 }], [1200, { type: 'heal' }]), 1190, 1400);
+  expect(healed.slice(0, 3)).toEqual(['termClimbs', 'returning', 'disrupted']);
+});
+
+test('a read gets its answer, and a stale one is named', () => {
+  const read = (to: number): Step => [
+    700,
+    { type: 'clientRequest', client: 1, operation: { type: 'read', key: 'x', mode: 'stale' }, to },
+  ];
+  const steps = [once(100, '2', 1), ...CUT, once(400, '7', 3)];
+  expect(said(traceOf(...steps, read(1)), 760)).toMatch(/^A stale read: S1 answered x = 2, but 7 was already/);
+  expect(said(traceOf(...steps, read(3)), 760)).toMatch(/^S3 answered x = 7/);
+});
+
+test('an earlier write that arrives later is named', () => {
+  const trace = traceOf(crash(200, 1), [210, { type: 'expireTimer', server: 2 }], write(220, 1), once(300, '5', 2), [
+    400,
+    { type: 'restart', server: 1 },
+  ]);
+  expect(typesOf(trace, 400, 1200)).toContain('lateWrite');
+});
+
+/** The sentences that stand while false, if a run plays at a twenty-fifth of its speed. */
+function falseSentences(trace: Trace, hold: typeof holdSentence): string[] {
+  const found = new Set<string>();
+  let held: HeldSentence | null = null;
+  for (let time = 0; time < 2 * SECOND; time += 7 * MILLISECOND) {
+    const frame = frameAt(trace, time);
+    const situation = situationAt(trace, frame);
+    const says = situation.type === 'event' ? 'An event.' : situationText(en, situation, true).says;
+    held = hold(held, { situation, says }, trace, frame, (25 * time) / MILLISECOND);
+    const shown = held.told?.situation;
+    if (shown && shown.type !== 'event' && !isTrueOf(shown, frame)) found.add(`${held.told?.says} at ${time}`);
+  }
+  return [...found];
+}
+
+test('no sentence stands while it is false', () => {
+  const holds = fc.property(runArbitrary, (run) => {
+    expect(falseSentences(createTrace(run), holdSentence)).toEqual([]);
+  });
+  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 10 });
+});
+
+test('a sentence that is held for its reading time alone is caught', () => {
+  const blindly: typeof holdSentence = (held, present, trace, frame, now) =>
+    held !== null && now < held.until ? held : holdSentence(null, present, trace, frame, now);
+  const trace = traceOf([200, { type: 'alignTimers' }]);
+  expect(falseSentences(trace, blindly)).not.toEqual([]);
+  expect(falseSentences(trace, holdSentence)).toEqual([]);
 });
 
 /** What a leader does: it wins a term or commits. `isNew`: the election or entry began after the sentence. */
@@ -244,7 +302,7 @@ function ruledOutBy(situation: Situation): ((feat: Feat) => boolean) | null {
 test('what a sentence says cannot happen does not', () => {
   const seen = new Set<string>();
   const holds = fc.property(runArbitrary, (any) => {
-    const actions = any.actions.filter(({ action }) => action.type !== 'decide' && action.type !== 'setOptions');
+    const actions = any.actions.filter(({ action }) => !['decide', 'setOptions', 'wipe'].includes(action.type));
     const { options, clients } = any.config;
     const config = {
       ...any.config,

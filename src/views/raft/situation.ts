@@ -9,10 +9,12 @@ import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { formatOperation } from '../../store/texts/operation-text';
+import { disruption } from './election-causes';
 import { brokenLink, election, newCrown, troublemaker } from './election-trouble';
 import { type ActionOfRun, frameBefore, readersActions } from './per-action';
 import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from './reach';
-import { holds, lostCommitAt, lostWrite, openWrite, writeUnderWay } from './writes';
+import { readResult, readUnderWay } from './reads';
+import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
 
 /** An event that no situation tells, such as a snapshot or a changed setting. */
 export interface RecentEvent {
@@ -24,35 +26,57 @@ export interface RecentEvent {
  * For how many heartbeat intervals an event counts as recent. At automatic speed that is long enough to read about it.
  */
 const NEWS = 1.5;
+/** For how many the outcome of an action is told, if nothing else goes on. */
+const AFTERMATH = 6;
 
 /**
- * The most important thing to say, in this order: a violation, the reader's last action, what is in progress, and the
- * steady state.
+ * The most important thing to say, in this order: a violation, the reader's last action, what is in progress, what that
+ * action came to, and the steady state.
  */
 export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent {
-  const since = frame.time - NEWS * frame.timing.heartbeat;
   const action = readersActions(trace, frame.time).at(-1);
+  const ago = (heartbeats: number) => frame.time - heartbeats * frame.timing.heartbeat;
+  const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
+  const since = ago(NEWS);
   const isByRules = frame.options.off.length === 0;
+  const isSafe = isByRules && frame.wiped.length === 0;
   const state = stateOf(frame);
   const isStalled = state?.type === 'tooFewUp' || state?.type === 'noMajority';
   const isNews = action !== undefined && action.at >= since;
   const isJustCut = isNews && state?.type === 'leaderCutOff' && stateOf(frameBefore(trace, action)) === null;
-  const event = recentEvent(trace, frame, Math.max(since, (action?.at ?? 0) - 1), action);
+  const event = recentEvent(trace, frame, afterAction(since), action);
+  const harmed = isSafe ? null : harm(trace, frame);
+  const isOldHarm = harmed?.type === 'lostCommit' && action && harm(trace, frameBefore(trace, action)) !== null;
+  const outcome = (from: Microseconds) =>
+    (isSafe ? overwriting(trace, frame, from) : null) ??
+    (isByRules && harmed === null ? lostWrite(trace, frame, from) : null) ??
+    readResult(trace, frame, from) ??
+    lateWrite(frame, from);
+  const voting = election(trace, frame);
+  const trouble = isByRules && event === null ? troublemaker(trace, frame) : null;
+  const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
   return (
-    (isByRules && frame.wiped.length === 0 ? null : harm(trace, frame)) ??
-    (isByRules ? action && lostWrite(trace, frame, frameBefore(trace, action)) : null) ??
+    (isOldHarm ? null : harmed) ??
+    (voting === null ? outcome(afterAction(since)) : null) ??
     (isNews ? lostMessage(trace, action.at) : null) ??
-    writeUnderWay(trace, frame, since) ??
+    (voting === null || isNews ? (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since)) : null) ??
+    (isNews ? snapshotTaken(frame, action.action) : null) ??
     (isStalled || isJustCut ? state : null) ??
-    (isByRules && event === null ? troublemaker(trace, frame) : null) ??
-    election(trace, frame) ??
+    (isTroubling && voting === null ? trouble : null) ??
+    (trouble === null ? disruption(trace, frame) : null) ??
+    voting ??
     (state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))) ??
-    (action && newMembers(frame, frameBefore(trace, action), action.action)) ??
+    outcome(afterAction(ago(AFTERMATH))) ??
+    (action && newMembers(trace, frame, action, ago(AFTERMATH))) ??
+    snapshotSent(frame) ??
     event ??
+    harmed ??
+    trouble ??
     state ??
     matchTooHigh(frame) ??
     (action && catchUp(trace, frame, action, since)) ??
-    openWrite(trace, frame) ??
+    (isNews ? mended(frame, action.action) : null) ??
+    openRequest(trace, frame) ??
     brokenLink(frame) ??
     routine(trace, frame)
   );
@@ -99,6 +123,9 @@ const TOLD: readonly ExplanationTopic[] = [
   'failConsistencyCheck',
   'stepBack',
   'jumpBack',
+  'compact',
+  'retryRequest',
+  'sendSnapshot',
 ];
 
 function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?: ActionOfRun): RecentEvent | null {
@@ -119,7 +146,8 @@ function stateOf(frame: Frame): Situation | null {
     const members = membersOf(configuration);
     const up = members.filter((id) => servers[id - 1]?.status === 'up');
     if (isQuorum(configuration, up)) return { type: 'noMajority' };
-    return { type: 'tooFewUp', down: members.length - up.length, all: members.length };
+    const isPaused = members.some((id) => servers[id - 1]?.status === 'paused');
+    return { type: 'tooFewUp', down: members.length - up.length, all: members.length, isPaused };
   }
   if (leaders.length > 1) {
     const oldestFirst = leaders.map(({ id, term }) => ({ id, term })).reverse();
@@ -183,16 +211,48 @@ function catchUp(trace: Trace, frame: Frame, action: ActionOfRun, since: Microse
 function routine({ spans }: Trace, frame: Frame): Situation {
   const leader = ableLeaderOf(frame);
   if (leader === undefined) {
+    const outdated = leadersOf(frame).find(isUp);
+    const term = Math.max(...frame.servers.map((one) => one.term));
+    if (outdated !== undefined) return { type: 'outdatedLeader', leader: outdated.id, term };
     const led = spans.flat().filter(({ role, from }) => role === 'leader' && from <= frame.time);
     const last = led.reduce((a, b) => (b.term > a.term ? b : a), led[0]);
-    return { type: 'leaderless', fallen: last && !isUp(frame.servers[last.server - 1]) ? last.server : null };
+    const server = last && frame.servers[last.server - 1];
+    const fallen = server && !isUp(server) && server.term === last.term ? server.id : null;
+    return { type: 'leaderless', fallen, isPaused: server?.status === 'paused' };
   }
   const away = frame.servers.filter(
     (one) => isMember(leader.configuration, one.id) && !(isUp(one) && talksTo(frame, one.id, leader.id)),
   );
+  const climbing = away.filter((one) => isUp(one) && one.term > leader.term && !reachesMajority(frame, one));
+  if (climbing.length > 0) return { type: 'termClimbs', servers: climbing.map(({ id }) => id) };
+  const how = (['crashed', 'paused'] as const).find((one) => away.every(({ status }) => status === one));
   if (away.length > 0)
-    return { type: 'away', servers: away.map(({ id }) => id), areDown: !away.some(isUp), leader: leader.id };
+    return { type: 'away', servers: away.map(({ id }) => id), how: how ?? 'unreachable', leader: leader.id };
   return { type: frame.clients.some(({ interval }) => interval > 0) ? 'stream' : 'heartbeats', leader: leader.id };
+}
+
+/** A restart or a repair that leaves nothing to catch up with. */
+function mended(frame: Frame, action: ActionOfRun['action']): Situation | null {
+  if (ableLeaderOf(frame) === undefined) return null;
+  if (action.type === 'heal') return { type: 'healed' };
+  return action.type === 'restart' && action.server <= frame.servers.length && !frame.wiped.includes(action.server)
+    ? { type: 'back', server: action.server }
+    : null;
+}
+
+function snapshotTaken({ servers }: Frame, action: ActionOfRun['action']): Situation | null {
+  if (action.type !== 'compact' || action.server > servers.length) return null;
+  const { id, base } = servers[action.server - 1];
+  return base === 0 ? null : { type: 'snapshotTaken', server: id, index: base };
+}
+
+function snapshotSent(frame: Frame): Situation | null {
+  const leader = ableLeaderOf(frame)?.id;
+  const sent = frame.messages.find(
+    ({ mark, from, to }) =>
+      mark === 'snapshot' && from === leader && isUp(frame.servers[to - 1]) && talksTo(frame, from, to),
+  );
+  return sent === undefined ? null : { type: 'snapshotSent', server: sent.to, leader: sent.from };
 }
 
 function lostMessage(trace: Trace, at: Microseconds): Situation | null {
@@ -204,19 +264,31 @@ function lostMessage(trace: Trace, at: Microseconds): Situation | null {
 }
 
 /** How far the last action has come, if it adds or removes one server. */
-function newMembers(frame: Frame, before: Frame, action: ActionOfRun['action']): Situation | null {
-  if (action.type === 'addServer') return { type: 'spare', server: frame.servers.length };
+function newMembers(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
+  const { at, action } = recorded;
+  if (action.type === 'addServer') return at < since ? null : { type: 'spare', server: frame.servers.length };
+  const before = frameBefore(trace, recorded);
   if (action.type !== 'changeMembers' || action.joint || action.server > before.servers.length) return null;
   const old = membersOf(before.servers[action.server - 1].configuration);
   const joining = action.voters.find((id) => !old.includes(id));
   const server = joining ?? old.find((id) => !action.voters.includes(id));
   if (server === undefined) return null;
-  const isDone = frame.servers.some(
+  const done = frame.servers.find(
     ({ configuration, configurationIndex, commitIndex }) =>
       configurationIndex <= commitIndex && String(membersOf(configuration)) === String(action.voters),
   );
-  if (isDone) return { type: joining === undefined ? 'left' : 'joined', server, members: action.voters.length };
+  if (done !== undefined) {
+    const isNews = transitionsBetween(trace, Math.max(since, at), frame.time).some(
+      ({ before: old, after }) =>
+        after?.role === 'leader' &&
+        (old?.commitIndex ?? 0) < done.configurationIndex &&
+        done.configurationIndex <= (after.commitIndex ?? 0),
+    );
+    return isNews ? { type: joining === undefined ? 'left' : 'joined', server, members: action.voters.length } : null;
+  }
   const leader = frame.servers[action.server - 1];
-  const isUnderWay = leader.leaderActivity?.catchUp != null || leader.configurationIndex > leader.commitIndex;
+  const isUnderWay =
+    leader.role === 'leader' &&
+    (leader.leaderActivity?.catchUp != null || leader.configurationIndex > leader.commitIndex);
   return joining !== undefined && isUnderWay ? { type: 'joining', server } : null;
 }

@@ -1,18 +1,18 @@
 /** What becomes of writes: those that the reader sends, and those that were committed. */
 import type { Entry, Log, Operation, ServerId } from '../../engine/cluster-model';
-import type { Action, Microseconds } from '../../engine/sim';
+import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
 import { findTransitionAfter } from '../../engine/trace/find-transitions';
-import type { Frame } from '../../engine/trace/frame-types';
-import { transitionAt } from '../../engine/trace/trace-operations';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
-import { entryAtIndex } from '../../picture/logs/log-lookup';
+import { entryAtIndex, lastMatchingIndex } from '../../picture/logs/log-lookup';
 import { requestByHand } from '../../store/commands/requests-by-hand';
 import { formatOperation } from '../../store/texts/operation-text';
 import { logIndexOfOperation } from '../client/latest-operations';
-import { perAction } from './per-action';
-import { ableLeaderOf, isUp, leadersOf, reachesMajority } from './reach';
+import { frameBeforeSpan, perAction } from './per-action';
+import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;
@@ -33,55 +33,113 @@ export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entr
   return entry === undefined ? null : { entry, leader: leader.id };
 }
 
-/** The latest request by hand, if it is a write. */
-function latestWrite(trace: Trace, { time, clients }: Frame) {
-  const request = trace.run.actions.findLast(({ at, action }) => at <= time && action.type === 'clientRequest');
+/** Actions that only help a request along. */
+const HELPING: readonly string[] = ['retryRequest', 'deliver'];
+
+/** The latest request by hand. `write` is null if it is a read. */
+export function latestRequest(trace: Trace, { time, clients }: Frame) {
+  const past = trace.run.actions.filter(({ at }) => at <= time);
+  const request = past.findLast(({ action }) => action.type === 'clientRequest');
   const asked = request && transitionAt(trace, request.at)?.events.find((event) => event.type === 'invoke');
   if (request === undefined || asked === undefined) return null;
   const operation = asked.operation as Operation;
-  if (operation.type === 'get' || operation.type === 'read') return null;
   const { pending, recent } = clients[asked.client - 1];
   const isIt = ({ serial }: { readonly serial: number }) => serial === asked.serial;
   return {
     request,
+    operation,
     client: asked.client,
-    write: formatOperation(operation),
+    write: isRead(operation) ? null : formatOperation(operation),
     open: pending.find(isIt),
     done: recent.find(isIt),
+    isLastAction: request === past.findLast(({ action }) => !HELPING.includes(action.type)),
   };
 }
 
+const isRead = ({ type }: Operation): boolean => type === 'get' || type === 'read';
+
 /** The reader's latest write, while it is on its way or has just come to its end. */
 export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
-  const latest = latestWrite(trace, frame);
-  if (latest === null) return null;
-  const { request, client, write, open, done } = latest;
+  const latest = latestRequest(trace, frame);
+  if (latest?.write == null) return null;
+  const { request, client, write, open, done, isLastAction } = latest;
   const isByRules = frame.options.off.length === 0 && frame.wiped.length === 0;
-  const isLastAction =
-    request === trace.run.actions.findLast(({ at, action }) => at <= frame.time && action.type !== 'retryRequest');
   if (done?.status === 'ok' && done.finishedAt >= since && isLastAction)
     return { type: 'committed', write, server: done.target, isByRules };
   const receiver = open && frame.servers[open.target - 1];
   if (open === undefined || receiver?.role !== 'leader' || !isUp(receiver)) return null;
   const server = receiver.id;
   const index = logIndexOfOperation(receiver.log, client, open.serial);
-  if (index > 0 && index <= receiver.commitIndex) return { type: 'committed', write, server, isByRules };
+  if (index === 0) {
+    const isFlying = allMessagesInFlight(clusterAt(trace, frame.time)).some(
+      ({ packet }) => packet.type === 'ClientRequest' && packet.from === client && packet.to === server,
+    );
+    return isFlying ? { type: 'sending', write, server } : null;
+  }
+  if (index <= receiver.commitIndex) return { type: 'committed', write, server, isByRules };
   if (receiver === ableLeaderOf(frame)) return { type: 'copying', write, server };
-  if (request.at < since || !isLastAction) return null;
+  if (request.at + frame.network.quality.latency.max < since || !isLastAction) return null;
   return { type: isByRules && !reachesMajority(frame, receiver) ? 'stuck' : 'copying', write, server };
 }
 
-/** The reader's latest write, while its client waits for a server that does not lead. */
-export function openWrite(trace: Trace, frame: Frame): Situation | null {
-  const latest = latestWrite(trace, frame);
+/** The reader's latest request, while its client waits for a server that does not lead. */
+export function openRequest(trace: Trace, frame: Frame): Situation | null {
+  const latest = latestRequest(trace, frame);
   if (latest?.open === undefined) return null;
   const { client, write, open } = latest;
-  if (!open.once) return { type: 'seeksLeader', write };
   const leader = ableLeaderOf(frame);
   const receiver = frame.servers[open.target - 1];
-  if (leader === undefined || (receiver.role === 'leader' && isUp(receiver))) return null;
-  return { type: 'unanswered', write, server: open.target, remedy: { type: 'retryRequest', client, to: leader.id } };
+  if (receiver.role === 'leader' && isUp(receiver)) return null;
+  const isDown = !isUp(receiver);
+  if (!open.once && !(open.pinned && isDown)) return { type: 'seeksLeader', write };
+  if (leader === undefined) return null;
+  const remedy = { type: 'retryRequest', client, to: leader.id } as const;
+  return { type: 'unanswered', write, server: open.target, isDown, remedy };
 }
+
+/** A write that was sent before another to the same key, and has come after it in the log since an instant. */
+export function lateWrite({ clients }: Frame, since: Microseconds): Situation | null {
+  for (const { recent } of clients) {
+    const writes = recent
+      .map((one) => ({ ...one, operation: one.operation as Operation }))
+      .filter(({ status, operation }) => status === 'ok' && !isRead(operation))
+      .sort((a, b) => a.index - b.index);
+    const late = writes.at(-1);
+    const overtaker = writes.findLast(
+      (one) => late && one.serial > late.serial && one.operation.key === late.operation.key,
+    );
+    if (late !== undefined && overtaker !== undefined && Math.max(late.finishedAt, overtaker.finishedAt) >= since)
+      return { type: 'lateWrite', write: formatOperation(late.operation), after: formatOperation(overtaker.operation) };
+  }
+  return null;
+}
+
+/** Those whose log has this very entry. */
+export const holdersOf = ({ servers }: Frame, { index, term }: Entry): ServerView[] =>
+  servers.filter(({ log }) => entryAtIndex(log, index)?.term === term);
+
+/** An entry that a majority had when the leader was elected without it, until it is gone from the logs (Figure 8). */
+export function overwriting(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
+  const leader = ableLeaderOf(frame);
+  const reign = leader && trace.spans[leader.id - 1].findLast(({ from }) => from <= frame.time);
+  if (leader === undefined || reign === undefined || reign.from === 0) return null;
+  const then = frameBeforeSpan(trace, reign);
+  const own = then.servers[leader.id - 1];
+  const doomed = then.servers
+    .flatMap(({ log }) => [1, 2].flatMap((next) => entryAtIndex(log, lastMatchingIndex(own.log, log) + next) ?? []))
+    .filter((one) => !holds(own.log, one) && hasMajority(then, own, (other) => holdersOf(then, one).includes(other)));
+  const entry = doomed.find(({ command }) => command.type === 'client') ?? doomed[0];
+  if (entry === undefined) return null;
+  const isLeft = holdersOf(frame, entry).some((one) => isUp(one) && talksTo(frame, one.id, leader.id));
+  if (!isLeft && !wasOverwritten(trace, entry, since, frame.time)) return null;
+  const write = entry.command.type === 'client' ? formatOperation(entry.command.operation) : null;
+  return { type: 'overwriting', write, index: entry.index, leader: leader.id };
+}
+
+const wasOverwritten = (trace: Trace, entry: Entry, since: Microseconds, time: Microseconds): boolean =>
+  transitionsBetween(trace, since, time).some(
+    ({ before, after }) => before?.log && after?.log && holds(before.log, entry) && !holds(after.log, entry),
+  );
 
 /** The first entry that a leader made of a request by hand, and that leader. */
 const entryOfRequest = perAction((trace, { at }) => {
@@ -102,19 +160,18 @@ const entryOfRequest = perAction((trace, { at }) => {
 /** How many of the latest requests are checked. The reader has probably forgotten older ones. */
 const REQUESTS = 4;
 
-/** A write by hand whose entry has been overwritten since the frame `before`, so that it can never commit. */
-export function lostWrite(trace: Trace, frame: Frame, before: Frame): Situation | null {
+/** A write by hand whose entry has been overwritten since an instant, so that it can never commit. */
+export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const requests = trace.run.actions.filter(({ at, action }) => at <= frame.time && action.type === 'clientRequest');
   for (const request of requests.slice(-REQUESTS).reverse()) {
     const stored = entryOfRequest(trace, request);
     if (stored === null || stored.at > frame.time) continue;
     const { entry, server } = stored;
     const termIn = (log: Entry) => entryAtIndex(log, entry.index)?.term;
-    const isLostIn = (one: Frame) =>
-      stored.at <= one.time &&
-      termIn(one.servers[server - 1].log) !== entry.term &&
-      committedEntries(trace, one).some((last) => last.index >= entry.index && termIn(last) !== entry.term);
-    if (entry.command.type !== 'client' || !isLostIn(frame) || isLostIn(before)) continue;
+    const isLost =
+      termIn(frame.servers[server - 1].log) !== entry.term &&
+      committedEntries(trace, frame).some((last) => last.index >= entry.index && termIn(last) !== entry.term);
+    if (entry.command.type !== 'client' || !isLost || !wasOverwritten(trace, entry, since, frame.time)) continue;
     const { log, leader } = frame.servers[server - 1];
     const { client, serial, operation } = entry.command;
     if (operation.type === 'get') continue;

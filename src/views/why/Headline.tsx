@@ -1,9 +1,12 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useAppStore } from '../../store';
+import type { PointedMark } from '../../picture/stage/pointed-mark';
+import { useAppState, useAppStore, useSettledFrame } from '../../store';
 import { Button } from '../../ui';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageTold } from './ExplanationPane';
+import { type HeldSentence, holdSentence } from './hold-sentence';
+import { useMarkSentence } from './MarkSentence';
 import { type ToldSituation, useSituation } from './useSituation';
 import { WhyButton } from './WhyButton';
 
@@ -12,10 +15,12 @@ export interface HeadlineProps {
   readonly hasButtons?: boolean;
   /** The stage shows words without their key, and so does the sentence. */
   readonly inWords?: boolean;
+  /** It is explained in place of the situation. */
+  readonly pointed?: PointedMark | null;
 }
 
 /** The one sentence about what is on stage. */
-export function Headline({ hasButtons = false, inWords = false }: HeadlineProps) {
+export function Headline({ hasButtons = false, inWords = false, pointed = null }: HeadlineProps) {
   const store = useAppStore();
   const { regions } = useTexts().app;
   const { pane } = useTexts(EXPLANATION_TEXTS);
@@ -23,10 +28,12 @@ export function Headline({ hasButtons = false, inWords = false }: HeadlineProps)
   const isLost = useSelectedMessage()?.lostIn != null;
   const situation = useUntilRead(useSituation(inWords));
   const why = hasButtons && <WhyButton />;
-  if (situation === null) return <ExplanationPane brief after={why} />;
+  const ofMark = useMarkSentence(message === null ? pointed : null);
+  const told = ofMark === null ? situation : { says: ofMark };
+  if (told === null) return <ExplanationPane brief after={why} />;
   // Without the "Why?" button, the reason for a message is appended to the sentence.
   const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
-  const { says, button, remedy }: ToldSituation = ofMessage ? { says: ofMessage.trim() } : situation;
+  const { says, button, remedy }: Omit<ToldSituation, 'situation'> = ofMessage ? { says: ofMessage.trim() } : told;
   return (
     <section className="why why--brief" aria-label={regions.why}>
       <p className="why__sentence">
@@ -38,36 +45,19 @@ export function Headline({ hasButtons = false, inWords = false }: HeadlineProps)
   );
 }
 
-/** In real milliseconds. A Chinese character takes half the time of a word. */
-const WORD_MS = 220;
-
-export const glanceTimeOf = (text: string): number =>
-  (text.split(' ').length + (text.match(/\p{Script=Han}/gu)?.length ?? 0) / 2) * WORD_MS;
-
-/**
- * During playback, keeps a sentence long enough to be read, and then shows the current one. Sentences in between are
- * dropped.
- */
 function useUntilRead(present: ToldSituation | null): ToldSituation | null {
   const store = useAppStore();
   const isPlaying = useAppState(({ playback }) => playback.playing);
-  const run = useAppState(({ session }) => session.run);
-  const [shown, setShown] = useState({ situation: present, run });
-  const shownAt = useRef(0);
-  const isOutdated = shown.situation !== present || shown.run !== run;
-  if (isOutdated && (!isPlaying || shown.run !== run)) setShown({ situation: present, run });
-  const says = shown.situation?.says ?? '';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each new sentence starts the clock.
+  const trace = useAppState(({ session }) => session.trace);
+  const frame = useSettledFrame();
+  const [held, setHeld] = useState<HeldSentence | null>(null);
+  const next = holdSentence(isPlaying || held?.told === present ? held : null, present, trace, frame, store.now());
+  if (next !== held) setHeld(next);
+  const isWaiting = next.told !== present;
   useEffect(() => {
-    shownAt.current = store.now();
-  }, [store, says]);
-  useEffect(() => {
-    if (!isOutdated) return;
-    const timer = setTimeout(
-      () => setShown({ situation: present, run }),
-      shownAt.current + glanceTimeOf(says) - store.now(),
-    );
+    if (!isWaiting) return;
+    const timer = setTimeout(() => setHeld(null), next.until - store.now());
     return () => clearTimeout(timer);
-  }, [store, isOutdated, present, run, says]);
-  return shown.situation;
+  }, [store, isWaiting, next]);
+  return next.told;
 }

@@ -9,9 +9,10 @@ import { type Situation, type SituationText, situationText } from '../../i18n/si
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { withoutWordKey } from '../../store/texts/operation-text';
 import { useNarrator } from '../explain/load-narrator';
-import { situationAt } from '../raft/situation';
+import { type RecentEvent, situationAt } from '../raft/situation';
 
 export interface ToldSituation extends SituationText {
+  readonly situation: Situation | RecentEvent;
   /** What its button does. */
   readonly remedy?: Action;
 }
@@ -32,10 +33,11 @@ export function useSituation(inWords = false): ToldSituation | null {
       if (isNarratedInRounds(trace.kit) || trace.source.origin !== null) return null;
       const tell = (one: Frame): ToldSituation => {
         const situation = situationAt(trace, one);
-        if (situation.type === 'event') return { says: pane.sentence(narrator.step(trace, situation.transition)) };
+        if (situation.type === 'event')
+          return { situation, says: pane.sentence(narrator.step(trace, situation.transition)) };
         const { says, more, button } = situationText(situations, inWords ? withWord(situation) : situation, isOwn);
         const remedy = 'remedy' in situation ? situation.remedy : undefined;
-        return { says, more: one.options.off.length === 0 ? more : undefined, button, remedy };
+        return { situation, says, more: one.options.off.length === 0 ? more : undefined, button, remedy };
       };
       const told = tell(frame);
       // When the reader steps through events, each gets its own sentence, unless it changes the situation.
@@ -54,4 +56,7 @@ const withWord = (situation: Situation): Situation =>
     ? { ...situation, write: `“${withoutWordKey(situation.write)}”` }
     : situation;
 
-const isSame = (a: ToldSituation | null, b: ToldSituation | null): boolean => JSON.stringify(a) === JSON.stringify(b);
+const asText = (told: ToldSituation | null): string =>
+  JSON.stringify(told, (key, value) => (key === 'transition' ? value.seq : value));
+
+const isSame = (a: ToldSituation | null, b: ToldSituation | null): boolean => asText(a) === asText(b);

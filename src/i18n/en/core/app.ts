@@ -1,3 +1,4 @@
+import { formatDuration, formatPercent } from '../../format-numbers';
 import { OLDEST_SUPPORTED_BROWSERS } from '../../oldest-browser-versions';
 import { oldBrowserWarning } from '../site/old-browser';
 import { commonPhrases } from './common-phrases';
@@ -17,7 +18,6 @@ export const appTexts = {
     run: (scenario: string | null, seed: number) => scenario ?? `Seed ${seed}`,
     changed: (scenario: string) => `Changed: ${scenario}`,
     servers: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
-    chooseServers: (count: number) => `${count} servers. Start a new cluster`,
     rulesOff: (count: number) => (count === 1 ? '1 rule is off' : `${count} rules are off`),
     rulesOffHint: (ids: readonly string[]) => `This is no longer the whole protocol. Off: ${ids.join(', ')}.`,
     newOf: (count: number) => `New cluster of ${count}`,
@@ -46,6 +46,8 @@ export const appTexts = {
   },
 
   hints: {
+    loss: (millionths: number) => `${formatPercent(millionths)} of messages get lost`,
+    delay: (min: number, max: number) => `messages take ${formatDuration(min)} to ${formatDuration(max)}`,
     cut: 'Draw a line between the servers, or a circle around one.',
   },
 

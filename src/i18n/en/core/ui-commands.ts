@@ -71,6 +71,8 @@ export const uiCommandTexts = words({
   deliver: { label: 'Deliver it now' },
   duplicate: { label: 'Duplicate it' },
 
+  read: { label: 'Client read' },
+  readHere: { label: 'Read its own copy' },
   write: { label: 'Client write' },
   compose: { label: 'Write or read…' },
   clients: { label: 'Client load…' },

@@ -2,8 +2,10 @@
 
 import { serverName } from '../../server-display-names';
 import { dareText } from './dare';
+import { markTexts } from './marks';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
+import { proposalTexts } from './proposals';
 import { recordedEventExplanations } from './recorded-events';
 import { ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
@@ -17,6 +19,8 @@ export const explanationTexts = {
   messages: messageTitles,
   dare: dareText,
   situations: situationTexts,
+  marks: markTexts,
+  proposals: proposalTexts,
   pane: {
     quietQuestion: 'What is happening?',
     /** While clients keep asking. */

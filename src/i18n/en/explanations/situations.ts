@@ -1,6 +1,6 @@
 /** The one sentence about what is on stage. */
 import type { MessageSymbol } from '../../../engine/cluster-model';
-import type { SituationText, SituationTexts } from '../../situation-text-params';
+import type { ElectionCause, SituationText, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../sandbox/option-names';
@@ -63,21 +63,50 @@ const are = (ids: readonly number[]): string => `${servers(ids)} ${ids.length ==
 const few = (ids: readonly number[]): string =>
   ids.length > 3 ? `${capital(number(ids.length))} servers are` : are(ids);
 
+const CAUSES: Readonly<Record<ElectionCause, string>> = {
+  split: 'After the split vote,',
+  lostVotes: 'Votes got lost, so',
+  lostHeartbeats: 'Heartbeats got lost, so',
+  lateHeartbeats: 'Heartbeats came too late, so',
+  cutLink: 'Cut off from the leader,',
+};
+
+const AWAY = { crashed: 'down', paused: 'paused', unreachable: 'out of reach' };
+
+const WAYS_TO_READ = {
+  log: 'The read went through the log, like a write.',
+  confirmed: 'A majority had confirmed the leader first.',
+  lease: 'The leader knew that it still leads.',
+  unchecked: 'It asked nobody, so that could have been stale.',
+};
+
+const answer = (key: string, value: string | null): string =>
+  value === null ? `that ${key} is empty` : `${key} = ${value}`;
+
 export const situationTexts: SituationTexts = {
-  leaderless: ({ fallen }) => ({
+  leaderless: ({ fallen, isPaused }) => ({
     says:
       fallen === null
         ? startupTexts.app.quiet
-        : `${server(fallen)} is down. Without its heartbeats, the timers on the rims run out.`,
+        : `${server(fallen)} is ${isPaused ? 'paused' : 'down'}. Without its heartbeats, the timers on the rims run out.`,
   }),
-  election: ({ candidates, term, isPreVote, isAfterTie }) => {
+  outdatedLeader: ({ leader, term }) => ({
+    says: `${server(leader)} still wears its crown, but others have moved on to term ${term}.`,
+  }),
+  election: ({ candidates, term, isPreVote, cause }) => {
     const isOne = candidates.length === 1;
-    const who = candidates.length > 3 ? `${number(candidates.length)} candidates` : servers(candidates);
+    const who =
+      candidates.length > (cause === null ? 3 : 2) ? `${number(candidates.length)} candidates` : servers(candidates);
     if (isPreVote)
       return { says: `${capital(who)} ${isOne ? 'asks whether it' : 'ask whether they'} could win an election.` };
     const asks = `${who} ${isOne ? 'asks' : 'ask'} for votes in term ${term}.`;
-    return { says: isAfterTie ? `After the split vote, ${asks}` : capital(asks) };
+    return { says: cause === null ? capital(asks) : `${CAUSES[cause]} ${asks}` };
   },
+  tooSlow: () => ({
+    says: 'Messages are too slow: timers run out before an election can finish.',
+    more: 'Raft stays safe, but needs timeouts well above the time that a message takes.',
+    button: 'Speed them up',
+  }),
   elected: ({ leader: { id, term }, isAfterTie }) => ({
     says: isAfterTie
       ? `Random timeouts broke the tie: ${server(id)} wins term ${term}.`
@@ -88,8 +117,29 @@ export const situationTexts: SituationTexts = {
     says: `${server(leader)} leads. The dots are its heartbeats, which refill the others’ timers.`,
   }),
   stream: ({ leader }) => ({ says: `${server(leader)} leads, and copies each request to the others.` }),
-  away: ({ servers: ids, areDown, leader }) => ({
-    says: `${few(ids)} ${areDown ? 'down' : 'out of reach'}, but ${server(leader)} still has a majority.`,
+  away: ({ servers: ids, how, leader }) => ({
+    says: `${few(ids)} ${AWAY[how]}, but ${server(leader)} still has a majority.`,
+  }),
+  termClimbs: ({ servers: ids }) => ({
+    says: `${few(ids)} cut off. Each election there fails, and raises the term.`,
+    more: 'Without heartbeats a follower times out, and without a majority it cannot win.',
+  }),
+  returning: ({ server: id, term, leader }) => ({
+    says: `${server(id)} is back with term ${term}, higher than that of ${server(leader)}, the leader.`,
+    more: 'A leader that hears of a higher term must step down.',
+  }),
+  disrupted: ({ server: id, leader }) => ({
+    says: `${server(id)} came back with a higher term. That deposed ${server(leader)}, a healthy leader.`,
+    more: 'With PreVote, a server that is cut off does not raise its term.',
+  }),
+  back: ({ server: id }) => ({ says: `${server(id)} is back, with the term and the log from its disk.` }),
+  healed: () => ({ says: 'The network is whole again.' }),
+  snapshotTaken: ({ server: id, index }) => ({
+    says: `${server(id)} has replaced its log up to entry ${index} with a snapshot.`,
+    more: 'The snapshot keeps the values that those entries led to.',
+  }),
+  snapshotSent: ({ server: id, leader }) => ({
+    says: `${server(leader)} has discarded entries that ${server(id)} lacks, so it sends its snapshot.`,
   }),
   catchingUp: ({ servers: ids, leader }) => ({
     says: `${few(ids)} back, but behind. ${server(leader)} sends what is missing.`,
@@ -101,7 +151,8 @@ export const situationTexts: SituationTexts = {
     says: `${server(leader)} believes that ${server(id)} still has entry ${index}, and never sends it again.`,
     more: `A matchIndex never goes down. ${server(id)} stays behind until the next election, or until it is removed and added anew.`,
   }),
-  seeksLeader: ({ write }) => ({ says: `The client waits until a leader takes ${write}.` }),
+  seeksLeader: ({ write }) => ({ says: `The client waits until a leader takes ${write ?? 'its read'}.` }),
+  sending: ({ write, server: id }) => ({ says: `${write} goes to ${server(id)}.` }),
   copying: ({ write, server: id }) => ({ says: `${server(id)} takes ${write}, and sends out copies.` }),
   stuck: ({ write, server: id }) => ({
     says: `${write} stays dashed: ${server(id)} cannot reach a majority.`,
@@ -110,10 +161,33 @@ export const situationTexts: SituationTexts = {
   committed: ({ write, server: id, isByRules }) => ({
     says: isByRules ? `A majority has ${write}, so it is committed.` : `${server(id)} has committed ${write}.`,
   }),
-  unanswered: ({ write, server: id }) => ({
-    says: `${write} got no answer: ${server(id)} no longer leads.`,
+  unanswered: ({ write, server: id, isDown }) => ({
+    says: `${write ?? 'The read'} got no answer: ${server(id)} ${isDown ? 'is down' : 'no longer leads'}.`,
     more: 'The client cannot know what became of it. If it asks again, its serial number keeps the write from being executed twice.',
     button: 'Send again',
+  }),
+  lateWrite: ({ write, after }) => ({
+    says: `${write} was sent before ${after}, but arrived later. So it takes effect last.`,
+    more: 'Both were open at once, so either order is correct. The log decides.',
+  }),
+  overwriting: ({ write, index, leader }) => ({
+    says: `${write ?? `Entry ${index}`} was on a majority, but never committed. So ${server(leader)} may overwrite it.`,
+    more: 'Copies commit an entry only in the term in which it was made.',
+  }),
+  reading: ({ server: id, isChecked }) => ({
+    says: isChecked
+      ? `${server(id)} answers the read only after a majority has replied.`
+      : `The client reads from ${server(id)}.`,
+  }),
+  readWaits: ({ server: id }) => ({
+    says: `The read waits: ${server(id)} cannot reach a majority, so its value may be old.`,
+  }),
+  read: ({ server: id, key, value, how }) => ({
+    says: `${server(id)} answered ${answer(key, value)}. ${WAYS_TO_READ[how]}`,
+  }),
+  staleRead: ({ server: id, key, value, newer }) => ({
+    says: `A stale read: ${server(id)} answered ${answer(key, value)}, but ${newer} was already committed.`,
+    more: `${server(id)} answered from its own copy, without asking a majority.`,
   }),
   lostCommit: ({ write, index, leader }) => ({
     says: `${write ?? `Entry ${index}`} was committed, yet ${server(leader)} leads without it.`,
@@ -129,10 +203,15 @@ export const situationTexts: SituationTexts = {
     says: `${server(leader)} is cut off from a majority, but still wears its crown.`,
     more: 'It still believes that it leads, but cannot commit a write sent now.',
   }),
-  tooFewUp: ({ down, all }) => ({
-    says: `${capital(share(down, all))} ${down === 1 ? 'is' : 'are'} down. The rest are no majority.`,
-    more: STALLED,
-  }),
+  tooFewUp: ({ down, all, isPaused }) => {
+    const state = isPaused ? 'down or paused' : 'down';
+    if (down === all) return { says: `Every server is ${state}. Only their disks remember.`, more: STALLED };
+    const rest = all - down === 1 ? 'One alone is' : 'The rest are';
+    return {
+      says: `${capital(share(down, all))} ${down === 1 ? 'is' : 'are'} ${state}. ${rest} no majority.`,
+      more: STALLED,
+    };
+  },
   noMajority: () => ({ says: 'Nobody reaches a majority.', more: STALLED }),
   removed: ({ server: id }) => ({
     says: `${server(id)} was removed, but does not know. Its elections depose leaders.`,

@@ -90,6 +90,7 @@ export const clientTexts = {
   /** An operation as one types it: "x? stale". */
   written: (operation: string): string => operation,
   placeholder: 'x ← 8',
+  read: 'Read',
   send: 'Send',
   badOperation: (onlyWrites: boolean): string =>
     onlyWrites

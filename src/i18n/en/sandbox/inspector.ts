@@ -56,6 +56,8 @@ export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
   write: 'The client writes the next value.',
   compose: 'Choose the operation and the server to ask.',
   clients: 'Set how often clients send requests on their own.',
+  read: 'The client reads the key of its last request.',
+  readHere: 'The selected server answers without asking others, so its value may be stale.',
   crashClient: 'After a restart, the client retries its unfinished requests.',
   why: 'Explains the last event and what led to it.',
   inspector: 'Show the full state of the selected server.',

@@ -1,4 +1,5 @@
 import type { appTexts as en } from '../../en/core/app';
+import { formatDuration, formatPercent } from '../../format-numbers';
 import { OLDEST_SUPPORTED_BROWSERS } from '../../oldest-browser-versions';
 import { serverName } from '../../server-display-names';
 import { oldBrowserWarning } from '../site/old-browser';
@@ -17,7 +18,6 @@ export const appTexts: typeof en = {
     run: (scenario, seed) => scenario ?? `种子 ${seed}`,
     changed: (scenario) => `已改动：${scenario}`,
     servers: (count) => `${count} 个节点`,
-    chooseServers: (count) => `${count} 个节点，新建集群`,
     rulesOff: (count) => `${count} 条规则已关闭`,
     rulesOffHint: (ids) => `协议已经不完整。已关闭：${ids.join('、')}。`,
     newOf: (count) => `新建 ${count} 个节点的集群`,
@@ -41,6 +41,8 @@ export const appTexts: typeof en = {
   },
 
   hints: {
+    loss: (millionths: number) => `${formatPercent(millionths)} 的消息会丢失`,
+    delay: (min: number, max: number) => `消息要走 ${formatDuration(min)} 至 ${formatDuration(max)}`,
     cut: '在节点之间划一条线，或者圈住一个节点。',
   },
 

@@ -66,6 +66,8 @@ export const uiCommandTexts: typeof enActions = {
   deliver: { label: '立即送达' },
   duplicate: { label: '重复投递' },
 
+  read: { label: '客户端读取' },
+  readHere: { label: '直接读它的副本' },
   write: { label: '客户端写入' },
   compose: { label: '写入或读取…' },
   clients: { label: '客户端负载…' },

@@ -1,8 +1,10 @@
 import type { explanationTexts as en } from '../../en/explanations/explanations';
 import { serverName } from '../../server-display-names';
 import { dareText } from './dare';
+import { markTexts } from './marks';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
+import { proposalTexts } from './proposals';
 import { recordedEventExplanations } from './recorded-events';
 import { ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
@@ -15,6 +17,8 @@ export const explanationTexts: typeof en = {
   messages: messageTitles,
   dare: dareText,
   situations: situationTexts,
+  marks: markTexts,
+  proposals: proposalTexts,
   pane: {
     quietQuestion: '正在发生什么？',
     stream: ({ server, hasDecisions }) =>

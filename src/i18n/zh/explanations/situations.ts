@@ -1,5 +1,5 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
-import type { SituationText, SituationTexts } from '../../situation-text-params';
+import type { ElectionCause, SituationText, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../sandbox/option-names';
@@ -44,13 +44,41 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): Situation
 
 const few = (ids: readonly number[]): string => (ids.length > 3 ? `${number(ids.length)}个节点` : `${servers(ids)} `);
 
+const CAUSES: Readonly<Record<ElectionCause, string>> = {
+  split: '上一轮票分散了，',
+  lostVotes: '上一轮有选票丢了，',
+  lostHeartbeats: '心跳丢了，于是 ',
+  lateHeartbeats: '心跳来得太晚，于是 ',
+  cutLink: '联系不上领导者，',
+};
+
+const AWAY = { crashed: '停了', paused: '暂停了', unreachable: '联系不上' };
+
+const WAYS_TO_READ = {
+  log: '这次读和写入一样走了日志。',
+  confirmed: '多数派先确认过领导者。',
+  lease: '领导者确知自己还在任。',
+  unchecked: '它谁也没问，有可能读到旧值。',
+};
+
+const answer = (key: string, value: string | null): string => (value === null ? `${key} 为空` : `${key} = ${value}`);
+
 export const situationTexts: SituationTexts = {
-  leaderless: ({ fallen }) => ({
-    says: fallen === null ? startupTexts.app.quiet : `${server(fallen)} 停了。没有心跳，外圈的定时器越走越短。`,
+  leaderless: ({ fallen, isPaused }) => ({
+    says:
+      fallen === null
+        ? startupTexts.app.quiet
+        : `${server(fallen)} ${isPaused ? '暂停' : '停'}了。没有心跳，外圈的定时器越走越短。`,
   }),
-  election: ({ candidates, term, isPreVote, isAfterTie }) => {
+  outdatedLeader: ({ leader, term }) => ({ says: `${server(leader)} 还戴着王冠，别人却已进入任期 ${term}。` }),
+  tooSlow: () => ({
+    says: '消息太慢：选举还没结束，定时器就走完了。',
+    more: 'Raft 依然安全，但超时必须远长于消息在路上的时间。',
+    button: '恢复网速',
+  }),
+  election: ({ candidates, term, isPreVote, cause }) => {
     if (isPreVote) return { says: `${few(candidates)}先打听：参选的话能不能赢？` };
-    return { says: `${isAfterTie ? '上一轮票分散了，' : ''}${few(candidates)}在任期 ${term} 拉票。` };
+    return { says: `${cause === null ? '' : CAUSES[cause]}${few(candidates)}在任期 ${term} 拉票。` };
   },
   elected: ({ leader: { id, term }, isAfterTie }) => ({
     says: isAfterTie
@@ -60,8 +88,29 @@ export const situationTexts: SituationTexts = {
   deposed: ({ server: id, term }) => ({ says: `${server(id)} 得知已是任期 ${term}，摘下了王冠。` }),
   heartbeats: ({ leader }) => ({ says: `${server(leader)} 是领导者。小圆点是它的心跳，会把别人的定时器续满。` }),
   stream: ({ leader }) => ({ says: `${server(leader)} 是领导者，把每个请求复制给其他节点。` }),
-  away: ({ servers: ids, areDown, leader }) => ({
-    says: `${few(ids)}${areDown ? '停了' : '联系不上'}，不过 ${server(leader)} 仍有多数派。`,
+  away: ({ servers: ids, how, leader }) => ({
+    says: `${few(ids)}${AWAY[how]}，不过 ${server(leader)} 仍有多数派。`,
+  }),
+  termClimbs: ({ servers: ids }) => ({
+    says: `${few(ids)}被隔开了，每次参选都失败，任期越涨越高。`,
+    more: '收不到心跳就会超时，凑不齐多数又赢不了。',
+  }),
+  returning: ({ server: id, term, leader }) => ({
+    says: `${server(id)} 带着任期 ${term} 回来了，比领导者 ${server(leader)} 的还高。`,
+    more: '领导者一听说更高的任期，就必须退位。',
+  }),
+  disrupted: ({ server: id, leader }) => ({
+    says: `${server(id)} 带回更高的任期，把好好的领导者 ${server(leader)} 拉下了台。`,
+    more: '有了 PreVote，被隔开的节点就不会抬高任期。',
+  }),
+  back: ({ server: id }) => ({ says: `${server(id)} 回来了，任期和日志都从磁盘读回。` }),
+  healed: () => ({ says: '网络恢复了。' }),
+  snapshotTaken: ({ server: id, index }) => ({
+    says: `${server(id)} 把条目 ${index} 及之前的日志换成了快照。`,
+    more: '快照里存着这些条目执行后的值。',
+  }),
+  snapshotSent: ({ server: id, leader }) => ({
+    says: `${server(id)} 缺的条目 ${server(leader)} 已经丢弃，只好发快照。`,
   }),
   catchingUp: ({ servers: ids, leader }) => ({ says: `${few(ids)}回来了，日志落后，${server(leader)} 给补上。` }),
   caughtUp: ({ servers: ids }) => ({ says: `${few(ids)}追上了领导者的日志。` }),
@@ -69,7 +118,8 @@ export const situationTexts: SituationTexts = {
     says: `${server(leader)} 以为 ${server(id)} 还有条目 ${index}，不会再发一遍。`,
     more: `matchIndex 只增不减。要等到下一次选举，或者把 ${server(id)} 移除后重新加入，它才能追上。`,
   }),
-  seeksLeader: ({ write }) => ({ says: `${write} 还没有领导者接收，客户端在等。` }),
+  seeksLeader: ({ write }) => ({ says: `${write === null ? '读请求' : `${write} `}还没有领导者接收，客户端在等。` }),
+  sending: ({ write, server: id }) => ({ says: `${write} 发往 ${server(id)}。` }),
   copying: ({ write, server: id }) => ({ says: `${server(id)} 收下 ${write}，再抄送给大家。` }),
   stuck: ({ write, server: id }) => ({
     says: `${write} 一直是虚线：${server(id)} 凑不齐多数派。`,
@@ -78,10 +128,29 @@ export const situationTexts: SituationTexts = {
   committed: ({ write, server: id, isByRules }) => ({
     says: isByRules ? `多数节点存下了 ${write}，它提交了。` : `${server(id)} 提交了 ${write}。`,
   }),
-  unanswered: ({ write, server: id }) => ({
-    says: `${write} 没有回音：${server(id)} 已不是领导者。`,
+  unanswered: ({ write, server: id, isDown }) => ({
+    says: `${write === null ? '读请求' : `${write} `}没有回音：${server(id)} ${isDown ? '停了' : '已不是领导者'}。`,
     more: '客户端无从知道结果。重发时带着同一个序号，所以不会执行两次。',
     button: '再发一次',
+  }),
+  lateWrite: ({ write, after }) => ({
+    says: `${write} 比 ${after} 先发出，却后到，所以最后生效。`,
+    more: '两个请求同时悬着，谁先谁后都对，以日志为准。',
+  }),
+  overwriting: ({ write, index, leader }) => ({
+    says: `${write ?? `条目 ${index}`} 曾在多数节点上，却没提交过，${server(leader)} 可以覆盖它。`,
+    more: '只有本任期的条目，才能靠数副本来提交。',
+  }),
+  reading: ({ server: id, isChecked }) => ({
+    says: isChecked ? `${server(id)} 要等多数派回应，才回答这次读。` : `客户端向 ${server(id)} 读取。`,
+  }),
+  readWaits: ({ server: id }) => ({ says: `读请求只能等：${server(id)} 凑不齐多数派，它的值可能过时。` }),
+  read: ({ server: id, key, value, how }) => ({
+    says: `${server(id)} 回答 ${answer(key, value)}。${WAYS_TO_READ[how]}`,
+  }),
+  staleRead: ({ server: id, key, value, newer }) => ({
+    says: `读到了旧值：${server(id)} 回答 ${answer(key, value)}，可 ${newer} 早已提交。`,
+    more: `${server(id)} 没问多数派，直接用自己的副本回答。`,
   }),
   lostCommit: ({ write, index, leader }) => ({
     says: `${write ?? `条目 ${index}`} 提交过，领导者 ${server(leader)} 却没有它。`,
@@ -95,7 +164,10 @@ export const situationTexts: SituationTexts = {
     says: `${server(leader)} 联系不上多数派，却还戴着王冠。`,
     more: '它还以为自己是领导者，可现在发给它的写入提交不了。',
   }),
-  tooFewUp: ({ down, all }) => ({ says: `${number(all)}个节点停了${number(down)}个，剩下的不够多数。`, more: STALLED }),
+  tooFewUp: ({ down, all }) => ({
+    says: down === all ? '节点全停了，只有磁盘还记得。' : `${number(all)}个节点停了${number(down)}个，剩下的不够多数。`,
+    more: STALLED,
+  }),
   noMajority: () => ({ says: '谁都联系不上多数派。', more: STALLED }),
   removed: ({ server: id }) => ({
     says: `${server(id)} 不知道自己已被移除，不停把领导者拉下台。`,

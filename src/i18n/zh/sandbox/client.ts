@@ -58,6 +58,7 @@ export const clientTexts: typeof en = {
   operation: '操作',
   written: formatOperation,
   placeholder: 'x ← 8',
+  read: '读取',
   send: '发送',
   badOperation: (onlyWrites) =>
     onlyWrites

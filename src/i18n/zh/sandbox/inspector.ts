@@ -54,6 +54,8 @@ const hints: typeof enHints = {
   write: '客户端写入下一个数值。',
   compose: '选择操作和接收请求的节点。',
   clients: '设定客户端自动发送请求的频率。',
+  read: '客户端读取上一个请求的键。',
+  readHere: '所选节点不问别人就回答，可能是旧值。',
   crashClient: '客户端重启后，会重试未完成的请求。',
   why: '解释最近的事件及其起因。',
   inspector: '显示所选节点的全部状态。',

@@ -1,0 +1,31 @@
+import type { ServerId } from '../engine/cluster-model';
+
+/** What is true of a mark that the reader points at, by the type of its sentence. */
+interface FactsByType {
+  server: {
+    readonly id: ServerId;
+    /** `plain`: the picture shows no roles. */
+    readonly state: 'plain' | 'crashed' | 'paused' | 'leader' | 'stranded' | 'candidate' | 'follower' | 'outsider';
+  };
+  timer: { readonly id: ServerId; readonly milliseconds: number };
+  /** `index` is null where the picture shows none. */
+  entry: {
+    readonly id: ServerId;
+    readonly index: number | null;
+    readonly holders: number;
+    readonly all: number;
+    readonly state: 'plain' | 'known' | 'unaware' | 'minority' | 'uncounted';
+  };
+  entries: { readonly from: number; readonly to: number };
+  snapshot: { readonly id: ServerId; readonly index: number };
+  values: { readonly id: ServerId };
+  tally: { readonly id: ServerId; readonly isVotes: boolean; readonly yes: number; readonly all: number };
+  strip: unknown;
+  cut: { readonly sides: readonly (readonly ServerId[])[] };
+  link: { readonly from: ServerId; readonly to: ServerId };
+  client: { readonly open: readonly string[] };
+}
+
+export type MarkFacts = { [Type in keyof FactsByType]: { readonly type: Type } & FactsByType[Type] }[keyof FactsByType];
+
+export type MarkTexts = { readonly [Type in keyof FactsByType]: (facts: FactsByType[Type]) => string };

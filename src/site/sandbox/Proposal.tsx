@@ -1,0 +1,87 @@
+import { useCallback, useEffect, useState } from 'react';
+import type { Frame } from '../../engine/trace/frame-types';
+import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import type { ProposalId } from '../../i18n/situation-text-params';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { PROPOSALS, rehearse } from '../../views/raft/proposals';
+import { useSituation } from '../../views/why/useSituation';
+
+const IDS = Object.keys(PROPOSALS) as ProposalId[];
+
+/** Situations that last until the reader does something. */
+const CALM = ['heartbeats', 'away', 'termClimbs', 'twoLeaders', 'tooFewUp', 'noMajority', 'brokenLink'];
+/** In real milliseconds. */
+const CALM_FOR = 5000;
+/** For how many heartbeat intervals a finding stands. */
+const FINDING_STANDS = 2.5;
+
+/** What the reader has tried since the page was loaded. */
+const tried = new Set<ProposalId>();
+
+const hasUsualRules = ({ options, clients }: Frame): boolean =>
+  options.off.length === 0 && !options.preVote && !options.stickyLeader && !options.checkQuorum && clients.length > 0;
+
+export interface ProposalProps {
+  /** Gets the sentence that says what it showed, and null when that is over. */
+  readonly onFinding: (finding: string | null) => void;
+}
+
+/** One line that proposes what to try next, once the cluster has been calm for a while. */
+export function Proposal({ onFinding }: ProposalProps) {
+  const store = useAppStore();
+  const { common } = useTexts();
+  const { proposals } = useTexts(EXPLANATION_TEXTS);
+  const run = useAppState(({ session }) => session.run);
+  const type = useSituation()?.situation.type ?? '';
+  const [plan, setPlan] = useState<(ReturnType<typeof rehearse> & { readonly id: ProposalId }) | null>(null);
+  const phase = useFrameSelector(
+    useCallback(
+      ({ time, timing }: Frame) => {
+        if (plan?.run !== run || time > plan.end + FINDING_STANDS * timing.heartbeat) return 'none';
+        return time < plan.end ? 'running' : 'found';
+      },
+      [plan, run],
+    ),
+  );
+  const finding = phase === 'found' && plan?.server ? proposals[plan.id][1](common.server(plan.server)) : null;
+  useEffect(() => {
+    onFinding(finding);
+    return () => onFinding(null);
+  }, [finding, onFinding]);
+  useEffect(() => {
+    if (phase === 'none') for (const id of IDS) if (PROPOSALS[id].shows === type) tried.add(id);
+  }, [type, phase]);
+  const isCalm = useFrameSelector(hasUsualRules) && CALM.includes(type) && phase !== 'running';
+  const [calmRun, setCalmRun] = useState<unknown>(null);
+  useEffect(() => {
+    if (!isCalm) return setCalmRun(null);
+    const timer = setTimeout(() => setCalmRun(run), CALM_FOR);
+    return () => clearTimeout(timer);
+  }, [isCalm, run]);
+  if (!isCalm || calmRun !== run || (run.config.groups ?? 1) > 1) return null;
+  const id = IDS.find((one) => !tried.has(one));
+  if (id === undefined)
+    return (
+      <a className="why__more" href="#puzzle=two-votes">
+        {proposals.puzzles}
+      </a>
+    );
+  const begin = () => {
+    tried.add(id);
+    const { session, playback } = store.getState();
+    store.hold();
+    const planned = rehearse(id, session.trace, store.time(), (action) => {
+      store.act(action);
+      return store.getState().session.trace;
+    });
+    store.amend(planned.run);
+    setPlan({ ...planned, id });
+    if (playback.playing) store.play();
+    else store.playTo({ until: planned.end });
+  };
+  return (
+    <button type="button" className="why__more" onClick={begin}>
+      {proposals[id][0]}
+    </button>
+  );
+}

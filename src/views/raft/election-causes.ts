@@ -1,0 +1,105 @@
+/** Why an election began or failed. Each cause is read from the instant at which it acted, not from the present. */
+import type { ServerId, Term } from '../../engine/cluster-model';
+import { isUpToDate } from '../../engine/raft/log';
+import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
+import type { ElectionCause, Situation } from '../../i18n/situation-text-params';
+import { frameBeforeSpan } from './per-action';
+import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from './reach';
+
+/** Whether a request and its answer take longer, on average, than the shortest timeout. */
+export const isSlow = ({ network, timing }: Frame): boolean =>
+  network.quality.latency.min + network.quality.latency.max >= timing.electionMin;
+
+/** Those who have had a role in a term, in order of time. */
+export const spansIn = ({ spans }: Trace, { time }: Frame, role: ServerRolePeriod['role'], term: Term) =>
+  spans
+    .flatMap((own) => own.filter((one) => one.role === role && one.term === term))
+    .filter(({ status, from }) => status === 'up' && from <= time)
+    .sort((a, b) => a.from - b.from);
+
+function couldWin(trace: Trace, candidacy: ServerRolePeriod): boolean {
+  const then = frameBeforeSpan(trace, candidacy);
+  const server = then.servers[candidacy.server - 1];
+  return server !== undefined && reachesMajority(then, server);
+}
+
+/** The messages between servers that were lost by chance or by hand. */
+const lostBetween = (trace: Trace, from: Microseconds, to: Microseconds) =>
+  transitionsBetween(trace, Math.max(0, from), to)
+    .flatMap(({ events }) => events)
+    .flatMap((event) =>
+      event.type === 'lose' && ['loss', 'dropped'].includes(event.reason) && isServerToServerPacket(event.flight.packet)
+        ? [event.flight.packet]
+        : [],
+    );
+
+/** Why nobody has won a term; null if somebody has, or if the candidates were simply cut off or behind. */
+export function failureOf(trace: Trace, frame: Frame, term: Term): 'split' | 'slow' | 'lostVotes' | null {
+  if (spansIn(trace, frame, 'leader', term).length > 0) return null;
+  const able = spansIn(trace, frame, 'candidate', term).filter((one) => couldWin(trace, one));
+  if (able.length === 0) return null;
+  const { from } = able[0];
+  const then = frameBeforeSpan(trace, able[0]);
+  if (isSlow(then) || isSlow(frame)) return isSlow(then) && isSlow(frame) ? 'slow' : null;
+  const counted = Math.min(frame.time, from + then.timing.electionMin);
+  const isVote = (mark: string) => mark === 'vote' || mark === 'granted';
+  if (lostBetween(trace, from, counted).some((one) => isVote(trace.kit.appearanceOf(one).mark))) return 'lostVotes';
+  const isDisturbed = trace.run.actions.some(
+    ({ at, action }) => from < at && at <= counted && action.type !== 'clientRequest' && action.type !== 'expireTimer',
+  );
+  // Candidates whose logs are behind would have lost without a rival, too.
+  const isElectable = ({ server }: ServerRolePeriod) => {
+    const own = then.servers[server - 1];
+    return own !== undefined && hasMajority(then, own, ({ log }) => isUpToDate(own.log.term, own.log.index, log));
+  };
+  return able.length > 1 && able.some(isElectable) && !isDisturbed ? 'split' : null;
+}
+
+/** Why the first candidate of a term timed out although there was a leader, or else why the term before failed. */
+export function causeOfElection(trace: Trace, frame: Frame, term: Term): ElectionCause | 'slow' | null {
+  const first = spansIn(trace, frame, 'candidate', term).find((one) => couldWin(trace, one));
+  if (first === undefined) return null;
+  const then = frameBeforeSpan(trace, first);
+  const leader = ableLeaderOf(then);
+  if (leader === undefined) return failureOf(trace, frame, term - 1);
+  if (transitionAt(trace, first.from)?.kind !== 'electionTimeout' || leader.term !== term - 1) return null;
+  if (!talksTo(then, leader.id, first.server)) return talksTo(frame, leader.id, first.server) ? null : 'cutLink';
+  const lost = lostBetween(trace, first.from - then.timing.electionMax, first.from);
+  if (lost.some(({ from, to }) => from === leader.id && to === first.server)) return 'lostHeartbeats';
+  const longestGap = then.network.quality.latency.max + then.timing.heartbeat;
+  return longestGap > then.timing.electionMin ? 'lateHeartbeats' : null;
+}
+
+/** Whether a server got to a term by elections that it held while it was cut off from a working leader. */
+function climbedAlone(trace: Trace, { time }: Frame, server: ServerId, term: Term): boolean {
+  const stood = trace.spans[server - 1].filter(
+    (one) => one.role === 'candidate' && one.from <= time && (one.term === term || one.term === term - 1),
+  );
+  return (
+    stood.at(-1)?.term === term &&
+    stood.some((one) => !couldWin(trace, one) && ableLeaderOf(frameBeforeSpan(trace, one)) !== undefined)
+  );
+}
+
+/** A follower is back from behind a cut, and its term deposes the leader. Told until the next election. */
+export function disruption(trace: Trace, frame: Frame): Situation | null {
+  const term = Math.max(...frame.servers.filter(isUp).map((one) => one.term));
+  const leader = ableLeaderOf(frame);
+  if (spansIn(trace, frame, 'leader', term).length > 0) return null;
+  const back = frame.servers.find(
+    (one) => one.term === term && reachesMajority(frame, one) && climbedAlone(trace, frame, one.id, term),
+  );
+  if (back === undefined) return null;
+  if (leader !== undefined)
+    return talksTo(frame, back.id, leader.id) ? { type: 'returning', server: back.id, term, leader: leader.id } : null;
+  const deposed = frame.servers.find(({ id }) => {
+    const [before, now] = trace.spans[id - 1].filter(({ from }) => from <= frame.time).slice(-2);
+    if (now?.term !== term || now.status !== 'up' || before.role !== 'leader' || before.status !== 'up') return false;
+    const then = frameBeforeSpan(trace, now);
+    return reachesMajority(then, then.servers[id - 1]);
+  });
+  return deposed === undefined ? null : { type: 'disrupted', server: back.id, leader: deposed.id };
+}

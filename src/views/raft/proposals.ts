@@ -1,0 +1,228 @@
+/** What free play proposes to try. Each is rehearsed first, so its finding is told only if the run bears it out. */
+import { isMember, type Operation, type ServerId } from '../../engine/cluster-model';
+import {
+  type Action,
+  defaultRunConfig,
+  MILLISECOND,
+  type Microseconds,
+  SECOND,
+  withRecordedAction,
+} from '../../engine/sim';
+import { createLookaheadTrace } from '../../engine/trace/find-transitions';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
+import { forkTrace, transitionAt } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { ProposalId, Situation } from '../../i18n/situation-text-params';
+import { unusedNumber, valuesWrittenIn } from '../../store/commands/requests-by-hand';
+import { isSlow } from './election-causes';
+import { ableLeaderOf, isUp, talksTo } from './reach';
+
+const STRIDE = 5 * MILLISECOND;
+const PATIENCE = 3 * SECOND;
+
+/** Performs the first action where the reader can undo it, and returns the trace with it. */
+type Begin = (action: Action) => Trace;
+
+/** Plays actions ahead of the play head. */
+class Rehearsal {
+  trace: Trace;
+  time: Microseconds;
+  /** Something that it waited for did not happen. */
+  hasFailed = false;
+  private begin: Begin | null;
+
+  constructor(trace: Trace, time: Microseconds, begin: Begin) {
+    this.trace = createLookaheadTrace(trace);
+    this.time = time;
+    this.begin = begin;
+  }
+
+  get frame(): Frame {
+    return frameAt(this.trace, this.time);
+  }
+
+  act(...actions: Action[]): void {
+    for (const action of actions) {
+      if (this.begin === null) {
+        do this.time += 100;
+        while (transitionAt(this.trace, this.frame.time)?.at === this.time);
+        this.trace = forkTrace(this.trace, withRecordedAction(this.trace.run, this.time, action));
+      } else {
+        this.trace = createLookaheadTrace(this.begin(action));
+        this.time = this.trace.run.actions.at(-1)?.at ?? this.time;
+        this.begin = null;
+      }
+    }
+  }
+
+  until(isReached: (frame: Frame) => boolean): void {
+    const deadline = this.time + PATIENCE;
+    while (!this.hasFailed && !isReached(this.frame)) {
+      this.time += STRIDE;
+      this.hasFailed = this.time > deadline;
+    }
+  }
+
+  /** Leaves time to read the sentence. */
+  rest(): void {
+    this.time += this.frame.timing.heartbeat;
+  }
+
+  untilLeaderAfter(term: number): ServerId {
+    this.until((frame) => (ableLeaderOf(frame)?.term ?? 0) > term);
+    return ableLeaderOf(this.frame)?.id ?? 1;
+  }
+
+  /** Returns whether it has been answered. */
+  ask(to: ServerId, operation: Operation): (frame: Frame) => boolean {
+    this.act({ type: 'clientRequest', client: 1, operation, to, once: true });
+    const { serial } = this.frame.clients[0];
+    return ({ clients }) => clients[0].recent.some((one) => one.serial === serial && one.status === 'ok');
+  }
+
+  write(to: ServerId) {
+    return this.ask(to, { type: 'put', key: 'x', value: unusedNumber(valuesWrittenIn(this.trace.run), 1) });
+  }
+}
+
+interface Cast {
+  readonly leader: ServerId;
+  readonly term: number;
+  readonly followers: readonly ServerId[];
+}
+
+interface Proposal {
+  /** A reader who has seen this has tried it herself. */
+  readonly shows: Situation['type'] | null;
+  /** Returns the server that the finding names. */
+  play(run: Rehearsal, cast: Cast): ServerId;
+}
+
+const each = (type: 'crash' | 'restart', servers: readonly ServerId[]) =>
+  servers.map((server): Action => ({ type, server }));
+
+export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
+  cutLeader: {
+    shows: 'twoLeaders',
+    play(run, { leader, term }) {
+      run.act({ type: 'partition', groups: [[leader]] });
+      run.untilLeaderAfter(term);
+      run.rest();
+      return leader;
+    },
+  },
+  fallBehind: {
+    shows: 'caughtUp',
+    play(run, { leader, followers: [server] }) {
+      run.act({ type: 'crash', server });
+      run.until(run.write(leader));
+      run.until(run.write(leader));
+      run.act({ type: 'restart', server });
+      run.until(({ servers }) => servers[server - 1].commitIndex === servers[leader - 1].log.index);
+      return server;
+    },
+  },
+  readOld: {
+    shows: 'staleRead',
+    play(run, { leader, term }) {
+      run.until(run.write(leader));
+      run.act({ type: 'partition', groups: [[leader]] });
+      const next = run.untilLeaderAfter(term);
+      run.rest();
+      run.until(run.write(next));
+      run.until(run.ask(leader, { type: 'read', key: 'x', mode: 'stale' }));
+      run.rest();
+      return leader;
+    },
+  },
+  slowDown: {
+    shows: 'tooSlow',
+    play(run, { leader, term }) {
+      const { network, timing } = run.frame;
+      const latency = { min: timing.electionMax, max: timing.electionMax + timing.heartbeat };
+      run.act({ type: 'setNetwork', quality: { ...network.quality, latency } });
+      run.until(({ servers }) => servers.some((one) => one.term > term + 2));
+      run.rest();
+      run.act({ type: 'setNetwork', quality: network.quality });
+      return leader;
+    },
+  },
+  cutLink: {
+    shows: 'brokenLink',
+    play(run, { leader, term, followers: [server] }) {
+      run.act({ type: 'cut', from: leader, to: server }, { type: 'cut', from: server, to: leader });
+      run.untilLeaderAfter(term);
+      run.act({ type: 'heal' });
+      return server;
+    },
+  },
+  crashMajority: {
+    shows: 'tooFewUp',
+    play(run, { leader, followers }) {
+      const victims = followers.slice(0, Math.floor((followers.length + 1) / 2) + 1);
+      run.act(...each('crash', victims));
+      const isAnswered = run.write(leader);
+      run.rest();
+      run.rest();
+      run.act(...each('restart', victims));
+      run.until(isAnswered);
+      return leader;
+    },
+  },
+  cutFollower: {
+    shows: 'disrupted',
+    play(run, { term, followers: [server] }) {
+      run.act({ type: 'partition', groups: [[server]] });
+      run.until(({ servers }) => servers[server - 1].term > term + 1);
+      run.rest();
+      run.act({ type: 'heal' });
+      run.untilLeaderAfter(term);
+      return server;
+    },
+  },
+  crashAll: {
+    shows: null,
+    play(run, { leader, term, followers }) {
+      run.until(run.write(leader));
+      const written = run.frame.servers[leader - 1].values.get('x');
+      run.act(...each('crash', [leader, ...followers]));
+      run.rest();
+      run.act(...each('restart', [leader, ...followers]));
+      const next = run.untilLeaderAfter(term);
+      run.until(({ servers }) => servers[next - 1].values.get('x') === written);
+      return next;
+    },
+  },
+};
+
+/** Undoes the faults that are left, so that only one thing is tried. */
+function mend(run: Rehearsal): void {
+  const { servers, network } = run.frame;
+  if (servers.some((a) => servers.some((b) => !talksTo(run.frame, a.id, b.id)))) run.act({ type: 'heal' });
+  if (network.quality.loss > 0 || isSlow(run.frame))
+    run.act({ type: 'setNetwork', quality: defaultRunConfig().network });
+  for (const { id: server, status } of servers.filter((one) => !isUp(one)))
+    run.act({ type: status === 'paused' ? 'resume' : 'restart', server });
+  run.until((frame) => {
+    const leader = ableLeaderOf(frame);
+    const members = frame.servers.filter(({ id }) => leader && isMember(leader.configuration, id));
+    return (
+      leader !== undefined &&
+      members.every(({ term, commitIndex }) => term === leader.term && commitIndex === leader.log.index)
+    );
+  });
+}
+
+/** The run with the proposal's actions, and when it is over. `server` is null if it went otherwise than meant. */
+export function rehearse(id: ProposalId, trace: Trace, time: Microseconds, begin: Begin) {
+  const run = new Rehearsal(trace, time, begin);
+  mend(run);
+  const leader = ableLeaderOf(run.frame);
+  const followers = run.frame.servers.filter(
+    (one) => leader && one.id !== leader.id && isMember(leader.configuration, one.id),
+  );
+  const cast = leader && { leader: leader.id, term: leader.term, followers: followers.map((one) => one.id) };
+  const server = cast && followers.length > 1 ? PROPOSALS[id].play(run, cast) : null;
+  return { run: run.trace.run, end: run.time, server: run.hasFailed ? null : server };
+}
