@@ -1,36 +1,52 @@
 /**
- * A move from one step to another, as a function of real time. The new sentence is shown from the start. A move has
- * three phases: the lead, which highlights the servers involved; the motion, which plays the run; and the settle, in
- * which the last effects finish.
+ * A move from one step to another, as a function of real time. A move has three phases: the lead, in which the picture
+ * turns to the new subject; the motion, which plays the run and holds it at each beat; and the settle, in which the last
+ * effects finish.
  */
-import { MILLISECOND, type Microseconds } from '../engine/sim';
-import { frameAt } from '../engine/trace/frame-at';
+import type { Microseconds } from '../engine/sim';
 import { clamp } from '../engine/utils';
-import { type PacingSegment, pacingSegmentsOf } from './pacing';
+import { beatsBetween, SAME_BEAT } from '../picture/stage/beats';
+import type { Hold } from '../picture/stage/stage-view';
+import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';
 import { isNewCluster, traceOfStep } from './step-stage';
 
 /** In real milliseconds. */
-const FORWARD = { leadMs: 500, settleMs: 400 };
-/** Long enough to see an entry being deleted, and another take its place. */
-const TO_DELETION = { leadMs: 500, settleMs: 1100 };
+const FORWARD = { leadMs: 400, settleMs: 350 };
+/** Long enough to see messages leave their sender. */
+const TO_DEPARTURE = { leadMs: 400, settleMs: 750 };
 /** Long enough to read the notice that a different cluster follows. */
 const TO_NEW_CLUSTER = { leadMs: 1500, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
+/** How long a beat holds time. A deletion has two parts: an entry leaves, and another takes its place. */
+const HOLD_MS = { usual: 500, deletion: 900 };
+/** The end of a hold, in which the change is made and the picture stands still. */
+const STILL_MS = 200;
+/** Of more beats, a move holds only the last. */
+const MAX_HOLDS = 3;
+
+/** Time stands still at `to`, from `begins` real milliseconds into the move. */
+interface Pause extends PacingSegment {
+  readonly begins: number;
+}
 
 export interface Move<S extends Step = Step> {
   readonly from: S;
   readonly to: S;
   /** Where the play head stands during the lead. */
   readonly start: Microseconds;
-  /** The motion. Empty if the move is a cut, with only a lead and a settle. */
+  /** The motion, without its holds. Empty if the move is a cut, with only a lead and a settle. */
   readonly segments: readonly PacingSegment[];
-  /** In real milliseconds from the start of the move: the ends of lead, motion and settle. */
+  readonly holds: readonly Pause[];
+  /** In real milliseconds from the start of the move: when time sets out and arrives, and when the settle begins and ends. */
   readonly departure: number;
   readonly arrival: number;
+  readonly settling: number;
   readonly duration: number;
 }
+
+const totalOf = (parts: readonly PacingSegment[]) => parts.reduce((sum, { lasts }) => sum + lasts, 0);
 
 function moveOf<S extends Step>(
   from: S,
@@ -38,28 +54,38 @@ function moveOf<S extends Step>(
   start: Microseconds,
   segments: readonly PacingSegment[],
   { leadMs, settleMs }: typeof FORWARD,
+  beats: readonly PacingSegment[] = [],
 ): Move<S> {
-  const arrival = segments.reduce((sum, { lasts }) => sum + lasts, leadMs);
-  return { from, to, start, segments, departure: leadMs, arrival, duration: arrival + settleMs };
+  const plain = { start, segments, departure: leadMs };
+  const holds = beats.map((beat, i) => ({ ...beat, begins: playedUntil(plain, beat.to) + totalOf(beats.slice(0, i)) }));
+  const settling = leadMs + totalOf(segments) + totalOf(holds);
+  const arrival = settling - totalOf(holds.filter((hold) => hold.to === to.time));
+  return { ...plain, from, to, holds, arrival, settling, duration: settling + settleMs };
 }
 
+/** Whether a step ends with messages that have just been sent. */
+const endsInDeparture = ({ about: { since = Infinity } = {}, time }: Step) =>
+  since <= time && time - since < AN_INSTANT;
+
 /** A move that plays nothing: the new step's instant is on stage from the start. */
-export const planCut = <S extends Step>(from: S, to: S): Move<S> =>
-  moveOf(
-    from,
-    to,
-    to.time,
-    [],
-    showsStage(from) && showsStage(to) && isNewCluster(from, to) ? TO_NEW_CLUSTER : FORWARD,
-  );
+export function planCut<S extends Step>(from: S, to: S): Move<S> {
+  if (showsStage(from) && showsStage(to) && isNewCluster(from, to))
+    return moveOf(from, to, to.time, [], TO_NEW_CLUSTER);
+  return moveOf(from, to, to.time, [], endsInDeparture(to) ? TO_DEPARTURE : FORWARD);
+}
 
 /** The instant of `to`'s run from which it can be played to; null if there is none. */
 const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : null);
 
-const endsInDeletion = (step: Step): boolean =>
-  frameAt(traceOfStep(step), step.time).eventHighlights.some(
-    ({ type, age }) => type === 'truncate' && age < MILLISECOND,
-  );
+/** Where the way to a step holds time. Beats that follow each other closely share a hold. */
+function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
+  const beats = showsStage(step) ? beatsBetween(traceOfStep(step), start, step.time, step.picture ?? {}) : [];
+  const lasts = beats.filter(({ at }, i) => (beats[i + 1]?.at ?? Infinity) > at + SAME_BEAT);
+  return lasts.slice(-MAX_HOLDS).map(({ at }) => {
+    const deletes = beats.some((beat) => beat.kind === 'deleted' && Math.abs(beat.at - at) <= SAME_BEAT);
+    return { to: at, lasts: deletes ? HOLD_MS.deletion : HOLD_MS.usual };
+  });
+}
 
 const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != null);
 
@@ -70,13 +96,8 @@ const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != nul
  */
 export function planMove<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
-  return moveOf(
-    from,
-    to,
-    start,
-    pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about),
-    endsInDeletion(to) ? TO_DELETION : FORWARD,
-  );
+  const segments = pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about);
+  return moveOf(from, to, start, segments, endsInDeparture(to) ? TO_DEPARTURE : FORWARD, holdsOf(to, start));
 }
 
 /** Plays backwards to a step, fast, or cuts if nothing lies between. */
@@ -87,16 +108,25 @@ export function planRewind<S extends Step>(from: S, to: S, start = startOf(from,
 
 /** What is on stage this many real milliseconds into a move. */
 export function sampleMove<S extends Step>(move: Move<S>, elapsed: number): StepProgress<S> {
-  const { from, to, departure, arrival, duration } = move;
+  const { from, to, holds, departure, settling, duration } = move;
   if (elapsed >= duration) return { time: to.time, motion: null };
   const lead = clamp(elapsed / departure, 0, 1);
-  const settle = clamp((elapsed - arrival) / (duration - arrival), 0, 1);
-  return { time: timeAt(move, elapsed), motion: { from, to, lead, settle } };
+  const settle = clamp((elapsed - settling) / (duration - settling), 0, 1);
+  const begun = holds.filter(({ begins }) => begins <= elapsed);
+  const last = begun.at(-1);
+  if (last === undefined) return { time: timeAt(move, elapsed), motion: { from, to, lead, settle } };
+  const held = elapsed - last.begins;
+  const hold: Hold = { at: last.to, done: clamp(held / (last.lasts - STILL_MS)), before: begun.at(-2)?.to ?? -1 };
+  const time = held < last.lasts ? last.to : Math.max(last.to, timeAt(move, elapsed - totalOf(begun)));
+  return { time, motion: { from, to, lead, settle, hold } };
 }
 
-function timeAt({ start, segments, departure }: Move, elapsed: number): Microseconds {
+type Motion = Pick<Move, 'start' | 'segments' | 'departure'>;
+
+/** @param played real milliseconds, without those of holds */
+function timeAt({ start, segments, departure }: Motion, played: number): Microseconds {
   let time = start;
-  let left = Math.max(0, elapsed - departure);
+  let left = Math.max(0, played - departure);
   for (const { to, lasts } of segments) {
     if (left < lasts) return time + Math.trunc(((to - time) * left) / lasts);
     left -= lasts;
@@ -105,13 +135,17 @@ function timeAt({ start, segments, departure }: Move, elapsed: number): Microsec
   return time;
 }
 
-/** How far into a move its motion passes an instant, in real milliseconds. */
-export function elapsedAt({ start, segments, departure }: Move, time: Microseconds): number {
+/** The inverse of `timeAt`. */
+function playedUntil({ start, segments, departure }: Motion, time: Microseconds): number {
   let from = start;
-  let elapsed = departure;
+  let played = departure;
   for (const { to, lasts } of segments) {
-    if (to !== from) elapsed += lasts * clamp((time - from) / (to - from), 0, 1);
+    if (to !== from) played += lasts * clamp((time - from) / (to - from), 0, 1);
     from = to;
   }
-  return elapsed;
+  return played;
 }
+
+/** How far into a move its motion reaches an instant, in real milliseconds. */
+export const elapsedAt = (move: Move, time: Microseconds): number =>
+  playedUntil(move, time) + totalOf(move.holds.filter(({ to }) => to < time));

@@ -34,9 +34,11 @@ const MAX_TIMERS_MS = 2200;
 /** The minimum duration of a step, and the maximum for its parts outside elections. */
 const STEP_MIN = 600;
 const STEP_MAX = 4000;
+/** In a shorter step nothing moves, but messages set out. */
+export const AN_INSTANT: Microseconds = 3 * MILLISECOND;
 /** An election, from the first request to the new leader, in real milliseconds. */
-const ELECTION_MIN = 3400;
-const ELECTION_MAX = 3800;
+const ELECTION_MIN = 2800;
+const ELECTION_MAX = 3200;
 /** The total playback time for a step's failed elections, in real milliseconds. */
 const MAX_FAILED_ELECTIONS_MS = 3000;
 
@@ -122,7 +124,7 @@ export function pacingSegmentsOf(
     rest: Math.min(1, STEP_MAX / sum(parts.filter(({ kind }) => kind === 'rest'))),
   };
   const paced = parts.map(({ kind, to: end, lasts }) => ({ to: end, lasts: lasts * factors[kind] }));
-  const longer = Math.max(1, STEP_MIN / Math.max(1, sum(paced)));
+  const longer = to - from < AN_INSTANT ? 1 : Math.max(1, STEP_MIN / Math.max(1, sum(paced)));
   return paced.map(({ to: end, lasts }) => ({ to: end, lasts: lasts * longer }));
 }
 

@@ -30,7 +30,8 @@ interface TellingOptions {
 export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = {}): readonly TextStep[] {
   const voice = voiceOf(lesson);
   const { words, inText, inSentence } = wordingWith(lesson, word);
-  const shared = { words, wording: stageWordingOf(voice) };
+  const keepsHues = lesson.scenes.some(({ steps }) => steps.some(({ view }) => !view.hidden.includes('terms')));
+  const shared = { words, wording: stageWordingOf(voice), keepsHues };
   const scenes = lesson.scenes.filter(({ isSecondCase }) => !isSecondCase);
   const all = scenes.flatMap(({ steps }) => steps);
   const [asksForWord] = scenes.flatMap(({ run, steps }) =>

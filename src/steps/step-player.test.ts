@@ -238,14 +238,15 @@ it('makes the move of another window, and leaves the arrival to it', () => {
   follower.follow({ index: 0, goal: 1 });
   expect(store.getState().playback.playing).toBe(false);
   store.play();
-  pass(250);
+  pass(200);
   expect(follower.progress.getSnapshot().motion?.lead).toBeCloseTo(0.5, 1);
   pass(6000);
   expect(follower.position()).toEqual({ index: 0, goal: 1 });
   expect(store.time()).toBe(positions[1].time);
   store.pause();
   follower.follow({ index: 1, goal: null });
-  pass(200);
+  const { arrival, settling, duration } = planMove(follower.steps[0], follower.steps[1]);
+  pass((settling + duration) / 2 - arrival);
   expect(follower.progress.getSnapshot().motion?.settle).toBeCloseTo(0.5, 1);
 });
 

@@ -88,10 +88,17 @@ function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   return isAgain && protocolKitOf(step.run).hasRoles ? 'byTheRules' : 'newExample';
 }
 
+/** The instant of the step before, if the run goes on from there. */
+function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefined {
+  const before = steps[steps.findIndex(({ id, run }) => id === step.id && run === step.run) - 1];
+  const goesOn = before !== undefined && before.time < step.time && sharedUntil(before.run, step.run) >= before.time;
+  return goesOn ? before.time : undefined;
+}
+
 /** Steps of one run have the same columns, so that no entry moves. */
 export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
   const { picture = pictureOfRun(step.run), about = {} } = step;
-  const view = { ...picture, subject: about, notice: noticeOf(step, steps) };
+  const view = { ...picture, subject: about, notice: noticeOf(step, steps), playedFrom: playedFrom(step, steps) };
   if (picture.without?.includes('logs')) return view;
   const isAlike = ({ run, group = 1 }: Step) => run === step.run && group === (step.group ?? 1);
   const last = steps.filter(isAlike).reduce((latest, other) => (other.time > latest.time ? other : latest), step);
@@ -121,10 +128,14 @@ export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => 
 });
 
 /** @param trace that of the step which is being played to */
-export function stageMoveOf({ from, to, lead, settle }: StepMotion, steps: readonly Step[], trace: Trace): StageMove {
+export function stageMoveOf(
+  { from, to, lead, settle, hold }: StepMotion,
+  steps: readonly Step[],
+  trace: Trace,
+): StageMove {
   const isSameRun = from.run === to.run && (from.group ?? 1) === (to.group ?? 1);
   const before = { trace: isSameRun ? trace : traceOfStep(from), time: from.time, view: viewOfStep(from, steps) };
-  return { from: before, until: to.time, lead, settle, isNewCluster: isNewCluster(from, to) };
+  return { from: before, until: to.time, lead, settle, hold, isNewCluster: isNewCluster(from, to) };
 }
 
 /** The text that replaces the name of a disabled rule in its warning; null if the rule may be named. */

@@ -6,11 +6,11 @@ import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
 import type { ChapterCaptions, FigureTexts } from '../i18n';
 import type { StageSelectionTarget } from '../picture/stage/decision-to-show';
-import type { StageView } from '../picture/stage/stage-view';
+import type { Hold, StageView } from '../picture/stage/stage-view';
 import type { AnimationClock } from './animation-clock';
 import type { PlayRequest } from './play-request';
 
-export interface StepPicture extends Omit<StageView, 'subject' | 'entries'> {
+export interface StepPicture extends Omit<StageView, 'subject' | 'entries' | 'playedFrom'> {
   /** The step itself has chosen its marks, so no embed adds logs to them. */
   readonly isChosen?: boolean;
 }
@@ -156,6 +156,7 @@ export interface StepMotion<S extends Step = Step> {
   readonly lead: number;
   /** The time after arrival, from 0 to 1. */
   readonly settle: number;
+  readonly hold?: Hold;
 }
 
 export interface StepProgress<S extends Step = Step> {

@@ -60,20 +60,19 @@ const overlap = (one: Shape, other: Shape): boolean =>
     : touches(one, other) && touches(other, one);
 
 /** One sentence for each fault. */
-export function findCoveredMarks({
-  marks,
-  layout: { size },
-  cuts,
-}: Pick<StagePicture, 'marks' | 'layout' | 'cuts'>): string[] {
+export function findCoveredMarks({ marks, viewBox, cuts }: Pick<StagePicture, 'marks' | 'viewBox' | 'cuts'>): string[] {
   const shapes = marks.flatMap(shapesOf);
   const line = cuts.flatMap((cut) => range(0, 1.001, 0.004).map((t) => boxAround(pointOnCurve(cut, t), 3)));
   // In the row layout, a vertical counting strip may cross the line of a network cut.
   const mayBeCut = ({ key }: Shape) =>
     marks.some((mark) => mark.type === 'strip' && mark.key.startsWith(key) && mark.height > mark.width);
   return shapes.flatMap((shape, i) => {
-    const { key, x, y, width, height } = shape;
+    const { key, width, height } = shape;
+    const [x, y] = [shape.x - viewBox.x, shape.y - viewBox.y];
     return [
-      ...(x < -1 || y < -1 || x + width > size.width + 1 || y + height > size.height + 1 ? [`${key} is cut off`] : []),
+      ...(x < -1 || y < -1 || x + width > viewBox.width + 1 || y + height > viewBox.height + 1
+        ? [`${key} is cut off`]
+        : []),
       ...(line.some((point) => touches(shape, point)) && !mayBeCut(shape) ? [`a cut crosses ${key}`] : []),
       ...shapes
         .slice(i + 1)

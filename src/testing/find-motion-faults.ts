@@ -56,14 +56,14 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
 }
 
-/** A text still counts as present if it has moved to another line, or if a server's tally has replaced its caption. */
+/** A text still counts as present if it has moved to another line, or if a server's tally or beat has replaced its caption. */
 function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: readonly Mark[]): boolean {
   if (visible.has(key)) return true;
   const [name] = key.split(' @');
   const server = /^(?:state|standing) (\d+)/.exec(key)?.[1];
   return (
     [...visible.keys()].some((other) => other.split(' @')[0] === name) ||
-    marks.some((mark) => mark.key.startsWith(`tally ${server} `))
+    marks.some((mark) => new RegExp(`^(tally|beat \\w+) ${server} `).test(mark.key))
   );
 }
 

@@ -34,15 +34,17 @@ export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: Loc
   const stage = step.stage ?? chapter.stage;
   const hasLogs = chapter.logs || chapter.words === true || stage !== undefined;
   const usual = pictureOfRun(runOfChapterAct(chapter, act).run, chapter.logs);
+  const unintroduced = unintroducedSymbolsAt(chapter, index);
   const isRows = stage === undefined ? usual.arrangement === 'rows' : stage !== 'ring';
   return {
     arrangement: isRows ? 'rows' : 'ring',
     focus: step.focus,
     isChosen: hasLogs && step.without !== undefined,
+    keepsHues: !unintroduced.includes('term'),
     showsNext: stage === 'next',
     words: chapter.words ? {} : undefined,
     without: [
-      ...unintroducedSymbolsAt(chapter, index).flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
+      ...unintroduced.flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
       ...(hasLogs ? [] : (['logs', 'values'] as const)),
       ...(hasLogs || chapter.client || step.about?.client ? [] : (['client'] as const)),
       ...(chapter.words ? (['indexes', 'keys'] as const) : []),

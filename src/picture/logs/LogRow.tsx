@@ -9,7 +9,7 @@ import type { EntryMark } from '../marks/mark-types';
 import { MIN_FONT } from '../marks/sizes';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { configurationEntryLabel, logCommandLabel, withoutDefaultKey } from './entry-labels';
-import { entryAtIndex, entryStorageStatus, votersBeforeEntry } from './log-lookup';
+import { configurationBefore, entryAtIndex, entryStorageStatus } from './log-lookup';
 import { CELL_GAP, columnEntries, type LogColumn, type LogTableLayout, logRowY } from './log-table-layout';
 
 type ServerFacts = Pick<
@@ -127,7 +127,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const whole =
     members === null
       ? logCommandLabel(entry.command, texts.noop)
-      : configurationEntryLabel(members, votersBeforeEntry(entry, firstVoters));
+      : configurationEntryLabel(members, configurationBefore(entry, firstVoters));
   const short = withoutDefaultKey(whole);
   const tab = layout.hasCommands && beginsRun ? tabOf(note) : '';
   const room = layout.cellWidth - tabWidth(tab) - 2;

@@ -7,6 +7,8 @@ export interface ChangeWords {
   remove(ids: readonly ServerId[]): string;
   members(ids: readonly ServerId[]): string;
   joint(voters: readonly ServerId[], next: readonly ServerId[]): string;
+  /** The entry that ends a joint configuration. */
+  newOnly(ids: readonly ServerId[]): string;
 }
 
 /** Where words have no room. */
@@ -15,17 +17,19 @@ const SIGNS: ChangeWords = {
   remove: (ids) => `−S${ids.join(',')}`,
   members: (ids) => `S${ids.join(',')}`,
   joint: (voters, next) => `${voters.join('')}/${next.join('')}`,
+  newOnly: (ids) => `S${ids.join(',')}`,
 };
 
 /** What a configuration entry changes; if it both adds and removes, its voters. */
 export function configurationEntryLabel(
   { voters, next }: Configuration,
-  before: readonly ServerId[] | null,
+  before: Configuration | null,
   words = SIGNS,
 ): string {
   if (next !== null) return words.joint(voters, next);
-  const come = before === null ? [] : voters.filter((id) => !before.includes(id));
-  const gone = before === null ? [] : before.filter((id) => !voters.includes(id));
+  if (before?.next) return words.newOnly(voters);
+  const come = before === null ? [] : voters.filter((id) => !before.voters.includes(id));
+  const gone = before === null ? [] : before.voters.filter((id) => !voters.includes(id));
   if (come.length > 0 === gone.length > 0) return words.members(voters);
   return come.length > 0 ? words.add(come) : words.remove(gone);
 }

@@ -1,5 +1,5 @@
 /** What pictures look up in a log. */
-import type { Entry, Log, LogIndex, ServerId } from '../../engine/cluster-model';
+import type { Configuration, Entry, Log, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { ServerView, StoredStateView } from '../../engine/trace/frame-types';
 
 /** The entry at an index; null if the log does not have it. */
@@ -20,13 +20,13 @@ export function entryStorageStatus(
 const MAX_LOOKBACK_ENTRIES = 4000;
 
 /**
- * The voters before a configuration entry: from the previous one, or the initial voters. Null if it is too far back.
+ * The configuration before an entry: the previous one, or that of the initial voters. Null if it is too far back.
  */
-export function votersBeforeEntry(entry: Entry, firstVoters: readonly ServerId[]): readonly ServerId[] | null {
+export function configurationBefore(entry: Entry, firstVoters: readonly ServerId[]): Configuration | null {
   let one = entry.previous;
   for (let i = 0; i < MAX_LOOKBACK_ENTRIES; i++) {
-    if (one === null || one.index === 0) return firstVoters;
-    if (one.command.type === 'configuration') return one.command.configuration.voters;
+    if (one === null || one.index === 0) return { voters: firstVoters, next: null };
+    if (one.command.type === 'configuration') return one.command.configuration;
     one = one.previous;
   }
   return null;

@@ -230,10 +230,17 @@ function Pill({ mark }: Of<PillMark>) {
 }
 
 function Strip({ mark }: Of<StripMark>) {
-  const { r, seats, isElection } = mark;
+  const { r, seats, isElection, line, height } = mark;
   return (
     <g className={isElection ? 'strip is-election' : 'strip'}>
       <rect className="strip__ground" {...rectOf(mark, Math.min(mark.width, mark.height) / 2)} />
+      {line !== undefined && (
+        <path
+          className="strip__line"
+          strokeWidth={tenth(1 + r / 12)}
+          d={`M${tenth(line)} ${tenth(-height / 2 - r / 5)}v${tenth(height + r / 2.5)}`}
+        />
+      )}
       {(['open', 'yes', 'twice', 'no'] as const).map((vote) => {
         const alike = seats.filter((seat) => seat.vote === vote);
         const d = alike.map((seat) => (vote === 'no' ? crossPath(r * 0.55, seat) : circlePath(r - 0.5, seat))).join('');
@@ -241,7 +248,7 @@ function Strip({ mark }: Of<StripMark>) {
       })}
       {seats.map(({ id, name, vote, x, y }) =>
         name === '' || vote === 'open' || vote === 'no' ? null : (
-          <text key={id} className={`strip__name is-${vote}`} {...textAt(x, y, MIN_FONT)}>
+          <text key={id} className={`strip__name is-${vote}`} {...textAt(x, y, Math.max(MIN_FONT, r * 0.8))}>
             {name}
           </text>
         ),

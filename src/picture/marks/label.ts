@@ -17,7 +17,10 @@ export interface LabelPlace {
   readonly grows: 'up' | 'down' | 'both';
 }
 
-export type Words = Pick<TextMark, 'key' | 'text' | 'look' | 'term'>;
+export type Words = Pick<TextMark, 'key' | 'text' | 'look' | 'term'> & {
+  /** If it is larger than that of a note. */
+  readonly font?: number;
+};
 
 /** One thing that a label says. */
 export interface Statement {
@@ -38,14 +41,16 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
   if (place === null || place.lines === 0 || place.right - place.left < 2 * sizes.note) return [];
   const { note: font, line } = sizes;
   const [room, space] = [place.right - place.left, font * 0.5];
-  const widthOf = (part: Part) => ('text' in part ? estimateTextWidth(part.text, font) : part.width);
+  const widthOf = (part: Part) => ('text' in part ? estimateTextWidth(part.text, part.font ?? font) : part.width);
   const widthOfLine = (parts: readonly Part[]) => sum(parts, widthOf) + space * (parts.length - 1);
   const partsOf = ({ parts, opacity = 1 }: Statement) =>
     parts.flatMap((part): Part[] => {
       if (!('text' in part)) return part.width <= room ? [{ ...part, opacity }] : [];
-      const texts = part.text === '' ? [] : wrapText(part.text, room, font);
+      const own = part.font !== undefined && estimateTextWidth(part.text, part.font) <= room ? part.font : font;
+      const texts = part.text === '' ? [] : wrapText(part.text, room, own);
       return texts.map((text, i) => ({
         ...part,
+        font: own,
         text,
         opacity,
         isWrapped: texts.length > 1,
@@ -95,7 +100,9 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
       const [width, y] = [widthOf(part), top + row * line];
       const x = left + width * ('text' in part ? { start: 0, middle: 0.5, end: 1 }[anchor] : 0.5);
       left += width + space;
-      return 'text' in part ? { ...part, type: 'text', layer: LAYER.notes, x, y, font, anchor } : { ...part, x, y };
+      return 'text' in part
+        ? { ...part, type: 'text', layer: LAYER.notes, x, y, font: part.font ?? font, anchor }
+        : { ...part, x, y };
     });
   });
 }

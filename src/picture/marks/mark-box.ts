@@ -1,6 +1,8 @@
-import { type Box, boxAround, estimateTextWidth } from '../primitives/geometry';
+import { clamp } from '../../engine/utils';
+import { type Box, boxAround, estimateTextWidth, type Point } from '../primitives/geometry';
+import type { LabelPlace } from './label';
 import type { Mark } from './mark-types';
-import { crownHeight } from './sizes';
+import { crownHeight, heightOfDisc, type Sizes } from './sizes';
 
 /** The room that a mark takes. A line has none of its own. */
 export function boxOfMark(mark: Mark): Box | null {
@@ -23,4 +25,19 @@ export function boxOfMark(mark: Mark): Box | null {
     default:
       return boxAround(mark, mark.width, mark.height);
   }
+}
+
+/** The room that a server may take, with its crown. */
+export const boxOfDisc = ({ x, y }: Point, r: number): Box => ({
+  x: x - r,
+  y: y + r - heightOfDisc(r),
+  width: 2 * r,
+  height: heightOfDisc(r),
+});
+
+/** The room that the words of a label usually take: two lines of the usual width. */
+export function boxOfLabel({ left, right, x, y, lines, grows }: LabelPlace, { line, label }: Sizes): Box {
+  const [width, height] = [Math.min(label, right - left), Math.min(2, lines) * line];
+  const top = y - line / 2 - (height - line) * { up: 1, both: 0.5, down: 0 }[grows];
+  return { x: clamp(x - width / 2, left, right - width), y: top, width, height };
 }

@@ -18,6 +18,8 @@ interface MarkBase extends Point {
   readonly term?: number;
   /** It belongs to another Raft group than the one that the reader acts on. */
   readonly isAside?: boolean;
+  /** The key of the flight that it is a part of. */
+  readonly flight?: number;
   /** The message that it stands for, so that the reader can choose it. */
   readonly message?: { readonly key: number; readonly description: string };
 }
@@ -101,6 +103,8 @@ export interface StripMark extends MarkBase, Size {
   readonly r: number;
   readonly seats: readonly StripSeat[];
   readonly isElection: boolean;
+  /** Where the line stands that the filled seats must reach, from the centre; absent if each seat is on a row. */
+  readonly line?: number;
 }
 
 export interface ClientMark extends MarkBase {

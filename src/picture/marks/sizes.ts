@@ -4,13 +4,15 @@ import type { Size } from '../primitives/geometry';
 const LARGE = {
   /** The three sizes of text: a server's name, an entry's word, and all else. */
   name: 24,
-  word: 18,
+  word: 20,
   note: 15,
   /** From one line of notes to the next. */
   line: 20,
   /** The radius of a message without words, of a seat in a strip, and of a client. */
   sign: 9.5,
   seat: 9,
+  /** The same for a seat on its server's row, in a step. */
+  rowSeat: 16,
   client: 13,
   /** The largest radius of a server, in a ring and in rows. */
   ringRadius: 84,
@@ -19,9 +21,9 @@ const LARGE = {
   rowPitch: 168,
   tablePitch: 76,
   /** The height of an entry, the usual width of its column, and that width in a story with few entries. */
-  cell: 52,
+  cell: 60,
   column: 68,
-  wideColumn: 124,
+  wideColumn: 144,
   /** The widths of the words beside a server, of a client's words, and of a strip with its words. */
   label: 104,
   clientLabel: 92,
@@ -41,6 +43,7 @@ const SMALL: Sizes = {
   line: 15,
   sign: 7.5,
   seat: 5.5,
+  rowSeat: 7.5,
   client: 10,
   ringRadius: 56,
   rowRadius: 22,
@@ -61,8 +64,20 @@ export const sizesFor = ({ width, height }: Size): Sizes => (width >= 700 && hei
 /** No text is smaller. */
 export const MIN_FONT = 12;
 
-/** How far a crown stands above its disc. */
-export const crownHeight = (r: number): number => Math.max(7, r * 0.42);
+/** How far a crown stands above its disc: as a share of the radius, and at least. */
+const CROWN = { share: 0.42, least: 7 };
+
+export const crownHeight = (r: number): number => Math.max(CROWN.least, r * CROWN.share);
+
+/** With its crown. */
+export const heightOfDisc = (r: number): number => 2 * r + crownHeight(r);
+
+/** The radius of the largest disc that fits a height, with its crown and with this many radii besides. */
+export const radiusInHeight = (height: number, besides = 0): number =>
+  Math.min(height / (2 + CROWN.share + besides), (height - CROWN.least) / (2 + besides));
+
+/** Between a disc and its words or its log. */
+export const MARGIN_OF_DISC = 8;
 
 /** The width of a timer, which runs along the inside of a disc's edge. */
 export const rimWidth = (r: number): number => Math.max(2.5, r * 0.11);
@@ -73,8 +88,8 @@ export const MIN_RADIUS_FOR_NAME = 8.5;
 /** A smaller disc has no room for its term. */
 export const MIN_RADIUS_FOR_TERM = 14.5;
 
-/** A smaller disc has no room for the value that its server remembers. */
-export const MIN_RADIUS_FOR_VALUE = 28;
+/** A smaller disc has no room for the value that its server remembers, alone or above its term. */
+export const MIN_RADIUS_FOR_VALUE = { alone: 28, withTerm: 42 };
 
 /** A disc without words, beside the stage: its radius, and how far its crown stands above it. */
 export const BADGE = { r: 6.5, crown: 9 };

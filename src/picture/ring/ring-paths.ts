@@ -41,7 +41,7 @@ export function pointOnRing({ seating, hub, rx, ry }: Ring, place: number, beyon
 const OVERHANG = 0.35;
 
 /** How far the control point of a way moves towards the hub, which is at 1: usually, and at most. More would cross cuts. */
-const PULL = { usual: 0.6, most: 1.3 };
+const PULL = { usual: 0.6, most: 1.3, ofThree: -0.35 };
 
 /** The control point of the curve from `a` to `b` that passes through `via`. */
 function controlThrough(a: Point, via: Point, b: Point): Point {
@@ -50,7 +50,11 @@ function controlThrough(a: Point, via: Point, b: Point): Point {
   return { x: (via.x - x) / (2 * t * (1 - t)), y: (via.y - y) / (2 * t * (1 - t)) };
 }
 
-export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfClient' | 'cutsBetween'> {
+/** @param underLog how far below the top server's centre a cut ends, if that server has its log at its right; or 0 */
+export function ringPaths(
+  ring: Ring,
+  underLog: number,
+): Pick<StageLayout, 'wayBetween' | 'wayOfClient' | 'cutsBetween'> {
   const { seating, hub, rx, ry, r } = ring;
   const count = seating.length;
   const seatOf = (id: ServerId) => pointOnRing(ring, seating.indexOf(id));
@@ -64,7 +68,10 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
   const bottom = Math.max(...seating.map((id) => seatOf(id).y)) + r;
   /** The end of a cut, in the middle of the gap before a seat. It avoids crowns, and the words below the ring. */
   const endOfCut = (place: number): Point => {
-    const { x, y } = pointOnRing(ring, place - 0.5, r * OVERHANG);
+    const outside = pointOnRing(ring, place - 0.5, r * OVERHANG);
+    const isAtLog = underLog > 0 && outside.x > hub.x && outside.y < hub.y;
+    const highest = ry - underLog - crownHeight(r) / 2;
+    const { x, y } = isAtLog ? interpolatePoint(hub, outside, Math.min(1, highest / (hub.y - outside.y))) : outside;
     return {
       x,
       y: Math.min(count > 2 ? bottom : y, y - (crownHeight(r) / 2) * Math.abs(directionOf(place - 0.5, count).x)),
@@ -83,6 +90,8 @@ export function ringPaths(ring: Ring): Pick<StageLayout, 'wayBetween' | 'wayOfCl
   return {
     wayBetween(from, to, message = { width: 0, height: 0 }) {
       const [a, b] = [seatOf(from), seatOf(to)];
+      // Three servers leave room for small messages along the ring's sides, and its hub to the count.
+      if (count === 3 && message.width < distance(a, b) - 3.5 * r) return bent(a, b, PULL.ofThree);
       // The nearer a straight way would be to the ring, and the larger its message, the more it bends towards the hub.
       const nearness = Math.cos((Math.PI * (seating.indexOf(from) - seating.indexOf(to))) / count) ** 2;
       const needed = message.width === 0 ? 0 : pullFor(interpolatePoint(a, b), message);

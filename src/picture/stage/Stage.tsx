@@ -7,7 +7,7 @@ import { useSize } from '../../ui/useSize';
 import { preventTouchScroll } from '../gestures/prevent-touch-scroll';
 import { MarkView } from '../marks/MarkView';
 import type { Mark } from '../marks/mark-types';
-import { distance, type Size } from '../primitives/geometry';
+import { distance, roundToTenth, type Size } from '../primitives/geometry';
 import { formatSvgPoint } from '../primitives/svg-paths';
 import { useTextScale } from '../primitives/useTextScale';
 import type { LogColumns } from '../table/log-columns';
@@ -78,16 +78,16 @@ export function StageDrawing(props: StageDrawingProps) {
   const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onPoint, onCut } = props;
   const onDragCut = view.arrangement === 'ring' ? props.onDragCut : undefined;
   const room = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
-  const { marks, layout, columns, sides } = stagePicture(props, move, { ...props, size: room });
+  const { marks, layout, viewBox, columns, sides } = stagePicture(props, move, { ...props, size: room });
   const svg = useRef<SVGSVGElement>(null);
   const events = useStageEvents({
     selection,
     onSelect,
     onMenu,
     onPoint,
-    markUnder: (event) => markAt(marks, pointOnStage(svg.current!, layout, event)),
+    markUnder: (event) => markAt(marks, pointOnStage(svg.current!, viewBox, event)),
   });
-  const cutting = usePartitionGesture({ svg, layout, sides, onCut, onDragCut });
+  const cutting = usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id
@@ -103,7 +103,7 @@ export function StageDrawing(props: StageDrawingProps) {
       className={`stage-svg is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : onDragCut ? ' is-cuttable' : ''}`}
       {...size}
       {...UNTRANSLATED}
-      viewBox={`0 0 ${room.width} ${room.height}`}
+      viewBox={[viewBox.x, viewBox.y, viewBox.width, viewBox.height].map(roundToTenth).join(' ')}
       role="group"
       aria-label={texts.name}
       {...events}

@@ -1,5 +1,6 @@
 /** The words at a server: its caption, in a ring its strip, and its stored values. */
-import { entriesBetween } from '../../engine/cluster-model';
+
+import { entriesBetween, type ServerId } from '../../engine/cluster-model';
 import { MILLISECOND } from '../../engine/sim';
 import type { ServerClocks } from '../../engine/trace/frame-at';
 import type { ServerView } from '../../engine/trace/frame-types';
@@ -8,9 +9,11 @@ import type { Mark } from '../marks/mark-types';
 import { crownHeight } from '../marks/sizes';
 import { MAX_VALUES } from '../table/table-layout';
 import { serverStateText, specialStandingText } from '../texts/server-labels';
+import { beatStatement } from './beat-marks';
 import { CHANGE_STAYS } from './effects';
 import { countsDown, gaugeOf } from './gauges';
 import { groupsLedBy } from './group-columns';
+import { talliesAtEnd } from './hub-count';
 import { currentLeader } from './membership-status';
 import { remember } from './remember';
 import { stageServerStateOf } from './server-state';
@@ -19,7 +22,7 @@ import { type Count, countStatements } from './strip-marks';
 import { hasElectionTimer } from './timer-marks';
 
 /** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
-const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4 };
+const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, beat: 5 };
 
 export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
   const { layout, frame } = scene;
@@ -28,24 +31,48 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     const { server } = clock;
     const seat = layout.seats[server.id - 1];
     const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
+    const beat = beatStatement(scene, server.id, RANK.beat);
+    const { place, sizes } = sizeOfLabel(scene, server.id, tally);
     const moving = [
       ...waitingStatements(scene, clock, first),
-      ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count)),
+      ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
     ];
     const values = valueStatements(scene, server);
     const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     const draw = () => {
-      const statements = [...standingStatements(scene, server), ...moving];
-      const [label, end] = [seat.label, seat.values].map(
-        (place) => place && moved(place, place.grows === 'both' ? -scene.slack : 0, place === seat.label ? drop : 0),
-      );
+      const standing = standingStatements(scene, server, beat !== null);
+      const statements = [...(beat === null ? [] : [beat]), ...standing, ...moving];
+      const label = place && moved(place, place.grows === 'both' ? -scene.slack : 0, drop);
+      const end = seat.values && moved(seat.values, -scene.slack, 0);
       return end === null || seat.values === seat.label
-        ? labelMarks(label, [...statements, ...values], layout.sizes)
-        : [...labelMarks(label, statements, layout.sizes), ...labelMarks(end, values, layout.sizes)];
+        ? labelMarks(label, [...statements, ...values], sizes)
+        : [...labelMarks(label, statements, sizes), ...labelMarks(end, values, layout.sizes)];
     };
-    return remember(frame, `caption ${server.id} ${JSON.stringify([moving, values, scene.slack])} ${scene.id}`, draw);
+    return remember(
+      frame,
+      `caption ${server.id} ${JSON.stringify([beat, moving, values, scene.slack, sizes.note])} ${scene.id}`,
+      draw,
+    );
   });
+}
+
+/** How much larger the label of a server is drawn if its count is the subject, and the lines that it must keep. */
+const MAGNIFIED = { factor: 1.4, lines: 2 };
+
+/** Where the hub is taken, a step's count makes its server's label larger, if that has room. */
+function sizeOfLabel(scene: StageScene, id: ServerId, tally: Count | undefined) {
+  const { sizes, seats } = scene.layout;
+  const { label } = seats[id - 1];
+  const { factor } = MAGNIFIED;
+  const last = tally === undefined ? [] : talliesAtEnd(scene);
+  const lines = Math.floor((label?.lines ?? 0) / factor);
+  const isLarge = last.some(({ owner }) => owner === id) && lines >= MAGNIFIED.lines;
+  if (label === null || !isLarge || label.right - label.left < 2 * sizes.label * factor * 0.9)
+    return { place: label, sizes };
+  const [note, line, seat] = [sizes.note, sizes.line, sizes.seat].map((size) => size * factor);
+  const y = label.y + ((line - sizes.line) / 2) * (label.grows === 'up' ? -1 : 1);
+  return { place: { ...label, y, lines }, sizes: { ...sizes, note, line, seat } };
 }
 
 const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
@@ -57,7 +84,7 @@ const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
 });
 
 /** Its role, or what it does in another protocol; and its vote, or whatever else is special about it. */
-function standingStatements(scene: StageScene, server: ServerView): Statement[] {
+function standingStatements(scene: StageScene, server: ServerView, hasBeat: boolean): Statement[] {
   const { texts, view, kit, frame, layout } = scene;
   const { id, role, status, votedFor, leader, term } = server;
   const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
@@ -78,6 +105,8 @@ function standingStatements(scene: StageScene, server: ServerView): Statement[] 
     scene.shows('tallies') &&
     role === 'follower' &&
     status !== 'crashed' &&
+    // Beside a later election, a vote of an earlier term would be taken for one of that election.
+    scene.atEnd().frame.servers.every((one) => one.term <= term || one.status === 'crashed') &&
     (isOpen || !scene.shows('logs'));
   const vote = tellsVote && votedFor !== null ? texts.voted(votedFor) : '';
   // In rows or with a claim, the tallies already show which half of a joint configuration a server is in.
@@ -96,7 +125,7 @@ function standingStatements(scene: StageScene, server: ServerView): Statement[] 
     ...own,
     say(
       'state',
-      isShownByDisc && !isAtDisc ? '' : text,
+      isShownByDisc && (hasBeat || !isAtDisc) ? '' : text,
       isLit ? 'plain' : 'quiet',
       isShownByDisc ? RANK.role : RANK.own,
     ),

@@ -1,4 +1,5 @@
 /** What a step claims, worked out from the cluster's state: who holds an entry, who voted, who the members are. */
+
 import type { ServerId } from '../../engine/cluster-model';
 import {
   grantedVotersIn,
@@ -11,6 +12,7 @@ import { entryAtIndex } from '../logs/log-lookup';
 import { type LabelPlace, labelMarks, type Statement } from '../marks/label';
 import type { Mark } from '../marks/mark-types';
 import { outlineMarks } from '../table/log-marks';
+import { fitsHub, hubCountMarks } from './hub-count';
 import type { StageScene } from './stage-scene';
 import { type Count, countStatements, stripsBesideRows } from './strip-marks';
 
@@ -112,10 +114,11 @@ export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   const said = notes.map(
     (text, i): Statement => ({ parts: [{ key: `claim note ${i}`, text, look: 'strong' }], rank: -1 }),
   );
-  const inLine = layout.logs?.table?.strips ? [] : counts.flatMap((count) => countStatements(scene, count));
+  const isInHub = fitsHub(scene, counts);
+  const inLine = isInHub || layout.logs?.table?.strips ? [] : counts.flatMap((count) => countStatements(scene, count));
   const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];
   return [
-    ...stripsBesideRows(scene, counts),
+    ...(isInHub ? hubCountMarks(scene, counts[0]) : stripsBesideRows(scene, counts)),
     ...labelMarks(note, [...inLine, ...said], layout.sizes),
     ...compared.flatMap((server) =>
       outlineMarks(scene, 'claim outline', { server, index: frame.servers[server - 1].log.index }, 'named'),

@@ -1,10 +1,12 @@
 /**
  * The progress of an event's effect, such as an entry that turns solid, and the level of detail for a playback speed.
  */
+
 import { easeSinInOut } from 'd3';
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
+import type { Hold } from './stage-view';
 
 /** How long an effect takes in virtual time: about a quarter of a second at the speed of a chapter. */
 const EFFECT: Microseconds = 5 * MILLISECOND;
@@ -38,8 +40,24 @@ export interface SceneProgress {
   readonly settle: number;
   /** How far the claim of the step is drawn, 0 to 1. */
   readonly claimed: number;
+  readonly hold?: Hold;
+  /** Whether the picture before the move showed a message. One that it did not show starts at its sender. */
+  wasDrawn?(flight: number): boolean;
 }
 
+export const atRest = (time: Microseconds): SceneProgress => ({ since: time, until: time, settle: 1, claimed: 1 });
+
+/**
+ * A leader's own new entry follows from its win or its commit, in the same instant. Dated this much later, it waits
+ * until the beat is over.
+ */
+export const AFTER_BEAT: Microseconds = 0.5;
+
 /** How far the effect of an event at `at` has come, from 0 to 1. */
-export const effectAt = (at: Microseconds, time: Microseconds, { since, settle }: SceneProgress): number =>
-  at > time ? 0 : at <= since ? 1 : easeSinInOut(clamp((time - at) / EFFECT + settle));
+export function effectAt(at: Microseconds, time: Microseconds, { since, settle, hold }: SceneProgress): number {
+  const instant = Math.floor(at);
+  if (instant > time) return 0;
+  if (instant <= since || (hold !== undefined && at <= hold.before)) return 1;
+  const held = hold !== undefined && at <= hold.at ? hold.done : 0;
+  return easeSinInOut(clamp((time - instant) / EFFECT + settle + held));
+}

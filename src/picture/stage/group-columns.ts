@@ -51,6 +51,7 @@ export function groupColumns(
       entries: view.entries && Math.max(3, view.entries),
       keyPrefix: keyPrefixOf(i + 1),
       notice: undefined,
+      playedFrom: isOwn ? view.playedFrom : undefined,
       subject: subject && (isOwn ? { ...subject, servers: [] } : { since: Infinity }),
       without: [
         ...without,
@@ -105,5 +106,6 @@ export function groupColumns(
     ...picture,
     marks: [...machines.flat(), ...columns.flatMap(({ marks }) => marks)].sort((a, b) => a.layer - b.layer),
     layout: { ...layout, size, seats },
+    viewBox: { x: 0, y: 0, ...size },
   };
 }

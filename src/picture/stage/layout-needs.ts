@@ -16,8 +16,11 @@ import type { StageInstant } from './stage-instant';
 import type { LayoutNeeds } from './stage-layout';
 
 interface Cast {
+  /** Those that have a place in the layout, and those of them that are in focus. */
+  readonly present: readonly ServerView[];
   readonly servers: readonly ServerView[];
   readonly clients: readonly number[];
+  readonly areClientsDrawn: boolean;
 }
 
 /** On a narrower stage, or beside longer logs, the strips of two candidates or leaders share the room of one. */
@@ -30,25 +33,29 @@ export function castOf(scene: StageInstant): Cast {
   const { view, frame } = scene;
   // Spare servers are hidden in a story of one server, and until roles have been introduced.
   const isAlone = view.subject !== undefined && frame.servers[0].configuration.voters.length === 1;
-  const present = frame.servers.filter(
-    ({ membership }) => membership !== 'spare' || (!isAlone && scene.shows('roles')),
-  );
   const inFocus = frame.servers.filter(({ id }) => view.focus?.servers.includes(id));
+  const known = frame.servers.filter(
+    (server) => server.membership !== 'spare' || inFocus.includes(server) || (!isAlone && scene.shows('roles')),
+  );
+  const present = known.length > 0 ? known : frame.servers;
   const requests = requestsOf(scene);
-  const hasClients = scene.shows('client') && (inFocus.length === 0 || view.focus?.client === true);
   const clients = frame.clients.filter(
     ({ id, interval, serial }) =>
       interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient),
   );
-  const servers = [inFocus, present, frame.servers].find(({ length }) => length > 0) ?? [];
-  return { servers, clients: hasClients ? clients.map(({ id }) => id) : [] };
+  return {
+    present,
+    servers: inFocus.length > 0 ? inFocus : present,
+    clients: scene.shows('client') ? clients.map(({ id }) => id) : [],
+    areClientsDrawn: inFocus.length === 0 || view.focus?.client === true,
+  };
 }
 
 /** The width of the widest text in ems, rounded up to a tenth, so that nearly equal needs share a layout. */
 const widest = (texts: readonly string[]) =>
   Math.ceil(10 * (max(texts, (text) => estimateTextWidth(text, 1)) ?? 0)) / 10;
 
-export function layoutNeedsOf(scene: StageInstant, { servers, clients }: Cast): LayoutNeeds {
+export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }: Cast): LayoutNeeds {
   const { view, frame, trace } = scene;
   const actions = actionsOf(scene);
   const given = remember(trace, 'given entries', () => givenEntries(trace));
@@ -76,7 +83,7 @@ export function layoutNeedsOf(scene: StageInstant, { servers, clients }: Cast): 
   // A story keeps the seats of the servers that it will add.
   const planned = trace.run.config.servers + actions.filter(({ type }) => type === 'addServer').length;
   const isWhole = servers.length === frame.servers.length && view.entries !== undefined;
-  const joining = actions.flatMap((action) => (action.type === 'changeMembers' && !view.focus ? action.voters : []));
+  const joining = actions.flatMap((action) => (action.type === 'changeMembers' ? action.voters : []));
   const later = [
     ...(isWhole ? range(servers.length + 1, planned + 1) : []),
     ...joining.filter((id) => id <= frame.servers.length),

@@ -47,7 +47,7 @@ export function noteMarks(scene: StageScene): Mark[] {
   const hasVerdicts = scene.shows('verdicts') && !view.isQuestion && scene.detail === 'all';
   const violation = hasVerdicts && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
   if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
-  const said = [...claimMarks(scene, scene.layout.note), ...(hasVerdicts ? verdictMarks(scene) : [])];
+  const said = [...claimMarks(scene, scene.note), ...(hasVerdicts ? verdictMarks(scene) : [])];
   if (said.length > 0 || !view.notice) return said;
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
 }
@@ -91,7 +91,7 @@ function violationMarks(scene: StageScene, { property, servers, index, election 
   ];
 }
 
-function lineMarks({ layout }: StageScene, title: Words, reason = ''): Mark[] {
+function lineMarks({ layout, note }: StageScene, title: Words, reason = ''): Mark[] {
   const why: Words = { key: `${title.key} reason`, text: reason, look: 'quiet' };
-  return labelMarks(layout.note, [{ parts: [title], rank: 1 }, { parts: [why] }], layout.sizes);
+  return labelMarks(note, [{ parts: [title], rank: 1 }, { parts: [why] }], layout.sizes);
 }

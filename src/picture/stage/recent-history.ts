@@ -1,4 +1,5 @@
 /** What has just happened in a run: the decisions, and the fate of each message. It changes only with a transition. */
+
 import { min } from 'd3';
 import type { Log, ServerId } from '../../engine/cluster-model';
 import {
@@ -15,6 +16,8 @@ import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operatio
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { committedEntries } from '../logs/committed-entries';
+import { entryAtIndex } from '../logs/log-lookup';
+import { AFTER_BEAT } from './effects';
 import { remember } from './remember';
 
 /** A message that is on its way, or whose way has just ended. */
@@ -61,7 +64,7 @@ export function recentHistory(trace: Trace, time: Microseconds): RecentHistory {
 }
 
 function readHistory(trace: Trace, frame: Frame): RecentHistory {
-  const { time, servers, eventHighlights } = frame;
+  const { time, servers } = frame;
   const committed = committedEntries(trace, { time, servers: [] });
   const { flights, held, hosts } = clusterAt(trace, time);
   // The history reaches further back while a slow message is in flight, whose look would otherwise change on the way.
@@ -106,11 +109,7 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
     ...held.map((flight): Journey => ({ ...journeyOf(flight), waits: 'link' })),
     ...hosts.flatMap(({ inbox }) => inbox.map((flight): Journey => ({ ...journeyOf(flight), waits: 'server' }))),
   ];
-  const events = servers.map(({ id }) =>
-    eventHighlights.flatMap((event) =>
-      'server' in event && event.server === id ? { ...event, at: time - event.age } : [],
-    ),
-  );
+  const events = servers.map(({ id }) => eventsOf(id, frame));
   return {
     frame,
     events,
@@ -121,6 +120,17 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
       recent.find(({ server, at }) => server === id && at > instant)?.before?.currentTerm ?? servers[id - 1].term,
     journeys: [...journeys, ...underWay.sort((a, b) => a.flight.key - b.flight.key)],
   };
+}
+
+function eventsOf(id: ServerId, { time, servers, eventHighlights }: Frame): ServerEvent[] {
+  const own = eventHighlights.flatMap((event) => ('server' in event && event.server === id ? event : []));
+  const { log, term } = servers[id - 1];
+  const followsBeat = (event: ServerHighlight) =>
+    event.type === 'append' &&
+    own.some(({ seq, type }) => seq === event.seq && (type === 'role' || type === 'commit')) &&
+    servers[id - 1].role === 'leader' &&
+    entryAtIndex(log, event.from)?.term === term;
+  return own.map((event) => ({ ...event, at: time - event.age + (followsBeat(event) ? AFTER_BEAT : 0) }));
 }
 
 /** An earlier frame. Going back means simulating from a keyframe. */

@@ -9,7 +9,9 @@ import type { StageScene } from './stage-scene';
 
 export function serverMarks(scene: StageScene): Mark[] {
   const { layout, subject, servers, view } = scene;
-  const named = view.you === undefined ? (subject.servers ?? []) : [view.you];
+  // Where an entry is outlined or a change is named, that has the emphasis.
+  const hasOtherEmphasis = scene.beats.length > 0 || (subject.cells !== undefined && scene.shows('logs'));
+  const named = view.you !== undefined ? [view.you] : hasOtherEmphasis ? [] : (subject.servers ?? []);
   // Halos single servers out, so there are none if the sentence names all servers.
   const lit = servers.every(({ id }) => named.includes(id)) ? [] : servers.filter(({ id }) => named.includes(id));
   const r = layout.r + Math.max(4, layout.r * 0.15);
@@ -22,7 +24,8 @@ export function serverMarks(scene: StageScene): Mark[] {
       look: 'halo',
       x,
       y,
-      r,
+      // A round one would look like a timer.
+      r: r * 0.3,
       width: 2 * r,
       height: 2 * r,
       opacity: 1,

@@ -1,18 +1,18 @@
 /** One instant of a run as a step shows it, before any layout: the cluster, its effects, and its words. */
 import type { Entry, LogIndex, Operation, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { Microseconds } from '../../engine/sim';
+import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import { type ServerClocks, serverClocksAt } from '../../engine/trace/frame-at';
-import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { EVENT_HIGHLIGHT_DURATION, type Frame, type ServerView } from '../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
 import { configurationEntryLabel, logCommandLabel } from '../logs/entry-labels';
-import { entryAtIndex, entryStorageStatus, votersBeforeEntry } from '../logs/log-lookup';
+import { configurationBefore, entryAtIndex, entryStorageStatus } from '../logs/log-lookup';
 import type { Size } from '../primitives/geometry';
 import type { StageSelectionTarget } from './decision-to-show';
-import { type Detail, effectAt, type SceneProgress } from './effects';
+import { CHANGE_STAYS, type Detail, effectAt, type SceneProgress } from './effects';
 import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
 import { remember } from './remember';
 import type { StageTexts } from './stage-types';
@@ -28,6 +28,16 @@ export interface StageOptions {
   /** What there is time to see at the speed of playback; all by default. */
   readonly detail?: Detail;
 }
+
+/** Entries that a server has lately deleted, and how visible they still are. */
+export interface Deletion {
+  readonly at: Microseconds;
+  readonly entries: readonly Entry[];
+  readonly opacity: number;
+}
+
+/** In the step that deletes it, an entry stays for as long as the frame remembers it. */
+const DELETED_IN_STEP: Microseconds = EVENT_HIGHLIGHT_DURATION - 10 * MILLISECOND;
 
 let wordings = 0;
 
@@ -73,9 +83,10 @@ export class StageInstant {
     this.progress = progress;
   }
 
-  /** The term whose hue a mark has. A lesson that hides terms has one hue. */
+  /** The term whose hue a mark has. A lesson that never shows terms has one hue. */
   hueOf(term: number): number {
-    return this.shows('terms') ? term : 1;
+    if (this.shows('terms')) return term;
+    return this.view.keepsHues ? Math.max(1, term) : 1;
   }
 
   /** The decisions, except those that sent a message which the step leaves out. */
@@ -89,7 +100,7 @@ export class StageInstant {
   /** How far the effect of something that happened at an instant has come, 0 to 1. */
   effect(at: Microseconds): number {
     const isAtOnce = this.options.reducedMotion || this.detail !== 'all';
-    return isAtOnce ? Number(at <= this.time) : effectAt(at, this.time, this.progress);
+    return isAtOnce ? Number(Math.floor(at) <= this.time) : effectAt(at, this.time, this.progress);
   }
 
   /** The opacity of a mark that appears at one instant and goes at another. */
@@ -109,6 +120,15 @@ export class StageInstant {
   /** A server's recent events of one type, oldest first. */
   events<Type extends ServerEvent['type']>(type: Type, id: ServerId) {
     return (this.history.events[id - 1]?.filter((event) => event.type === type) ?? []) as ServerEvent<Type>[];
+  }
+
+  deletionAt(id: ServerId): Deletion | null {
+    const event = this.events('truncate', id).at(-1);
+    const entries = event?.entries.filter((entry) => !this.isLeftOut(entry)) ?? [];
+    const after = this.view.subject === undefined ? undefined : this.view.playedFrom;
+    if (event === undefined || entries.length === 0 || event.at <= (after ?? -1)) return null;
+    const opacity = 1 - this.effect(event.at + (after === undefined ? CHANGE_STAYS : DELETED_IN_STEP));
+    return opacity === 0 ? null : { at: event.at, entries, opacity };
   }
 
   selects(message: number): boolean {
@@ -184,7 +204,7 @@ export class StageInstant {
     if (command.type === 'client')
       return this.requestLabel(command.operation, this.shows('keys') ? command.serial : undefined);
     if (command.type !== 'configuration') return logCommandLabel(command, this.texts.verdicts.noop);
-    const before = votersBeforeEntry(entry, this.frame.firstVoters);
+    const before = configurationBefore(entry, this.frame.firstVoters);
     return configurationEntryLabel(command.configuration, before, this.texts.verdicts.change);
   }
 
@@ -192,9 +212,12 @@ export class StageInstant {
   labelsOf(entry: Entry): string[] {
     const { command } = entry;
     const label = this.labelOf(entry);
-    // A joint configuration has no shorter label.
-    if (command.type === 'configuration' && command.configuration.next === null)
-      return [label, configurationEntryLabel(command.configuration, votersBeforeEntry(entry, this.frame.firstVoters))];
+    if (command.type === 'configuration') {
+      const before = configurationBefore(entry, this.frame.firstVoters);
+      // The entries that begin and end a joint configuration have no shorter label.
+      const isJoint = command.configuration.next !== null || Boolean(before?.next);
+      return isJoint ? [label] : [label, configurationEntryLabel(command.configuration, before)];
+    }
     // In a narrow cell, a request's serial number is shown in place of its command.
     return [label, ...(/ (#\d+)$/.exec(label)?.slice(1) ?? [])];
   }

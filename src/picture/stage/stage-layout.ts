@@ -1,8 +1,10 @@
 /** Where everything stands. It follows by rules from what needs room, and never from what the servers are doing. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { LabelPlace } from '../marks/label';
+import { boxOfLabel } from '../marks/mark-box';
 import type { Sizes } from '../marks/sizes';
 import type { Point, QuadraticCurve, Size } from '../primitives/geometry';
+import { type Box, boxAround } from '../primitives/geometry';
 import type { Arrangement } from './stage-view';
 
 /** What needs room. Widths are in ems, and 0 for what is not shown. */
@@ -39,7 +41,11 @@ export interface Seat extends Point {
   /** Null: its values stand in its disc, or in its label. */
   readonly values: LabelPlace | null;
   /** A point on the middle line of its log: the left end if `align` is 0, the centre if 0.5, the right end if 1. */
-  readonly log: Point & { readonly align: number };
+  readonly log: Point & {
+    readonly align: number;
+    /** For a log at its server, the side on which no label stands: -1 above, 1 below. */
+    readonly free?: number;
+  };
 }
 
 /** The logs, whether they are rows of a table or stand at their servers. */
@@ -62,12 +68,10 @@ export interface TableLayout {
   readonly gap: number;
   /** Whether the term of consecutive entries is written above them, instead of on a tab. */
   readonly hasTermsAbove: boolean;
-  /** The middle line of the indexes. */
+  /** From the middle of the first row that is drawn up to that of the indexes. */
   readonly head: number;
   /** The centre of the rows' names; null if discs stand there. */
   readonly names: number | null;
-  /** How far right an overwritten entry may be moved. */
-  readonly limit: number;
   /** Where strips stand with a seat on each row; null if they stand at their servers. */
   readonly strips: { readonly left: number; readonly width: number; readonly lines: number } | null;
 }
@@ -87,10 +91,14 @@ export interface StageLayout {
   readonly seating: readonly ServerId[];
   /** Index 0 is S1. A server that is not in `seating` has none. */
   readonly seats: readonly Seat[];
+  /** The free circle in the middle of a ring. */
+  readonly hub: (Point & { readonly r: number }) | null;
   readonly logs: LogsLayout | null;
   readonly clients: readonly ClientPlace[];
   /** The one place of verdicts, claims and notices. */
   readonly note: LabelPlace | null;
+  /** The room that some servers take with all that belongs to them, for a step that is framed to them. */
+  roomOf(servers: readonly ServerId[], shown: Readonly<Record<'clients' | 'counts' | 'labels', boolean>>): Box[];
   /** The way of a message of some size from one server to another. */
   wayBetween(from: ServerId, to: ServerId, message?: Size): QuadraticCurve;
   /** The way between a client and a server. */
@@ -100,7 +108,7 @@ export interface StageLayout {
 }
 
 /** A verdict with its reason fits on one line of this width. */
-const WIDTH_OF_VERDICT = 44;
+export const WIDTH_OF_VERDICT = 44;
 /** A stage with fewer lines than this shows no note, since the servers need its whole height. */
 const MIN_LINES_FOR_NOTE = 10;
 
@@ -112,6 +120,11 @@ export function noteAndHeight({ width, height, hasNote }: LayoutNeeds, { note: f
   const note: LabelPlace = { left: 2, right: width - 2, x: width / 2, y, lines, grows: 'both' };
   return { note, height: height - lines * line - 4 };
 }
+
+export const roomOfClient = (client: ClientPlace, sizes: Sizes): Box[] => [
+  boxAround(client, 2 * sizes.client),
+  boxOfLabel(client.label, sizes),
+];
 
 /** A list whose index 0 is S1. */
 export function byServer<Value>(

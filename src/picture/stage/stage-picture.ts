@@ -7,13 +7,17 @@ import { textMark } from '../marks/label';
 import { boxOfMark } from '../marks/mark-box';
 import { LAYER, type Mark } from '../marks/mark-types';
 import type { Sizes } from '../marks/sizes';
-import { overlapDepth } from '../primitives/geometry';
+import { boxAround, overlapDepth } from '../primitives/geometry';
+import { deletedMarks } from '../table/deleted-marks';
 import { logMarks } from '../table/log-marks';
+import { beatMarks } from './beat-marks';
 import { captionMarks } from './caption-marks';
 import { claimKey } from './claim-marks';
 import { clientMarks } from './client-marks';
-import { CHANGE_STAYS, type SceneProgress } from './effects';
+import { atRest, type SceneProgress } from './effects';
+import { blendBoxes } from './framing';
 import { groupColumns, hasGroupColumns } from './group-columns';
+import { fitsHub, hubCountMarks, talliesAtEnd } from './hub-count';
 import { messageMarks } from './message-marks';
 import { networkMarks } from './network-marks';
 import { noteMarks } from './note-marks';
@@ -38,36 +42,32 @@ export function stagePicture(moment: StageMoment, move: StageMove | null, usual:
 }
 
 function groupPicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
-  if (move === null) return pictureOf(moment, atRest(moment), options);
-  const draw = () => pictureOf(moment, progressOf(moment, move), options);
-  if (move.lead >= 1) return draw();
-  // Time does not pass during a move's lead, so its two pictures can be cached.
+  if (move === null) return pictureOf(moment, atRest(moment.time), options);
+  // Free play has no picture before, but only an instant from which it plays.
+  if (move.until === undefined && move.lead >= 1) return pictureOf(moment, progressOf(moment, move), options);
+  const { from, lead, isNewCluster } = move;
   const { selection, broken, detail, reducedMotion } = options;
-  const id = JSON.stringify([
-    idOf(moment, options),
-    idOf(move.from, options),
-    move.until,
-    move.settle,
-    selection,
-    broken?.property,
-    detail,
-    reducedMotion,
-  ]);
-  const picture = remember(moment.trace, `lead to ${move.from.trace === moment.trace} ${id}`, draw);
+  const id = JSON.stringify([idOf(from, options), selection, broken?.property, detail, reducedMotion]);
   // The violation belongs to the new cluster, so the previous picture does not show it.
-  const earlier = move.isNewCluster ? { ...options, broken: null } : options;
-  const before = remember(move.from.trace, `lead from ${id}`, () =>
-    withServerNames(move.from.trace.run.config.names, () => pictureOf(move.from, atRest(move.from), earlier)),
+  const earlier = isNewCluster ? { ...options, broken: null } : options;
+  const before = remember(from.trace, `lead from ${isNewCluster} ${id}`, () =>
+    withServerNames(from.trace.run.config.names, () => pictureOf(from, atRest(from.time), earlier)),
   );
-  const marks = move.isNewCluster
-    ? changeOfCluster(
-        before,
-        picture,
-        move.lead,
-        moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '',
-      )
-    : blendMarks(before.marks, picture.marks, easeSinInOut(move.lead), !reducedMotion);
-  return { ...picture, marks: stacked(marks) };
+  const draw = () => pictureOf(moment, progressOf(moment, move, before), options);
+  if (lead >= 1) return draw();
+  // Time does not pass during a move's lead, so its picture can be cached.
+  const key = `lead to ${from.trace === moment.trace} ${idOf(moment, options)} ${move.until} ${move.settle} ${id}`;
+  const picture = remember(moment.trace, key, draw);
+  const notice = moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '';
+  const marks = isNewCluster
+    ? changeOfCluster(before, picture, lead, notice)
+    : blendMarks(before.marks, picture.marks, easeSinInOut(lead), !reducedMotion);
+  const zoomed = isNewCluster
+    ? Number(lead >= (notice === '' ? 0.5 : FADE))
+    : reducedMotion
+      ? Math.round(lead)
+      : easeSinInOut(lead);
+  return { ...picture, marks: stacked(marks), viewBox: blendBoxes(before.viewBox, picture.viewBox, zoomed) };
 }
 
 /** The part of the change from one cluster to another in which each fades, if words stand between them. */
@@ -78,8 +78,9 @@ function changeOfCluster(before: StagePicture, after: StagePicture, lead: number
   const fade = text === '' ? 0.5 : FADE;
   if (lead < fade) return faded(before.marks, 1 - lead / fade);
   if (lead >= 1 - fade) return faded(after.marks, 1 - (1 - lead) / fade);
-  const { size, sizes } = after.layout;
-  const words = textMark({ key: 'another cluster', text, look: 'quiet' }, size.width / 2, size.height / 2, sizes.name);
+  const { x, y, width, height } = after.viewBox;
+  const font = (after.layout.sizes.name * width) / after.layout.size.width;
+  const words = textMark({ key: 'another cluster', text, look: 'quiet' }, x + width / 2, y + height / 2, font);
   return faded([words], clamp((Math.min(lead, 1 - lead) - FADE) * 12));
 }
 
@@ -88,19 +89,23 @@ const idOf = ({ time, view }: StageMoment, options: StageOptions): string => `${
 const stacked = (marks: readonly Mark[]): Mark[] =>
   marks.filter(({ opacity }) => opacity > 0.004).sort((a, b) => a.layer - b.layer);
 
-const atRest = ({ time }: StageMoment): SceneProgress => ({ since: time, until: time, settle: 1, claimed: 1 });
-
-function progressOf(moment: StageMoment, { from, until, settle }: StageMove): SceneProgress {
+function progressOf(
+  moment: StageMoment,
+  { from, until, settle, hold }: StageMove,
+  before?: StagePicture,
+): SceneProgress {
   const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);
   // A claim fades in after the motion that it follows from. If the previous step made the same claim, it stays.
   const claim = moment.view.subject?.claim;
   const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);
-  return { since, until: until ?? null, settle, claimed: isClaimed ? 1 : easeSinInOut(settle) };
+  const isOnward = from.trace === moment.trace && from.time === since && moment.view.subject !== undefined;
+  const wasDrawn = (flight: number) => !isOnward || before?.marks.some((mark) => mark.flight === flight) !== false;
+  return { since, until: until ?? null, settle, hold, wasDrawn, claimed: isClaimed ? 1 : easeSinInOut(settle) };
 }
 
 function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageOptions): StagePicture {
   const scene = new StageScene(moment, progress, options);
-  const { layout, columns, cuts, history, frame } = scene;
+  const { layout, viewBox, columns, cuts, history, frame } = scene;
   const change = history.networkChange;
   const changed = change === undefined ? 1 : scene.effect(change.at);
   // A new network cut fades in, while the servers glide to their new seats.
@@ -108,16 +113,25 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
     change === undefined || changed === 1
       ? marksOf(scene)
       : blendMarks(marksOf(new StageScene(moment, progress, options, change.before())), marksOf(scene), changed);
-  return { marks: stacked(marks), layout, columns, cuts, sides: partitionGroups(frame.network) };
+  return { marks: stacked(marks), layout, viewBox, columns, cuts, sides: partitionGroups(frame.network) };
 }
 
 function marksOf(scene: StageScene): Mark[] {
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const tallies = talliesOf(scene);
+  const last = talliesAtEnd(scene);
+  const inHub = fitsHub(scene, last) ? tallies.find(({ owner }) => owner === last[0].owner) : undefined;
   const standing = [
     ...bodyMarks(scene),
+    ...deletedMarks(scene),
     ...timerMarks(scene, clocks),
-    ...captionMarks(scene, clocks, tallies),
+    ...captionMarks(
+      scene,
+      clocks,
+      tallies.filter((tally) => tally !== inHub),
+    ),
+    ...(inHub === undefined ? [] : hubCountMarks(scene, inHub)),
+    ...beatMarks(scene),
     ...stripsBesideRows(scene, tallies),
     ...noteMarks(scene),
   ];
@@ -132,25 +146,28 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
   const effects = [
     ...history.events
       .flat()
-      .flatMap(({ type, at }) =>
-        type === 'truncate' ? [at, at + CHANGE_STAYS] : type === 'append' || type === 'commit' ? at : [],
-      ),
+      .flatMap(({ type, at }) => (type === 'truncate' || type === 'append' || type === 'commit' ? at : [])),
     ...history.decisions.flatMap(({ at, question, answer }) =>
       question.type === 'compact' || question.type === 'install' || answer === 'no' ? at : [],
     ),
   ].map((at) => scene.effect(at));
-  return effects.every(Number.isInteger) ? remember(frame, `bodies ${effects.join('')} ${detail} ${id}`, draw) : draw();
+  return effects.every(Number.isInteger)
+    ? remember(frame, `bodies ${effects.join('')} ${detail} ${scene.slack} ${scene.beats.length} ${id}`, draw)
+    : draw();
 }
 
 /** Fades the words under a message or an overwritten entry until that has gone: a half-covered word cannot be read. */
 function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Mark[] {
   const covers = all.flatMap((mark) => {
     const box = mark.layer === LAYER.messages ? boxOfMark(mark) : null;
-    return box === null ? [] : { box, opacity: Math.min(1, mark.opacity * 3) };
+    if (box === null) return [];
+    // A tilted entry reaches beyond its box.
+    const reach = mark.type === 'entry' && mark.degrees ? boxAround(mark, box.width + 6, box.height + 6) : box;
+    return { box: reach, opacity: Math.min(1, mark.opacity * 3) };
   });
   if (covers.length === 0) return standing;
   return standing.map((mark) => {
-    const own = mark.type === 'text' ? boxOfMark(mark) : null;
+    const own = mark.type === 'text' && mark.layer !== LAYER.messages ? boxOfMark(mark) : null;
     const covered =
       own === null ? 0 : Math.max(...covers.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
     return covered === 0 ? mark : { ...mark, opacity: mark.opacity * (1 - covered) };

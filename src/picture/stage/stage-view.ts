@@ -17,6 +17,10 @@ export interface StageView {
   readonly without?: readonly StagePart[];
   /** What the sentence beside the picture is about; undefined if there is no sentence. */
   readonly subject?: StepSubject;
+  /** The instant from which its step is played. The decisive changes since then are named. */
+  readonly playedFrom?: Microseconds;
+  /** Each term keeps its hue although `without` hides the numbers. */
+  readonly keepsHues?: boolean;
   /** How many entries the longest log will have. By default the stage shows as many as fit. */
   readonly entries?: number;
   /** Shows from where the leader sends entries to each follower. */
@@ -63,4 +67,14 @@ export interface StageMove {
   readonly lead: number;
   /** 0 to 1, after time has stopped: what has just happened takes its effect. */
   readonly settle: number;
+  readonly hold?: Hold;
+}
+
+/** The latest instant at which a move has stopped time for a beat. */
+export interface Hold {
+  readonly at: Microseconds;
+  /** How far the effects of the events up to then have come, 0 to 1. */
+  readonly done: number;
+  /** The instant of the hold before it; -1 if there was none. */
+  readonly before: Microseconds;
 }

@@ -1,5 +1,5 @@
 /** The one mark that counts majorities: a strip with a seat for each voter, and words that say what it counts. */
-import { extent, sum } from 'd3';
+import { extent, sort, sum } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { grantedVotersIn, type VoteTallyRow } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
@@ -16,6 +16,8 @@ export interface Count {
   readonly term: number;
   /** What it counts: "votes", "entry 7". */
   readonly title: string;
+  /** The same where the count does not stand at its server. */
+  readonly longTitle?: string;
   /** One for each half of a joint configuration. */
   readonly rows: readonly VoteTallyRow[];
   /** Replaces the usual "2 of 5". */
@@ -31,7 +33,7 @@ export interface Count {
 /** With more voters, a count within a line of text has no seats, only words. */
 const MAX_SEATS_IN_LINE = 5;
 
-const isMajority = (row: VoteTallyRow) => grantedVotersIn(row).length >= row.majority;
+export const isMajority = (row: VoteTallyRow) => grantedVotersIn(row).length >= row.majority;
 
 function voteOf({ twice = [] }: Count, { voters, votes }: VoteTallyRow, id: ServerId): StripSeat['vote'] {
   const vote = votes[voters.indexOf(id)];
@@ -41,36 +43,46 @@ function voteOf({ twice = [] }: Count, { voters, votes }: VoteTallyRow, id: Serv
 const stripOf = ({ key, term, isElection = false }: Count, half: number) =>
   ({ type: 'strip', key: half === 0 ? key : `${key} new`, layer: LAYER.notes, term, isElection, opacity: 1 }) as const;
 
-const shareOf = ({ texts }: StageScene, { share }: Count, row: VoteTallyRow): string =>
+export const shareOf = ({ texts }: StageScene, { share }: Count, row: VoteTallyRow): string =>
   share ?? texts.verdicts.ofAll(grantedVotersIn(row).length, row.voters.length);
 
+/** A smaller seat has room only for the last character of a name, or for none. */
+const MIN_RADIUS_FOR = { name: 14, character: MIN_FONT / 2 + 1 };
+const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'open', 'no'];
+
+/** Seats of radius `r` side by side. They fill from the left, towards the line that a majority reaches. */
+export function stripInLine(scene: StageScene, count: Count, half: number, r: number): StripMark {
+  const row = count.rows[half];
+  const padding = r / 8;
+  const [step, gap] = [2 * (r + padding), r / 2];
+  const width = row.voters.length * step + gap;
+  const nameOf = (id: ServerId) => {
+    const name = scene.nameOf(id);
+    if (r >= MIN_RADIUS_FOR.name && name.length <= 2) return name;
+    return r > MIN_RADIUS_FOR.character ? ([...name].at(-1) ?? '') : '';
+  };
+  const seats = sort(
+    row.voters.map((id) => ({ id, name: nameOf(id), y: 0, vote: voteOf(count, row, id) })),
+    ({ vote }) => ORDER_OF_SEATS.indexOf(vote),
+    ({ id }) => Number(id !== count.owner),
+  ).map((seat, i) => ({ ...seat, x: (i + 0.5) * step + (i < row.majority ? 0 : gap) - width / 2 }));
+  const line = row.majority * step + gap / 2 - width / 2;
+  return { ...stripOf(count, half), x: 0, y: 0, r, seats, line, width, height: 2 * r + padding };
+}
+
 /** A count for a line of words: at its server in a ring, or below the picture. */
-export function countStatements(scene: StageScene, count: Count, rank = 0): Statement[] {
+export function countStatements(scene: StageScene, count: Count, rank = 0, r = scene.layout.sizes.seat): Statement[] {
   const { verdicts } = scene.texts;
-  const { seat: r } = scene.layout.sizes;
   const { rows, title, opacity, owner } = count;
-  const step = 2 * r + 1.5;
   const statements = rows.map((row, half): Statement => {
     const { voters } = row;
-    const seats = voters.map((id, i): StripSeat => {
-      const name = 2 * r > MIN_FONT + 2 ? ([...scene.nameOf(id)].at(-1) ?? '') : '';
-      return { id, name, x: (i - (voters.length - 1) / 2) * step, y: 0, vote: voteOf(count, row, id) };
-    });
-    const strip: StripMark = {
-      ...stripOf(count, half),
-      x: 0,
-      y: 0,
-      r,
-      seats,
-      width: voters.length * step + 2,
-      height: 2 * r + 1,
-    };
+    const strip = stripInLine(scene, count, half, r);
     const text = verdicts.withReason(rows.length > 1 ? verdicts.halves[half] : title, shareOf(scene, count, row));
     const words: Words = { key: `${strip.key} words`, text, look: isMajority(row) ? 'strong' : 'plain' };
     return { parts: voters.length > MAX_SEATS_IN_LINE ? [words] : [strip, words], rank, opacity };
   });
-  const remark =
-    count.remark ?? (owner === undefined && rows.length === 1 ? verdicts.majority(isMajority(rows[0])) : '');
+  const isJudged = owner === undefined || (scene.view.subject !== undefined && isMajority(rows[0]));
+  const remark = count.remark ?? (isJudged && rows.length === 1 ? verdicts.majority(isMajority(rows[0])) : '');
   return [
     ...statements,
     { parts: [{ key: `${count.key} remark`, text: remark, look: 'quiet' }], rank: rank - 1.5, opacity },
@@ -99,7 +111,7 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
     const vacated = (last: ServerId) => sum(scene.servers, (one) => (one.id <= last ? roomLeftBy(scene, one) : 0));
     const taken = sum(others, presence) + (id === 0 ? 0 : vacated(Infinity));
     const width = Math.min(sizes.strip, place.width / Math.max(1, taken));
-    const r = Math.min(sizes.seat + 2, layout.r * 0.5, width * 0.35);
+    const r = Math.min(scene.view.subject === undefined ? sizes.seat + 2 : sizes.rowSeat, layout.r * 0.5, width * 0.35);
     const before = sum(others.slice(0, others.indexOf(count)), presence) + vacated(id);
     const left = place.left - scene.slack + width * before;
     // The key changes with the number of tallies, so that a tally fades to its new place and does not jump.

@@ -63,12 +63,15 @@ export function talliesOf(scene: StageScene): Count[] {
     );
     const { terms, rows, of } = count;
     const { verdicts } = scene.texts;
+    const title = titleOf(scene, server, question, count);
     const needs = scene.kit.hasRoles || answer !== 'open' ? undefined : verdicts.needs(rows[0].majority);
     return {
       key: `tally ${server.id} ${of}${'index' in question ? ` ${question.index}` : ''}`,
       owner: server.id,
       term: scene.hueOf(server.term),
-      title: titleOf(scene, server, question, count),
+      title,
+      longTitle:
+        question.type === 'commit' ? verdicts.hold(title) : of === 'votes' ? verdicts.votedFor(server.id) : undefined,
       rows,
       remark: terms === undefined ? needs : verdicts.butTerm(terms.entry, terms.leader),
       isElection: of === 'votes' || of === 'prevotes',

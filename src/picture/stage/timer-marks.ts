@@ -59,6 +59,7 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
   });
   if (!view.isTimed || !scene.shows('clock')) return marks;
   const { note: font } = layout.sizes;
+  const { x, y, width: across } = scene.viewBox;
   const text = texts.verdicts.clock(Math.floor(scene.time / MILLISECOND));
-  return [...marks, textMark({ key: 'clock', text, look: 'strong' }, layout.size.width - 4, font * 0.7, font, 'end')];
+  return [...marks, textMark({ key: 'clock', text, look: 'strong' }, x + across - 4, y + font * 0.7, font, 'end')];
 }

@@ -1,4 +1,5 @@
 /** Moves the marks of a message along its way. */
+import { easeSinOut } from 'd3';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import { isLinkCut } from '../../engine/sim/cluster-state';
 import { clamp } from '../../engine/utils';
@@ -45,6 +46,9 @@ export interface Parcel {
   readonly isFaint?: boolean;
 }
 
+/** The share of its flight in which a message fades in. */
+const EMERGES = 0.1;
+
 /** How long a message that was lost or refused stays. */
 export const STAYS = LINGER * 0.7;
 
@@ -63,6 +67,10 @@ function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number
   return Math.max(0.04, (at ?? BLOCKED_AT.broken) - 0.04);
 }
 
+/** Whether the reader has seen a message on its way before this move. */
+const hadLeft = ({ progress }: StageScene, { flight }: Journey): boolean =>
+  flight.sentAt <= progress.since && progress.wasDrawn?.(flight.key) !== false;
+
 /** How far along its curve a message stands. */
 function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | null): number {
   const { flight, waits, end } = journey;
@@ -76,8 +84,8 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   const { since, until, settle } = scene.progress;
   if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
   const restAt = (share: number) => Math.min(goal, way.restAt(share));
-  const share = sentAt <= since ? Math.max(now, restAt(at(Math.min(since, end?.at ?? scene.time)))) : now;
-  return mix(share, restAt(share), settle);
+  const share = hadLeft(scene, journey) ? Math.max(now, restAt(at(Math.min(since, end?.at ?? scene.time)))) : now;
+  return mix(share, restAt(share), easeSinOut(settle));
 }
 
 /** @param light its opacity */
@@ -91,12 +99,9 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
   const arrived = shareOf(scene, journey, way, reach);
   const share = lingers || way.staysOnArrival ? arrived : mix(arrived, 1, ended);
   const point = pointOnCurve(curve, share);
-  // While time runs, a message comes out of its sender gradually.
-  const { since, settle } = scene.progress;
-  const emerged =
-    flight.sentAt <= since
-      ? 1
-      : clamp((scene.time - flight.sentAt) / (0.1 * (flight.arrivesAt - flight.sentAt) + 1) + settle);
+  // A message comes out of its sender gradually.
+  const flown = (scene.time - flight.sentAt) / (flight.arrivesAt - flight.sentAt + 1);
+  const emerged = hadLeft(scene, journey) ? 1 : clamp((flown + scene.progress.settle) / EMERGES);
   const opacity = light * left * emerged;
   const boxes = parts.flatMap((part) => boxOfMark(part) ?? []);
   const x = clamp(
@@ -105,7 +110,13 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
     scene.layout.size.width - 1 - Math.max(...boxes.map((box) => box.x + box.width)),
   );
   const marks = parts.map(
-    (part): Mark => ({ ...part, x: x + part.x, y: point.y + part.y, opacity: part.opacity * opacity }),
+    (part): Mark => ({
+      ...part,
+      flight: flight.key,
+      x: x + part.x,
+      y: point.y + part.y,
+      opacity: part.opacity * opacity,
+    }),
   );
   const line = { layer: LAYER.ways, x: 0, y: 0, term: parts[0].term };
   if (!isFaint) {

@@ -2,12 +2,13 @@
 import { max, pairs, polygonContains } from 'd3';
 import { type MouseEvent, type PointerEvent, type RefObject, useRef, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import { distance, type Point, sideOfLine } from '../primitives/geometry';
+import { type Box, distance, type Point, sideOfLine } from '../primitives/geometry';
 import type { StageLayout } from './stage-layout';
 
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: StageLayout;
+  viewBox: Box;
   /** The sides of the current cut. A drawn line divides them further. */
   sides: readonly (readonly ServerId[])[];
   /** Each press begins a line. */
@@ -41,18 +42,18 @@ export function passesBetween(line: readonly Point[], seats: readonly Point[]): 
 }
 
 /** Where the pointer is, in the coordinates of the marks. */
-export function pointOnStage(svg: SVGSVGElement, layout: StageLayout, { clientX, clientY }: MouseEvent): Point {
+export function pointOnStage(svg: SVGSVGElement, viewBox: Box, { clientX, clientY }: MouseEvent): Point {
   const box = svg.getBoundingClientRect();
-  const scale = layout.size.width / Math.max(1, box.width);
-  return { x: (clientX - box.left) * scale, y: (clientY - box.top) * scale };
+  const scale = viewBox.width / Math.max(1, box.width);
+  return { x: viewBox.x + (clientX - box.left) * scale, y: viewBox.y + (clientY - box.top) * scale };
 }
 
-export function usePartitionGesture({ svg, layout, sides, onCut, onDragCut }: CuttingOptions) {
+export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut }: CuttingOptions) {
   const [line, setLine] = useState<readonly Point[] | null>(null);
   /** Where a press began that may still become a drag. */
   const start = useRef<Point | null>(null);
   const wasDragged = useRef(false);
-  const pointOf = (event: PointerEvent): Point => pointOnStage(svg.current!, layout, event);
+  const pointOf = (event: PointerEvent): Point => pointOnStage(svg.current!, viewBox, event);
   const begin = (event: PointerEvent, points: readonly Point[]) => {
     svg.current?.setPointerCapture(event.pointerId);
     setLine(points);

@@ -78,13 +78,13 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
     : { label: fitText(wordings[0], room, MIN_FONT), font: MIN_FONT };
 }
 
-/** The text of an entry whose term is not shown elsewhere: its command if that fits, or else its term. */
+/** The text of an entry outside its row: its command if that fits, or its term if it has none. */
 export function wordsOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
-  const { sizes } = scene.layout;
-  return (
-    commandIn(scene.layout.logs?.hasCommands ? scene.labelsOf(entry) : [''], size, sizes) ??
-    termIn(scene.headOf(holder, entry).termNumber, size, sizes)
-  );
+  const { sizes, logs } = scene.layout;
+  const isBare = !logs?.hasCommands || scene.labelOf(entry) === '';
+  return isBare
+    ? termIn(scene.headOf(holder, entry).termNumber, size, sizes)
+    : commandIn(scene.labelsOf(entry), size, sizes);
 }
 
 export function termIn(term: string, { width, height }: Size, { word, note }: Sizes) {

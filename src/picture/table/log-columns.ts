@@ -134,11 +134,6 @@ export class LogColumns {
     return Math.round(left * 1000) / 1000;
   }
 
-  /** The same, once the entries have been added or deleted. */
-  leftAtRest(column: number): number {
-    return leftAmong(this.states[this.states.length - 1].spans, column);
-  }
-
   /** The width of a cell that covers these columns. */
   width(from: number, to = from): number {
     const width = this.left(to + 1) - this.left(from);

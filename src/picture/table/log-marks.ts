@@ -10,7 +10,6 @@ import { type BoxMark, type EntryMark, LAYER, type Mark } from '../marks/mark-ty
 import { MIN_FONT } from '../marks/sizes';
 import { estimateTextWidth, mix } from '../primitives/geometry';
 import type { LogCellPosition } from '../stage/decision-to-show';
-import { CHANGE_STAYS } from '../stage/effects';
 import type { LogsLayout, TableLayout } from '../stage/stage-layout';
 import type { StageScene } from '../stage/stage-scene';
 import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
@@ -27,7 +26,6 @@ export function logMarks(scene: StageScene): Mark[] {
   const rows = scene.servers.flatMap((server) => [
     ...snapshotMarks(scene, server, logs),
     ...cellMarks(scene, server, logs),
-    ...deletedMarks(scene, server, logs),
     ...(logs.table === null ? [] : rowMarks(scene, server, logs, logs.table.names)),
   ]);
   const named = (scene.subject.cells ?? []).flatMap(({ servers, from, to }) =>
@@ -92,8 +90,12 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
       to > from || !hasCommands
         ? null
         : commandIn(scene.labelsOf(entry), { ...box, width: box.width - tabWidth(tab) }, sizes);
+    // Among cells with commands, a bare number would be read as a value. So a narrow cell has its term on a tab.
+    const isBare = !hasCommands || scene.labelOf(entry) === '';
     const words =
-      command === null ? termIn(to === from || (begins && tab) ? termNumber : '', box, sizes) : { ...command, tab };
+      command === null && isBare
+        ? termIn(to === from || (begins && tab) ? termNumber : '', box, sizes)
+        : { ...command, tab: tabWidth(tab) <= box.width ? tab : undefined };
     const cell = landing(scene, id, entry, {
       ...mark,
       ...box,
@@ -101,7 +103,7 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
       count: to + 1 - from,
       cell: `${id} ${entry.index}`,
     });
-    if (!table?.hasTermsAbove || !begins || (command === null && words.label !== '')) return [cell];
+    if (!table?.hasTermsAbove || !begins || (command === null && cell.label !== '')) return [cell];
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const run = scene.columns.width(from, pieces[(next < 0 ? pieces.length : next) - 1].to);
     const text = firstThatFits([termText, termNumber], run, sizes.note);
@@ -182,85 +184,6 @@ function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, tabl
   return [...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
 }
 
-/**
- * Overwritten entries stay for a while, struck through. They are moved past the end of their log or, where that has no
- * room, below their columns. Those that were committed are red.
- */
-function deletedMarks(scene: StageScene, server: ServerView, { cellHeight, width, table }: LogsLayout): Mark[] {
-  const { id, log } = server;
-  const { columns, layout } = scene;
-  const event = scene.events('truncate', id).at(-1);
-  const opacity = event === undefined ? 0 : 1 - scene.effect(event.at + CHANGE_STAYS);
-  const gone = (opacity === 0 ? [] : (event?.entries ?? [])).flatMap((entry) => {
-    const column = scene.columnOf(entry);
-    return column === null ? [] : { entry, column };
-  });
-  if (event === undefined || gone.length === 0) return [];
-  const pushed = clamp(scene.effect(event.at) * 1.3);
-  const length = scene.columnAt(log, log.index);
-  const seat = layout.seats[id - 1];
-  // Deleted entries leave at the end of the log that is away from its server.
-  const direction = seat.log.align === 1 ? -1 : 1;
-  const edge = (direction > 0 ? scene.endOf(id, length) : scene.endOf(id, columns.shown[0] - 1)).x + direction * 10;
-  const free =
-    table === null
-      ? columns.width(gone[0].column) + 2
-      : Math.min(table.limit - scene.slack, layout.size.width - 4) - edge - 2;
-  const [start, end] = [gone[0].column, gone[gone.length - 1].column + 1];
-  const needed = columns.left(end) - columns.left(start);
-  // Uses the columns' final positions, so that deleted entries keep their direction while the columns move.
-  const rest = (column: number) => seat.log.x + columns.leftAtRest(column);
-  const isBelow =
-    table !== null &&
-    table.gap >= MIN_FONT + 4 &&
-    rest(end) <= seat.log.x + width + 1 &&
-    (rest(end) - rest(start)) * 0.6 > Math.min(table.limit, layout.size.width - 4) - rest(length + 1) - 10;
-  const scale = isBelow ? 1 : clamp(free / needed);
-  const marks = gone.map(({ entry, column }): EntryMark => {
-    const from = { ...scene.slot(id, column), width: columns.width(column), height: cellHeight };
-    const along = (columns.left(column + 0.5) - columns.left(start)) * scale;
-    const to = isBelow
-      ? { ...from, y: gapBeside(scene, id, null), height: heightInGap(scene) }
-      : { x: edge + direction * along, y: from.y, width: from.width * scale, height: cellHeight * 0.8 };
-    const [x, y, width, height] = (['x', 'y', 'width', 'height'] as const).map((field) =>
-      mix(from[field], to[field], pushed),
-    );
-    const mark = entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, {
-      x,
-      y,
-      width,
-      height,
-    });
-    const isLost =
-      mark.solid === 1 &&
-      scene.shows('commit') &&
-      scene.kit.hasRoles &&
-      entryAtIndex(log, entry.index)?.term !== entry.term;
-    const degrees = gone.length === 1 && !isBelow ? 7 * direction * pushed : 0;
-    return {
-      ...mark,
-      ...wordsOfEntry(scene, server, entry, to),
-      look: isLost ? 'lost' : 'deleted',
-      layer: isBelow ? LAYER.messages : mark.layer,
-      filled: 0,
-      degrees,
-      opacity,
-    };
-  });
-  const lost = marks.find(({ look }) => look === 'lost');
-  if (lost === undefined || (table !== null && table.gap < layout.sizes.note)) return marks;
-  const { note: font } = layout.sizes;
-  const text = scene.texts.verdicts.lost;
-  const half = estimateTextWidth(text, font) / 2 + 6;
-  const [first, last] = [marks[0], marks[marks.length - 1]];
-  const after = last.x + last.width / 2 + half;
-  const [x, y] = isBelow
-    ? [after + half <= layout.size.width ? after : first.x - first.width / 2 - half, lost.y]
-    : [Math.min(lost.x, layout.size.width - half), lost.y + cellHeight / 2 + font * 0.7];
-  const words = textMark({ key: `lost ${id}`, text, look: 'fault' }, x, y, font);
-  return [...marks, { ...words, opacity: opacity * pushed }];
-}
-
 /** Beside a ring, each row has a background and the name of its server. In rows, only an empty log has a background. */
 function rowMarks(
   scene: StageScene,
@@ -324,9 +247,9 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
     ...columns.shown.filter((index) => columns.isWide(index)).reverse(),
     ...columns.shown.filter((index) => index % (columns.width(index) >= font ? 1 : Math.max(5, every)) === 0).reverse(),
   ];
+  const y = Math.min(...scene.servers.map(({ id }) => layout.seats[id - 1].log.y)) - head;
   const placed: { x: number; half: number }[] = [];
   return [...new Set(candidates)].flatMap((index): Mark | [] => {
-    // Hides the index of the empty column, or deleted entries that pass through it would seem to have it.
     const opacity =
       isNamed(index) || view.showsNext ? 1 : clamp(Math.max(frame.firstIndex, scene.longestLog) + 1 - index);
     const word = index === frame.firstIndex ? texts.verdicts.entries(index, index) : '';
@@ -335,7 +258,7 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
     if (opacity === 0 || placed.some((other) => Math.abs(other.x - x) < other.half + half + 3)) return [];
     placed.push({ x, half });
     return {
-      ...textMark({ key: `index ${index}`, text, look: isNamed(index) ? 'strong' : 'quiet' }, x, head, font),
+      ...textMark({ key: `index ${index}`, text, look: isNamed(index) ? 'strong' : 'quiet' }, x, y, font),
       opacity,
     };
   });

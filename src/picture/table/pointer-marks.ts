@@ -44,8 +44,7 @@ const pointer = (key: string, at: Point, look: 'pointer' | 'filled-pointer', ter
 });
 
 /**
- * Puts words right of some pointers or, at the edge of the table, left of them. Low rows have no line for the words,
- * and overwritten entries may need that line.
+ * Puts words right of some pointers or, at the edge of the table, left of them. Low rows have no line for the words.
  *
  * @param wordings the longest first
  */
@@ -63,7 +62,7 @@ function wordsBeside(
   const [left, right] = [Math.min(...xs) - 10, Math.max(...xs) + 10];
   const { x: start } = seats[id - 1].log;
   const end = Math.min(
-    scene.layout.size.width - 2,
+    scene.viewBox.x + scene.viewBox.width - 2,
     logs?.table?.strips?.width ? logs.table.strips.left - scene.slack : Infinity,
   );
   const [before, after] = [left - start, end - right];
@@ -77,8 +76,7 @@ function wordsBeside(
     sizes.note,
     isRight ? 'start' : 'end',
   );
-  const opacity = gap < 4 * sizes.line ? 1 - Math.min(1, scene.pushedOut(scene.frame.servers[id - 1])) : 1;
-  return text === '' ? [] : [{ ...mark, opacity }];
+  return text === '' ? [] : [mark];
 }
 
 /** The leader's backtracking: a cross wherever a follower refused. */
@@ -124,18 +122,13 @@ function progressMarks(scene: StageScene): Mark[] {
       pointer(`nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term),
       ...(match > 0 ? [pointer(`matchIndex ${key} ${match}`, below(scene, id, match), 'filled-pointer', term)] : []),
     ];
-    const wordings = [match, 0].map((one) => texts.verdicts.progress(leader.id, next, one));
+    const short = match > 0 ? [`matchIndex ${match}`, 'matchIndex'] : [`nextIndex ${next}`, 'nextIndex'];
+    const wordings = [texts.verdicts.progress(leader.id, next, match), ...short];
     const isWorded = named.length > 0 ? named.includes(id) : id === followers[0];
     return [
       ...marks,
       ...(isWorded
-        ? wordsBeside(
-            scene,
-            id,
-            { key: `progress ${key} ${next} @${match}`, look: 'term', term },
-            [...wordings, 'nextIndex'],
-            marks,
-          )
+        ? wordsBeside(scene, id, { key: `progress ${key} ${next} @${match}`, look: 'term', term }, wordings, marks)
         : []),
     ];
   });

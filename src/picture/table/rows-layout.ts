@@ -2,10 +2,17 @@
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
-import { crownHeight, type Sizes, sizesFor } from '../marks/sizes';
-import { interpolatePoint, type Point, type QuadraticCurve, towards } from '../primitives/geometry';
+import { crownHeight, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
+import { type Box, interpolatePoint, type Point, type QuadraticCurve, towards } from '../primitives/geometry';
 import { bordersIn } from '../stage/sides';
-import { byServer, type ClientPlace, type LayoutNeeds, noteAndHeight, type StageLayout } from '../stage/stage-layout';
+import {
+  byServer,
+  type ClientPlace,
+  type LayoutNeeds,
+  noteAndHeight,
+  roomOfClient,
+  type StageLayout,
+} from '../stage/stage-layout';
 import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout';
 
 /** On a narrower stage, clients stand below the rows. */
@@ -21,14 +28,8 @@ const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.3
 
 /** The parts of a row, and how far they reach above and below its middle. */
 function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
-  // A disc with its crown is about 2.42 radii high.
   const radiusIn = (height: number) =>
-    Math.min(
-      sizes.rowRadius,
-      needs.width * SHARE.radius,
-      (height - MARGIN) / 2.42,
-      (height - MARGIN - crownHeight(0)) / 2,
-    );
+    Math.min(sizes.rowRadius, needs.width * SHARE.radius, radiusInHeight(height - MARGIN));
   const hasLineBelow = radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION;
   const r = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
   const cellHeight = clamp(pitch * 0.44, Math.min(sizes.line * 1.6, pitch - 2 * MARGIN), sizes.cell);
@@ -43,7 +44,7 @@ function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   const count = needs.seating.length;
   // Stories always reserve the room for tallies, so that no row moves when one appears.
   const lines = room / count < 2.4 * sizes.line ? 1 : 2;
-  const words = needs.strips > 0 || needs.hasNote ? sizes.seat + 7 + lines * sizes.line : 0;
+  const words = needs.strips > 0 || needs.hasNote ? sizes.rowSeat + 5 + lines * sizes.line : 0;
   const marginsOf = ({ above, below, head }: ReturnType<typeof rowOfHeight>) => [
     Math.max(above + 1, words, needs.hasIndexes ? head + sizes.line / 2 : 0),
     Math.max(below + 1, needs.hasNote && needs.strips === 0 ? words - sizes.line : words),
@@ -120,13 +121,24 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     rows: seating,
     gap,
     hasTermsAbove: hasTermsAbove && hasCommands,
-    head: first - head,
+    head,
     names: null,
     strips: { left: end + words, width: strips, lines },
-    limit: after > 0 ? end : Infinity,
   };
   const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel);
   const rowOf = (id: ServerId) => yOf(seating.indexOf(id));
+  const places = hasBand ? clientsBelow(needs, sizes, room) : clientsBeside(needs, sizes, clientX, room, rowOf);
+  // Above a row there is room for its indexes and for an entry that it has deleted.
+  const reach = {
+    up: Math.max(above, head + line / 2 + cellHeight * 0.8),
+    down: Math.max(below, strips > 0 ? r + lines * line : 0),
+  };
+  const roomOfRow = (id: ServerId): Box => ({
+    x: x - r - lane,
+    y: rowOf(id) - reach.up,
+    width: end + after - (x - r - lane),
+    height: reach.up + reach.down,
+  });
   return {
     arrangement: 'rows',
     size: { width, height: needs.height },
@@ -135,9 +147,14 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     lane,
     seating,
     seats,
+    hub: null,
     note,
     logs: { width: columns, hasCommands, column, spare, cellHeight, table },
-    clients: hasBand ? clientsBelow(needs, sizes, room) : clientsBeside(needs, sizes, clientX, room, rowOf),
+    clients: places,
+    roomOf: (servers, shown) => [
+      ...servers.map(roomOfRow),
+      ...(shown.clients ? places.flatMap((client) => roomOfClient(client, sizes)) : []),
+    ],
     wayBetween(from, to) {
       const [a, b] = [from, to].map((id) => ({ x, y: rowOf(id) }));
       // Longer paths bend more, and downward paths more than upward ones, so that paths don't overlap.

@@ -13,7 +13,7 @@ export function rowHeights(pitch: number, cellHeight: number, { hasIndexes }: La
   const gap = pitch - cellHeight;
   const hasTermsAbove = hasIndexes && gap >= note + 5;
   // From the middle of the first row.
-  const head = cellHeight / 2 + (hasTermsAbove ? line : 0) + line * 0.6;
+  const head = cellHeight / 2 + (hasTermsAbove ? line : 0) + line * (gap >= 3 * line ? 0.8 : 0.6);
   return { gap, hasTermsAbove, head, headroom: hasIndexes ? Math.max(0, head + line / 2 - pitch / 2) : 0 };
 }
 
@@ -63,10 +63,9 @@ export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
     rows: order,
     gap,
     hasTermsAbove,
-    head: top + pitch / 2 - head,
+    head,
     names,
     strips: null,
-    limit: left + width,
   };
   const column =
     needs.entries === null

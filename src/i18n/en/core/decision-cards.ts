@@ -203,6 +203,8 @@ export const decisionCardTexts = {
   notices: { newExample: 'A new example', byTheRules: 'Once more, by Raft’s rules' },
   /** At an entry that was overwritten. */
   lost: 'committed, yet lost',
+  /** The one word at a decisive change. */
+  beats: { leads: 'leads', committed: 'committed', deleted: 'deleted', refuses: 'refuses', stepsDown: 'steps down' },
   /** What a leader notes about a follower. */
   progress: (leader: number, next: number, match: number): string =>
     `${server(leader)}’s nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
@@ -260,6 +262,7 @@ export const decisionCardTexts = {
     remove: (ids: readonly number[]): string => `remove ${ids.map(server).join(' ')}`,
     members: (ids: readonly number[]): string => ids.map(server).join(' '),
     joint: (): string => 'old+new',
+    newOnly: (): string => 'new only',
   },
   halves: ['old members', 'new members'],
   membersOf: (id: number | null): string => (id === null ? 'members' : `${server(id)}’s members`),

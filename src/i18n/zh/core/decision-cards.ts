@@ -196,6 +196,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   you: '你',
   notices: { newExample: '新的例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
+  beats: { leads: '当选', committed: '已提交', deleted: '已删除', refuses: '拒绝', stepsDown: '退位' },
   progress: (leader, next, match) =>
     `${server(leader)} 记的 nextIndex ${next}${match > 0 ? `，matchIndex ${match}` : ''}`,
   counts: {
@@ -244,6 +245,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     remove: (ids) => `移除 ${ids.map(server).join(' ')}`,
     members: (ids) => ids.map(server).join(' '),
     joint: () => '新+旧',
+    newOnly: () => '仅新成员',
   },
   halves: ['旧成员', '新成员'],
   membersOf: (id) => (id === null ? '成员' : `${server(id)} 的名单`),

@@ -1,0 +1,88 @@
+/** Where the clients of a ring stand: one or two in the upper corners, and more in a column at the left. */
+import { mean } from 'd3';
+import type { ServerId } from '../../engine/cluster-model';
+import { clamp } from '../../engine/utils';
+import { crownHeight, type Sizes } from '../marks/sizes';
+import type { Box, Point } from '../primitives/geometry';
+import type { ClientPlace, LayoutNeeds } from '../stage/stage-layout';
+import { beside, SIDEWAYS } from './ring-labels';
+import { directionOf, type Ring } from './ring-paths';
+
+const MAX_IN_CORNERS = 2;
+/** Name, request and result. */
+const LINES = 3;
+/** In widths of a client's label: the least zone with words below the clients, and from the ring to a client. */
+const IN_LABELS = { zone: 5, distance: 1.6, column: 0.8 };
+/** The share of a narrow zone that a client and its words take. */
+const CORNER_SHARE = 0.27;
+/** Around a client. */
+const MARGIN = 3;
+
+const hasRoomForWords = ({ width }: Box, { clientLabel }: Sizes) => width >= IN_LABELS.zone * clientLabel;
+
+function columnOf(count: number, zone: Box, sizes: Sizes) {
+  const pitch = zone.height / count;
+  const size = 2 * (sizes.client + MARGIN);
+  const lines = hasRoomForWords(zone, sizes) ? clamp(Math.floor((pitch - size) / sizes.line), 0, LINES) : 0;
+  return { pitch, lines, width: lines > 0 ? sizes.clientLabel * IN_LABELS.column : size };
+}
+
+/** What a column of clients leaves of the ring's zone. */
+export function roomBesideClients({ clients }: LayoutNeeds, zone: Box, sizes: Sizes): Box {
+  const width = clients.length > MAX_IN_CORNERS ? columnOf(clients.length, zone, sizes).width : 0;
+  return { ...zone, x: zone.x + width, width: zone.width - width };
+}
+
+/** The servers' labels stay below those of the clients in the corners. */
+export const topOfLabels = (clients: readonly ClientPlace[], room: Box, { line }: Sizes): number =>
+  clients.length > MAX_IN_CORNERS
+    ? room.y
+    : Math.max(room.y, ...clients.map(({ label }) => label.y + (label.lines - 0.5) * line));
+
+const withWordsBelow = ({ x, y }: Point, width: number, lines: number, { client, line }: Sizes): ClientPlace => ({
+  x,
+  y,
+  label: { left: x - width / 2, right: x + width / 2, x, y: y + client + line / 2 + 2, lines, grows: 'down' },
+});
+
+export function placeClients({ clients }: LayoutNeeds, ring: Ring, zone: Box, sizes: Sizes): ClientPlace[] {
+  if (clients.length > MAX_IN_CORNERS) {
+    const { pitch, lines, width } = columnOf(clients.length, zone, sizes);
+    const x = zone.x + width / 2;
+    return clients.map((_, i) =>
+      withWordsBelow({ x, y: zone.y + pitch * i + sizes.client + 2 }, width - 2, lines, sizes),
+    );
+  }
+  // Each stands on the side of the servers that it asks. A single one prefers the left.
+  const { seating } = ring;
+  const [first, second = 0.1] = clients.map(
+    (near) => mean(near, (id) => directionOf(seating.indexOf(id), seating.length).x) ?? 0,
+  );
+  const side = first > second ? 1 : -1;
+  return clients.map((near, i) => inCorner(i === 0 ? side : -side, near, ring, zone, sizes));
+}
+
+function inCorner(side: number, near: readonly ServerId[], ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
+  const { seating, hub, rx, ry, r } = ring;
+  const { client, clientLabel, line } = sizes;
+  const top = Math.max(zone.y + client + MARGIN + 1, hub.y - ry - r - crownHeight(r));
+  const atSides = seating
+    .map((_, place) => directionOf(place, seating.length))
+    .filter(({ x }) => Math.abs(x) >= SIDEWAYS);
+  const highestLabel = hub.y + ry * Math.min(...atSides.map(({ y }) => y));
+  if (top + client + (LINES + 1) * line > highestLabel || !hasRoomForWords(zone, sizes)) {
+    // A small ring leaves no room below its corners, so the words stand beside the client.
+    const at = { x: hub.x + side * (zone.width / 2 - client - MARGIN), y: top };
+    const width = Math.min(clientLabel, zone.width * CORNER_SHARE - 2 * (client + MARGIN + 1));
+    return {
+      ...at,
+      label: { ...beside(at, -side, client - 5, width), y: top - line / 2 + 1, lines: 2, grows: 'down' },
+    };
+  }
+  const wanted = (seating.length > 1 ? rx : r) + r + IN_LABELS.distance * clientLabel;
+  const most = (zone.width - clientLabel) / 2;
+  // In a ring of three, a client that talks to a lower server can stand next to it.
+  const isLow = seating.length === 3 && near.length > 0 && !near.includes(seating[0]) && wanted <= most;
+  const y = isLow ? hub.y + ry / 2 - r - (LINES + 1.5) * line : top;
+  return withWordsBelow({ x: hub.x + side * Math.min(wanted, most), y }, clientLabel, LINES, sizes);
+}

@@ -1,0 +1,152 @@
+/** Entries that were overwritten. They leave their row, since whatever stands in a row is in that log. */
+
+import { greatest, sort } from 'd3';
+import type { Entry, ServerId } from '../../engine/cluster-model';
+import type { Microseconds } from '../../engine/sim';
+import type { ServerView } from '../../engine/trace/frame-types';
+import { clamp } from '../../engine/utils';
+import { entryAtIndex } from '../logs/log-lookup';
+import { faded } from '../marks/blend-marks';
+import { firstThatFits } from '../marks/fit-text';
+import { textMark } from '../marks/label';
+import { type EntryMark, LAYER, type Mark } from '../marks/mark-types';
+import { MIN_FONT } from '../marks/sizes';
+import { estimateTextWidth, mix } from '../primitives/geometry';
+import type { Deletion } from '../stage/stage-instant';
+import type { LogsLayout } from '../stage/stage-layout';
+import type { StageScene } from '../stage/stage-scene';
+import { commitmentOf, entryMark, wordsOfEntry } from './entry-marks';
+
+/** The size of a deleted entry as a share of its cell, and its tilt in degrees. */
+const FALLEN = { width: 0.82, height: 0.68, degrees: 6 };
+/** A lower one could not be read. */
+const MIN_HEIGHT = MIN_FONT + 4;
+/** Between a deleted entry and its row, or its word. */
+const MARGIN = 6;
+
+export function deletedMarks(scene: StageScene): Mark[] {
+  const { logs, seats } = scene.layout;
+  if (logs === null || !scene.shows('logs')) return [];
+  const deletions = scene.servers.flatMap((server) => {
+    const deletion = scene.deletionAt(server.id);
+    return deletion === null ? [] : { ...deletion, server };
+  });
+  // Two rows cannot use the gap between them both. The earlier deletion keeps it.
+  const taken: number[] = [];
+  return sort(
+    deletions,
+    ({ at }) => at,
+    ({ server }) => seats[server.id - 1].log.y,
+  ).flatMap((deletion) => {
+    const place = placeBesideRow(scene, deletion.server.id, deletion.at, logs, taken);
+    if (place.height >= MIN_HEIGHT) taken.push(place.y);
+    return marksOf(scene, deletion.server, deletion, place, logs);
+  });
+}
+
+function marksOf(
+  scene: StageScene,
+  server: ServerView,
+  { at, entries: gone, opacity }: Deletion,
+  { y, height }: { y: number; height: number },
+  logs: LogsLayout,
+): readonly Mark[] {
+  const { id, log } = server;
+  const wasCommitted = (entry: Entry) =>
+    scene.shows('commit') &&
+    scene.kit.hasRoles &&
+    commitmentOf(scene, server, entry).solid === 1 &&
+    entryAtIndex(log, entry.index)?.term !== entry.term;
+  const pushed = clamp(scene.effect(at) * 1.3);
+  const hasRoom = height >= MIN_HEIGHT;
+  const cells = gone.map((entry): EntryMark => {
+    const column = scene.columnOf(entry) ?? 0;
+    const from = { ...scene.slot(id, column), width: scene.columns.width(column), height: logs.cellHeight };
+    const to = { width: from.width * FALLEN.width, height: Math.max(height, MIN_HEIGHT) };
+    const box = {
+      x: from.x,
+      y: mix(from.y, y, pushed),
+      width: mix(from.width, to.width, pushed),
+      height: mix(from.height, to.height, pushed),
+    };
+    return {
+      ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, box),
+      ...wordsOfEntry(scene, server, entry, to),
+      look: wasCommitted(entry) ? 'lost' : 'deleted',
+      layer: LAYER.messages,
+      filled: 0,
+      degrees: -FALLEN.degrees * pushed,
+      opacity: hasRoom ? 1 : 1 - pushed,
+    };
+  });
+  const { verdicts } = scene.texts;
+  const lost = gone.find(wasCommitted);
+  const word = lost === undefined ? verdicts.beats.deleted : verdicts.lost;
+  const named = verdicts.withReason(scene.labelOf(lost ?? gone[0]), word);
+  const words = { key: `deleted ${id}`, look: lost === undefined ? 'strong' : 'fault' } as const;
+  const place = hasRoom ? wordBeside(scene, cells, word, y) : wordAfterLog(scene, id, [named, word]);
+  const said = textMark({ ...words, text: place.text }, place.x, place.y, place.font);
+  return faded(
+    [...cells, ...(place.text === '' ? [] : [{ ...said, layer: LAYER.messages, opacity: pushed }])],
+    opacity,
+  );
+}
+
+/** Above or below the row: away from the entries that take their place, if that side has room. */
+function placeBesideRow(
+  scene: StageScene,
+  id: ServerId,
+  at: Microseconds,
+  { cellHeight, table }: LogsLayout,
+  taken: readonly number[],
+) {
+  const { layout, viewBox, history } = scene;
+  const { y, free = 1 } = layout.seats[id - 1].log;
+  const usual = cellHeight * FALLEN.height;
+  if (table === null) return { y: y + free * ((cellHeight + usual) / 2 + 2 * MARGIN), height: usual };
+  const { line } = layout.sizes;
+  const sender = history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id)?.flight.packet
+    .from;
+  const away = (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
+  const places = [away, -away].map((side) => {
+    const edge = y + (side * cellHeight) / 2;
+    const isOuter = table.rows.filter((row) => scene.isSeated(row)).at(side < 0 ? 0 : -1) === id;
+    // Above a row stand its terms, and above the first one the indexes, too.
+    const terms = table.hasTermsAbove && table.gap >= usual + line + 2 * MARGIN ? line : 0;
+    const heads = isOuter && scene.shows('indexes') ? table.head + (line - cellHeight) / 2 : terms;
+    const skipped = side < 0 ? heads : 0;
+    const bottom = scene.note === null ? viewBox.y + viewBox.height : scene.note.y - (scene.note.lines * line) / 2;
+    const room = (!isOuter ? table.gap : side < 0 ? edge - viewBox.y : bottom - edge) - skipped;
+    const isTaken = taken.some((other) => Math.abs(other - edge - (side * table.gap) / 2) < table.gap / 2);
+    const height = isTaken ? 0 : Math.min(usual, room - 2 * MARGIN);
+    return { y: edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2), height };
+  });
+  return greatest(places, ({ height }) => Math.min(height, usual * 0.8)) ?? places[0];
+}
+
+/** Right of the deleted entries, or else left of them, in the largest size that has room. */
+function wordBeside(
+  { layout, viewBox, view, slack }: StageScene,
+  cells: readonly EntryMark[],
+  text: string,
+  y: number,
+) {
+  const { sizes, logs } = layout;
+  const strips = logs?.table?.strips;
+  const limit = Math.min(viewBox.x + viewBox.width, strips?.width ? strips.left - slack + sizes.strip / 4 : Infinity);
+  const [first, last] = [cells[0], cells[cells.length - 1]];
+  const places = (view.subject === undefined ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
+    const half = estimateTextWidth(text, font) / 2;
+    const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2 * MARGIN - half];
+    return xs.flatMap((x) => (x - half >= viewBox.x && x + half <= limit ? { text, font, x, y } : []));
+  });
+  return places[0] ?? { text: '', font: sizes.note, x: 0, y };
+}
+
+/** Rows that lie close together have no room for a deleted entry, so words tell of it. */
+function wordAfterLog(scene: StageScene, id: ServerId, wordings: readonly string[]) {
+  const { note: font } = scene.layout.sizes;
+  const { x, y } = scene.endOf(id);
+  const text = firstThatFits(wordings, scene.limitOfRow(id) - x - MARGIN, font);
+  return { text, font, y, x: x + MARGIN + estimateTextWidth(text, font) / 2 };
+}
