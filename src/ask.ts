@@ -1,9 +1,11 @@
 /** The three questions about logs, for the package and `raftarium ask`. */
+import { STEP_IDS } from './content/step-ids';
 import {
   answerLogQuestions,
   assumedTermsOf,
   type Happening,
   happeningsOf,
+  hasCutLink,
   type NotApplicable,
   searchToEnd,
   tableOfFrame,
@@ -21,13 +23,12 @@ import {
   printTable,
 } from './engine/scenario-text';
 import { linkFragmentOf, runFromText } from './engine/share/parse-run-text';
-import { isLinkCut, type Run, runOfRaftGroup } from './engine/sim';
+import { type Run, runOfRaftGroup } from './engine/sim';
 import { frameAt } from './engine/trace/frame-at';
 import type { Frame } from './engine/trace/frame-types';
 import { createTrace } from './engine/trace/trace-operations';
 import { answerTexts as englishAnswers } from './i18n/en/scenario-text/answers';
 import { scenarioErrorTexts as englishErrors } from './i18n/en/scenario-text/scenario-errors';
-import { chapterTitles } from './i18n/en/stories/contents';
 import { answerTexts as chineseAnswers } from './i18n/zh/scenario-text/answers';
 import { scenarioErrorTexts as chineseErrors } from './i18n/zh/scenario-text/scenario-errors';
 
@@ -112,7 +113,7 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   const { scene, at } = asked;
   const { run, tableAt } = scene;
   const typed = typedTable(scene.table, run.config.options);
-  const notes = notesOfLesson(compiled.value, Object.keys(chapterTitles)).map(texts.note);
+  const notes = notesOfLesson(compiled.value, STEP_IDS).map(texts.note);
   const told = { notes, ...(scene.end > 0 && { happened: happeningsOf(run, at) }) };
   if (step === undefined)
     return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts);
@@ -123,9 +124,8 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
 }
 
 /** Notes on what the answers leave out of account. */
-function ignoredIn({ servers, network, wiped }: Frame, texts: Texts): string[] {
-  const isCut = servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));
-  return [...(isCut ? [texts.cutsIgnored] : []), ...(wiped.length > 0 ? [texts.wipesIgnored] : [])];
+function ignoredIn(frame: Frame, texts: Texts): string[] {
+  return [...(hasCutLink(frame) ? [texts.cutsIgnored] : []), ...(frame.wiped.length > 0 ? [texts.wipesIgnored] : [])];
 }
 
 const typedTable = (table: LogTable, { off }: RaftOptions): LogTable | NotApplicable =>

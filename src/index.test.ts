@@ -19,7 +19,7 @@ test('a setup gets the defaults of the page, and an invalid one is reported', ()
   expect(createRun({ seed: 3, servers: 7 })).toEqual(createWhole(3, defaultRunConfig(7)));
   expect(createRun()).toEqual(createWhole(0, defaultRunConfig()));
   expect(busy.config.clients).toEqual({ ...defaultRunConfig().clients, interval: 20_000 });
-  expect(() => createRun({ servers: 2 })).toThrow('config.servers must be between 3 and 9');
+  expect(() => createRun({ servers: 1 })).toThrow('config.servers must be between 2 and 9');
   expect(() => createRun({ colour: 'red' } as Setup)).toThrow('config."colour" is not known here');
 });
 

@@ -8,9 +8,7 @@ import {
   parseLesson,
   type ScenarioError,
 } from '../../engine/scenario-text';
-import { isLinkCut } from '../../engine/sim/cluster-state';
 import { frameAt } from '../../engine/trace/frame-at';
-import type { Frame } from '../../engine/trace/frame-types';
 import { stepsOfLesson, type TextStep } from '../../steps/scenario-steps';
 import { plainSentence, type TurnState } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
@@ -90,10 +88,6 @@ export function placeOfLine(
   const passed = hidden.filter(({ from }) => from <= line && from > firstLineOf(steps[index]));
   return passed.sort((a, b) => b.from - a.from)[0] ?? { index, step: steps[index] };
 }
-
-/** The three questions ignore cut links, so the page must say so when the picture shows one. */
-export const hasCutLink = ({ servers, network }: Frame): boolean =>
-  servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));
 
 /** What the questions are about at a step. A typed table leaves terms and votes open; a cluster that has run does not. */
 export function tableAtStep(step: TextStep): LogTable | NotApplicable {

@@ -11,7 +11,7 @@ import { possibilityOf } from './possibility';
 export * from './answer-types';
 export { type Happening, happeningsOf } from './happenings';
 export { storyText } from './stories';
-export { type NotApplicable, tableOfFrame } from './table-of-run';
+export { hasCutLink, type NotApplicable, tableOfFrame } from './table-of-run';
 export { candidatesOf, fatesOf, possibilityOf };
 
 /** The same table always gets the same answers. */

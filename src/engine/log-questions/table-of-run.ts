@@ -1,6 +1,8 @@
 /** The table that the questions are asked about. */
+
 import { type Command, type Entry, entriesBetween, entryAt, type Operation } from '../cluster-model';
 import { type LogTable, SCENARIO_LIMITS, type TableRow } from '../scenario-text';
+import { isLinkCut } from '../sim/cluster-state';
 import type { Frame } from '../trace/frame-types';
 
 /** Why the questions do not apply. */
@@ -56,3 +58,7 @@ function operationOf(command: Command): Operation | null {
     ? { type: 'text', key: '', text: shown.text.slice(0, SCENARIO_LIMITS.command) }
     : null;
 }
+
+/** The three questions ignore cut links, so their answers must say so when there is one. */
+export const hasCutLink = ({ servers, network }: Frame): boolean =>
+  servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));

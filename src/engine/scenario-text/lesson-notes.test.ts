@@ -20,10 +20,14 @@ test.each([
   ['> New.\nabout S1, entry 2, copies', 'unknownEntry 3'],
   ['> New.\nabout S3, entries 1 to 2\nwrite at S1, only to S2', ''],
   ['> More.\nchapter raeds\n\n> Most.\nchapter reads', 'unknownChapter 3 reads'],
+  ['> More.\nchapter reads/stael\n\n> Most.\nchapter reads/stale', 'unknownStep 3 reads/stale'],
+  ['> S1 has it, and you should\nnote that the others do.', 'wrapped 3'],
+  ['> 大家都有了，请在\n备注里写下原因。', 'wrapped 3'],
+  ['> S1 has it\nnote Ask the hall.\n\n> S2 too.\nnote ask again.', ''],
   ['? Who?\n- [×] S1\n- [√] S2', 'cross 3'],
   ['scene\nservers 3\n> {word}', 'placeholder 4'],
 ])('%j gets the notes "%s"', (lines, expected) => {
-  const notes = notesOfLesson(lessonOrThrow(TABLE + lines), ['reads']);
+  const notes = notesOfLesson(lessonOrThrow(TABLE + lines), { reads: 'stale fresh' });
   expect(notes.map(({ type, line, hint = '' }) => `${type} ${line} ${hint}`.trim()).join(', ')).toBe(expected);
 });
 

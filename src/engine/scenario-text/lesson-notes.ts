@@ -28,6 +28,11 @@ function continues(above: string, line: string): boolean {
       above.startsWith('>') && (!endsSentence(above) || above.length > LONG_LINE || /^>\s*(?:\p{Ll}|$)/u.test(line))
     );
   }
+  if (isProse(line) && stepLineOf(line) !== null && /^[>?]/.test(above) && !endsSentence(above)) {
+    // As in "…, and you should / note that …": the keyword runs on into its text.
+    const runsOn = /^(?:[a-z]+ \p{Ll}|\p{sc=Han}{3})/u.test(line);
+    return /[,，、]$/.test(above) || (runsOn && (endsSentence(line) || above.length > LONG_LINE));
+  }
   return !isProse(line) && !line.startsWith('#') && !endsSentence(above) && endsSentence(line);
 }
 
@@ -40,7 +45,10 @@ export const wrappedSentencesIn = (lines: readonly string[]): ReadingNote[] =>
 /** A better error for a line that cannot be read because it continues a wrapped sentence; otherwise null. */
 export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError): ScenarioProblem | null {
   const [above = '', line = ''] = [lines[error.line - 2], lines[error.line - 1]];
-  const isLikeNoLine = error.type === 'unknownLine' && error.hint === null && isProse(above) && !endsSentence(above);
+  const isLikeNoLine =
+    (error.type === 'unsayable' || (error.type === 'unknownLine' && error.hint === null)) &&
+    isProse(above) &&
+    !endsSentence(above);
   return !isProse(line) && (isLikeNoLine || continues(above, line)) ? { type: 'wrapped', text: excerpt(line) } : null;
 }
 
@@ -65,15 +73,30 @@ export function strayPlaceholdersIn(lines: readonly string[], wordLine: number |
   return [...notes.values()];
 }
 
+/** The ids of each chapter's steps, with spaces between them. */
+type StepIds = Readonly<Record<string, string>>;
+
+function unknownPlace(place: string, chapters: StepIds): Omit<ReadingNote, 'line'> | null {
+  const [chapter, step] = place.split('/');
+  if (!Object.hasOwn(chapters, chapter))
+    return {
+      type: 'unknownChapter',
+      text: chapter,
+      hint: closestSpelling(chapter, Object.keys(chapters)) ?? undefined,
+    };
+  const steps = chapters[chapter].split(' ');
+  if (step === undefined || steps.includes(step)) return null;
+  const near = closestSpelling(step, steps);
+  return { type: 'unknownStep', text: place, hint: near === null ? undefined : `${chapter}/${near}` };
+}
+
 /** The notes of all scenes, in the order of their lines. The engine knows no chapters, so the caller names them. */
-export function notesOfLesson({ scenes }: Lesson, chapters: readonly string[]): ReadingNote[] {
+export function notesOfLesson({ scenes }: Lesson, chapters: StepIds): ReadingNote[] {
   const unknown = scenes
     .flatMap(({ steps }) => steps)
-    .flatMap(({ chapter: place, line, detailLines }): ReadingNote[] => {
-      const chapter = place?.split('/')[0];
-      if (chapter === undefined || chapters.includes(chapter)) return [];
-      const hint = closestSpelling(chapter, chapters) ?? undefined;
-      return [{ type: 'unknownChapter', line: detailLines.chapter ?? line, text: chapter, hint }];
+    .flatMap(({ chapter, line, detailLines }): ReadingNote[] => {
+      const note = chapter === undefined ? null : unknownPlace(chapter, chapters);
+      return note === null ? [] : [{ ...note, line: detailLines.chapter ?? line }];
     });
   return [...scenes.flatMap(({ notes }) => notes), ...unknown].sort((a, b) => a.line - b.line);
 }

@@ -60,14 +60,14 @@ test.each([
 });
 
 test.each([
-  ['kill S2', '“crash S2”'],
-  ['isolate S3', '“cut S3”'],
+  ['stop S2', '“crash S2”'],
+  ['disconnect S3', '“cut S3”'],
   ['S2 becomes leader', '“elect S2”'],
   ['crash S1 at 100 ms', '“wait until 100 ms”'],
   ['S1 在 100 毫秒时宕机', 'Time has a line of its own'],
   ['S2 挂掉', '“S2 宕机”'],
   ['server 7', '“servers 7”'],
-  ['partition 1 | 2 3', '“cut S1 | S2 S3”'],
+  ['split 1 | 2 3', '“cut S1 | S2 S3”'],
   ['write, only to nobody / add S4', 'Let a write reach a majority first'],
 ])('"%s" is refused with %s', (line, hint) => expect(() => compiled(`${LED} / ${line}`)).toThrow(hint));
 

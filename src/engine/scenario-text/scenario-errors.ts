@@ -16,6 +16,9 @@ export const SCENARIO_LIMITS = {
   command: RUN_LIMITS.text,
   /** Of one `wait`, in seconds. */
   wait: 60,
+  priority: RUN_LIMITS.priority,
+  /** Of messages that are lost or duplicated. */
+  percent: 100,
   /** Transitions of all scenes together. */
   events: 50_000,
 } as const;
@@ -35,13 +38,19 @@ export type VoteObstacle =
     }
   | { readonly type: 'down' | 'paused' | 'cutOff' | 'notAsked'; readonly servers: readonly string[] };
 
+/** What people ask for, and no line can say. */
+export type UnsayableTopic = 'backup' | 'corruption' | 'fullDisk' | 'learner' | 'groups' | 'load';
+
 export type ScenarioProblem =
+  | { readonly type: 'unsayable'; readonly text: string; readonly topic: UnsayableTopic }
   | { readonly type: 'limit'; readonly limit: ScenarioLimit; readonly most: number }
   | { readonly type: 'serverCount'; readonly count: number }
   | {
       readonly type: 'unknownLine' | 'unknownRule' | 'unknownOption';
       readonly text: string;
       readonly hint: string | null;
+      /** It reads like prose, not like a command. */
+      readonly isSentence?: boolean;
     }
   | { readonly type: 'unknownServer'; readonly text: string; readonly names: readonly string[] }
   | {
@@ -75,6 +84,9 @@ export type ScenarioProblem =
         | 'badHeader'
         | 'firstIndexZero'
         | 'shortTimer'
+        | 'clockRate'
+        | 'clientDown'
+        | 'clientRunning'
         | 'nothingToRetry'
         | 'nothingUnderWay'
         | 'lastMember'
@@ -95,6 +107,10 @@ export type ScenarioProblem =
         | 'leaderHasNoTimeout'
         | 'notCandidate'
         | 'notStanding'
+        | 'notIsolated'
+        | 'leadsAlready'
+        | 'cannotHandOver'
+        | 'noPriority'
         | 'notAdded'
         | 'isMember'
         | 'notMember'
@@ -125,7 +141,11 @@ export type ScenarioProblem =
   | { readonly type: 'timePassed'; readonly ms: number }
   | { readonly type: 'stillLeads'; readonly server: string; readonly term: Term }
   | { readonly type: 'cannotWin'; readonly server: string; readonly obstacles: readonly VoteObstacle[] }
-  | { readonly type: 'cutOff' | 'notCopied'; readonly server: string; readonly other: string }
+  | {
+      readonly type: 'cutOff' | 'notCopied' | 'noMessage' | 'notCut' | 'notHeld';
+      readonly server: string;
+      readonly other: string;
+    }
   | { readonly type: 'deposed'; readonly server: string; readonly term: Term }
   | { readonly type: 'noSuchEntry'; readonly server: string; readonly index: LogIndex }
   | { readonly type: 'oldTermEntry'; readonly server: string; readonly index: LogIndex; readonly term: Term }

@@ -2,7 +2,7 @@
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { PropertyId } from '../invariants/safety-property';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
-import type { DurationRange, Microseconds, Run } from '../sim';
+import type { DurationRange, Microseconds, ProbabilityPpm, Run } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
 import type { FigureOptions, ViewMark } from './parse/figure-options';
 import type { LessonLabel } from './syntax/lesson-words';
@@ -49,11 +49,13 @@ export interface ReadingNote {
     | 'moreRows'
     | 'cutsUnnamed'
     | 'endsCut'
+    | 'knowsNoLeader'
     | 'cross'
     | 'wrapped'
     | 'placeholder'
     | 'unknownEntry'
-    | 'unknownChapter';
+    | 'unknownChapter'
+    | 'unknownStep';
   readonly line: number;
   /** What is read in that way. */
   readonly text: string;
@@ -86,24 +88,39 @@ export interface Reach {
 export type Exchange = Reach &
   (
     | { readonly type: 'timeout' | 'add' | 'remove'; readonly servers: readonly ServerRef[] }
-    | { readonly type: 'heartbeats' | 'retry' | 'askVote'; readonly server: ServerRef }
+    | { readonly type: 'heartbeats' | 'retry' | 'askVote' | 'transfer'; readonly server: ServerRef }
     | { readonly type: 'request'; readonly server: ServerRef; readonly operations: readonly Operation[] }
     | { readonly type: 'goOn' }
   );
 
-/** A line that says how long things take. Servers of null are all. */
+/** Directed links; null: all. */
+export type Links = readonly (readonly [from: ServerRef, to: ServerRef])[] | null;
+
+/** A line that says how long things take, or sets another number of a link or server. Servers of null are all. */
 export type TimingInstruction =
+  | { readonly type: 'delay'; readonly links: Links; readonly duration: DurationRange }
+  | { readonly type: 'loss' | 'duplication'; readonly links: Links; readonly rate: ProbabilityPpm }
+  /** A clock's rate is in millionths of true speed, and its offset in microseconds. */
   | {
-      readonly type: 'delay';
-      readonly links: readonly (readonly [from: ServerRef, to: ServerRef])[] | null;
-      readonly duration: DurationRange;
+      readonly type: 'priority' | 'clockRate' | 'clockOffset';
+      readonly servers: readonly ServerRef[];
+      readonly value: number;
     }
   | {
-      readonly type: 'electionTimeout';
+      readonly type: 'electionTimeout' | 'disk';
       readonly servers: readonly ServerRef[] | null;
       readonly duration: DurationRange;
     }
   | { readonly type: 'heartbeatInterval'; readonly duration: Microseconds };
+
+/** A line about the links from some servers to others, or about the messages on them. */
+export interface LinkInstruction {
+  readonly type: 'link';
+  readonly change: 'cut' | 'repair' | 'hold' | 'release' | 'drop' | 'duplicate' | 'deliver';
+  readonly from: readonly ServerRef[];
+  readonly to: readonly ServerRef[];
+  readonly isBothWays: boolean;
+}
 
 /** A line that makes something happen. */
 export type Instruction =
@@ -127,11 +144,9 @@ export type Instruction =
       readonly servers: readonly ServerRef[] | null;
     }
   | { readonly type: 'cut'; readonly groups: readonly (readonly ServerRef[])[] }
-  | {
-      readonly type: 'cutOneWay' | 'cutBetween';
-      readonly from: readonly ServerRef[];
-      readonly to: readonly ServerRef[];
-    }
+  | LinkInstruction
+  | { readonly type: 'isolate' | 'rejoin'; readonly servers: readonly ServerRef[] }
+  | { readonly type: 'crashClient' | 'restartClient'; readonly client: number }
   | { readonly type: 'heal' }
   /** Overrides Raft's answer the next time that the server makes this decision. */
   | { readonly type: 'decide'; readonly server: ServerRef; readonly decision: DecisionAnswer }

@@ -339,3 +339,12 @@ const actions = unionCodec<Action | RequestOnce>(
 );
 
 export const actionBitCodec = withRequestsOnce<Action>(actions);
+
+const SERVER_COUNTS = [3, 4, 5, 6, 7, 8, 9, 2];
+const serverCountIndex = smallNumberCodec(3);
+
+/** Two servers came later, and took the next free code. */
+export const serverCountCodec: typeof serverCountIndex = {
+  write: (out, count) => serverCountIndex.write(out, SERVER_COUNTS.indexOf(count)),
+  read: (from) => SERVER_COUNTS[serverCountIndex.read(from)],
+};

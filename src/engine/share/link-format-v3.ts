@@ -5,17 +5,15 @@
  */
 import type { Action, Microseconds, RecordedAction, Run, SingleGroupAction } from '../sim';
 import { ArithmeticDecoder, ArithmeticEncoder } from './arithmetic-coder';
-import { offsetCodec, smallNumberCodec, uint32Codec } from './bit-codecs';
+import { uint32Codec } from './bit-codecs';
 import type { BitReader } from './bit-stream';
-import { actionBitCodec as actionCodec, runConfigBitCodec } from './link-format-v1';
+import { actionBitCodec as actionCodec, runConfigBitCodec, serverCountCodec } from './link-format-v1';
 import { bookmarksCodec } from './link-format-v2';
 import { RUN_LIMITS } from './run-limits';
 
 export const COMPACT_LINK_VERSION = 3;
 /** Maximum length in bytes. Longer links are rejected, because adaptive decoding is slow. */
 export const MAX_COMPACT_LINK_BYTES = 16_000;
-
-const servers = offsetCodec(RUN_LIMITS.serversLeast, smallNumberCodec(3));
 
 /** Contexts of the adaptive coder. The last digit of a time has one for each number of trailing zeros. */
 const HEAD = 0;
@@ -33,7 +31,7 @@ export function encodeCompactLink(run: Run): number[] {
   const { servers: count, ...rest } = run.config;
   out.enter(HEAD);
   uint32Codec.write(out, run.seed);
-  servers.write(out, count);
+  serverCountCodec.write(out, count);
   runConfigBitCodec.write(out, rest);
   out.bit(run.bookmarks !== undefined);
   out.golomb(run.actions.length, 4);
@@ -60,7 +58,7 @@ export function decodeCompactLink(bytes: readonly number[]): { readonly run: Run
   if (bytes.length > MAX_COMPACT_LINK_BYTES) from.fail('damaged');
   from.enter(HEAD);
   const seed = uint32Codec.read(from);
-  const count = servers.read(from);
+  const count = serverCountCodec.read(from);
   const rest = runConfigBitCodec.read(from);
   const isMarked = from.bit();
   const actions = readActions(from);

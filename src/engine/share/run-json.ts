@@ -16,6 +16,7 @@ export const runToJson = (run: Run): string => JSON.stringify({ ...run, version:
 
 function versionOf({ text, bookmarks, config, actions }: Run): number {
   const ungrouped = actions.map(({ action }) => (action.type === 'inGroup' ? action.action : action));
+  if (config.servers === 2) return VERSIONS.wipeOrAskVote;
   if (ungrouped.some(({ type }) => type === 'wipe' || type === 'askVote')) return VERSIONS.wipeOrAskVote;
   if (ungrouped.some((action) => 'once' in action)) return VERSIONS.sentOnce;
   const starts = (config.initial ?? []).flatMap((one) => [one.commands, one.committed, one.leader, one.crashed]);

@@ -14,7 +14,9 @@ export const RUN_LIMITS = {
   /** Characters in a server's name. */
   name: 16,
   timerStops: 500,
+  /** The fewest that are offered. A text may ask for `hostsLeast`. */
   serversLeast: 3,
+  hostsLeast: 2,
   serversMost: 9,
   clients: 9,
   groups: 5,

@@ -2,10 +2,10 @@
 
 import type { RecordedAction, Run } from '../sim';
 import { errorResult, type Result } from '../utils';
-import { offsetCodec, smallNumberCodec, uint32Codec } from './bit-codecs';
+import { uint32Codec } from './bit-codecs';
 import { BitReader, BitWriter, golombLength } from './bit-stream';
 import { runLinkErrorMessage } from './link-errors';
-import { actionBitCodec, LINK_FORMAT_VERSION, runConfigBitCodec } from './link-format-v1';
+import { actionBitCodec, LINK_FORMAT_VERSION, runConfigBitCodec, serverCountCodec } from './link-format-v1';
 import { BOOKMARKS_LINK_VERSION, bookmarksCodec } from './link-format-v2';
 import { COMPACT_LINK_VERSION, decodeCompactLink, encodeCompactLink, MAX_COMPACT_LINK_BYTES } from './link-format-v3';
 import { SCENARIO_LINK_VERSION, splitScenarioText, withScenarioText } from './link-format-v6';
@@ -15,8 +15,6 @@ import { validateRunWithBookmarks } from './validate-bookmarks';
 
 const MILLISECOND = 1000;
 const ORDER_BITS = 5;
-
-const servers = offsetCodec(RUN_LIMITS.serversLeast, smallNumberCodec(3));
 
 /** Caches links, because the page asks for the current one repeatedly. */
 const known = new WeakMap<Run, string>();
@@ -49,7 +47,7 @@ function writePlain(run: Run): number[] {
   out.bits(run.bookmarks === undefined ? LINK_FORMAT_VERSION : BOOKMARKS_LINK_VERSION, 8);
   uint32Codec.write(out, run.seed);
   const { servers: count, ...rest } = run.config;
-  servers.write(out, count);
+  serverCountCodec.write(out, count);
   runConfigBitCodec.write(out, rest);
   writeActions(out, run.actions);
   if (run.bookmarks !== undefined) bookmarksCodec.write(out, run.bookmarks);
@@ -80,7 +78,7 @@ function readPlain(bytes: readonly number[]): { readonly run: Run; readonly faul
   const from = new BitReader(bytes);
   const isMarked = from.bits(8) === BOOKMARKS_LINK_VERSION;
   const seed = uint32Codec.read(from);
-  const count = servers.read(from);
+  const count = serverCountCodec.read(from);
   const rest = runConfigBitCodec.read(from);
   const actions = readActions(from);
   const marks = isMarked ? { bookmarks: bookmarksCodec.read(from) } : {};

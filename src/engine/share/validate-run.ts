@@ -157,7 +157,7 @@ const timerStops = refineValidator<TimerStop[]>(
 
 function configChecks(servers: number, most: number): Checks<RunConfig> {
   return {
-    servers: integerValidator(RUN_LIMITS.serversLeast, RUN_LIMITS.serversMost),
+    servers: integerValidator(RUN_LIMITS.hostsLeast, RUN_LIMITS.serversMost),
     voters: integerValidator(0, servers),
     groups: integerValidator(1, RUN_LIMITS.groups),
     options,

@@ -35,7 +35,7 @@ export interface Bookmark {
 }
 
 export interface RunConfig {
-  /** Number of servers, 3 to 9. */
+  /** Number of servers, 2 to 9. */
   readonly servers: number;
   /** Number of initial voters, from S1 on; the others wait to be added (§6). 0: all. */
   readonly voters: number;

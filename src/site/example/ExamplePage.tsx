@@ -6,8 +6,7 @@ import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor'
 import { lineOfStep, stepIndexOfLine } from '../../activities/example/preview';
 import { latestText, savedTexts, withTitles } from '../../activities/example/saved-texts';
 import { usePreview } from '../../activities/example/usePreview';
-import { CHAPTERS } from '../../content/chapters/catalogue';
-import { TOURS } from '../../content/tours/catalogue';
+import { STEP_IDS } from '../../content/step-ids';
 import { linesOf, notesOfLesson, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import type { ExampleLink } from '../../store/route';
@@ -21,8 +20,6 @@ import { ExampleDownloads } from './ExampleDownloads';
 import { ExamplePicture } from './ExamplePicture';
 import { Outline } from './Outline';
 import { type ExampleText, useExampleAddress, useExampleText } from './useExampleText';
-
-const STORY_IDS = [...TOURS, ...CHAPTERS].map(({ id }) => id);
 
 /** From this many characters on, running the text is too slow to repeat after each key press. */
 const LONG_TEXT = 4000;
@@ -119,7 +116,7 @@ function Example({ example }: { readonly example: ExampleText }) {
           {example.isUnreadable ? words.unreadable : error && errors.error(error)} {example.isUnsaved && words.unsaved}
         </p>
         <ul className="example__notes quiet" aria-live="polite">
-          {(isCurrent ? notesOfLesson(preview.lesson, STORY_IDS) : []).map(errors.note).map((note) => (
+          {(isCurrent ? notesOfLesson(preview.lesson, STEP_IDS) : []).map(errors.note).map((note) => (
             <li key={note}>{note}</li>
           ))}
         </ul>

@@ -2,7 +2,6 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { LogQuestions } from '../../activities/example/LogQuestions';
 import {
-  hasCutLink,
   type PreviewStep,
   placeOfLine,
   previewOf,
@@ -11,6 +10,7 @@ import {
 } from '../../activities/example/preview';
 import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';
 import { useTableEditor } from '../../activities/example/useTableEditor';
+import { hasCutLink } from '../../engine/log-questions';
 import {
   continueRun,
   isImpossibleRow,

@@ -1,9 +1,8 @@
 /** The three questions about the cluster in the sandbox, while it is paused. */
 import { useMemo, useState } from 'react';
 import { LogQuestions } from '../../activities/example/LogQuestions';
-import { hasCutLink } from '../../activities/example/preview';
 import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';
-import { tableOfFrame } from '../../engine/log-questions';
+import { hasCutLink, tableOfFrame } from '../../engine/log-questions';
 import { printTable } from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';

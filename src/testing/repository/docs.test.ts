@@ -49,5 +49,5 @@ test.each(PAGES)('%s', (page) => {
 
 test.each(PAGES)('the scenarios of %s play, and get no note about a slip', (page) => {
   const texts = [...readFileSync(page, 'utf8').matchAll(/^```raft\n([\s\S]*?)^```/gm)].map(([, text]) => text);
-  expect(texts.flatMap((text) => notesOfLesson(lessonOrThrow(text), []))).toEqual([]);
+  expect(texts.flatMap((text) => notesOfLesson(lessonOrThrow(text), {}))).toEqual([]);
 });

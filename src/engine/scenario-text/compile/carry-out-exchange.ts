@@ -35,7 +35,8 @@ export class ExchangeRunner {
   beginLine(instruction: Instruction): void {
     this.sentSince = null;
     this.halfWay = null;
-    if (!['goOn', 'decide', 'without'].includes(instruction.type)) this.rest = null;
+    const isOnMessage = instruction.type === 'link' && ['drop', 'duplicate', 'deliver'].includes(instruction.change);
+    if (!isOnMessage && !['goOn', 'decide', 'without'].includes(instruction.type)) this.rest = null;
     if (/^(?:wait|elect|copy|heal)/.test(instruction.type)) this.loses = undefined;
   }
 
@@ -94,11 +95,7 @@ export class ExchangeRunner {
         return [this.servers.leading(line.server)];
       case 'request':
         // A client may send to a server that is not running, because it cannot know that.
-        return [
-          this.servers.host(this.servers.id(line.server)).status === 'up'
-            ? this.servers.leading(line.server)
-            : this.servers.id(line.server),
-        ];
+        return [this.servers.takerOf(line.server)];
       case 'askVote':
         return [this.servers.running(line.server)];
       case 'retry':
@@ -116,6 +113,8 @@ export class ExchangeRunner {
     const [id] = senders;
     const { client = 1 } = line;
     if (line.client && !recorder.cluster.clients[client - 1]) refuse({ type: 'limit', limit: 'clients', most: 1 });
+    const isOfClient = line.type === 'request' || line.type === 'retry';
+    if (isOfClient && recorder.cluster.clients[client - 1]?.crashed) refuse({ type: 'clientDown' });
     switch (line.type) {
       case 'timeout':
         for (const one of senders)
@@ -133,14 +132,17 @@ export class ExchangeRunner {
           refuse({ type: to === id ? 'namedTwice' : 'notMember', server: this.servers.name(to) });
         return recorder.act({ type: 'askVote', server: id, to }, watch) || recorder.settle(watch);
       }
-      case 'request':
+      case 'transfer':
+        return this.transfer(id, line.server, watch);
+      case 'request': {
+        const to = line.server === 'leader' ? id : line.server;
         return line.operations.reduce((hasEnded, operation) => {
-          const action = { type: 'clientRequest', client, operation, to: id } as const;
+          const action = { type: 'clientRequest', client, operation, to } as const;
           if (hasEnded && !recorder.isLegacy) this.send(action, line, watch);
           if (hasEnded) return true;
-          if (this.servers.host(id).status === 'up') this.servers.leading(id);
           return this.ask(action, id, line, watch, operation.type !== 'read');
         }, false);
+      }
       case 'retry':
         if (!recorder.cluster.clients[client - 1]?.pending.length) refuse({ type: 'nothingToRetry' });
         return this.ask({ type: 'retryRequest', client, to: id }, id, line, watch, true);
@@ -151,6 +153,19 @@ export class ExchangeRunner {
       default:
         return this.changeMembers(line, id, watch);
     }
+  }
+
+  private transfer(id: ServerId, target: ServerRef, watch: Watch): boolean {
+    const { recorder, servers } = this;
+    const to = servers.standing(target);
+    if (to === id) refuse({ type: 'leadsAlready', server: servers.name(id) });
+    const action = { type: 'transfer', server: id, to } as const;
+    const reason = raftActionRefusalReason(recorder.cluster, action);
+    if (reason === 'notVoter') refuse({ type: 'notMember', server: servers.name(to) });
+    if (reason !== null) refuse({ type: 'cannotHandOver', server: servers.name(id) });
+    if (recorder.act(action, watch) || recorder.settle(watch)) return true;
+    // If the leader does not know yet that the target has its whole log, a heartbeat finds that out.
+    return servers.leads(id) && servers.host(id).server.transfer?.sent === false && recorder.fire(id, watch);
   }
 
   /** Carries out a request to the server `id`. Returns whether the line ended early. */

@@ -1,5 +1,6 @@
-/** Carries out the lines that say how long things take. */
+/** Carries out the lines that say how long things take, or set another number of a link or server. */
 import { DIRECTED_LINK_INDEX_STRIDE } from '../../sim';
+import { directedLinkIndex } from '../../sim/cluster-state';
 import type { TimingInstruction } from '../scenario-types';
 import type { RunRecorder } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
@@ -8,15 +9,31 @@ export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, s
   const { network, timing, hosts, options } = recorder.cluster;
   if (line.type === 'heartbeatInterval') {
     recorder.act({ type: 'setTiming', timing: { ...timing, heartbeat: line.duration } });
-  } else if (line.type === 'delay') {
-    const quality = { ...network.quality, latency: line.duration };
+  } else if ('links' in line) {
+    const change = line.type === 'delay' ? { latency: line.duration } : { [line.type]: line.rate };
     const given = Object.keys(network.links)
       .map(Number)
       .map((at) => [Math.floor(at / DIRECTED_LINK_INDEX_STRIDE), at % DIRECTED_LINK_INDEX_STRIDE]);
-    if (line.links === null) recorder.act({ type: 'setNetwork', quality });
-    for (const [from, to] of line.links ?? given) {
-      recorder.act({ type: 'setLink', from: servers.id(from), to: servers.id(to), quality });
+    if (line.links === null) recorder.act({ type: 'setNetwork', quality: { ...network.quality, ...change } });
+    for (const link of line.links ?? given) {
+      const [from, to] = link.map((ref) => servers.id(ref));
+      const quality = { ...(network.links[directedLinkIndex(from, to)] ?? network.quality), ...change };
+      recorder.act({ type: 'setLink', from, to, quality });
     }
+  } else if ('value' in line) {
+    const ids = servers.ids(line.servers);
+    if (line.type === 'priority') {
+      const priorities = hosts.map(({ id }) => (ids.includes(id) ? line.value : (options.priorities[id - 1] ?? 1)));
+      recorder.act({ type: 'setOptions', options: { ...options, priorities } });
+      return;
+    }
+    for (const server of ids) {
+      const { clockRate: rate, clockOffset: offset } = { ...servers.host(server), [line.type]: line.value };
+      recorder.act({ type: 'setClock', server, rate, offset });
+    }
+  } else if (line.type === 'disk') {
+    for (const server of servers.ids(line.servers ?? hosts.map(({ id }) => id)))
+      recorder.act({ type: 'setDisk', server, latency: line.duration });
   } else {
     const { min: electionMin, max: electionMax } = line.duration;
     const ids = servers.ids(line.servers ?? hosts.map(({ id }) => id));

@@ -6,6 +6,7 @@ import { refuse, SCENARIO_LIMITS } from '../scenario-errors';
 import type { Instruction, InstructionOf, ReadingNote, ScenarioView, ServerRef, Until } from '../scenario-types';
 import { ExchangeRunner } from './carry-out-exchange';
 import { GoalRunner } from './carry-out-goal';
+import { carryOutLink } from './carry-out-link';
 import { carryOutTiming } from './carry-out-timing';
 import { LineEnds } from './line-ends';
 import { type RunRecorder, TIE } from './run-recorder';
@@ -54,6 +55,7 @@ export class InstructionRunner {
     const { recorder } = this;
     if (!instruction.type.startsWith('wait') && !this.isExact && recorder.isQuiet) recorder.idle(GAP);
     this.exchanges.beginLine(instruction);
+    if (instruction.type === 'request') this.noteRefusal(instruction);
     if ('lost' in instruction) {
       this.exchanges.carryOut(instruction);
       return;
@@ -68,10 +70,16 @@ export class InstructionRunner {
       case 'cut':
         this.cut(instruction);
         return;
-      case 'cutOneWay':
-      case 'cutBetween':
-        this.cutLinks(instruction.from, instruction.to);
-        if (instruction.type === 'cutBetween') this.cutLinks(instruction.to, instruction.from);
+      case 'link':
+        carryOutLink(instruction, recorder, this.servers);
+        return;
+      case 'isolate':
+      case 'rejoin':
+        this.changeIsolation(instruction);
+        return;
+      case 'crashClient':
+      case 'restartClient':
+        this.changeClient(instruction);
         return;
       case 'heal':
         recorder.endLosses();
@@ -89,6 +97,12 @@ export class InstructionRunner {
         return;
       }
       case 'delay':
+      case 'loss':
+      case 'duplication':
+      case 'disk':
+      case 'priority':
+      case 'clockRate':
+      case 'clockOffset':
       case 'electionTimeout':
       case 'heartbeatInterval':
         carryOutTiming(instruction, recorder, this.servers);
@@ -117,7 +131,7 @@ export class InstructionRunner {
       focus?.servers.flatMap((ref) => (ref === 'leader' ? (this.servers.currentLeader() ?? []) : ref)) ?? [];
     const isEmpty = focus === null || (servers.length === 0 && !focus.client);
     if (!isEmpty) return { ...view, focus: { servers: [...new Set(servers)], client: focus.client } };
-    // A run has three hosts or more. Those that the text never names stay out of the picture.
+    // The spare hosts of a single server stay out of the picture.
     const named = this.servers.named().map(({ id }) => id);
     const hasOthers = named.length < this.recorder.cluster.hosts.length;
     return { ...view, focus: hasOthers ? { servers: named, client: true } : null };
@@ -182,12 +196,28 @@ export class InstructionRunner {
     this.recorder.act({ type: 'partition', groups });
   }
 
-  private cutLinks(senders: readonly ServerRef[], receivers: readonly ServerRef[]): void {
-    for (const from of this.servers.ids(senders)) {
-      for (const to of this.servers.ids(receivers)) {
-        if (from === to) refuse({ type: 'namedTwice', server: this.servers.name(to) });
-        this.recorder.act({ type: 'cut', from, to });
-      }
+  private changeIsolation({ type, servers }: InstructionOf<'isolate' | 'rejoin'>): void {
+    for (const server of this.servers.ids(servers)) {
+      if (type === 'rejoin' && !this.recorder.cluster.network.isolated[server - 1])
+        refuse({ type: 'notIsolated', server: this.servers.name(server) });
+      this.recorder.act({ type, server });
     }
+  }
+
+  /** A client that restarts sends its unanswered requests again. */
+  private changeClient({ type, client }: InstructionOf<'crashClient' | 'restartClient'>): void {
+    const { recorder } = this;
+    const { crashed } = recorder.cluster.clients[client - 1] ?? refuse({ type: 'limit', limit: 'clients', most: 1 });
+    if (crashed === (type === 'crashClient')) refuse({ type: crashed ? 'clientDown' : 'clientRunning' });
+    if (crashed) recorder.unanswered = recorder.unanswered.filter((one) => one.client !== client);
+    recorder.act({ type, client });
+    if (crashed) recorder.settle({});
+  }
+
+  /** The author may have forgotten to elect a leader, so a request that leads nowhere gets a note. */
+  private noteRefusal({ server }: InstructionOf<'request'>): void {
+    const id = this.servers.id(server);
+    if (this.servers.host(id).status !== 'up' || this.servers.leads(id) || this.servers.takerOf(id) !== id) return;
+    this.notes.push({ type: 'knowsNoLeader', text: this.servers.name(id) });
   }
 }

@@ -27,7 +27,13 @@ const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
 const SLOW_DISK = 30 * MILLISECOND;
 
 /** The lines that give a time in milliseconds. */
-const EXACT: readonly Instruction['type'][] = ['delay', 'electionTimeout', 'heartbeatInterval', 'waitUntilTime'];
+const EXACT: readonly Instruction['type'][] = [
+  'delay',
+  'disk',
+  'electionTimeout',
+  'heartbeatInterval',
+  'waitUntilTime',
+];
 
 /** The same text always gives the same runs. Each of them holds the whole text. Never throws. */
 export const compileLesson = (text: string): ScenarioResult<Lesson> => attempt(() => lessonOf(text, false));
@@ -205,12 +211,12 @@ const ownNames = (names: readonly string[]) => (names.some((name, i) => name !==
 
 function runOf(scene: ParsedScenario): Run {
   const { table, names, options, timing } = scene;
-  const clients = linesOfScene(scene).map(({ instruction }) => ('lost' in instruction && instruction.client) || 1);
+  const clients = linesOfScene(scene).map(({ instruction }) => ('client' in instruction && instruction.client) || 1);
   // The board reads through a second client, whose answer does not wait for the first one's writes.
   if (scene.steps.some(({ allows }) => allows?.includes('read'))) clients.push(2);
   const { rows, firstIndex } = table;
-  // A run has at least three hosts. If the table has a single server, the other hosts are spares.
-  const servers = Math.max(rows.length, RUN_LIMITS.serversLeast);
+  // A single server gets two spare hosts.
+  const servers = rows.length === 1 ? RUN_LIMITS.serversLeast : rows.length;
   // With a rule off, any server can lead the highest term.
   const term = highestTermOf(table);
   const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));

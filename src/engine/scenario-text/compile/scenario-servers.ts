@@ -36,12 +36,23 @@ export class ScenarioServers {
   /** A server that may stand for election. */
   standing(ref: ServerRef): ServerId {
     const id = this.running(ref);
-    return mayStartElection(this.host(id).server) ? id : refuse({ type: 'notMember', server: this.name(id) });
+    const { server } = this.host(id);
+    if (mayStartElection(server)) return id;
+    return refuse({
+      type: server.options.priorities[id - 1] === 0 ? 'noPriority' : 'notMember',
+      server: this.name(id),
+    });
   }
 
   leading(ref: ServerRef): ServerId {
     const id = this.running(ref);
     return this.leads(id) ? id : refuse({ type: 'notLeader', server: this.name(id) });
+  }
+
+  /** Where a request to this server ends up: a running follower names the leader that it knows. */
+  takerOf(ref: ServerRef): ServerId {
+    const { id, status, server } = this.host(this.id(ref));
+    return status === 'up' && !this.leads(id) ? (server.leader ?? id) : id;
   }
 
   currentLeader(): ServerId | null {

@@ -1,9 +1,8 @@
 /** Reads a line that makes something happen. */
 import type { Operation } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
-import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../../sim';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
-import type { Exchange, Instruction, Reach, TimingInstruction, Until } from '../scenario-types';
+import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
 import { refuseLine } from '../syntax/line-examples';
 import {
@@ -18,17 +17,16 @@ import {
   textOperation,
   unquote,
 } from '../syntax/words';
+import { DURATION, durationOf, isTimingLine, timingOf } from './parse-timing';
 import { decisionOf, isDecisionLine } from './parse-turn';
-
-/** Whether a line in English says how long things take, well-formed or not. */
-export const isTimingLine = (text: string): boolean =>
-  /^(?:delay|timeout|heartbeat) (?!:|times? ?out|sends? )/i.test(text);
 
 /** Whether a line in English is meant as an instruction, well-formed or not. */
 export const isInstruction = (text: string): boolean =>
   /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
   /^(?:(?:snapshot|wipe|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
   /^[^:"]+\s(?:times?\s?out|sends?\s|asks\s.+\svote\b)/i.test(text) ||
+  /^(?:isolate|rejoin|transfer|repair|hold|release|drop|duplicate|deliver) (?![:\d])[^:]+$/i.test(text) ||
+  /^(?:repair|hold|release|drop|duplicate|deliver) \d to \d$/i.test(text) ||
   isTimingLine(text) ||
   isDecisionLine(text);
 
@@ -81,53 +79,41 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
   );
 }
 
-const NUMBER = String.raw`\d+(?:\.\d+)?`;
-const UNIT = '(ms|毫秒|s|秒)';
-const DURATION = `(${NUMBER}) ?${UNIT}`;
-
 const TIME_IN_LINE = new RegExp(`(?: (?:at|after|for|in) (?:t ?= ?)?|在 ?)${DURATION}(?:$|[时后])(?!.*")`, 'i');
 
-function durationOf(number: string, unit: string): Microseconds {
-  const duration = Math.round(Number(number) * (unit.length === 1 ? SECOND : MILLISECOND));
-  withinLimit('wait', duration / SECOND);
-  return duration;
-}
+const LINK_VERB = '(cut|repair|hold|release|drop|duplicate|deliver)';
 
-const TIMING = new RegExp(`^(\\w+) (?:(.+?) )??(?:(${NUMBER}) ?(?:to|[-–~到至]) ?)?${DURATION}$`, 'i');
-
-function timingOf(text: string, names: readonly string[]): TimingInstruction | null {
-  const found = TIMING.exec(text);
+function linkOf(text: string, names: readonly string[]): LinkInstruction | null {
+  const between = new RegExp(`^${LINK_VERB} (?:the )?(?:link )?between ([^|]+) and ([^|]+)$`, 'i').exec(text);
+  const oneWay = findServer(names, 'to')
+    ? null
+    : new RegExp(`^${LINK_VERB} (?:from )?([^|]+) to ([^|]+)$`, 'i').exec(text);
+  if (!between && /^cut between /i.test(text))
+    refuse({ type: 'unknownLine', text: excerpt(text), hint: 'cut between S1 and S3' });
+  const found = between ?? oneWay;
   if (found === null) return null;
-  const [, verb, who, least, most, unit] = found;
-  const duration: DurationRange = { min: durationOf(least ?? most, unit), max: durationOf(most, unit) };
-  if (duration.min > duration.max) return null;
-  const isDelay = /^d/i.test(verb);
-  if (!isDelay && duration.min < RUN_LIMITS.timerLeast) refuse({ type: 'shortTimer' });
-  if (/^h/i.test(verb)) return who || least ? null : { type: 'heartbeatInterval', duration: duration.min };
-  if (!isDelay) return { type: 'electionTimeout', servers: who ? serverRefs(names, who) : null, duration };
-  if (who === undefined) return { type: 'delay', links: null, duration };
-  const [from, to, more] = who
-    .replace(/^(?:from|between) /i, '')
-    .split(/ to /i)
-    .map((list) => serverRefs(names, list));
-  const links = from.flatMap((a) => (to ?? from).flatMap((b) => (a === b ? [] : [[a, b] as const])));
-  return links.length === 0 || more ? null : { type: 'delay', links, duration };
+  const [from, to] = [serverRefs(names, found[2]), serverRefs(names, found[3])];
+  return { type: 'link', change: found[1].toLowerCase() as 'cut', from, to, isBothWays: between !== null };
 }
 
 function commandOf(text: string, names: readonly string[]): Instruction | null {
   const one = (name: string) => serverRef(names, name);
   const many = (list: string) => serverRefs(names, list);
 
+  const client = /^(crash|restart) (?:the )?(client|客户端) ?([1-9]\d*)?$/i.exec(text);
+  if (client && !names.some((name) => name.toLowerCase().startsWith(client[2].toLowerCase()))) {
+    const type = /^c/i.test(client[1]) ? 'crashClient' : 'restartClient';
+    return { type, client: withinLimit('clients', Number(client[3] ?? 1)) };
+  }
   const status = /^(crash|restart|pause|resume|snapshot|wipe) (.+)$/i.exec(text);
   if (status) {
     return { type: status[1].toLowerCase() as 'crash', servers: meansAll(names, status[2]) ? null : many(status[2]) };
   }
   if (/^heal$/i.test(text)) return { type: 'heal' };
-  const between = /^cut (?:the )?(?:link )?between ([^|]+) and ([^|]+)$/i.exec(text);
-  if (between) return { type: 'cutBetween', from: many(between[1]), to: many(between[2]) };
-  if (/^cut between /i.test(text)) refuse({ type: 'unknownLine', text: excerpt(text), hint: 'cut between S1 and S3' });
-  const oneWay = findServer(names, 'to') ? null : /^cut (?:from )?([^|]+) to ([^|]+)$/i.exec(text);
-  if (oneWay) return { type: 'cutOneWay', from: many(oneWay[1]), to: many(oneWay[2]) };
+  const cable = /^(isolate|rejoin) (.+)$/i.exec(text);
+  if (cable) return { type: cable[1].toLowerCase() as 'isolate', servers: many(cable[2]) };
+  const link = linkOf(text, names);
+  if (link) return link;
   const cut = /^cut (?:off )?(.+)$/i.exec(text);
   if (cut) return { type: 'cut', groups: cut[1].split('|').map(many) };
   const wait = new RegExp(`^wait (until )?${DURATION}$`, 'i').exec(text);
@@ -157,6 +143,8 @@ function exchangeOf(text: string, names: readonly string[]): Exchange | null {
   if (heartbeats) return { type: 'heartbeats', server: at(heartbeats[1]), ...reach() };
   const vote = /^(.+) asks (.+) for (?:its|a|the) vote$/i.exec(head);
   if (vote) return { type: 'askVote', server: at(vote[1]), ...reach(), only: [at(vote[2])] };
+  const transfer = /^transfer leadership to (.+)$/i.exec(head);
+  if (transfer) return { type: 'transfer', server: at(transfer[1]), ...reach() };
   if (/^go on$/i.test(head)) return { type: 'goOn', ...reach() };
   const retry = /^retry(?: at (.+))?$/i.exec(head);
   if (retry) return { type: 'retry', server: at(retry[1]), ...reach() };

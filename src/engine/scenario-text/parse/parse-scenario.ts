@@ -23,8 +23,9 @@ import { QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
-import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
+import { isInstruction, namesAfter, parseInstruction } from './parse-instruction';
 import { detailsOf, SKIP_LINE, teachingWith } from './parse-step';
+import { isTimingLine } from './parse-timing';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 
@@ -35,6 +36,10 @@ export const SCENARIO_OPTIONS = {
   'check-quorum': 'checkQuorum',
   'conflict-hint': 'conflictHint',
   'retry-lookup': 'retryLookup',
+  'sticky-leader': 'stickyLeader',
+  'follower-reads': 'followerReads',
+  'heartbeats-wait': 'heartbeatsWait',
+  pipeline: 'pipeline',
 } as const satisfies Record<string, keyof RaftOptions>;
 
 /** Below a wrong option of a turn, a rule can be switched off from then on. */
@@ -314,8 +319,7 @@ function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceL
 }
 
 function checkedCount(count: number): number {
-  const isPossible = count === 1 || (count >= RUN_LIMITS.serversLeast && count <= RUN_LIMITS.serversMost);
-  return isPossible ? count : refuse({ type: 'serverCount', count });
+  return count >= 1 && count <= RUN_LIMITS.serversMost ? count : refuse({ type: 'serverCount', count });
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The Chinese spelling of each line. It is rewritten to the English one, so that there is one grammar. */
+import { inUsualSpelling } from './other-spellings';
 import { QUOTED } from './words';
 
 type Rewrite = readonly [pattern: RegExp, english: string];
@@ -9,6 +10,32 @@ const rewrites = (table: Readonly<Record<string, string>>): readonly Rewrite[] =
 
 const WHO = '([^:]+?)';
 const TIME = String.raw`(?<![\w.])(\d[\d.]*(?: [~到至-] \d[\d.]*)? (?:毫秒|秒|ms|s))`;
+
+const PERCENT = String.raw`(?<![\w.])(\d[\d.]* %)`;
+
+const LINK_VERBS = {
+  切断: 'cut',
+  修复: 'repair',
+  扣住: 'hold',
+  放行: 'release',
+  丢弃: 'drop',
+  重复: 'duplicate',
+  送达: 'deliver',
+};
+
+const LINK_LINES = Object.entries(LINK_VERBS).flatMap(([zh, en]) => [
+  [`${zh} ${WHO} (?:到|发给) ${WHO} (?:的(?:消息|链路|连接))?`, `${en} $1 to $2`],
+  [`${zh} ${WHO} [和与] ${WHO} (?:之间)?(?:的(?:消息|链路|连接))?`, `${en} between $1 and $2`],
+  [`${zh} ([^:]+[>→←↔][^:]+)`, `${en} $1`],
+]);
+
+const RATE_LINES = Object.entries({ '丢包率?': 'loss', 重复率: 'duplication' }).flatMap(([zh, en]) => [
+  [`${zh} ${PERCENT}`, `${en} $1`],
+  [`${zh} ${WHO} 到 ${WHO} ${PERCENT}`, `${en} $1 to $2 $3`],
+  [`${zh} ${WHO} ${PERCENT}`, `${en} $1 $2`],
+]);
+
+const SLOW_DISK = '(?:慢磁?盘|磁盘(?:变慢|耗时|延迟))';
 
 const CONDITIONS = rewrites({
   '(?:消息)? 发出': 'sent',
@@ -56,8 +83,18 @@ const LINES = rewrites({
   [`隐藏 ${WHO}`]: 'hide $1',
   '排成 环形?': 'as ring',
   '排成 行': 'as rows',
-  [`切断 ${WHO} 到 ${WHO}`]: 'cut $1 to $2',
-  [`切断 ${WHO} [和与] ${WHO} (?:之间)?(?:的(?:链路|连接))?`]: 'cut between $1 and $2',
+  ...Object.fromEntries([...RATE_LINES, ...LINK_LINES]),
+  [`${SLOW_DISK} ${TIME}`]: 'slow disk $1',
+  [`${SLOW_DISK} ${WHO} ${TIME}`]: 'slow disk $1 $2',
+  [`${WHO} 的?${SLOW_DISK} ${TIME}`]: 'slow disk $1 $2',
+  [`时钟 ${WHO} ${PERCENT}`]: 'clock $1 $2',
+  [`时钟 ${WHO} 快 ${TIME}`]: 'clock $1 $2 ahead',
+  [`时钟 ${WHO} 慢 ${TIME}`]: 'clock $1 $2 behind',
+  [`优先级 ${WHO} (?<![\\w.])(\\d+)`]: 'priority $1 $2',
+  [`${WHO} 的?优先级[是为]? (\\d+)`]: 'priority $1 $2',
+  [`(?:把?领导权(?:转移|转让|移交|交)|(?:转移|转让|移交)领导权)[给到] ${WHO}`]: 'transfer leadership to $1',
+  [`${WHO} 断网`]: 'isolate $1',
+  [`${WHO} 重新联网`]: 'rejoin $1',
   [`(?:(?:网络)?分区|隔离) ${WHO}`]: 'cut $1',
   [`(?:加入|添加) ${WHO}`]: 'add $1',
   [`移除 ${WHO}`]: 'remove $1',
@@ -129,9 +166,12 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
 /** No instruction is longer, and some patterns take cubic time. */
 export const LONGEST_INSTRUCTION = 300;
 
-/** A normalized line in English; as it is, if it is no Chinese line. */
-export function inEnglish(line: string): string {
-  if (line.length > 2 * LONGEST_INSTRUCTION || !/\p{sc=Han}/u.test(line)) return line;
+/** A normalized line in its usual English spelling; as it is, if it has none. */
+export const inEnglish = (line: string): string =>
+  line.length > 2 * LONGEST_INSTRUCTION ? line : inUsualSpelling(translated(line));
+
+function translated(line: string): string {
+  if (!/\p{sc=Han}/u.test(line)) return line;
   const quotes: string[] = [];
   const masked = line.replace(new RegExp(QUOTED, 'g'), (quoted) => `"${quotes.push(quoted) - 1}"`);
   if (masked.length > LONGEST_INSTRUCTION) return line;

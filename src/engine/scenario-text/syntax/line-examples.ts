@@ -1,6 +1,6 @@
 /** An example of each kind of line, which errors and editors offer. */
 import { closestSpelling } from '../../spelling-suggestions';
-import { excerpt, refuse } from '../scenario-errors';
+import { excerpt, refuse, type UnsayableTopic } from '../scenario-errors';
 
 export interface LineExample {
   readonly en: string;
@@ -28,6 +28,18 @@ export const LINE_EXAMPLES = examples([
   ['cut S1 | S2 S3', '分区 S1 | S2 S3'],
   ['cut S1 to S2', '切断 S1 到 S2'],
   ['cut between S1 and S3', '切断 S1 和 S3 之间'],
+  ['repair S1 to S2', '修复 S1 到 S2'],
+  ['isolate S1', 'S1 断网'],
+  ['rejoin S1', 'S1 重新联网'],
+  ['hold S1 to S2', '扣住 S1 到 S2 的消息'],
+  ['release S1 to S2', '放行 S1 到 S2 的消息'],
+  ['drop S1 to S2', '丢弃 S1 到 S2 的消息'],
+  ['duplicate S1 to S2', '重复 S1 到 S2 的消息'],
+  ['deliver S1 to S2', '送达 S1 到 S2 的消息'],
+  ['loss 20%', '丢包率 20%'],
+  ['duplication 20%', '重复率 20%'],
+  ['crash client', '客户端宕机'],
+  ['restart client', '客户端重启'],
   ['heal', '网络恢复'],
   ['go on', '继续'],
   ['wait 300 ms', '等待 300 毫秒'],
@@ -38,6 +50,11 @@ export const LINE_EXAMPLES = examples([
   ['delay S1 to S2 90 ms', '延迟 S1 到 S2 90 毫秒'],
   ['timeout S1 150 ms', '超时时间 S1 150 毫秒'],
   ['heartbeat 50 ms', '心跳间隔 50 毫秒'],
+  ['slow disk S1 400 ms', '磁盘耗时 S1 400 毫秒'],
+  ['clock S1 150%', '时钟 S1 150%'],
+  ['clock S1 50 ms ahead', '时钟 S1 快 50 毫秒'],
+  ['priority S1 3', '优先级 S1 3'],
+  ['transfer leadership to S1', '把领导权交给 S1'],
   ['snapshot S1', 'S1 生成快照'],
   ['add S4', '加入 S4'],
   ['remove S1', '移除 S1'],
@@ -115,6 +132,26 @@ export const CLAUSE_EXAMPLES = {
 
 /** Words that people write instead of a keyword, with the line to suggest. The first match is offered. */
 const SYNONYMS: readonly (readonly [words: RegExp, en: string, zh: string])[] = [
+  [
+    /\b(?:erase|reformat)s?\b|\b(?:disk|data)\b.*\b(?:lost|fails|dies)|\b(?:lose|delete)s?\b.*\b(?:disk|data)\b|格式化|删库/i,
+    'wipe S1',
+    '清空 S1 的磁盘',
+  ],
+  [
+    /\b(?:disk|fsync)\b.*\b(?:slow|hang|stall|take|\d+ ?m?s\b)|\bslow\b.*\b(?:disk|fsync)|盘.*[慢卡]/i,
+    'slow disk S1 400 ms',
+    '磁盘耗时 S1 400 毫秒',
+  ],
+  [
+    /\b(?:slow|lag)\w* (?:network|link)|\b(?:network|link)\b.*\bslow|\blatency .*s$|网络.*慢/i,
+    'delay 10 ms',
+    '延迟 10 毫秒',
+  ],
+  [/\b(?:packet|message) loss\b|\b(?:lossy|flaky)\b|丢包/i, 'loss 20%', '丢包率 20%'],
+  [/\bsteps? down\b|\bhands? over\b|\bmove.leader|退位|让位|切主/i, 'transfer leadership to S2', '把领导权交给 S2'],
+  [/\b(?:skew|drift)s?\b|漂移/i, 'clock S1 150%', '时钟 S1 150%'],
+  [/\breorders?\b|乱序/i, 'hold S1 to S2', '扣住 S1 到 S2 的消息'],
+  [/\barrives? twice\b/i, 'duplicate S1 to S2', '重复 S1 到 S2 的消息'],
   [/\b(?:reconnect|rejoin|unpartition|connect)s?\b|重连|连通/i, 'heal', '网络恢复'],
   [
     /\b(?:becomes?|is|wins?)\b.*\b(?:leader|elect)|\b(?:wins|leads|promote)\b|成为(?:领导|主| ?leader)|胜出|选为/i,
@@ -149,27 +186,62 @@ export const beginsWithVerb = (text: string): boolean =>
 
 const verbOf = (line: string) => /\b[a-z]+\b/.exec(line)?.[0] ?? '';
 
+const UNSAYABLE: Readonly<Record<UnsayableTopic, RegExp>> = {
+  backup: /\b(?:backup|restores?|roll(?:s|ed)? ?back)\b|备份|回滚/i,
+  corruption:
+    /\b(?:corrupt\w*|byzantine|lies?|forges?|tampers?|truncates?|bit ?(?:flip|rot))\b|损坏|篡改|伪造|拜占庭|说谎/i,
+  fullDisk: /\bdisk\b.*\bfull\b|\b(?:full|fills?)\b.*\bdisk\b|盘.*满/i,
+  learner: /\b(?:learner|non-?voter|witness|observer)s?\b|学习者|观察者|见证者/i,
+  groups: /\b(?:groups?|shards?|multi-?raft)\b|分片/i,
+  load: /\b(?:per second|every \d+ ?m?s)\b|每秒/i,
+};
+
+const ALL_EXAMPLES = [...LINE_EXAMPLES, ...LESSON_EXAMPLES];
+const wordsOf = (line: string): readonly string[] => line.match(/(?<![^\s])[a-z]{3,}(?![^\s,.])/g) ?? [];
+const KNOWN_WORDS = new Set([...ALL_EXAMPLES, ...CLAUSE_EXAMPLES.line].flatMap(({ en }) => wordsOf(en)));
+
+/** Nouns that many lines share, and that say nothing of what is meant. */
+const CHINESE_NOUNS = /节点|领导者?|条目|任期|毫秒|客户端|日志|磁盘|消息|网络/g;
+
+/** An example whose verb the line has, or has misspelt. Null if none is near. */
 function nearestExample(text: string): string | null {
-  const all = [...LINE_EXAMPLES, ...LESSON_EXAMPLES];
+  const all = ALL_EXAMPLES;
   const verbs = all.map(({ en }) => verbOf(en));
   const words = text.toLowerCase().split(/\s/, 2);
-  const synonym = verbs.includes(words[0]) ? undefined : SYNONYMS.find(([pattern]) => pattern.test(text));
+  // `slow` alone does not say what is slow.
+  const synonym =
+    verbs.includes(words[0]) && words[0] !== 'slow' ? undefined : SYNONYMS.find(([pattern]) => pattern.test(text));
   if (synonym) {
     const example = synonym[/\p{sc=Han}/u.test(text) ? 2 : 1];
     const server = /\b[A-Z]\d?\b|[甲乙丙丁戊]/.exec(text)?.[0];
     return server === undefined || example.includes('S2') ? example : example.replace(/S\d/, server);
   }
+  // A word is a misspelt verb only if the rest of the line makes sense with that verb.
+  const isMisspelt = (word: string) =>
+    word.length > 2 && word.length < 20 && wordsOf(text).every((other) => other === word || KNOWN_WORDS.has(other));
   const near = words.map((word) =>
-    verbs.includes(word) ? word : word.length > 2 && word.length < 20 ? closestSpelling(word, verbs) : null,
+    verbs.includes(word) ? word : isMisspelt(word) ? closestSpelling(word, verbs) : null,
   );
   const english = all[verbs.indexOf(near.find((found) => found !== null) ?? '')]?.en;
-  const pairs = [...text.slice(0, 40).matchAll(/(?=(\p{sc=Han}{2}))/gu)].map(([, pair]) => pair);
+  const pairs = [
+    ...text
+      .slice(0, 40)
+      .replace(CHINESE_NOUNS, ' ')
+      .matchAll(/(?=(\p{sc=Han}{2}))/gu),
+  ].map(([, pair]) => pair);
   const shared = ({ zh }: LineExample) => pairs.filter((pair) => zh.includes(pair)).length;
-  const [chinese] = all.filter(shared).sort((a, b) => shared(b) - shared(a));
+  const [chinese] = all
+    .filter((one) => shared(one) > 0 && 3 * shared(one) >= pairs.length)
+    .sort((a, b) => shared(b) - shared(a));
   return chinese?.zh ?? english ?? null;
 }
 
-/** Refuses an unknown line, and suggests the most similar example in the line's language. */
+/** Refuses an unknown line, and says that no line can say it, or suggests a near example in the line's language. */
 export function refuseLine(text: string): never {
-  return refuse({ type: 'unknownLine', text: excerpt(text), hint: nearestExample(text.slice(0, 100)) });
+  const start = text.slice(0, 100);
+  const isSentence =
+    /[.!?。]$/.test(text) || start.split(' ').length > 7 || /(?:\p{sc=Han}\P{sc=Han}*){13}/u.test(start);
+  const topic = (Object.keys(UNSAYABLE) as UnsayableTopic[]).find((one) => UNSAYABLE[one].test(start));
+  if (topic !== undefined && !isSentence) refuse({ type: 'unsayable', text: excerpt(text), topic });
+  return refuse({ type: 'unknownLine', text: excerpt(text), hint: nearestExample(start), isSentence });
 }

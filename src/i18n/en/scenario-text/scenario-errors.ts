@@ -6,6 +6,7 @@ import type {
   ScenarioProblem,
   VoteObstacle,
 } from '../../../engine/scenario-text';
+import type { UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
@@ -21,7 +22,18 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
   name: (most) => `A name has at most ${most} characters.`,
   command: (most) => `A key, a value or a command has at most ${most} characters.`,
   wait: (most) => `A time is at most ${most} seconds.`,
+  priority: (most) => `Priorities go up to ${most}.`,
+  percent: (most) => `A share of the messages is at most ${most}%.`,
   events: () => 'Too much has happened by this line. Shorten the scenario.',
+};
+
+const UNSAYABLE: Readonly<Record<UnsayableTopic, string>> = {
+  backup: 'The simulator has no backups. “wipe S1” loses the whole disk.',
+  corruption: 'The simulator damages no data, and no server lies. “wipe S1” loses a whole disk.',
+  fullDisk: 'A disk never fills up here, but it can hang: “slow disk S1 60 s”.',
+  learner: 'Every member votes here. “add S4” adds one, and “priority S4 0” keeps it from standing for election.',
+  groups: 'A text has one Raft group. Free play can have more.',
+  load: 'A client asks only when a line says so, as in “write 5 entries at S1”.',
 };
 
 export function describeObstacle(obstacle: VoteObstacle): string {
@@ -64,9 +76,34 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'serverCount':
       return problem.count === 0
         ? 'Begin with the servers: lines such as “S1: 1 1 2”, or “servers 5”.'
-        : `A cluster has three to nine servers, and this one has ${problem.count}.${problem.count < 3 ? ' The line “servers 3” adds empty ones.' : ''}`;
+        : problem.count < 3
+          ? `A table has three to nine servers, and this one has ${problem.count}. The line “servers 3” adds empty ones, and “servers ${problem.count}” says that there are no more.`
+          : `A cluster has at most nine servers, and this one has ${problem.count}.`;
     case 'unknownLine':
-      return `“${problem.text}” is not understood. ${problem.hint === null ? 'A sentence begins with “>”.' : `Such a line reads “${problem.hint}”.`}`;
+      if (problem.hint !== null) return `“${problem.text}” is not understood. Such a line reads “${problem.hint}”.`;
+      return `“${problem.text}” is not understood. ${problem.isSentence ? 'A sentence begins with “>”.' : 'A text cannot say that: there is no such line.'}`;
+    case 'unsayable':
+      return `A text cannot say “${problem.text}”. ${UNSAYABLE[problem.topic]}`;
+    case 'clockRate':
+      return 'A clock runs at 1% to 10000% of true speed.';
+    case 'clientDown':
+      return 'The client is down.';
+    case 'clientRunning':
+      return 'The client has not crashed.';
+    case 'notIsolated':
+      return `${problem.server} is not isolated. “heal” ends every cut.`;
+    case 'leadsAlready':
+      return `${problem.server} leads already.`;
+    case 'cannotHandOver':
+      return `${problem.server} cannot hand over while a change of members or another handover is under way.`;
+    case 'noPriority':
+      return `${problem.server} has priority 0, so it never stands for election.`;
+    case 'noMessage':
+      return `No message from ${problem.server} to ${problem.other} is under way. End the line before with “, until sent”.`;
+    case 'notCut':
+      return `The link from ${problem.server} to ${problem.other} has not been cut by itself. “heal” ends a split.`;
+    case 'notHeld':
+      return `The messages from ${problem.server} to ${problem.other} are not held back.`;
     case 'unknownRule':
       return `There is no rule “${problem.text}”.${problem.hint === null ? '' : ` Did you mean ${problem.hint}?`}`;
     case 'unknownOption':
@@ -218,6 +255,9 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   cutsUnnamed: (text) =>
     `This also cuts ${text} off from the named servers. One broken link reads “cut between S1 and S3”.`,
   endsCut: () => 'This ends the earlier cut. To keep both, name all sides: “cut S1 | S2 | S3”.',
+  knowsNoLeader: (text) =>
+    `${text} does not lead and knows no leader, so it turns the request away. To make it the leader, write “elect ${text}” first.`,
+  unknownStep: (text, hint) => `There is no step “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
   moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
   cross: (text) => `“${text}” marks this option as right. Leave the box of a wrong option empty.`,
   wrapped: (text) =>

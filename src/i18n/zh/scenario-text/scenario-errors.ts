@@ -1,4 +1,5 @@
 import type { ReadingNote, ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
+import type { UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 import type { scenarioErrorTexts as english } from '../../en/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string => items.join('、');
@@ -14,7 +15,18 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: number) => string>> = {
   name: (most) => `名字最多 ${most} 个字符。`,
   command: (most) => `键、值和命令各自最多 ${most} 个字符。`,
   wait: (most) => `时间最长是 ${most} 秒。`,
+  priority: (most) => `优先级最大是 ${most}。`,
+  percent: (most) => `消息的比例最多是 ${most}%。`,
   events: () => '到这一行为止发生的事太多了，请把场景写短一些。',
+};
+
+const UNSAYABLE: Readonly<Record<UnsayableTopic, string>> = {
+  backup: '模拟器里没有备份。要丢掉整块磁盘，可以写“清空 S1 的磁盘”。',
+  corruption: '模拟器不会损坏数据，节点也不会说谎。要丢掉整块磁盘，可以写“清空 S1 的磁盘”。',
+  fullDisk: '这里的磁盘写不满，但可以卡住：“磁盘耗时 S1 60 秒”。',
+  learner: '这里每个成员都有投票权。“加入 S4”添加成员，“优先级 S4 0”让它不参选。',
+  groups: '一份文本只有一个 Raft 组，沙盒里可以有多个。',
+  load: '客户端只在文本写到时才发请求，例如“向 S1 写入 5 个条目”。',
 };
 
 export function describeObstacle(obstacle: VoteObstacle): string {
@@ -56,9 +68,34 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'serverCount':
       return problem.count === 0
         ? '请先写出节点，例如“S1: 1 1 2”或“5 个节点”。'
-        : `集群要有 3 到 9 个节点，这里是 ${problem.count} 个。${problem.count < 3 ? '写一行“3 个节点”可以用空节点补足。' : ''}`;
+        : problem.count < 3
+          ? `表里要有 3 到 9 个节点，这里是 ${problem.count} 个。写一行“3 个节点”可以用空节点补足；确实只有这些，就写“${problem.count} 个节点”。`
+          : `集群最多 9 个节点，这里是 ${problem.count} 个。`;
     case 'unknownLine':
-      return `看不懂“${problem.text}”。${problem.hint === null ? '解说的句子要以“>”开头。' : `可以这样写：“${problem.hint}”。`}`;
+      if (problem.hint !== null) return `看不懂“${problem.text}”。可以这样写：“${problem.hint}”。`;
+      return `看不懂“${problem.text}”。${problem.isSentence ? '解说的句子要以“>”开头。' : '文本里没有这种写法，这件事写不出来。'}`;
+    case 'unsayable':
+      return `“${problem.text}”在文本里写不出来。${UNSAYABLE[problem.topic]}`;
+    case 'clockRate':
+      return '时钟的速度要在真实速度的 1% 到 10000% 之间。';
+    case 'clientDown':
+      return '客户端已宕机。';
+    case 'clientRunning':
+      return '客户端没有宕机。';
+    case 'notIsolated':
+      return `${problem.server} 没有断网。要结束分区，请写“网络恢复”。`;
+    case 'leadsAlready':
+      return `${problem.server} 已经是领导者了。`;
+    case 'cannotHandOver':
+      return `成员变更或上一次交接还没结束，${problem.server} 不能交出领导权。`;
+    case 'noPriority':
+      return `${problem.server} 的优先级是 0，不会参选。`;
+    case 'noMessage':
+      return `路上没有 ${problem.server} 发给 ${problem.other} 的消息。请在上一行末尾加上“，直到发出”。`;
+    case 'notCut':
+      return `${problem.server} 到 ${problem.other} 的链路没有被单独切断。要结束分区，请写“网络恢复”。`;
+    case 'notHeld':
+      return `${problem.server} 发给 ${problem.other} 的消息没有被扣住。`;
     case 'unknownRule':
       return `没有“${problem.text}”这条规则。${problem.hint === null ? '' : `是不是 ${problem.hint}？`}`;
     case 'unknownOption':
@@ -209,6 +246,8 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   transposed: () => '每一列当作一个节点，每一行当作一个索引。',
   cutsUnnamed: (text) => `没点到名的 ${text} 也被隔开了。只断一条链路，请写“切断 S1 和 S3 之间”。`,
   endsCut: () => '先前的分区到此结束。两个都要保留，就把各方写全：“分区 S1 | S2 | S3”。',
+  knowsNoLeader: (text) => `${text} 不是领导者，也不知道谁是，所以拒绝了请求。想让它当领导者，先写“${text} 当选”。`,
+  unknownStep: (text, hint) => `没有“${text}”这一步。${hint === undefined ? '' : `是不是 ${hint}？`}`,
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
   cross: (text) => `打了“${text}”的选项被当作正确答案。错误选项的方框请留空。`,
   wrapped: (text) => `“${text}”不会接在上一行的句子后面。一句话请写在同一行；如果是两回事，中间空一行。`,

@@ -1,0 +1,88 @@
+// Written by `npm run golden -- step-counts`. Do not edit.
+
+/** The steps that a lesson's line `chapter` can lead to, with spaces between them. */
+export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
+  [
+    'tour',
+    'server word remembers dies copies survives misses disagree consensus users raft followers timer candidate term own-vote asks votes leader only-one heartbeats calm ready request log unsafe replicate confirm committed value answer learns lost enough what-if down silence tie both-ask split random first lacks refused majority never wins catches-up goes-on returns repaired five apart elect two-leaders milk stuck other-side commits heals steps-down overwritten kept same available end',
+  ],
+  [
+    'tour-2',
+    'entries index entry-term commit-index state-machine unaware leader-commit alone successor differ terms-rise turn-commit turn-commit-answer append appended applies-wrong state-machine-safety append-again append-entries prev-log check same-word chain log-matching turn-append turn-append-answer repair next-index heartbeat-check no-holes steps-back conflict match-index guess append-only piece commit-cap delete-all overtakes deletes-word only-conflict turn-delete turn-delete-answer longest shorter longest-rule longest-harm longest-again request-vote last-term length restriction turn-vote turn-vote-answer on-majority uncopied rival returns counted rival-wins figure-8 not-committed own-term with-it rival-refused no-op turn-count turn-count-answer completeness late-copy overlap voter winner later-terms passed-on leader-completeness voted-first gap-in-proof slow-confirmation replaced late-commit older-term turn-late turn-late-answer disk grants votes forgets two-leaders voted-for remembers gives-way slow-disk early-yes log-lost disk-first volatile restored turn-save turn-save-answer end',
+  ],
+  [
+    'tour-3',
+    'no-answer waits answer-lost other-client retry twice serial same-serial once who-leads redirect found turn-retry turn-retry-answer read deposed written stale read-again asks-first silent fresh lags read-own-term linearizable turn-read turn-read-answer timeouts broadcast room quick world too-short no-leader longer price timing turn-timeout turn-timeout-answer grows outdated needs-log snapshot last-included each behind install installed turn-snapshot turn-snapshot-answer swap at-once in-force switched old-list two-majorities swap-again catch-up joint both joint-commits new-list one-server one-at-a-time first-change second-change leave leaves-early undone again leave-again leads-on steps-down turn-members turn-members-answer end',
+  ],
+  [
+    'replicated-state',
+    'one lost three still charge noted copies promise list race plums enough alone asks log send safe follow order same crash lead read answer',
+  ],
+  [
+    'majorities',
+    'asking elected kept apart both-lead one-vote bread plums neither silent milk odds meet votes stored cut two shared few many crash stuck restart on odd',
+  ],
+  ['terms-and-roles', 'quiet candidate requests adopts leader cut next two back refuse down end'],
+  [
+    'leader-election',
+    'timers timeout requests vote disk counted wins announce reset heartbeat crash silence both second wins-again yields',
+  ],
+  ['split-votes', 'crash both crossing given late tie wait again tie-again first votes too-late wins end'],
+  [
+    'log-replication',
+    'quiet asks redirect append send check disk stored first-yes commit answer tell learn same direct round agree pulse count counted',
+  ],
+  ['consistency-check', 'crash without leader restart probe refuse step again down meet match matching'],
+  ['repairing-logs', 'logs leader probe refused agreed a e b f met own d commit'],
+  [
+    'election-restriction',
+    'away commit crash stands asks refuse alone other even wins filled compare longer newer older result',
+  ],
+  [
+    'earlier-terms',
+    'a a-crash b b-entry b-crash c c-copy c-held c-own d-crash d d-gone d-all again e-own e e-refuse e-safe off off-commit off-gone off-broken',
+  ],
+  ['partition', 'cut asks few stands two asks-too many told heal refuse down gone retry end agree'],
+  [
+    'leader-crashes',
+    'before-crash before-lead before-retry before-done alone-append alone-crash alone-lead alone-done alone-gone some-store some-crash some-lead some-commit some-twice some-once all-store all-lead all-commit all-once committed committed-crash committed-told committed-lead committed-kept answer-lost answer-all answer-crash answer-retry answer-once',
+  ],
+  [
+    'reads',
+    'log-ask log-append log-done index-note index-yes lease stale cut-asks cut-waits cut-few cut-down cut-done old old-told leased lease-over lease-asks new-waits new-own new-done follower-asks follower-index follower-told follower-answers off off-broken off-consul',
+  ],
+  ['snapshots', 'grow full take last own on down restart applied behind send install known usual tail stays late'],
+  [
+    'members',
+    'jump-ask jump-entry jump-old jump-both jump-told joint-learn joint-begin joint-half joint-commit joint-leave joint-lead one-learn one-entry one-commit slow-round slow wait-early wait-second early-add early-next early-remove early-commit early-back early-lost early-rule',
+  ],
+  [
+    'staying-calm',
+    'cut grows back deposed again ask would refuse calm removed stray ignore deaf unheard lost heard begin hold stand handed lose abandon wanted never',
+  ],
+  ['many-groups', 'split alpha beta load spread crash on wait won back same'],
+  [
+    'where-raft-stands',
+    'asked commit-lost paxos-lost zab-lost raft-lost raft-elects raft-goes-on parted commit-cut paxos-cut zab-cut raft-two raft-told raft-heals raft-stays',
+  ],
+  ['slow-disks', 'slow waits stands replaced late down follower blame patient hand-over quick'],
+  ['election-timeouts', 'far impatient next churn matched calm pause defaults'],
+  ['lost-quorum', 'stored gone back alone repaired kept survivor lacks grown never'],
+  ['replacing-servers', 'dead added fails stuck removed joined goes-on leaves alone last strangers'],
+  ['what-clients-do', 'lost each unknown twice numbered once if refused outside'],
+  ['cluster-size', 'pair worse many withstands first liar promised forgotten gone'],
+  [
+    'two-phase-commit',
+    'all-or-none ask promise decided tell done no called-off crash neither locked recover free impatient torn',
+  ],
+  ['paxos', 'one-value prepare promise propose chosen crash late report adopt again rivals duel patience leader slots'],
+  ['zab', 'passed-on proposed committed crash vote better elected epoch share history alone meanwhile cut like-raft'],
+  [
+    'viewstamped-replication',
+    'next-in-line in-memory done crash call logs best kept blank told recovered power-cut like-raft',
+  ],
+  [
+    'same-trouble',
+    'dies taken-over answered back splits both-sides through heals gone nobody return slow not-waiting last beside',
+  ],
+]);

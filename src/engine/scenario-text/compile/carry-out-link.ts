@@ -1,0 +1,37 @@
+/** Carries out the lines about single links, and about the messages that are under way on them. */
+import type { ServerId } from '../../cluster-model';
+import { isServerToServerPacket } from '../../sim';
+import { allMessagesInFlight } from '../../sim/apply-action';
+import { directedLinkIndex } from '../../sim/cluster-state';
+import { refuse } from '../scenario-errors';
+import type { LinkInstruction } from '../scenario-types';
+import { type RunRecorder, TIE } from './run-recorder';
+import type { ScenarioServers } from './scenario-servers';
+
+export function carryOutLink(line: LinkInstruction, recorder: RunRecorder, servers: ScenarioServers): void {
+  const { change } = line;
+  const { cluster } = recorder;
+  const pairs = (senders: readonly ServerId[], receivers: readonly ServerId[]) =>
+    senders.flatMap((from) =>
+      receivers.map((to) => (from === to ? refuse({ type: 'namedTwice', server: servers.name(to) }) : { from, to })),
+    );
+  const [senders, receivers] = [servers.ids(line.from), servers.ids(line.to)];
+  const links = [...pairs(senders, receivers), ...(line.isBothWays ? pairs(receivers, senders) : [])];
+  const ends = { server: servers.name(senders[0]), other: servers.name(receivers[0]) };
+
+  if (change === 'drop' || change === 'duplicate' || change === 'deliver') {
+    const flights = allMessagesInFlight(cluster).filter(
+      ({ packet }) =>
+        isServerToServerPacket(packet) && links.some(({ from, to }) => packet.from === from && packet.to === to),
+    );
+    if (flights.length === 0) refuse({ type: 'noMessage', ...ends });
+    for (const { key } of flights.sort((a, b) => a.key - b.key)) recorder.act({ type: change, message: key });
+    if (change === 'deliver') recorder.idle(TIE);
+    return;
+  }
+  const isAny = (flags: readonly boolean[]) => links.some(({ from, to }) => flags[directedLinkIndex(from, to)]);
+  if (change === 'repair' && !isAny(cluster.network.cuts)) refuse({ type: 'notCut', ...ends });
+  if (change === 'release' && !isAny(cluster.network.holds)) refuse({ type: 'notHeld', ...ends });
+  for (const link of links) recorder.act({ type: change, ...link });
+  if (change === 'release') recorder.settle({});
+}
