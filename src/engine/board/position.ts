@@ -2,7 +2,7 @@
 import { continueRun } from '../scenario-text/compile/compile-scenario';
 import type { ScenarioResult } from '../scenario-text/scenario-errors';
 import { advanceCluster, type Microseconds, type Run, type ServerHost, simulateRaftRun, type Transition } from '../sim';
-import { type BoardMove, linesOfMove, type Spelling } from './board-move';
+import { type BoardMove, linesOfMove, type Spelling, serverNameIn } from './board-move';
 import { type MoveOutcome, outcomeOf } from './move-outcome';
 
 export interface Position {
@@ -45,6 +45,12 @@ export function playLines(
 
 /** Fails with Raft's reason, for example if a write goes to a follower. The servers of the move must exist. */
 export function playMove(from: Position, move: BoardMove, spelling: Spelling): ScenarioResult<PlayedMove> {
+  // A text may ask any server, but on the board a request is a move only at a leader.
+  if (move.type === 'write' || move.type === 'read') {
+    const { status, server } = from.hosts[move.server - 1];
+    if (status === 'up' && server.role !== 'leader')
+      return { ok: false, error: { type: 'notLeader', server: serverNameIn(from.run, move.server), line: 1 } };
+  }
   const lines = linesOfMove(move, from.run, from.hosts, spelling);
   const played = playLines(from, lines);
   if (!played.ok) return played;
