@@ -37,6 +37,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'format-numbers',
       'oldest-browser-versions',
       'build-rule-texts',
+      'line-kinds',
     ),
   },
   {
