@@ -28,7 +28,8 @@ export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, s
       return;
     }
     for (const server of ids) {
-      const { clockRate: rate, clockOffset: offset } = { ...servers.host(server), [line.type]: line.value };
+      const { clockRate, clockOffset } = servers.host(server);
+      const [rate, offset] = line.type === 'clockRate' ? [line.value, clockOffset] : [clockRate, line.value];
       recorder.act({ type: 'setClock', server, rate, offset });
     }
   } else if (line.type === 'disk') {
