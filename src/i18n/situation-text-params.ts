@@ -134,20 +134,6 @@ export type SituationTexts = {
 export const situationText = (texts: SituationTexts, situation: Situation, isOwn: boolean): SituationText =>
   texts[situation.type](situation as never, isOwn);
 
-/**
- * The reader's progress in the dare to lose a committed word. From `repair` on, a rule is off, and each type names the
- * action to suggest next.
- */
-export type Dare =
-  | { readonly type: 'open' }
-  | { readonly type: 'survived'; readonly word: string; readonly crashes: number; readonly cuts: number }
-  | { readonly type: 'repair' }
-  | { readonly type: 'crash' | 'write'; readonly server: ServerId }
-  | { readonly type: 'stand'; readonly server: ServerId; readonly word: string }
-  | { readonly type: 'lost'; readonly word: string; readonly leader: ServerId };
-
-export type DareText = readonly [sentence: string, button?: string];
-
 export type ProposalId =
   | 'cutLeader'
   | 'fallBehind'

@@ -11,7 +11,6 @@ import { planMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
 import { stepsWithWord } from '../../steps/step';
 import { stillsOfChapter } from '../../testing/chapter-films';
-import { dareAt } from '../../views/raft/dare';
 import { runToTakeOver } from '../reader/take-over';
 import { loadTour } from './load-lesson';
 
@@ -71,14 +70,6 @@ test('a take-over keeps the timeouts of a scene that is about them, and the step
   expect(servers[0].term).toBeGreaterThan(frameAt(trace, time).servers[0].term + 5);
 });
 
-test('nobody is dared to lose a word that the story has lost already', async () => {
-  const second = await loadTour('en', 'tour-2');
-  const [step] = second.steps.filter(({ id }) => id === 'figure-8');
-  const { run, time } = runToTakeOver(second, step, step.time);
-  const trace = createTrace(run);
-  expect(dareAt(trace, frameAt(trace, time))).toBeNull();
-});
-
 test('whoever takes over at any step gets a valid link to the same picture', async () => {
   for (const { id } of TOURS) {
     const story = await loadTour('en', id);
@@ -92,10 +83,9 @@ test('whoever takes over at any step gets a valid link to the same picture', asy
   }
 });
 
-test('after a take-over, the next leader applies the last word, and the story’s crash is not the reader’s', () => {
+test('after a take-over, the next leader applies the last word', () => {
   const down = stepWith('', 'down');
   const trace = createTrace(runToTakeOver(tour, down, down.time).run);
   const frame = frameAt(trace, down.time + 3 * SECOND);
   expect(frame.servers.slice(1).map(({ values }) => values.get('x'))).toEqual(['milk', 'milk']);
-  expect(dareAt(trace, frame)).toEqual({ type: 'open' });
 });

@@ -6,7 +6,6 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { SERVER_COUNT_RANGE } from '../../store/new-cluster-run';
 import type { ChapterLink } from '../../store/route';
-import { wordOf } from '../../views/raft/dare';
 import { leadersOf } from '../../views/raft/reach';
 
 export interface HandedScene {
@@ -23,7 +22,9 @@ export interface HandedScene {
 export function ordinaryRun({ run, time, words = {} }: HandedScene): Run {
   const frame = frameAt(createTrace(run), time);
   const { log, commitIndex, configuration } = frame.servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
-  const values = entriesBetween(log, 1, commitIndex).flatMap((entry) => wordOf(entry) ?? []);
+  const values = entriesBetween(log, 1, commitIndex).flatMap(({ command }) =>
+    command.type === 'client' && command.operation.type === 'put' ? command.operation.value : [],
+  );
   const commands = values.map((value) => ({ type: 'put', key: 'x', value: words[value] ?? value }) as const);
   const servers = Math.max(SERVER_COUNT_RANGE.min, configuration.voters.length);
   const { id, term } = leadersOf(frame)[0] ?? { id: 1, term: 1 };

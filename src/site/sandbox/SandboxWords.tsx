@@ -17,10 +17,6 @@ import { isDared } from './dare-origin';
 import { MentionedPanelButtons } from './MentionedPanelButtons';
 import type { ProposalProps } from './Proposal';
 
-const Dare = lazyComponent<{ readonly waits: boolean }>(
-  async (language) => (await Promise.all([import('./DareCaption'), EXPLANATION_TEXTS.load(language)]))[0].DareCaption,
-);
-
 const Proposal = lazyComponent<ProposalProps>(
   async (language) => (await Promise.all([import('./Proposal'), EXPLANATION_TEXTS.load(language)]))[0].Proposal,
   () => null,
@@ -41,6 +37,7 @@ export function SandboxWords({ back, step, cutting, pointed }: SandboxWordsProps
   const scroll = useFocusableScroll<HTMLDivElement>(pages.story.narration);
   useEffect(() => markOverflowingTextRef(scroll.ref.current), [scroll.ref]);
   useTask(back);
+  usePlayOnOpen(isDared(back) && step === undefined);
   const climax = useCurrentClimaxTexts();
   const task = useAppState(({ view }) => view.task) ?? climax?.tries;
   const hasTasks = useAppState(({ session }) => session.scenario !== null) || back !== null;
@@ -62,8 +59,7 @@ export function SandboxWords({ back, step, cutting, pointed }: SandboxWordsProps
       </section>
       {!written && <LazyHeadline hasButtons pointed={pointed} inWords={isDared(back)} />}
       <div className="moment" aria-live="polite">
-        {isDared(back) && <Dare waits={step !== undefined} />}
-        {!hasTasks && task === undefined && <Proposal onFinding={setFinding} />}
+        {(!hasTasks || isDared(back)) && task === undefined && <Proposal onFinding={setFinding} />}
         {task !== undefined && (
           <>
             <p className="moment__tries">{task}</p>
@@ -86,6 +82,16 @@ function useIsAtStep(step: Step | undefined): boolean {
     if (step === undefined || playback.playing || Math.abs(playback.time - step.time) > HAND_OVER) return false;
     return session.run.actions.every(({ at, action }) => at <= step.time || action.type.startsWith('set'));
   });
+}
+
+/** Links usually open paused, but a cluster that the first page or a tour hands over starts playing. */
+function usePlayOnOpen(isWanted: boolean): void {
+  const store = useAppStore();
+  const config = useAppState(({ session }) => session.run.config);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another configuration is another cluster.
+  useEffect(() => {
+    if (isWanted && !store.isMotionReduced() && !store.isHeld()) store.play();
+  }, [store, config, isWanted]);
 }
 
 /** Loads the task from the chapter, FAQ or challenge that the run was opened from. */

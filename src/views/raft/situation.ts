@@ -28,12 +28,16 @@ export interface RecentEvent {
 const NEWS = 1.5;
 /** For how many the outcome of an action is told, if nothing else goes on. */
 const AFTERMATH = 6;
+/** The same for a reader who jumps by whole seconds, and would miss it. */
+const LONG_AFTERMATH = 64;
 
 /**
  * The most important thing to say, in this order: a violation, the reader's last action, what is in progress, what that
  * action came to, and the steady state.
+ *
+ * @param jumps the reader does not watch the run play
  */
-export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent {
+export function situationAt(trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent {
   const action = readersActions(trace, frame.time).at(-1);
   const ago = (heartbeats: number) => frame.time - heartbeats * frame.timing.heartbeat;
   const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
@@ -52,22 +56,22 @@ export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent
     (isByRules && harmed === null ? lostWrite(trace, frame, from) : null) ??
     readResult(trace, frame, from) ??
     lateWrite(frame, from);
+  const aftermath = (heartbeats: number) =>
+    outcome(afterAction(ago(heartbeats))) ?? (action && newMembers(trace, frame, action, ago(heartbeats)));
   const voting = election(trace, frame);
   const trouble = isByRules && event === null ? troublemaker(trace, frame) : null;
   const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
   return (
     (isOldHarm ? null : harmed) ??
     (voting === null ? outcome(afterAction(since)) : null) ??
-    (isNews ? lostMessage(trace, action.at) : null) ??
+    (isNews ? (lostMessage(trace, action.at) ?? snapshotTaken(frame, action.action)) : null) ??
     (voting === null || isNews ? (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since)) : null) ??
-    (isNews ? snapshotTaken(frame, action.action) : null) ??
     (isStalled || isJustCut ? state : null) ??
     (isTroubling && voting === null ? trouble : null) ??
     (trouble === null ? disruption(trace, frame) : null) ??
     voting ??
     (state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))) ??
-    outcome(afterAction(ago(AFTERMATH))) ??
-    (action && newMembers(trace, frame, action, ago(AFTERMATH))) ??
+    aftermath(AFTERMATH) ??
     snapshotSent(frame) ??
     event ??
     harmed ??
@@ -78,6 +82,7 @@ export function situationAt(trace: Trace, frame: Frame): Situation | RecentEvent
     (isNews ? mended(frame, action.action) : null) ??
     openRequest(trace, frame) ??
     brokenLink(frame) ??
+    (jumps ? aftermath(LONG_AFTERMATH) : null) ??
     routine(trace, frame)
   );
 }

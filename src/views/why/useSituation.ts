@@ -32,7 +32,7 @@ export function useSituation(inWords = false): ToldSituation | null {
     (frame: Frame): ToldSituation | null => {
       if (isNarratedInRounds(trace.kit) || trace.source.origin !== null) return null;
       const tell = (one: Frame): ToldSituation => {
-        const situation = situationAt(trace, one);
+        const situation = situationAt(trace, one, store.isMotionReduced());
         if (situation.type === 'event')
           return { situation, says: pane.sentence(narrator.step(trace, situation.transition)) };
         const { says, more, button } = situationText(situations, inWords ? withWord(situation) : situation, isOwn);

@@ -1,7 +1,6 @@
 /** Explanations of why something happened. */
 
 import { serverName } from '../../server-display-names';
-import { dareText } from './dare';
 import { markTexts } from './marks';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
@@ -17,7 +16,6 @@ export const explanationTexts = {
   overruledByFunction: overriddenDecisionExplanations('Your function'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
-  dare: dareText,
   situations: situationTexts,
   marks: markTexts,
   proposals: proposalTexts,

@@ -1,6 +1,5 @@
 import type { explanationTexts as en } from '../../en/explanations/explanations';
 import { serverName } from '../../server-display-names';
-import { dareText } from './dare';
 import { markTexts } from './marks';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
@@ -15,7 +14,6 @@ export const explanationTexts: typeof en = {
   overruledByFunction: overriddenDecisionExplanations('你的函数'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
-  dare: dareText,
   situations: situationTexts,
   marks: markTexts,
   proposals: proposalTexts,
