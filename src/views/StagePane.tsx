@@ -57,6 +57,7 @@ export function StagePane({ cutting, onCutting, onMenu, onPoint, view }: StagePa
   return (
     <section ref={pane} id="stage" className="stage-pane" aria-label={texts.app.regions.stage} tabIndex={-1}>
       <RaftGroupChooser groups={states} />
+      <NetworkSign />
       <div className="stage-pane__picture">
         <CurrentViolationBadge />
         <LiveStage
@@ -67,7 +68,6 @@ export function StagePane({ cutting, onCutting, onMenu, onPoint, view }: StagePa
           onDragCut={cut}
           onPoint={onPoint && !cutting ? point : undefined}
         />
-        <NetworkSign />
       </div>
       {pressed && <MarkMenu {...pressed} onMore={onMenu} onClose={() => setPressed(null)} />}
     </section>
