@@ -13,6 +13,7 @@ const BUNDLED = [
   'mediabunny',
   'minisearch',
   'open',
+  'pptxgenjs',
   'preact',
   'react',
   'react-dom',

@@ -26,6 +26,8 @@ export function FigureButtons(props: FigureButtonsProps) {
   const mayAct = figure.sandbox || buttons.length > 0;
   const hasActed = state.step !== player.steps[state.index];
   const last = player.steps.length - 1;
+  const goesOn = state.index < last || Boolean(state.sequel);
+  const next = state.sequel === 'takeBack' ? `↶ ${texts.back}` : (state.step.next ?? texts.next);
   if (play === 'still' && !mayAct) return null;
   return (
     <div className="figure__buttons">
@@ -34,8 +36,8 @@ export function FigureButtons(props: FigureButtonsProps) {
           <Button isOff={state.index === 0 && !hasActed} onClick={() => player.back()}>
             {texts.back}
           </Button>
-          <Button isMain={state.index < last} onClick={() => player.next()}>
-            {state.index < last ? (state.step.next ?? texts.next) : texts.again}
+          <Button isMain={goesOn} onClick={() => player.next()}>
+            {goesOn ? next : texts.again}
           </Button>
           <Button isOff={state.index === 0 && !hasActed} label={texts.replay} onClick={() => player.again()}>
             <svg className="figure__icon" viewBox="0 0 16 16" aria-hidden="true">

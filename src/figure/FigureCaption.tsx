@@ -1,35 +1,47 @@
 import { useState } from 'react';
 import type { FigureWords } from '../i18n/figure-texts';
 import { SentenceText } from '../steps/SentenceText';
-import type { TextStep } from '../steps/scenario-steps';
+import type { Step } from '../steps/step';
+import { stepsBehindTurn } from '../steps/turns';
 
 interface FigureCaptionProps {
   /** All steps, so that room can be reserved for the longest caption. */
-  readonly steps: readonly TextStep[];
-  readonly step: TextStep;
+  readonly steps: readonly Step[];
+  readonly step: Step;
+  /** The options of its turn that have been played. */
+  readonly tried?: readonly number[];
+  /** Plays an option of a turn. Without it, the answer is only marked. */
+  readonly onChoose?: (option: number) => void;
   /** Whether screen readers say each new sentence. */
   readonly isLive: boolean;
   readonly texts: FigureWords;
 }
 
 /** The sentence or question of a step; nothing if the author wrote none. */
-export function FigureCaption({ steps, step, isLive, texts }: FigureCaptionProps) {
+export function FigureCaption({ steps, step, isLive, texts, ...turn }: FigureCaptionProps) {
   if (steps.every(({ sentence, question }) => sentence.text === '' && !question)) return null;
+  const possible = steps.flatMap((one, i) => [one, ...stepsBehindTurn(steps, i).map((behind) => behind.step)]);
   return (
     <figcaption className="figure__words" part="caption">
-      {steps.map((other) => (
-        <div key={other.id} className="figure__spacer" aria-hidden="true">
+      {possible.map((other, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the steps of a figure never change.
+        <div key={i} className="figure__spacer" aria-hidden="true">
           <StepWords step={other} texts={texts} />
         </div>
       ))}
       <div aria-live={isLive ? 'polite' : 'off'}>
-        <StepWords key={step.id} step={step} texts={texts} />
+        <StepWords key={step.id} step={step} texts={texts} {...(step.question?.turn && turn)} />
       </div>
     </figcaption>
   );
 }
 
-function StepWords({ step: { sentence, question }, texts }: Pick<FigureCaptionProps, 'step' | 'texts'>) {
+function StepWords({
+  step: { sentence, question },
+  texts,
+  tried,
+  onChoose,
+}: Omit<FigureCaptionProps, 'steps' | 'isLive'>) {
   const options = question?.options;
   const [chosen, setChosen] = useState<number | null>(null);
   // A question may leave its answer to the next step.
@@ -48,10 +60,20 @@ function StepWords({ step: { sentence, question }, texts }: Pick<FigureCaptionPr
       {options && (
         <div className="figure__buttons">
           {options.map((option, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the options of a question never change.
-            <button key={i} type="button" part="button" aria-pressed={chosen === i} onClick={() => setChosen(i)}>
+            <button
+              // biome-ignore lint/suspicious/noArrayIndexKey: the options of a question never change.
+              key={i}
+              type="button"
+              part="button"
+              aria-pressed={chosen === i}
+              onClick={() => (onChoose ?? setChosen)(i)}
+            >
               <span className="figure__mark" aria-hidden="true">
-                {isJudged && option.correct ? '✓' : isJudged && chosen === i ? '✕' : '○'}
+                {isJudged && option.correct
+                  ? '✓'
+                  : (isJudged && chosen === i) || (tried?.includes(i) && !option.correct)
+                    ? '✕'
+                    : '○'}
               </span>
               <SentenceText sentence={option} />
             </button>

@@ -106,7 +106,7 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
     event.preventDefault();
     event.stopPropagation();
     if (event.key === 'ArrowLeft') player.back();
-    else if (state.index < player.steps.length - 1) player.next();
+    else if (state.index < player.steps.length - 1 || state.sequel) player.next();
   };
   const height = Math.max(
     ...lesson.scenes.map((scene) => stageHeightOf(scene.table.rows.length, scene.figure.arrangement)),
@@ -132,7 +132,14 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
         isOnSlide={isOnSlide}
         {...(sandbox && { selected, onSelect: setSelected })}
       />
-      <FigureCaption steps={player.steps} step={step} isLive={!isLooping} texts={texts} />
+      <FigureCaption
+        steps={player.steps}
+        step={step}
+        isLive={!isLooping}
+        tried={state.tried}
+        onChoose={isSteppedByDeck ? undefined : (option) => player.choose(option)}
+        texts={texts}
+      />
       <FigureButtons
         player={player}
         state={state}

@@ -129,3 +129,28 @@ test('a step plays again from its beginning', () => {
   expect(leaders()).toEqual([]);
   expect([run(), leaders()]).toEqual([['1'], [1]]);
 });
+
+test('a turn plays the harm of a wrong option, takes it back, and then plays the right one', () => {
+  const { player, run, leaders } = figureOf(`S1: 1
+S2: 1 | 2
+S3: 1 2 |, down
+S1 times out, until sent
+> You are S2.
+turn S2: Do you vote for S1?
+- [ ] Yes
+- [x] No
+if Yes: S1 wins.
+S2 grants the vote
+go on
+> You refuse.
+go on`);
+  const seenAfter = (act: () => void) => {
+    act();
+    run();
+    return [player.state().step.sentence.text, leaders()];
+  };
+  expect(seenAfter(() => player.choose(0))).toEqual(['S1 wins.', [1]]);
+  expect(seenAfter(() => player.next())).toEqual(['You are S2.', []]);
+  expect(player.state().tried).toEqual([0]);
+  expect(seenAfter(() => player.choose(1))).toEqual(['You refuse.', []]);
+});

@@ -6,6 +6,7 @@ import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/s
 import { toldStepIndex } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { stageMoveOf, viewOfStep } from '../steps/step-stage';
+import { sequelOf } from '../steps/turns';
 import { stepsOfFigure, wordsOf } from './figure-content';
 import { stepAfterAction } from './reader-action';
 
@@ -14,6 +15,9 @@ export interface FigureState {
   readonly index: number;
   /** The step on stage: the author's, or the one that the reader has made. */
   readonly step: TextStep;
+  /** Of the turn on stage: the options that were played, and what Next shows in place of the next step. */
+  readonly tried?: readonly number[];
+  readonly sequel?: ReturnType<typeof sequelOf>;
   readonly isLooping: boolean;
   /** Why the reader's last action was impossible. */
   readonly refusal: ScenarioError | null;
@@ -90,6 +94,13 @@ export class FigurePlayer {
     if (!this.player.next()) this.player.goTo(0);
   }
 
+  /** Plays an option of the turn that is asked. */
+  choose(option: number): void {
+    this.setLooping(false, false);
+    this.player.finish();
+    this.player.choose(option);
+  }
+
   back(): void {
     if (!this.reset()) this.player.back();
   }
@@ -136,7 +147,7 @@ export class FigurePlayer {
 
   /** Goes back to the author's step. Returns whether the reader had left it. */
   reset(): boolean {
-    const hasLeft = this.player.steps !== this.steps;
+    const hasLeft = this.player.written !== this.steps;
     if (hasLeft) this.change(this.steps, this.currentState.index);
     this.update({ refusal: null });
     return hasLeft;
@@ -156,9 +167,12 @@ export class FigurePlayer {
   }
 
   private follow(): void {
-    const { steps } = this.player;
-    const told = toldStepIndex(this.player.position());
-    this.update({ step: steps[told], ...(steps === this.steps && { index: told }) });
+    const { steps, written } = this.player;
+    const position = this.player.position();
+    const told = toldStepIndex(position);
+    const tried = position.turn?.index === told ? position.turn.tried : undefined;
+    const sequel = sequelOf(steps, position);
+    this.update({ step: steps[told], tried, sequel, ...(written === this.steps && { index: told }) });
   }
 
   private update(changes: Partial<FigureState>): void {

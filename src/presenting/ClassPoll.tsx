@@ -74,7 +74,7 @@ function HallContent({ poll, lines, isRevealed, played }: HallProps) {
     <>
       {hasBars && <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} wrong={wrong} words={words} />}
       {!hasBars && played === undefined && <SlideLines lines={lines} />}
-      {wrong !== null && <p className="hall__choice">{say(choices[wrong])}</p>}
+      {wrong !== null && <p className="hall__choice">{say(choices[wrong].replace(/^[A-Z]\. /, ''))}</p>}
     </>
   );
 }

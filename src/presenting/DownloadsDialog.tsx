@@ -1,19 +1,18 @@
 import { useTexts } from '../i18n';
 import { Dialog, PanelBody } from '../ui';
 import { LazyLectureDownloads } from './lazy-lecture-components';
+import type { LectureDownloadsProps } from './slides/LectureDownloads';
 
-interface DownloadsDialogProps {
+interface DownloadsDialogProps extends LectureDownloadsProps {
   readonly title: string;
-  /** Of the lecture. */
-  readonly address: string;
   readonly onClose: () => void;
 }
 
-export function DownloadsDialog({ title, address, onClose }: DownloadsDialogProps) {
+export function DownloadsDialog({ title, onClose, ...lecture }: DownloadsDialogProps) {
   return (
     <Dialog title={title} closeLabel={useTexts().app.close} onClose={onClose}>
       <PanelBody label={title}>
-        <LazyLectureDownloads address={address} />
+        <LazyLectureDownloads {...lecture} />
       </PanelBody>
     </Dialog>
   );

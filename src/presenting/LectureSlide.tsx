@@ -35,6 +35,8 @@ const WhatIfAnswers = lazyComponent<object>(async () => (await import('./WhatIf'
 /** The slide is laid out at this size and then scaled to the screen. */
 const WIDTH = 1090;
 const HEIGHT = 613;
+/** A screen of 4:3 gets a higher slide. */
+const HEIGHT_MOST = 818;
 /** Narrower windows use the phone layout: a single column. */
 const NARROW = 640;
 /** The smallest readable scale. Low but wide frames use their own size instead. */
@@ -45,6 +47,7 @@ export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const zoom = size === null ? 0 : Math.min(size.width / WIDTH, size.height / HEIGHT);
+  const height = size === null || quiet ? HEIGHT : Math.min(HEIGHT_MOST, Math.floor(size.height / zoom));
   const words = useTexts(LECTURE_TEXTS);
   const isNarrow = !quiet && size !== null && size.width < NARROW && zoom < ZOOM_LEAST;
   return (
@@ -56,7 +59,7 @@ export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
         </section>
       ) : (
         <>
-          <section className="slide" style={{ width: WIDTH, height: HEIGHT, zoom }} aria-label={words.picture}>
+          <section className="slide" style={{ width: WIDTH, height, zoom }} aria-label={words.picture}>
             <Contents quiet={quiet} />
           </section>
           {quiet ? null : <EdgeStepButtons />}
@@ -255,7 +258,7 @@ function Overlays({ quiet, children }: { readonly quiet: boolean; readonly child
   return (
     <div ref={box} className={`slide__over${tool === null ? '' : ` has-${tool}`}`}>
       {children}
-      <svg className="slide__ink" viewBox="0 0 1000 562" aria-hidden="true">
+      <svg className="slide__ink" viewBox="0 0 1000 562" preserveAspectRatio="none" aria-hidden="true">
         {ink.map((stroke, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: strokes have no other identity.
           <path key={i} d={polylinePath(stroke)} />

@@ -1,8 +1,6 @@
-import { useEffect, useMemo, useRef } from 'react';
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
-import { useAppState, useAppStore } from '../store';
-import { useLatest } from '../ui/useLatest';
+import { useAppState } from '../store';
 import {
   useCurrentStep,
   useLecturePermissions,
@@ -12,7 +10,7 @@ import {
 } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
 
-/** The footer of a slide: the steps on a timeline, the controls, and the progress of the lecture. */
+/** The footer of a slide: the progress of the lecture, the keys, and the name of the part. */
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const { improvised } = useLectureState();
@@ -22,7 +20,8 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const name = names[protocol];
   const isNamed = protocol === DEFAULT_PROTOCOL || name === undefined || plan.title.includes(name);
-  const isForeign = useToldSlideStep().voice?.isForeign;
+  const { voice, inPart } = useToldSlideStep();
+  const isForeign = voice?.isForeign;
   const [number, count] = [plan.steps.slice(0, reached), plan.steps].map(countLectureSteps);
   return (
     <footer className="slide__foot">
@@ -32,7 +31,7 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
         <p className="slide__step">
           {improvised ? <em>{isForeign ? '✎' : words.improvised}</em> : null}
           {isNamed ? null : <span>{name}</span>}
-          <span>{plan.title}</span>
+          <span>{inPart?.title ?? plan.title}</span>
           <strong>{isForeign ? `${number} / ${count}` : words.step(number, count)}</strong>
         </p>
       </div>
@@ -67,52 +66,39 @@ function Keys() {
   );
 }
 
-/** The part of the run with its steps, filled up to the play head. Each step is a link. */
+/** With more steps than this, only the parts and the current step get a mark. */
+const MARKS_MOST = 32;
+
+/** How far the lecture has come. Each mark is a link. */
 function Line() {
   const session = useLectureSession();
-  const store = useAppStore();
   const words = useTexts(LECTURE_TEXTS);
   const { place } = useLectureState();
   const { steps } = session.plan;
-  const run = useAppState((state) => state.session.run);
-  const { from, to, shown } = useMemo(() => spanOf(steps, place.index), [steps, place.index]);
-  const seen = useRef<HTMLDivElement>(null);
-  /** As fractions of the line's length. */
-  const xOf = (time: number) => Math.min(1, Math.max(0, (time - from) / (to - from)));
-  const position = useLatest(xOf);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: recompute when the run or its range changes.
-  useEffect(() => {
-    const show = (time: number) => {
-      if (seen.current !== null) seen.current.style.width = `${100 * position.current(time)}%`;
-    };
-    show(store.time());
-    return store.subscribeTime(show);
-  }, [store, from, to, run]);
+  const percentAt = (index: number) => `${(100 * index) / Math.max(1, steps.length - 1)}%`;
+  const isMarked = (index: number) =>
+    steps.length <= MARKS_MOST ||
+    index === 0 ||
+    index === place.index ||
+    steps[index].inPart?.title !== steps[index - 1].inPart?.title;
   return (
     <div className="slide__line" role="toolbar" aria-label={words.line}>
-      <div ref={seen} className="slide__seen" />
-      {shown.map(({ step, index }) => (
-        <button
-          key={index}
-          type="button"
-          className="slide__tick"
-          style={{ left: `${100 * xOf(step.time)}%` }}
-          tabIndex={index === place.index ? 0 : -1}
-          aria-current={index === place.index ? 'step' : undefined}
-          aria-label={words.toStep(countLectureSteps(steps.slice(0, index + 1)), step.name)}
-          onClick={() => session.goTo(index)}
-        />
-      ))}
+      <div className="slide__seen" style={{ width: percentAt(place.index) }} />
+      {steps.map(
+        (step, index) =>
+          isMarked(index) && (
+            <button
+              key={step.id}
+              type="button"
+              className="slide__tick"
+              style={{ left: percentAt(index) }}
+              tabIndex={index === place.index ? 0 : -1}
+              aria-current={index === place.index ? 'step' : undefined}
+              aria-label={words.toStep(countLectureSteps(steps.slice(0, index + 1)), step.name)}
+              onClick={() => session.goTo(index)}
+            />
+          ),
+      )}
     </div>
   );
-}
-
-/** The steps of the same run, with their time range. */
-function spanOf(steps: ReturnType<typeof useLectureSession>['plan']['steps'], at: number) {
-  const shown = steps.map((step, index) => ({ step, index })).filter(({ step }) => step.run === steps[at].run);
-  const times = shown.map(({ step }) => step.time);
-  const first = Math.min(...times);
-  const last = Math.max(...times);
-  const length = Math.max(1000, last - first);
-  return { from: Math.max(0, first - length * 0.04), to: last + length * 0.02, shown };
 }

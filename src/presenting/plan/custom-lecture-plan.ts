@@ -19,7 +19,6 @@ import {
   type LectureScenarioStep,
   type LectureStep,
 } from '../../engine/share/lecture-file';
-import { createRaftRun, defaultRunConfig } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, formatInstant, type Texts } from '../../i18n';
@@ -32,16 +31,14 @@ import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
 import { getSavedLectureStore } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
-import { createSlideStep, type LecturePlan, type SlideStep } from './lecture-plan';
+import { createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
+import { withOpeningsAndRules } from './part-slides';
 import { loadStoryPlan, planOfStory } from './story-plan';
 
 interface PlanContext {
   readonly texts: Texts;
   readonly links: Pick<LinkCodec, 'decodeRun'>;
 }
-
-/** Every step needs a run. This one is for slides with only text, and is never drawn. */
-const NO_CLUSTER = createRaftRun(0, defaultRunConfig(3));
 
 /** The plan of a lecture in a link; null if it cannot be read or has no step. Rejects when loading fails. */
 export async function loadLinkedLecturePlan(link: string, context: PlanContext): Promise<LecturePlan | null> {
@@ -58,7 +55,9 @@ export async function loadLinkedLecturePlan(link: string, context: PlanContext):
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
   const load = createLectureStepLoader(context);
   const all = await Promise.all(steps.map(load));
-  return { title: name, steps: all.flat().map(withoutLonePrediction) };
+  const groups = all.map((slides, i) => ({ slides, isPart: steps[i].type === 'part' }));
+  const framed = await withOpeningsAndRules(name, groups, context.texts.language);
+  return { title: name, steps: framed.map(withoutLonePrediction) };
 }
 
 /** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
@@ -97,7 +96,7 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
       case 'scenario':
         return slidesOfScenario(step, id);
       case 'text':
-        return [{ ...createSlideStep(NO_CLUSTER, { at: 0, name: step.title }, 0), id, heading: step.title }];
+        return [textSlideOf(id, step.title)];
     }
   }
 
@@ -125,7 +124,9 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   }
 
   async function slidesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly SlideStep[]> {
-    return (await slidesOfStory(chapter, cue)).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
+    return (await slidesOfStory(chapter, cue))
+      .filter((one) => one.id === cue)
+      .map((one) => ({ ...one, id, isMinor: false }));
   }
 
   async function slidesOfPart({ chapter, cue }: LecturePartStep, id: string): Promise<readonly SlideStep[]> {

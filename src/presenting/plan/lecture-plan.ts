@@ -1,7 +1,7 @@
 /** The plan of a lecture: an ordered list of steps, each an instant of a run with its texts. */
 
 import type { Sentence } from '../../engine/scenario-text';
-import { type AnyRun, type Microseconds, SECOND } from '../../engine/sim';
+import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
 import { formatInstant } from '../../i18n';
 import { plainSentence, type Step, showsStage } from '../../steps/step';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
@@ -11,8 +11,14 @@ import type { ClassPollQuestion } from '../poll';
 export interface SlideStep extends Step {
   /** The slide has only words: this title, which may be empty, and the caption. */
   readonly heading?: string;
+  /** The lines of that caption are a list. */
+  readonly isList?: true;
   /** The presenter's notes; may be empty. */
   readonly notes: string;
+  /** The part that it belongs to. `key` names a part of a tour, as in `tour-2/append`. */
+  readonly inPart?: { readonly title: string; readonly notes: string; readonly key?: string };
+  /** It is not among the key steps of its part. */
+  readonly isMinor?: boolean;
   /** The title in lists. */
   readonly name: string;
   /** Shows disabled rules and violations. Chapters and challenges choose when to reveal them. */
@@ -62,6 +68,13 @@ export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideSte
     if (!steps[i - 1]?.isQuestion) return step;
     return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
+
+export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
+  steps.filter(({ isMinor }) => !isMinor);
+
+/** What the presenter reads: the step's own notes, and then those of its part. */
+export const presenterNotesOf = ({ notes, inPart }: SlideStep): string =>
+  [notes, notes.includes(inPart?.notes ?? '') ? '' : inPart?.notes].filter(Boolean).join('\n\n');
 
 /** Whether its picture is too wide to have words beside it. */
 export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step) || step.heading !== undefined;
@@ -117,6 +130,15 @@ export function createSlideStep(
     explains: caption === '',
   };
 }
+
+/** Every step needs a run. This one is for slides with only text, and is never drawn. */
+const NO_CLUSTER = createRaftRun(0, defaultRunConfig(3));
+
+export const textSlideOf = (id: string, heading: string): SlideStep => ({
+  ...createSlideStep(NO_CLUSTER, { at: 0, name: heading }, 0),
+  id,
+  heading,
+});
 
 /** The plan of a run with bookmarks, in their order. */
 export function lecturePlanOfBookmarks(

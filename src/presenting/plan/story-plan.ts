@@ -7,6 +7,7 @@ import { storedWord } from '../../store/stored-keys';
 import { adjacentChapters } from '../../store/texts/syllabus';
 import type { ClassPollQuestion } from '../poll';
 import type { LecturePlan, SlideStep } from './lecture-plan';
+import { withParts } from './part-slides';
 
 /** The plan of a tour or chapter, or null if it does not exist. Rejects when loading fails. */
 export async function loadStoryPlan(
@@ -71,7 +72,7 @@ export async function planOfStory(story: Story, language: Language, word = store
         ? [asking]
         : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
     });
-  return { title: story.title, steps: slidesOf(stepsWithWord(story, word)) };
+  return { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word)), story.id) };
 }
 
 /**

@@ -1,7 +1,9 @@
-/** Downloads of a lecture: slides for reveal.js, pictures for other programs, and a video. */
+/** Downloads of a lecture: slides for PowerPoint or reveal.js, pictures for other programs, and a video. */
 
 import { useRef, useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import { showsStage } from '../../steps/step';
 import { importLinkCodec } from '../../store';
 import { slidesAddress } from '../../store/route';
 import { canEncodeVideo, renderVideo, type VideoJob } from '../../tools/export/render-video';
@@ -13,17 +15,21 @@ import { parseLectureAddress } from '../lecture-address';
 import { type StepStill, stillOfSlide } from '../PrintedStepPicture';
 import { type LecturePlan, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
 import { loadLecturePlan } from '../plan/load-plan';
+import { publicPageUrl } from '../qr/public-url';
+import { deckStepsOf } from './deck-steps';
 import { pngOfElement } from './element-to-png';
 import { lectureVideoClipsOf } from './lecture-video-clips';
+import type { DeckSlide } from './powerpoint';
 import { withoutAnyNotes } from './reveal-deck';
 import { SLIDE_PIXEL_RATIO, SlidePicture } from './SlidePicture';
 import { zipRevealDeck, zipSlideImages } from './zip-slides';
 
-type Download = 'slides' | 'pictures' | 'film';
+type Download = 'powerpoint' | 'slides' | 'pictures' | 'film';
 
 interface Shot {
   readonly step: SlideStep;
   readonly still: StepStill;
+  readonly isBare?: boolean;
   readonly done: () => void;
 }
 
@@ -31,18 +37,30 @@ interface Shot {
 const FILM = { width: 960, height: 540 };
 const FILM_SCALE = 2;
 
+/** A bare picture is 1760 pixels wide, and fills about half of a slide. */
+const BARE_SCALE = 4;
+
 /** Diagrams measure their place before they draw themselves. In milliseconds. */
 const SETTLED = 40;
 
-/** @param address of the lecture, from `#` on */
-export function LectureDownloads({ address }: { readonly address: string }) {
+export interface LectureDownloadsProps {
+  /** Of the lecture, from `#` on. */
+  readonly address: string;
+  /** It consists of parts of the tours. */
+  readonly hasOurNotes?: boolean;
+}
+
+export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps) {
   const all = useTexts();
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const studio = useRef<HTMLDivElement>(null);
   const [shot, setShot] = useState<Shot | null>(null);
   const [said, say] = useState('');
   // The notes of a chapter are ours; those of a lecture may be private.
-  const [withNotes, setWithNotes] = useState(() => parseLectureAddress(address)?.source.type === 'chapter');
+  const [withNotes, setWithNotes] = useState(
+    () => hasOurNotes || parseLectureAddress(address)?.source.type === 'chapter',
+  );
+  const [isWhole, setWhole] = useState(false);
   const { running, start, cancel } = useExportJob<Download>();
   const isBusy = running !== null;
   const draw = async (parts: Omit<Shot, 'done'>, scale = SLIDE_PIXEL_RATIO) => {
@@ -71,12 +89,34 @@ export function LectureDownloads({ address }: { readonly address: string }) {
     if (made !== null) downloadBlobWithSafeName(made.blob, title, made.ending);
     say(made === null ? '' : made.ending.endsWith('zip') ? texts.framesMade(VIDEO_FRAME_MS) : texts.filmMade);
   };
+  const descriptionOf = (step: SlideStep, still: StepStill) => {
+    if (!showsStage(step)) return step.name;
+    const { marks } = stagePicture(still, null, { size: FILM, texts: all.stage });
+    return marks.flatMap((mark) => (mark.type === 'server' ? mark.description : [])).join('; ');
+  };
+  const powerPoint = async ({ title, steps }: LecturePlan) => {
+    const { powerPointOf } = await import('./powerpoint');
+    const chosen = deckStepsOf(steps, isWhole);
+    const slides: DeckSlide[] = [];
+    for (const { step, among } of chosen) {
+      say(texts.making(slides.length + 1, chosen.length));
+      const still = stillOfSlide(step, among);
+      const png = step.heading === undefined ? await draw({ step, still, isBare: true }, BARE_SCALE) : null;
+      slides.push({ step, picture: png && { png, description: descriptionOf(step, still) } });
+    }
+    const site = publicPageUrl();
+    const live = site === null ? null : { site, label: texts.liveLink };
+    const file = await powerPointOf(slides, { title, language: all.language, withNotes, live });
+    downloadBlobWithSafeName(new Blob([file as BlobPart]), title, 'pptx');
+    say(texts.powerPointMade(withNotes));
+  };
   const make = async (what: Download, progress: VideoJob['progress']) => {
     const source = parseLectureAddress(address);
     const links = await importLinkCodec();
     const loaded = source === null ? null : await loadLecturePlan(source, all, links);
     if (loaded === null) throw new Error('There is no such lecture.');
     const { plan } = loaded;
+    if (what === 'powerpoint') return powerPoint(plan);
     if (what === 'film') return film(plan, progress);
     const pictures: Uint8Array[] = [];
     for (const [i, step] of plan.steps.entries()) {
@@ -99,6 +139,9 @@ export function LectureDownloads({ address }: { readonly address: string }) {
   return (
     <>
       <div className="wrap">
+        <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('powerpoint')}>
+          PowerPoint
+        </Button>
         <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('slides')}>
           {texts.slides}
         </Button>
@@ -116,14 +159,16 @@ export function LectureDownloads({ address }: { readonly address: string }) {
           </Button>
         )}
         <Checkbox label={texts.withNotes} checked={withNotes} onChange={setWithNotes} />
+        <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />
       </div>
       <p className="take-away" role="status">
         {running?.kind === 'film' ? texts.filming(Math.round(running.part * 100)) : said || texts.slidesAbout}
       </p>
+      {withNotes && <p className="take-away">{texts.holdsNotes}</p>}
       {canEncodeVideo() ? null : <p className="take-away">{texts.cannotRecord}</p>}
       {shot === null ? null : (
         <div aria-hidden="true" inert>
-          <SlidePicture ref={studio} step={shot.step} still={shot.still} onDrawn={shot.done} />
+          <SlidePicture ref={studio} step={shot.step} still={shot.still} isBare={shot.isBare} onDrawn={shot.done} />
         </div>
       )}
     </>

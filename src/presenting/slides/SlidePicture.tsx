@@ -14,16 +14,21 @@ export const SLIDE_PIXEL_RATIO = 3;
 /** The width at which a picture is drawn before it is doubled, like the live cluster that covers it. */
 const WIDTH = 588;
 
+/** Narrow enough that the logs stand below a ring, and not beside it. */
+const BARE_WIDTH = 500;
+
 interface SlidePictureProps {
   readonly ref?: Ref<HTMLDivElement>;
   readonly step: SlideStep;
   readonly still: StepStill;
+  /** Only the picture, for a program that sets the words itself. */
+  readonly isBare?: boolean;
   /** Called when all parts are there. */
   readonly onDrawn?: () => void;
 }
 
 /** A step as it stands on a slide: the cluster beside what there is to say. */
-export function SlidePicture({ ref, step, still, onDrawn }: SlidePictureProps) {
+export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePictureProps) {
   if (step.heading !== undefined) {
     return (
       <div ref={ref} className="slide-picture">
@@ -33,10 +38,13 @@ export function SlidePicture({ ref, step, still, onDrawn }: SlidePictureProps) {
     );
   }
   return (
-    <div ref={ref} className={`slide-picture${stepNeedsFullWidth(step) ? ' slide-picture--figure' : ''}`}>
+    <div
+      ref={ref}
+      className={`slide-picture${stepNeedsFullWidth(step) ? ' slide-picture--figure' : ''}${isBare ? ' slide-picture--bare' : ''}`}
+    >
       <Suspense fallback={null}>
         <ScaledToFit>
-          <PrintedStepPicture step={step} still={still} width={WIDTH} />
+          <PrintedStepPicture step={step} still={still} width={isBare ? BARE_WIDTH : WIDTH} />
         </ScaledToFit>
         <div className={`slide-picture__words${isLongCaption(step) ? ' is-long' : ''}`} lang={step.voice?.language}>
           <SlideWords step={step} />

@@ -1,6 +1,8 @@
 /** Packs slides and pictures of a lecture for the lecturer's own computer. */
 import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 import type { Language } from '../../i18n';
+import sans from '../../ui/fonts/source-sans-3.woff2?url';
+import serif from '../../ui/fonts/source-serif-4.woff2?url';
 import type { LecturePlan } from '../plan/lecture-plan';
 import { revealDeckHtml, slideImageName } from './reveal-deck';
 
@@ -37,9 +39,20 @@ export async function zipRevealDeck(
     ['reveal/reveal.css', style],
     ['reveal/notes.js', notes],
     ['reveal/LICENSE', revealLicence],
+    ...(await loadFonts().catch(() => [])),
     ...(live ?? []),
   ];
   return { zip: zipFiles(files), isLive: live !== null };
+}
+
+/** Without them the deck still works, in the computer's own fonts. */
+async function loadFonts(): Promise<readonly ZipEntry[]> {
+  const bytesOf = async (address: string) => new Uint8Array(await (await fetch(address)).arrayBuffer());
+  return [
+    ['fonts/source-serif-4.woff2', await bytesOf(serif)],
+    ['fonts/source-sans-3.woff2', await bytesOf(sans)],
+    ['fonts/OFL.txt', (await import('../../ui/fonts/OFL.txt?raw')).default],
+  ];
 }
 
 /** The embed with all its files, which also runs from a folder. */

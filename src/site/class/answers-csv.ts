@@ -63,6 +63,11 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
     }),
   );
   const { columns } = words;
+  // Questions with the same words are numbered in the order in which they were asked.
+  const titleOf = (name: string, text: string) => {
+    const same = names.filter((_, i) => steps[i]?.sentence.text === text);
+    return same.length > 1 ? `${text} (${same.indexOf(name) + 1})` : text;
+  };
   const table = rows.flatMap(([name, round, phone, answer]) => {
     const step = steps[names.indexOf(name)];
     return answer.split('|').map((chosen, i) => {
@@ -74,7 +79,14 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
       const said = places.map((place) => part.choices[place]).join(' · ');
       // An own question may have no right answer, or one that was never told.
       const isOpen = Object.hasOwn(wordings, name) && part.answer.length === 0;
-      return [step.sentence.text, round, phone, part.label, said, isOpen ? '' : isRight ? columns.yes : columns.no];
+      return [
+        titleOf(name, step.sentence.text),
+        round,
+        phone,
+        part.label,
+        said,
+        isOpen ? '' : isRight ? columns.yes : columns.no,
+      ];
     });
   });
   const head = [columns.question, columns.vote, columns.phone, columns.part, columns.answer, columns.isRight];

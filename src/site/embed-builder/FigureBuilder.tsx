@@ -1,10 +1,13 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { textOfParts } from '../../activities/chapter/text-of-parts';
+import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { FIGURE_MARKS, type FigureOptions, parseScenario } from '../../engine/scenario-text';
+import { forAudience } from '../../engine/share/for-audience';
 import { ShadowFigure } from '../../figure/ShadowFigure';
-import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useTexts } from '../../i18n';
+import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
 import { exampleAddress } from '../../store/route';
-import { Checkbox, SegmentedControl } from '../../ui';
+import { Checkbox, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
 import { CopyButton } from './CopyButton';
 import { CheckboxGroup } from './EmbedOptionsForm';
 import { type FilesPlace, FilesPlaceField, siteFolder } from './FilesPlace';
@@ -32,6 +35,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
         </p>
       </div>
       <div className="builder__figure-choices">
+        <PartMenu onText={setText} />
         <textarea
           translate="no"
           className="input builder__source"
@@ -70,6 +74,28 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
         </pre>
       </div>
     </section>
+  );
+}
+
+/** Offers each part of the tours as the figure's text. */
+function PartMenu({ onText }: { readonly onText: (text: string) => void }) {
+  const { figure: texts } = useTexts(EMBED_BUILDER_TEXTS);
+  const parts = useLocalizedResource(TOUR_PARTS).data ?? [];
+  const items = (): MenuItem[] =>
+    parts.map((part) => ({
+      type: 'item',
+      id: part.key,
+      label: part.title,
+      onSelect: () => onText(forAudience({ text: textOfParts(part.title, [part]) }).text.replace(/\n{3,}/g, '\n\n')),
+    }));
+  return (
+    <div className="wrap">
+      {parts.length > 0 && (
+        <MenuButton label={texts.part} items={items}>
+          {texts.part}
+        </MenuButton>
+      )}
+    </div>
   );
 }
 

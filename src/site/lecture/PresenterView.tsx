@@ -9,7 +9,7 @@ import {
   useLectureState,
 } from '../../presenting/lecture-hooks';
 import { formatElapsed } from '../../presenting/overlay-state';
-import { countLectureSteps, plannedMinutesUntil } from '../../presenting/plan/lecture-plan';
+import { countLectureSteps, plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
 import { Button, Icon } from '../../ui';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 
@@ -103,7 +103,8 @@ function Next() {
 
 function Notes() {
   const words = useTexts(LECTURE_TEXTS).presenter;
-  const notes = useCurrentStep().step?.notes ?? '';
+  const { step } = useCurrentStep();
+  const notes = step === null ? '' : presenterNotesOf(step);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
     <section className="presenter__notes" aria-label={words.notes} tabIndex={0}>

@@ -15,6 +15,7 @@ import { type LectureAddress, parseLectureAddress } from '../../presenting/lectu
 import { PrintedStepPicture, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import {
   countLectureSteps,
+  keyStepsOf,
   type LecturePlan,
   type SlideStep,
   stepNeedsFullWidth,
@@ -57,36 +58,46 @@ interface HandoutPageProps {
   readonly slides: boolean;
 }
 
-/** A chapter or a lecture on paper: every step with its picture and its caption. */
+/** A chapter or a lecture on paper: its steps, each with its picture and its caption. */
 export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
   const { data: book, failed, retry } = useLocalizedResource(loadBook, lecture);
   const fields = new URLSearchParams(lecture);
-  const options = { notes, slides, solutions: fields.get('solutions') !== '0', isSmall: fields.get('small') === '1' };
+  const options = {
+    notes,
+    slides,
+    isWhole: fields.get('all') === '1',
+    solutions: fields.get('solutions') !== '0',
+    isSmall: fields.get('small') === '1',
+  };
   if (book !== undefined) return <Handout {...book} {...options} />;
   return <PageLoadingFallback failed={failed} retry={retry} />;
 }
 
 interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
   readonly solutions: boolean;
+  /** All steps, and not only the key steps. */
+  readonly isWhole: boolean;
   /** Twelve steps a page in place of six. */
   readonly isSmall: boolean;
 }
 
-function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSmall }: HandoutProps) {
+function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWhole, isSmall }: HandoutProps) {
   const title = plan?.title ?? lecture.notFound;
   useEffect(() => {
     document.title = `${title} · Raftarium`;
   }, [title]);
+  const all = useMemo(() => (solutions ? (plan?.steps ?? []) : withoutSolutions(plan?.steps ?? [])), [plan, solutions]);
+  // On paper, the page's heading is the title slide.
   const steps = useMemo(
-    () => (solutions ? (plan?.steps ?? []) : withoutSolutions(plan?.steps ?? [])),
-    [plan, solutions],
+    () => (slides ? all : (isWhole ? all : keyStepsOf(all)).filter(({ id, heading }) => id !== 'title' || !heading)),
+    [all, isWhole, slides],
   );
   // A user protocol has to run first, and the sandbox asks for consent to that.
   const isKnown = steps.every(({ run, time }) => (protocolKitOf(run).knownUntil?.(run) ?? time) >= time);
   useEffect(() => {
     if (!isKnown && source?.type === 'own') window.location.replace(`#run=${source.run}`);
   }, [isKnown, source]);
-  const stills = useMemo(() => steps.map((step) => stillOfSlide(step, steps)), [steps]);
+  const stills = useMemo(() => steps.map((step) => stillOfSlide(step, all)), [steps, all]);
   const voice = steps[0]?.voice;
   // An answer begins a new page.
   const firsts = steps.flatMap((_, i) =>
@@ -97,16 +108,36 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
     const part = steps.slice(first, end);
     // A step that would be alone on its page joins the row before it.
     const hasStray = part.length > 1 && part.length % 6 === 1 && !notes && !part.some(stepNeedsFullWidth);
-    return part.map((step, i) => stepOf(step, first + i, isSmall || (hasStray && i >= part.length - 3)));
+    return part.map((step, i) => [
+      headingOf(step, steps[first + i - 1]),
+      stepOf(step, first + i, isSmall || (hasStray && i >= part.length - 3)),
+    ]);
   };
+  const headingOf = ({ id, inPart, heading }: SlideStep, before: SlideStep | undefined) =>
+    inPart !== undefined &&
+    heading === undefined &&
+    inPart.title !== before?.inPart?.title && (
+      <li key={`part ${id}`} className="is-wide is-heading">
+        <h2>{inPart.title}</h2>
+      </li>
+    );
   const stepOf = (step: SlideStep, i: number, isThird: boolean) => (
     <li
       key={step.id}
-      className={stepNeedsFullWidth(step) ? 'is-wide' : isThird ? 'is-small' : undefined}
+      className={
+        stepNeedsFullWidth(step)
+          ? `is-wide${step.id.endsWith('-opening') ? ' is-heading' : ''}`
+          : isThird
+            ? 'is-small'
+            : undefined
+      }
       lang={step.voice?.language}
     >
       <PrintedStepPicture step={step} still={stills[i]} width={isThird ? 216 : 284} />
-      <SlideWords step={step} number={!step.continues && <b>{countLectureSteps(steps.slice(0, i + 1))} </b>} />
+      <SlideWords
+        step={step}
+        number={!step.continues && !step.heading && <b>{countLectureSteps(all.slice(0, all.indexOf(step) + 1))} </b>}
+      />
       <small>{notes ? withoutRepeatedNotes(step, steps[i - 1]) : step.source?.text}</small>
     </li>
   );
@@ -121,6 +152,9 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
             <Checkbox label={texts.asSlides} checked={slides} onChange={(shown) => setField('slides=1', shown)} />
             {slides ? null : (
               <>
+                {all.some(({ isMinor }) => isMinor) && (
+                  <Checkbox label={lecture.allSteps} checked={isWhole} onChange={(shown) => setField('all=1', shown)} />
+                )}
                 <Checkbox label={texts.withNotes} checked={notes} onChange={(shown) => setField('notes=1', shown)} />
                 <Checkbox
                   label={texts.twelveSteps}

@@ -2,11 +2,13 @@ import { useRef, useState } from 'react';
 import { removeText, restoreText, type SavedText, savedTexts, withTitles } from '../../activities/example/saved-texts';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
+import { forAudience } from '../../engine/share/for-audience';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, useTexts } from '../../i18n';
 import { lectureStepsOfFile } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture } from '../../presenting/saved-lectures';
 import { exampleAddress, handoutAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
+import { LectureOutlets } from './LectureOutlets';
 import { plannedLectureMinutes } from './lecture-edits';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
@@ -123,10 +125,16 @@ export function lectureFileErrorText(
 
 function TextRow({ text, title, onRemove }: SavedText & { readonly title: string; readonly onRemove: () => void }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const present = () => {
+  const open = () => {
     const scene = compileScenario(text);
     // A text with an error opens in the editor, which explains the error.
-    window.location.assign(scene.ok ? `#lecture=own&run=${encodeAnyRun(scene.value.run)}` : exampleAddress(text));
+    if (!scene.ok) window.location.assign(exampleAddress(text));
+    if (!scene.ok) return null;
+    const { run } = scene.value;
+    return {
+      address: `#lecture=own&run=${encodeAnyRun(run)}`,
+      embedAddress: () => `#embed&run=${encodeAnyRun(forAudience(run))}`,
+    };
   };
   const items = (): MenuItem[] => [{ type: 'item', id: 'remove', label: texts.remove, onSelect: onRemove }];
   return (
@@ -135,12 +143,10 @@ function TextRow({ text, title, onRemove }: SavedText & { readonly title: string
         {title}
       </a>
       <span>{texts.text}</span>
-      <Button icon={<Icon name="play" />} aria-label={texts.presentOf(title)} onClick={present}>
-        {texts.present}
-      </Button>
       <MenuButton hideArrow className="button button--plain button--icon" label={texts.more(title)} items={items}>
         <Icon name="more" />
       </MenuButton>
+      <LectureOutlets name={title} open={open} file={{ text, ending: 'raft' }} />
     </div>
   );
 }

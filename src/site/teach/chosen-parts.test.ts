@@ -1,15 +1,17 @@
 import { expect, test } from 'vitest';
+import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { KEY_STEPS } from '../../content/tours/key-steps';
 import { compileLesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { loadTexts } from '../../i18n';
 import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
-import { plannedMinutesUntil } from '../../presenting/plan/lecture-plan';
+import { plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { importLinkCodec } from '../../store';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
-import { embedAddressOfParts, lectureOfParts, textOfParts } from './chosen-parts';
+import { embedAddressOfParts, lectureOfParts } from './chosen-parts';
 
 function stepsOf(text: string) {
   const lesson = compileLesson(text);
@@ -46,11 +48,25 @@ test('a lecture of parts has all their steps, and their minutes', async () => {
   const parts = (await TOUR_PARTS.load('en')).filter((_, i) => i % 5 === 2);
   const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
   const { steps: slides } = await loadCustomLecturePlan(lectureOfParts('Mine', parts), context);
-  expect(slides.map(({ sentence }) => sentence)).toEqual(
+  expect(slides.filter(({ heading }) => heading === undefined).map(({ sentence }) => sentence)).toEqual(
     parts.flatMap(({ steps }) => steps.map(({ sentence }) => sentence)),
   );
   expect(new Set(slides.map(({ id }) => id)).size).toBe(slides.length);
   expect(plannedMinutesUntil(slides, slides.length)).toBe(parts.reduce((sum, { minutes }) => sum + minutes, 0));
+});
+
+test('each part stands between its opening and its rule, and its key steps are its own', async () => {
+  const parts = await TOUR_PARTS.load('en');
+  const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
+  const { steps } = await loadCustomLecturePlan(lectureOfParts('Mine', parts), context);
+  expect([steps[0].heading, steps.at(-1)?.heading]).toEqual(['Mine', 'The rules']);
+  for (const [i, { key, title, steps: own }] of parts.entries()) {
+    const slides = steps.filter(({ inPart }) => inPart?.key === key);
+    // Released links name a part's first step by the part's number.
+    expect([slides[0].heading, slides[1].id, slides.at(-1)?.heading]).toEqual([title, `${i + 1}`, 'The rule']);
+    expect(own.map(({ id }) => id)).toEqual(expect.arrayContaining(KEY_STEPS[key].split(' ')));
+    for (const slide of slides) expect(presenterNotesOf(slide)).toContain(own[0].notes);
+  }
 });
 
 test('neighbours are embedded as a range of their tour, others as a lesson', async () => {

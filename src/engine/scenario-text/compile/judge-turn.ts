@@ -1,6 +1,6 @@
 /** Compares a lesson's decisions with Raft's own, so that no turn marks the wrong option as right. */
 import type { Microseconds, Run } from '../../sim';
-import { isRaftsAnswer, nextDueDecision } from '../../sim/due-decision';
+import { type DueDecision, isRaftsAnswer, nextDueDecision } from '../../sim/due-decision';
 import { refuse } from '../scenario-errors';
 
 interface Outcome {
@@ -18,11 +18,17 @@ export function judgeOption({ run, from, at }: Outcome, isRight: boolean, names:
   const { server: id, decision } = made.action;
   const server = names[id - 1];
   const actions = run.actions.filter((one) => one !== made);
-  const due =
-    nextDueDecision(
-      { ...run, actions },
-      at,
-      (one) => one.by === id && one.decision === decision.type && one.at >= made.at,
-    ) ?? refuse({ type: 'neverDecides', server });
-  if (isRaftsAnswer(due, decision.answer) !== isRight) refuse({ type: isRight ? 'notAsRaft' : 'asRaft', server });
+  const faced: DueDecision[] = [];
+  nextDueDecision({ ...run, actions }, at, (one) => {
+    if (one.by === id && one.decision === decision.type && one.at >= made.at) faced.push(one);
+    return false;
+  });
+  const first = faced.at(0) ?? refuse({ type: 'neverDecides', server });
+  // A leader counts anew with each reply. Committing early is no mistake if Raft gets as far within the step.
+  const isCaughtUp =
+    decision.type === 'commitEntries' &&
+    decision.answer > Number(first.raftAnswer.answer) &&
+    faced.some(({ raftAnswer }) => Number(raftAnswer.answer) >= decision.answer);
+  const isRafts = isRaftsAnswer(first, decision.answer) || (!isRight && isCaughtUp);
+  if (isRafts !== isRight) refuse({ type: isRight ? 'notAsRaft' : 'asRaft', server });
 }

@@ -71,3 +71,22 @@ elect S1
 retry at S1, until S1 hears`).scenes;
   expect(clusterFacts(run, end).terms).toBe(terms);
 });
+
+test('a wrong option is refused if Raft commits as far with a later reply of the step', () => {
+  const text = `S1: 1 | 2 2 2, leader, term 2
+S2: 1 | 2 2 2
+S3: 1 | 2 2
+S4: 1 | 2
+S5: 1 |
+S1 sends heartbeats, until sent
+> You are S1.
+turn S1: Up to which entry may you commit?
+- [x] Entry 2
+- [ ] Entry 3
+if Entry 3: Wrong!
+S1 commits up to entry 3
+go on
+> Entry 2.
+go on`;
+  expect(compileLesson(text)).toMatchObject({ ok: false, error: { type: 'asRaft', line: 11 } });
+});

@@ -5,6 +5,7 @@ export const embedBuilderTexts = {
     title: 'A figure between two paragraphs',
     about: 'A few lines of text become a figure in your own font and colours.',
     article: 'Read an article with five of them.',
+    part: 'Take a part of a tour',
     text: 'The text of the figure',
     first: `servers 3
 elect S1

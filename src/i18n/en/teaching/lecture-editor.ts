@@ -49,7 +49,12 @@ export const lectureEditorTexts = {
   hasNoNotes: 'They contain no notes.',
   /** Shown beside the buttons for slides and pictures. */
   slidesAbout:
-    'Slides for reveal.js work offline, with live clusters. Pictures are for PowerPoint and Keynote, 1920 × 1080.',
+    'The PowerPoint file has editable text, and a picture on each slide. Slides for reveal.js work offline, with live clusters. Pictures are 1920 × 1080.',
+  allSteps: 'PowerPoint with all steps, not only the key steps',
+  holdsNotes: 'The slides will hold the notes, for anybody who gets the file.',
+  powerPointMade: (hasNotes: boolean) =>
+    `The PowerPoint file is in your downloads, ${hasNotes ? 'with' : 'without'} the notes.`,
+  liveLink: 'See it move in Raftarium',
   making: (done: number, count: number) => `Drawing ${done} of ${count}…`,
   slidesMade: 'The slides are in your downloads. Unpack them and open index.html.',
   slidesStill:

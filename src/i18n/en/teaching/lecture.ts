@@ -35,6 +35,8 @@ export const lectureTexts = {
   loading: 'Loading the lecture…',
   failed: 'The lecture could not be loaded.',
   again: 'Try again',
+  /** Of a handout. */
+  allSteps: 'All steps, not only the key steps',
   notFound: 'There is no such lecture.',
   damaged: 'The run in this link cannot be read.',
   leave: 'Leave',

@@ -6,6 +6,7 @@ export const embedBuilderTexts: typeof english = {
     title: '段落之间的一幅插图',
     about: '几行文字就是一幅插图，字体和颜色都随你的页面。',
     article: '看一篇用了五幅插图的文章。',
+    part: '选用导览的一个小节',
     text: '插图的文本',
     first: `servers 3
 elect S1

@@ -47,7 +47,11 @@ export const lectureEditorTexts: typeof english = {
   hasNotes: '其中含有备注，拿到文件的人按 S 都能看到。',
   hasNoNotes: '其中不含备注。',
   slidesAbout:
-    '幻灯片用 reveal.js 播放，没有网络也行，里面的集群是活的。图片为 1920 × 1080，可放进 PowerPoint 或 Keynote。',
+    'PowerPoint 文件里的文字可以编辑，每页配一张图。幻灯片用 reveal.js 播放，没有网络也行，里面的集群是活的。图片为 1920 × 1080。',
+  allSteps: 'PowerPoint 包含全部步骤（默认只有关键步骤）',
+  holdsNotes: '幻灯片里会带上备注，拿到文件的人都能看到。',
+  powerPointMade: (hasNotes: boolean) => `PowerPoint 文件已下载，${hasNotes ? '含' : '不含'}备注。`,
+  liveLink: '到 Raftarium 看动画',
   making: (done: number, count: number) => `正在绘制第 ${done} 张，共 ${count} 张…`,
   slidesMade: '幻灯片已下载。解压后打开 index.html。',
   slidesStill: '幻灯片已下载，但只有图片。想让里面的集群活起来，请联网打开网站再下载。',

@@ -34,6 +34,8 @@ export const lectureTexts: typeof en = {
   loading: '正在加载讲稿…',
   failed: '讲稿无法加载。',
   again: '重试',
+  /** Of a handout. */
+  allSteps: '全部步骤（默认只印关键步骤）',
   notFound: '没有这份讲稿。',
   damaged: '无法读取这个链接中的集群。',
   leave: '离开',

@@ -1,0 +1,22 @@
+/** The steps that a short handout or deck shows of each part, besides its turn. A question brings its answer. */
+export const KEY_STEPS: Readonly<Record<string, string>> = {
+  'tour/server': 'copies survives misses disagree consensus',
+  'tour/raft': 'timer candidate votes leader heartbeats',
+  'tour/ready': 'request log replicate committed',
+  'tour/what-if': 'down tie split random',
+  'tour/lacks': 'majority never',
+  'tour/five': 'apart two-leaders milk commits overwritten',
+  'tour/kept': 'kept same available',
+  'tour-2/entries': 'index commit-index state-machine leader-commit',
+  'tour-2/append': 'append prev-log check',
+  'tour-2/repair': 'next-index steps-back match-index',
+  'tour-2/longest': 'longest-rule last-term',
+  'tour-2/on-majority': 'uncopied rival counted figure-8 own-term',
+  'tour-2/completeness': 'completeness overlap leader-completeness',
+  'tour-2/disk': 'forgets voted-for disk-first',
+  'tour-3/no-answer': 'retry serial once',
+  'tour-3/read': 'deposed written asks-first',
+  'tour-3/timeouts': 'broadcast world timing',
+  'tour-3/grows': 'grows snapshot behind',
+  'tour-3/swap': 'at-once joint both',
+};

@@ -1,0 +1,16 @@
+/** The slides of a deck that cannot play. */
+import { stepsInTurn } from '../../steps/turns';
+import { keyStepsOf, type SlideStep } from '../plan/lecture-plan';
+
+/** A turn becomes its question, the harm of each wrong option, and its answer. `among`: the steps around a slide. */
+export function deckStepsOf(all: readonly SlideStep[], isWhole: boolean) {
+  return (isWhole ? all : keyStepsOf(all)).flatMap((step) => {
+    const index = all.indexOf(step);
+    const wrong = index + 1 < all.length ? Object.keys(step.question?.turn?.detours ?? {}).map(Number) : [];
+    const harms = wrong.map((detour) => {
+      const among = stepsInTurn(all, { index, stage: 'first', tried: [detour], isMissed: true, detour });
+      return { step: among[index + 1], among };
+    });
+    return [{ step, among: all }, ...harms];
+  });
+}

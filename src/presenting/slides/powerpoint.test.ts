@@ -1,0 +1,48 @@
+import { strFromU8, unzipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { storyOfLesson } from '../../steps/lesson-story';
+import { lessonOrThrow } from '../../testing/scenario-helpers';
+import { planOfStory } from '../plan/story-plan';
+import { deckStepsOf } from './deck-steps';
+import { powerPointOf } from './powerpoint';
+
+const LESSON = `# Votes & <b>
+S1: 1
+S2: 1 | 2
+S3: 1 2 |, down
+S1 times out, until sent
+> You are S2.
+turn S2: Do you vote for S1?
+- [ ] Yes
+- [x] No
+if Yes: S1 wins.
+S2 grants the vote
+go on
+> You refuse.
+go on
+note A secret.`;
+
+async function filesOf(withNotes: boolean) {
+  const { title, steps } = await planOfStory(storyOfLesson(lessonOrThrow(LESSON)), 'en', '');
+  const picture = { png: new Uint8Array(8), description: 'S1, "candidate"' };
+  const slides = deckStepsOf(steps, false).map(({ step }) => ({ step, picture }));
+  const zip = unzipSync(await powerPointOf(slides, { title, language: 'en', withNotes, live: null }));
+  return Object.fromEntries(Object.entries(zip).map(([name, bytes]) => [name, strFromU8(bytes)]));
+}
+
+test('a turn is its question, the harm and the answer, and all words stay text', async () => {
+  const files = await filesOf(true);
+  const slides = [1, 2, 3].map((number) => files[`ppt/slides/slide${number}.xml`]);
+  const title = 'Votes &amp; &lt;b&gt;';
+  expect(slides.map((xml) => [...xml.matchAll(/<a:t>(\D.*?)<\/a:t>/g)].map(([, text]) => text))).toEqual([
+    [title, 'You are S2.', 'Do you vote for S1?', 'A. Yes', 'B. No'],
+    [title, 'Do you vote for S1?', '✕ A. Yes', 'S1 wins.'],
+    [title, 'Do you vote for S1?', 'Right answer: B. No', 'You refuse.'],
+  ]);
+  expect(slides[0]).toContain('descr="S1, &quot;candidate&quot;"');
+  expect(files['ppt/notesSlides/notesSlide3.xml']).toContain('A secret.');
+});
+
+test('without notes, no file holds them', async () => {
+  expect(Object.values(await filesOf(false)).join()).not.toContain('secret');
+});

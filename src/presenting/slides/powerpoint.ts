@@ -1,0 +1,118 @@
+/** A lecture as a PowerPoint file: a picture on each slide, and all words as text. */
+import PptxGenJS from 'pptxgenjs';
+import type { Sentence } from '../../engine/scenario-text';
+import { chapterAddress } from '../../store/route';
+import { answeredQuestionOf, printedSentenceOf, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+
+export interface DeckSlide {
+  readonly step: SlideStep;
+  /** Null on a slide of words. */
+  readonly picture: { readonly png: Uint8Array; readonly description: string } | null;
+}
+
+export interface DeckOptions {
+  readonly title: string;
+  readonly language: string;
+  readonly withNotes: boolean;
+  /** The site's public address, and the words of a link to it. Null if it has none. */
+  readonly live: { readonly site: string; readonly label: string } | null;
+}
+
+/** In inches, on a slide of 13.33 by 7.5. The pictures have the proportions of `.slide-picture--bare`. */
+const TITLE = { x: 0.6, y: 0.3, w: 12.1, h: 0.7 };
+const LAYOUTS = {
+  words: { title: { x: 1.2, y: 0.9, w: 10.9, h: 1.4 }, body: { x: 1.2, y: 2.5, w: 10.9, h: 4.2 }, picture: null },
+  beside: { title: TITLE, body: { x: 8, y: 1.1, w: 4.8, h: 5.7 }, picture: { x: 0.5, y: 1.1, w: 7.2, h: 5.9 } },
+  above: { title: TITLE, body: { x: 0.6, y: 5.7, w: 12.1, h: 1.4 }, picture: { x: 1.55, y: 1.1, w: 10.24, h: 4.48 } },
+} as const;
+
+const COLOURS = { ink: '16191D', quiet: '555C66', wrong: 'B3261E' };
+
+/** XML cannot hold control characters. */
+const printable = (text: string) => text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '');
+
+/** pptxgenjs takes each line break for the end of a paragraph. */
+function paragraphOf({ spans }: Sentence, style: PptxGenJS.TextPropsOptions): PptxGenJS.TextProps[] {
+  return spans.map(({ text, bold, italic }, i) => ({
+    text: printable(text),
+    options: { bold, italic, paraSpaceAfter: 10, ...style, breakLine: i === spans.length - 1 },
+  }));
+}
+
+function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
+  const lineOf = (text: string, style: PptxGenJS.TextPropsOptions) =>
+    paragraphOf({ text, spans: [{ text }] }, { lang, ...style });
+  if (step.isList)
+    return step.sentence.text.split('\n').flatMap((line) => lineOf(line, { bullet: true, fontSize: 22 }));
+  const length = [step.sentence.text, step.asks?.text, step.lines].join().replace(/\p{sc=Han}/gu, '  ').length;
+  const fontSize = step.heading === undefined ? (length > 220 || stepNeedsFullWidth(step) ? 20 : 26) : 28;
+  const sentence = paragraphOf(step.heading === undefined ? printedSentenceOf(step) : step.sentence, {
+    lang,
+    fontSize,
+  });
+  const answered = answeredQuestionOf(step);
+  const question = answered ?? step.asks;
+  const color = step.played === undefined ? COLOURS.ink : COLOURS.wrong;
+  const poll = [
+    ...(question ? paragraphOf(question, { lang, fontSize: fontSize - 4, bold: true }) : []),
+    ...(step.lines ?? []).flatMap((line) => lineOf(line, { fontSize: fontSize - 4, color })),
+  ];
+  return answered ? [...poll, ...sentence] : [...sentence, ...poll];
+}
+
+const dataUrlOf = (png: Uint8Array) =>
+  `image/png;base64,${btoa(Array.from(png, (byte) => String.fromCharCode(byte)).join(''))}`;
+
+export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOptions): Promise<Uint8Array> {
+  const deck = new PptxGenJS();
+  Object.assign(deck, { layout: 'LAYOUT_WIDE', title: printable(options.title), author: '', company: '', subject: '' });
+  for (const [name, { title, body, picture }] of Object.entries(LAYOUTS)) {
+    const [heading, text] = picture
+      ? [{ fontSize: 24, color: COLOURS.quiet }, 'middle' as const]
+      : [{ fontSize: 44, color: COLOURS.ink }, 'top' as const];
+    deck.defineSlideMaster({
+      title: name,
+      slideNumber: { x: 12.2, y: 7, fontSize: 12, color: COLOURS.quiet },
+      objects: [
+        {
+          placeholder: {
+            options: { name: 'title', type: 'title', ...title, ...heading, align: 'left', valign: 'bottom' },
+            text: '',
+          },
+        },
+        {
+          placeholder: {
+            options: { name: 'body', type: 'body', ...body, color: COLOURS.ink, valign: text },
+            text: '',
+          },
+        },
+      ],
+    });
+  }
+  for (const { step, picture } of slides) {
+    const layout = picture === null ? 'words' : stepNeedsFullWidth(step) ? 'above' : 'beside';
+    const lang = step.voice?.language ?? options.language;
+    const slide = deck.addSlide({ masterName: layout });
+    slide.addText(printable(step.heading ?? step.inPart?.title ?? options.title), { placeholder: 'title', lang });
+    slide.addText(wordsOf(step, lang), { placeholder: 'body' });
+    if (picture !== null)
+      slide.addImage({
+        data: dataUrlOf(picture.png),
+        altText: printable(picture.description),
+        ...LAYOUTS[layout].picture,
+      });
+    const notes = step.id.endsWith('-opening') ? step.inPart?.notes : step.notes;
+    if (options.withNotes && notes) slide.addNotes(printable(notes));
+    const [chapter, stepId] = step.inPart?.key?.split('/') ?? [];
+    if (options.live === null || chapter === undefined) continue;
+    const url = options.live.site + chapterAddress({ chapter, stepId: step.origin?.stepId ?? stepId });
+    slide.addText([{ text: options.live.label, options: { hyperlink: { url }, lang } }], {
+      x: 8,
+      y: 6.95,
+      w: 4,
+      h: 0.35,
+      fontSize: 12,
+    });
+  }
+  return (await deck.write({ outputType: 'uint8array' })) as Uint8Array;
+}

@@ -1,0 +1,85 @@
+import { type ReactNode, useState } from 'react';
+import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { DownloadsDialog } from '../../presenting/DownloadsDialog';
+import { LazyClassDialog } from '../../presenting/lazy-lecture-components';
+import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
+import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { availablePages } from '../../views/layout/site-sections';
+
+interface LectureOutletsProps {
+  readonly name: string;
+  readonly isEmpty?: boolean;
+  readonly hasOurNotes?: boolean;
+  /** Asked for only on a press, because a text has to be compiled first. Null: it cannot be presented. */
+  readonly open: () => { readonly address: string; embedAddress(): string } | null;
+  /** What `raftarium class` is started with. */
+  readonly file: { readonly text: string; readonly ending: 'lecture.json' | 'raft' };
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+export const menuItem = (label: string, onSelect: () => void): MenuItem => ({
+  type: 'item',
+  id: label,
+  label,
+  onSelect,
+});
+
+/** All that can be done with a lecture. */
+export function LectureOutlets({ name, isEmpty = false, hasOurNotes, open, file, children }: LectureOutletsProps) {
+  const texts = useTexts(TEACH_PAGE_TEXTS);
+  const editor = useTexts(LECTURE_EDITOR_TEXTS);
+  const [dialog, setDialog] = useState<{ readonly kind: 'class' | 'download'; readonly address: string } | null>(null);
+  const go = (to: (address: string, embedAddress: () => string) => string) => () => {
+    const opened = open();
+    if (opened !== null) window.location.assign(to(opened.address, opened.embedAddress));
+  };
+  const show = (kind: 'class' | 'download') => () => {
+    const opened = open();
+    setDialog(opened && { kind, address: opened.address });
+  };
+  const papers = () => [
+    menuItem(
+      texts.handout,
+      go((address) => handoutAddress(address)),
+    ),
+    menuItem(
+      editor.pdf,
+      go((address) => slidesAddress(address)),
+    ),
+    menuItem(
+      texts.sheet,
+      go((address) => sheetAddress(address)),
+    ),
+  ];
+  const close = () => setDialog(null);
+  return (
+    <>
+      <fieldset className="outlets wrap" aria-label={name} disabled={isEmpty}>
+        <Button
+          variant={isEmpty || !hasOurNotes ? undefined : 'primary'}
+          icon={<Icon name="play" />}
+          aria-label={hasOurNotes ? undefined : editor.presentOf(name)}
+          onClick={go((address) => address)}
+        >
+          {texts.present}
+        </Button>
+        <Button onClick={show('class')}>{texts.hall.title}</Button>
+        <MenuButton label={texts.papers} items={papers}>
+          {texts.papers}
+        </MenuButton>
+        <Button onClick={show('download')}>{texts.download}</Button>
+        {availablePages().some(({ id }) => id === 'embed') && (
+          <Button onClick={go((_, embedAddress) => embedAddress())}>{texts.embed}</Button>
+        )}
+        {children}
+      </fieldset>
+      {dialog?.kind === 'class' && (
+        <LazyClassDialog title={name} file={file} address={dialog.address} onClose={close} />
+      )}
+      {dialog?.kind === 'download' && (
+        <DownloadsDialog title={texts.download} address={dialog.address} hasOurNotes={hasOurNotes} onClose={close} />
+      )}
+    </>
+  );
+}
