@@ -94,7 +94,7 @@ test('one part is embedded in a post that has only the files of the embed', asyn
   await expect(sentence).toContainText('Entry 3 is of your own term');
 
   await reader.locator('figcaption a').click();
-  await expect(reader.locator('.tour__sentence')).toContainText('Try another obvious rule');
+  await expect(reader.locator('.tour__sentence')).toContainText('Try an obvious rule');
   await reader.close();
   blog.close();
 });
