@@ -82,6 +82,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     you: '☞',
     notices: { newExample: '* * *', byTheRules: '↻' },
     lost: `${committed} ✕`,
+    stalls: { noLeader: `${leader} ✕`, clientWaits: `${client} …`, noCommit: `${committed} ✕` },
     beats: { leads: leader, committed, deleted: '✕', refuses: '✕', stepsDown: `→ ${labels.follower}` },
     progress: (id, next, match) => `${server(id)}: nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
     counts: { ...usual.counts, votes: vote, prevotes: `${vote}?` },

@@ -15,6 +15,8 @@ import { isNewCluster, traceOfStep } from './step-stage';
 const FORWARD = { leadMs: 400, settleMs: 350 };
 /** Long enough to see messages leave their sender. */
 const TO_DEPARTURE = { leadMs: 400, settleMs: 750 };
+/** Long enough to see a wait grow. */
+const TO_HARM = { leadMs: 400, settleMs: 1400 };
 /** Long enough to read the notice that a different cluster follows. */
 const TO_NEW_CLUSTER = { leadMs: 1500, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
@@ -67,11 +69,16 @@ function moveOf<S extends Step>(
 const endsInDeparture = ({ about: { since = Infinity } = {}, time }: Step) =>
   since <= time && time - since < AN_INSTANT;
 
+function timingOf(to: Step) {
+  if (to.picture?.isHarm) return TO_HARM;
+  return endsInDeparture(to) ? TO_DEPARTURE : FORWARD;
+}
+
 /** A move that plays nothing: the new step's instant is on stage from the start. */
 export function planCut<S extends Step>(from: S, to: S): Move<S> {
   if (showsStage(from) && showsStage(to) && isNewCluster(from, to))
     return moveOf(from, to, to.time, [], TO_NEW_CLUSTER);
-  return moveOf(from, to, to.time, [], endsInDeparture(to) ? TO_DEPARTURE : FORWARD);
+  return moveOf(from, to, to.time, [], timingOf(to));
 }
 
 /** The instant of `to`'s run from which it can be played to; null if there is none. */
@@ -97,7 +104,7 @@ const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != nul
 export function planMove<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
   const segments = pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about);
-  return moveOf(from, to, start, segments, endsInDeparture(to) ? TO_DEPARTURE : FORWARD, holdsOf(to, start));
+  return moveOf(from, to, start, segments, timingOf(to), holdsOf(to, start));
 }
 
 /** Plays backwards to a step, fast, or cuts if nothing lies between. */

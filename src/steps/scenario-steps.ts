@@ -85,7 +85,9 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
     const [before, following] = [lesson.scenes[place - 1], lesson.scenes[place + 1]];
     const hasSecondCase = following?.isSecondCase && lastTurnIn(scene) === i;
     return {
-      detours: Object.fromEntries(turn.detours.map((one) => [one.option, stepOf(one, i + 1, number + 1, turn)])),
+      detours: Object.fromEntries(
+        turn.detours.map((one) => [one.option, asHarm(stepOf(one, i + 1, number + 1, turn))]),
+      ),
       secondCase: hasSecondCase ? [stepOf(following, 0, number), stepOf(following, 1, number + 1)] : undefined,
       goesOn: scene.isSecondCase && lastTurnIn(before) + 2 < before.steps.length,
     };
@@ -117,6 +119,8 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
   });
   return withoutSkipped(told);
 }
+
+const asHarm = (step: TextStep): TextStep => ({ ...step, picture: step.picture && { ...step.picture, isHarm: true } });
 
 const lastTurnIn = ({ steps }: CompiledScenario): number => steps.findLastIndex(({ turn }) => turn);
 

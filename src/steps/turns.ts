@@ -26,6 +26,10 @@ export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState
   });
 }
 
+/** The step whose sentence is shown. Harm is told only once it is seen, so the question stays while a wrong choice plays. */
+export const narratedStep = <S extends Step>(steps: readonly S[], { index, goal }: StepPosition): S =>
+  steps[goal === null || (goal > index && steps[goal].picture?.isHarm) ? index : goal];
+
 /** Every step that the turn at an index can show, with its position and the state of the turn in which it appears. */
 export function stepsBehindTurn(steps: readonly Step[], index: number) {
   const second = steps[index].question?.turn?.secondCase;

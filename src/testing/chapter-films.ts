@@ -13,6 +13,7 @@ import { type Move, sampleMove } from '../steps/move';
 import type { Step } from '../steps/step';
 import { isNewCluster, stageMoveOf, stillOfStep } from '../steps/step-stage';
 import { stepsBehindTurn, stepsInTurn } from '../steps/turns';
+import { violationAt } from '../steps/violation-at';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
@@ -78,10 +79,12 @@ export async function stillsOfTour(id: string, size = LAPTOP_STAGE) {
     [{ step, index, turn: undefined }, ...stepsBehindTurn(steps, index)].map(({ index: at, turn }) => {
       const shown = stepsInTurn(steps, turn);
       const still = stillOfStep(shown[at], shown);
+      const broken = still.view.isHarm ? violationAt(still.trace, still.time) : null;
       const variant = [turn?.stage === 'second' && 'second case', turn?.detour != null && `option ${turn.detour + 1}`];
       return {
         id: [shown[at].id, ...variant].filter(Boolean).join(', '),
-        ...stagePicture(still, null, { size, texts: english.stage }),
+        moment: still,
+        ...stagePicture(still, null, { size, texts: english.stage, broken }),
       };
     }),
   );

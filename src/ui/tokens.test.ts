@@ -148,6 +148,18 @@ describe.each(THEMES)('in the %s theme', (theme) => {
     expect(below(tokens, MARKS, 3)).toEqual([]);
   });
 
+  test.each(['usual', 'protan', 'deutan'])(
+    'the first five terms differ pairwise by ΔE00 of 8 at least (%s vision)',
+    (vision) => {
+      const at = (name: string) => tokens.get(name) ?? fail(name);
+      const pairs = ['deep', 'full'].flatMap((shade) => {
+        const names = TERMS.slice(0, 5).map((term) => `term-${term}-${shade}`);
+        return across(names, names).filter(([one, other]) => one < other);
+      });
+      expect(pairs.filter(([one, other]) => distance(at(one), at(other), vision) < 8)).toEqual([]);
+    },
+  );
+
   test.each(Object.keys(VISIONS))('a term differs from the next by ΔE00 of 8 at least (%s vision)', (vision) => {
     const deep = (term: number) => tokens.get(`term-${term}-deep`) ?? fail(`term ${term}`);
     expect(TERMS.filter((term) => distance(deep(term), deep((term % TERMS.length) + 1), vision) < 8)).toEqual([]);

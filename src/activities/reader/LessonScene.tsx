@@ -1,11 +1,11 @@
 /** A step of a tour, a chapter or a typed lesson: one large picture, one sentence below it, and what the reader may do. */
+import { narratedStep } from '../../steps/turns';
 import './reader.css';
 import { type ComponentType, type ReactNode, useSyncExternalStore } from 'react';
 import type { Sentence } from '../../engine/scenario-text';
 import { EXPLANATION_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
 import { SentenceText } from '../../steps/SentenceText';
-import { toldStepIndex } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { MAX_WORD_LENGTH } from '../../store/stored-keys';
@@ -45,7 +45,7 @@ export function LessonScene({ player, view, word, onWord, picture, Words = Plain
   const { app, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
-  const step = player.steps[toldStepIndex(position)];
+  const step = narratedStep(player.steps, position);
   const { id, sentence, question, usualWord, voice } = step;
   const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
   const isLong = longest.replace(/\p{Script=Han}/gu, '   ').length > SHORT_SENTENCE;

@@ -17,7 +17,7 @@ export interface LabelPlace {
   readonly grows: 'up' | 'down' | 'both';
 }
 
-export type Words = Pick<TextMark, 'key' | 'text' | 'look' | 'term'> & {
+export type Words = Pick<TextMark, 'key' | 'text' | 'look' | 'term' | 'says'> & {
   /** If it is larger than that of a note. */
   readonly font?: number;
 };

@@ -18,6 +18,8 @@ interface MarkBase extends Point {
   readonly term?: number;
   /** It belongs to another Raft group than the one that the reader acts on. */
   readonly isAside?: boolean;
+  /** What a screen reader says of it, where its own words would not do without its place. */
+  readonly says?: string;
   /** The key of the flight that it is a part of. */
   readonly flight?: number;
   /** The message that it stands for, so that the reader can choose it. */
@@ -64,6 +66,8 @@ export interface EntryMark extends MarkBase, Size {
   /** Already shortened to fit. */
   readonly label: string;
   readonly font: number;
+  /** Its term or serial number in words, which the picture writes only once for a run of entries. */
+  readonly head?: string;
   /** Its term, where that has no room above it. */
   readonly tab?: string;
   /** 0: dashed, because it is not committed. 1: solid. */

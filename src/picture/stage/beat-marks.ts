@@ -43,7 +43,15 @@ export function beatStatement(scene: StageScene, id: ServerId, rank: number): St
   if (beat === undefined || opacity < 0.01) return null;
   const text = scene.texts.verdicts.beats[beat.kind];
   return {
-    parts: [{ key: `beat ${beat.kind} ${id} ${beat.at}`, text, look: 'strong', font: scene.layout.sizes.word }],
+    parts: [
+      {
+        key: `beat ${beat.kind} ${id} ${beat.at}`,
+        text,
+        says: `${scene.nameOf(id)} ${text}`,
+        look: 'strong',
+        font: scene.layout.sizes.word,
+      },
+    ],
     rank,
     opacity,
   };
@@ -60,7 +68,9 @@ export function beatMarks(scene: StageScene): Mark[] {
     const key = `beat ${kind} ${server} ${beat.at}`;
     const text = texts.verdicts.beats[kind];
     const place = placeOf(scene, beat, estimateTextWidth(text, layout.sizes.word) / 2);
-    const word = place && textMark({ key, text, look: 'strong' }, place.x, place.y, layout.sizes.word);
+    const entry = index === undefined || !scene.shows('indexes') ? '' : ` ${texts.verdicts.entries(index, index)}`;
+    const says = `${scene.nameOf(server)} ${text}${entry}`;
+    const word = place && textMark({ key, text, says, look: 'strong' }, place.x, place.y, layout.sizes.word);
     const isNamed = scene.subject.cells?.some(({ servers }) => servers.includes(server));
     const outline = index === undefined || isNamed ? [] : outlineMarks(scene, 'outline', { server, index }, 'named');
     return faded([...outline, ...(word ? [{ ...word, layer: LAYER.messages }] : [])], opacity);

@@ -141,7 +141,10 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
     const text = scene.texts.verdicts.timeLeft(Math.round(timer.remaining / MILLISECOND));
     words.push({ text, look: timer.remaining === first && !scene.view.isQuestion ? 'strong' : 'quiet' });
   }
-  return words.map((one, i) => ({ parts: [{ ...one, key: `waits ${server.id} ${i}` }], rank: RANK.count - i / 10 }));
+  return words.map(({ isLoud, ...one }, i) => ({
+    parts: [{ ...one, font: isLoud ? scene.layout.sizes.word : undefined, key: `waits ${server.id} ${i}` }],
+    rank: RANK.count - i / 10,
+  }));
 }
 
 /** Of many values, those that were written last. One that has just changed stands out. */

@@ -70,6 +70,7 @@ export function clientMarks(scene: StageScene): Mark[] {
       {
         type: 'client',
         key: `client ${id}`,
+        says: name || words.client,
         layer: LAYER.bodies,
         x,
         y,

@@ -6,7 +6,7 @@ import type { Words } from '../marks/label';
 import type { StageInstant } from './stage-instant';
 
 interface Gauge {
-  readonly words: readonly Omit<Words, 'key'>[];
+  readonly words: readonly (Omit<Words, 'key'> & { readonly isLoud?: boolean })[];
   /** What is left of a lease, or of the time in which a follower will not vote. */
   readonly left?: Microseconds;
 }
@@ -66,9 +66,13 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
   if (!usesLease(scene)) return null;
   if (server.leaderActivity !== null) {
     const left = server.leaderActivity.leaseEndsAt - scene.time;
-    return { words: [{ text: verdicts.lease(left > 0 ? inWords(left) : null), look: 'strong' }], left };
+    return { words: [{ text: verdicts.lease(left > 0 ? inWords(left) : null), look: 'strong', isLoud: true }], left };
   }
   // A follower ignores candidates for the shortest election timeout after it has heard its leader.
   const left = server.leader === null || timer === null ? 0 : scene.frame.timing.electionMin - timer.age;
-  return left > 0 ? { words: [{ text: verdicts.loyal(inWords(left)), look: 'quiet' }], left } : null;
+  // Their inner rims say the same, so only the first of them has words.
+  const isFirst =
+    scene.frame.servers.find(({ role, leader, status }) => role === 'follower' && leader !== null && status === 'up')
+      ?.id === server.id;
+  return left > 0 ? { words: isFirst ? [{ text: verdicts.loyal(inWords(left)), look: 'quiet' }] : [], left } : null;
 }

@@ -29,6 +29,16 @@ const RIVALS = { width: 600, entries: 5 };
 const actionsOf = ({ trace }: StageInstant) => trace.run.actions.map(({ action }) => action);
 const requestsOf = (scene: StageInstant) => actionsOf(scene).filter((action) => action.type === 'clientRequest');
 
+/** In more rows than this, the word "term" at every disc and run of entries would drown the numbers. */
+const MAX_ROWS_WITH_TERM_WORDS = 5;
+
+/** Whether terms are bare numbers, except at the leader and above the first entry. */
+export const isTerse = ({ view, frame, subject, options }: StageInstant): boolean =>
+  view.arrangement === 'rows' &&
+  !subject.serials &&
+  !options.isSpoken &&
+  (frame.servers.length > MAX_ROWS_WITH_TERM_WORDS || view.keyPrefix !== undefined);
+
 export function castOf(scene: StageInstant): Cast {
   const { view, frame } = scene;
   // Spare servers are hidden in a story of one server, and until roles have been introduced.

@@ -1,4 +1,5 @@
 /** The line below the picture, with the marks that belong to what it says. */
+
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import { faded } from '../marks/blend-marks';
@@ -8,6 +9,7 @@ import { outlineMarks } from '../table/log-marks';
 import { claimMarks } from './claim-marks';
 import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } from './decision-to-show';
 import { LINGER } from './effects';
+import { stallMarks } from './harm-marks';
 import type { StageScene } from './stage-scene';
 
 /** A step that names no server shows only decisions that are at most this old: those of its last event. */
@@ -41,12 +43,20 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
   });
 }
 
-/** A broken safety property has the line to itself. Otherwise it tells a claim or a verdict, or else a notice. */
-export function noteMarks(scene: StageScene): Mark[] {
+/**
+ * Harm has the line to itself. Otherwise it tells a claim or a verdict, or else a notice.
+ *
+ * @param isHarmMarked red words already stand in the picture
+ */
+export function noteMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
   const { frame, options, view, texts, time } = scene;
   const hasVerdicts = scene.shows('verdicts') && !view.isQuestion && scene.detail === 'all';
-  const violation = hasVerdicts && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
+  const owesHarm = view.isHarm === true && !isHarmMarked && time === scene.progress.until;
+  const tellsHarm = hasVerdicts || owesHarm || (options.isSpoken && !view.isQuestion);
+  const violation = tellsHarm && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
   if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
+  const stall = owesHarm ? stallMarks(scene) : [];
+  if (stall.length > 0) return [...claimMarks(scene, null), ...stall];
   const said = [...claimMarks(scene, scene.note), ...(hasVerdicts ? verdictMarks(scene) : [])];
   if (said.length > 0 || !view.notice) return said;
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });

@@ -1,8 +1,10 @@
 /** Each server as one disc. */
+
 import type { ServerView } from '../../engine/trace/frame-types';
 import { LAYER, type Mark, type ServerMark } from '../marks/mark-types';
 import { describeServer, serverHint } from '../texts/server-labels';
 import { groupsLedBy } from './group-columns';
+import { isTerse } from './layout-needs';
 import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
 import type { StageScene } from './stage-scene';
@@ -61,7 +63,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     name: scene.nameOf(id),
     description: describeServer(state, texts, [...details, groupsLedBy(scene, id)], view.without),
     hint: view.subject === undefined && scene.shows('terms') ? serverHint(server, texts) : '',
-    termText,
+    termText: isTerse(scene) && role !== 'leader' ? '' : termText,
     termNumber: termText === '' ? '' : String(term),
     value: held && scene.valueLabel(...held),
   };
@@ -73,7 +75,8 @@ function logDescription(scene: StageScene, { log, commitIndex }: ServerView): st
   const hasTerms = scene.kit.hasRoles && scene.shows('terms');
   const entries: string[] = [];
   for (let entry = log; entry.previous !== null && entries.length < 14; entry = entry.previous)
-    if (!scene.isLeftOut(entry)) entries.unshift([hasTerms ? entry.term : '', scene.labelOf(entry)].join(' ').trim());
+    if (!scene.isLeftOut(entry))
+      entries.unshift([scene.labelOf(entry), hasTerms ? `(${scene.texts.chip(entry.term)})` : ''].join(' ').trim());
   return scene.texts.verdicts.log(entries, scene.shows('commit') ? scene.columnAt(log, commitIndex) : null);
 }
 

@@ -27,6 +27,8 @@ export interface StageOptions {
   readonly broken?: Violation<string> | null;
   /** What there is time to see at the speed of playback; all by default. */
   readonly detail?: Detail;
+  /** The marks are read aloud, so none hides another, and a broken promise is always named. */
+  readonly isSpoken?: boolean;
 }
 
 /** Entries that a server has lately deleted, and how visible they still are. */
@@ -42,8 +44,8 @@ const DELETED_IN_STEP: Microseconds = EVENT_HIGHLIGHT_DURATION - 10 * MILLISECON
 let wordings = 0;
 
 /** Names a view in its size and wording, for what is remembered. */
-export const sceneId = (view: StageView, { size, texts }: StageOptions): string =>
-  JSON.stringify([view, size, remember(texts, 'number', () => wordings++)]);
+export const sceneId = (view: StageView, { size, texts, isSpoken }: StageOptions): string =>
+  JSON.stringify([view, size, isSpoken, remember(texts, 'number', () => wordings++)]);
 
 export const isReading = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 

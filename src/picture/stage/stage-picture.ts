@@ -121,9 +121,11 @@ function marksOf(scene: StageScene): Mark[] {
   const tallies = talliesOf(scene);
   const last = talliesAtEnd(scene);
   const inHub = fitsHub(scene, last) ? tallies.find(({ owner }) => owner === last[0].owner) : undefined;
+  const deleted = deletedMarks(scene);
+  const bodies = bodyMarks(scene);
   const standing = [
-    ...bodyMarks(scene),
-    ...deletedMarks(scene),
+    ...bodies,
+    ...deleted,
     ...timerMarks(scene, clocks),
     ...captionMarks(
       scene,
@@ -133,9 +135,13 @@ function marksOf(scene: StageScene): Mark[] {
     ...(inHub === undefined ? [] : hubCountMarks(scene, inHub)),
     ...beatMarks(scene),
     ...stripsBesideRows(scene, tallies),
-    ...noteMarks(scene),
+    ...noteMarks(
+      scene,
+      [...bodies, ...deleted].some((mark) => mark.type === 'text' && mark.look === 'fault'),
+    ),
   ];
   const messages = messageMarks(scene);
+  if (scene.options.isSpoken) return [...standing, ...messages];
   return [...givingWay(standing, [...standing, ...messages]), ...withoutCoveredWords(messages, scene.layout.sizes)];
 }
 

@@ -39,6 +39,8 @@ export interface StageView {
   readonly notes?: readonly (string | null)[];
   /** The reader has to work out what happens, so the picture shows only what each server knows. */
   readonly isQuestion?: boolean;
+  /** It shows what comes of a wrong choice, so the harm is always marked. */
+  readonly isHarm?: boolean;
   /** The server whose decision the reader makes. */
   readonly you?: ServerId;
   /** Says that the cluster is another than that of the step before. */

@@ -117,10 +117,12 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
     // The key changes with the number of tallies, so that a tally fades to its new place and does not jump.
     const key = others.length > 1 && id > 0 ? `${count.key} @${others.length}` : count.key;
     const marks = count.rows.flatMap((row, half): Mark[] => {
+      const agreed = grantedVotersIn(row).map((voter) => scene.nameOf(voter));
       const voters = row.voters.filter((id) => scene.isSeated(id));
       const [x, y] = [left + width * (half + 0.5), (top + bottom) / 2];
       const strip: StripMark = {
         ...stripOf({ ...count, key }, half),
+        says: texts.verdicts.withReason(count.longTitle ?? count.title, agreed.join(' ')),
         layer: LAYER.ground,
         x,
         y,

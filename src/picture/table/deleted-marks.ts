@@ -82,8 +82,12 @@ function marksOf(
   const { verdicts } = scene.texts;
   const lost = gone.find(wasCommitted);
   const word = lost === undefined ? verdicts.beats.deleted : verdicts.lost;
-  const named = verdicts.withReason(scene.labelOf(lost ?? gone[0]), word);
-  const words = { key: `deleted ${id}`, look: lost === undefined ? 'strong' : 'fault' } as const;
+  const named = verdicts.withReason((lost ? [lost] : gone).map((entry) => scene.labelOf(entry)).join(', '), word);
+  const words = {
+    key: `deleted ${id}`,
+    says: `${scene.nameOf(id)}, ${named}`,
+    look: lost === undefined ? 'strong' : 'fault',
+  } as const;
   const place = hasRoom ? wordBeside(scene, cells, word, y) : wordAfterLog(scene, id, [named, word]);
   const said = textMark({ ...words, text: place.text }, place.x, place.y, place.font);
   return faded(

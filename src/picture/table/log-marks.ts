@@ -1,4 +1,5 @@
 /** The logs: entries as they are added, committed or overwritten, with their terms and indexes. */
+
 import type { Entry } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
@@ -10,6 +11,7 @@ import { type BoxMark, type EntryMark, LAYER, type Mark } from '../marks/mark-ty
 import { MIN_FONT } from '../marks/sizes';
 import { estimateTextWidth, mix } from '../primitives/geometry';
 import type { LogCellPosition } from '../stage/decision-to-show';
+import { isTerse } from '../stage/layout-needs';
 import type { LogsLayout, TableLayout } from '../stage/stage-layout';
 import type { StageScene } from '../stage/stage-scene';
 import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
@@ -100,13 +102,18 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
       ...mark,
       ...box,
       ...words,
+      head: termText,
       count: to + 1 - from,
       cell: `${id} ${entry.index}`,
     });
     if (!table?.hasTermsAbove || !begins || (command === null && cell.label !== '')) return [cell];
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const run = scene.columns.width(from, pieces[(next < 0 ? pieces.length : next) - 1].to);
-    const text = firstThatFits([termText, termNumber], run, sizes.note);
+    const text = firstThatFits(
+      [isTerse(scene) && !(i === 0 && id === table.rows[0]) ? '' : termText, termNumber],
+      run,
+      sizes.note,
+    );
     const [x, y] = [box.x - box.width / 2 + 1, box.y - cellHeight / 2 - liftOfTerm(scene)];
     const above = textMark({ key: `term ${mark.key}`, text, look: 'term', term: mark.term }, x, y, sizes.note, 'start');
     return text === '' ? [cell] : [cell, { ...above, opacity: scene.effect(landedAt(scene, id, entry)) ** 3 }];

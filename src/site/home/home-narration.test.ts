@@ -26,6 +26,16 @@ const sentences = (run: Run, until: number): string[] =>
     .until(HOME_PAGE_RUN_START_TIME + until * 1000)
     .map(({ event }) => say(event));
 
+test('the first page opens with a word on its way, which is committed within three seconds', () => {
+  const run = createHomePageRun(['tea', 'bread', 'milk'], false);
+  const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(HOME_PAGE_RUN_START_TIME + 1_000_000);
+  expect(told.map(({ event }) => say(event))).toEqual([
+    'S4 is in charge. It writes down “milk” and tells the others.',
+    'Three of five confirmed “milk”. Now crash S4: can it be lost?',
+  ]);
+  expect(told[0].most).toBeLessThan(2500);
+});
+
 test('a word survives the crash of the leader, and of two more', () => {
   const told = runWith(
     [200, storeWordAction('plums', 4)],

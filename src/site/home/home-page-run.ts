@@ -1,4 +1,4 @@
-/** The home page's cluster: from its first frame on it has a leader and stores three words. */
+/** The home page's cluster: it has a leader and two words, and agrees on a third as the reader arrives. */
 import {
   type Action,
   type AnyAction,
@@ -9,7 +9,7 @@ import {
   type Run,
 } from '../../engine/sim';
 
-/** When the reader arrives: S4 leads, and every server has stored the three words. */
+/** When the reader arrives: S4 leads. */
 export const HOME_PAGE_RUN_START_TIME: Microseconds = 700 * MILLISECOND;
 
 /** With this seed, a crash in the first minute leads to one candidate at a time. */
@@ -35,7 +35,8 @@ export function withOneKey(run: Run): Run {
   return { ...run, actions };
 }
 
-export function createHomePageRun(words: readonly string[]): Run {
+/** @param isStill the picture does not play by itself, so all words are stored before the reader arrives */
+export function createHomePageRun(words: readonly string[], isStill = true): Run {
   const config = defaultRunConfig();
   // Clients retry a word until a leader accepts it, but not before an answer can be back: that takes four messages.
   const clients = { ...config.clients, timeout: 100 * MILLISECOND, patience: 600_000 * MILLISECOND };
@@ -43,6 +44,9 @@ export function createHomePageRun(words: readonly string[]): Run {
   const run = createRaftRun(SEED, { ...config, clients, timing });
   return {
     ...run,
-    actions: words.map((word, i) => ({ at: TOLD_AT[i] * MILLISECOND, action: storeWordAction(word, i + 1) })),
+    actions: words.map((word, i) => ({
+      at: isStill || i < words.length - 1 ? TOLD_AT[i] * MILLISECOND : HOME_PAGE_RUN_START_TIME,
+      action: storeWordAction(word, i + 1),
+    })),
   };
 }

@@ -27,7 +27,7 @@ export function openHomePageRun(store: AppStore, words: readonly string[], sent:
   const isRead = read === null || read?.ok === true;
   if (opened.has(store) && (sent === null || sent === opened.get(store))) return isRead;
   opened.set(store, sent);
-  store.openRun(read?.ok ? read.value : createHomePageRun(words), HOME_PAGE_RUN_START_TIME);
+  store.openRun(read?.ok ? read.value : createHomePageRun(words, store.isMotionReduced()), HOME_PAGE_RUN_START_TIME);
   if (!store.isMotionReduced()) store.play();
   return isRead;
 }
@@ -38,7 +38,7 @@ export function translateHomePageRun(store: AppStore, words: readonly string[]):
   const known = run.actions.map(({ action }) => wordWrittenByAction(action));
   if (opened.get(store) !== null || known.length !== words.length || known.join() === words.join()) return;
   const { playing } = store.getState().playback;
-  store.openRun(createHomePageRun(words), store.time());
+  store.openRun(createHomePageRun(words, store.isMotionReduced()), store.time());
   if (playing) store.play();
 }
 

@@ -2,13 +2,13 @@ import { SECOND } from '../../engine/sim';
 import { describeFrameForScreenReader, describeNetwork } from '../../engine/trace/explain/describe-frame';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
-import { stagePicture } from '../../picture/stage/stage-picture';
-import type { StageTexts } from '../../picture/stage/stage-types';
-import type { StageMoment, StagePart } from '../../picture/stage/stage-view';
-import { useAnnouncement, useAppState, useAppStore } from '../../store';
+import { describeMarks } from '../../picture/stage/describe-marks';
+import type { StagePart } from '../../picture/stage/stage-view';
+import { useAnnouncement, useAppState, useAppStore, useLatestViolation } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
 import { EventSounds } from './EventSounds';
+import { Sentences, SpokenStage } from './SpokenStage';
 import { useShownView } from './shown-view';
 
 const SpokenRounds = lazyComponent(
@@ -35,14 +35,8 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   );
 }
 
-/** The full description mentions these. If a step hides one of them, the stage's own descriptions are used instead. */
+/** The description of free play mentions these. If a picture hides one of them, it is described from its marks. */
 const JARGON: readonly StagePart[] = ['roles', 'terms', 'indexes'];
-
-/** The stage's description of each server. It does not depend on the size, so any size will do. */
-const serversOnStage = (moment: StageMoment, texts: StageTexts): string[] =>
-  stagePicture(moment, null, { texts, size: { width: 800, height: 600 } }).marks.flatMap((mark) =>
-    mark.type === 'server' && moment.view.focus?.servers.includes(mark.id) !== false ? (mark.description ?? []) : [],
-  );
 
 /** The description of the cluster, updated once a second while playing. */
 function Description() {
@@ -54,20 +48,22 @@ function Description() {
   );
   useAppState((state) => state.session.revision);
   const view = useShownView();
+  const broken = useLatestViolation();
   const moment = {
     trace: store.getState().session.trace,
     time: store.time(),
     view: { ...view, arrangement: 'rows' },
   } as const;
-  const sentences = view.without?.some((part) => JARGON.includes(part))
-    ? [...serversOnStage(moment, texts.stage), ...describeNetwork(store.frame(), words.describe)]
-    : describeFrameForScreenReader(store.frame(), words.describe);
+  const isTold = view.subject !== undefined || view.without?.some((part) => JARGON.includes(part));
   return (
     <section className="unseen" aria-label={texts.app.regions.describe}>
-      {sentences.map((sentence, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: sentences have no other identity.
-        <p key={i}>{sentence}</p>
-      ))}
+      {isTold && (
+        <SpokenStage
+          picture={describeMarks(moment, { texts: texts.stage, broken })}
+          hasIndexes={!view.without?.includes('indexes')}
+        />
+      )}
+      <Sentences sentences={(isTold ? describeNetwork : describeFrameForScreenReader)(store.frame(), words.describe)} />
     </section>
   );
 }

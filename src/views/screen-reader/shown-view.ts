@@ -1,11 +1,11 @@
-/** What the stage of a page leaves out, so that the cluster in words leaves it out, too. */
+/** What the stage of a page shows, so that the cluster in words says the same. */
 import { useEffect } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { StageView } from '../../picture/stage/stage-view';
 import { type AppStore, useAppStore } from '../../store';
 import { useStoreSelector } from '../../ui/useStoreSelector';
 
-type ShownView = Pick<StageView, 'without' | 'words' | 'focus'>;
+type ShownView = Partial<Omit<StageView, 'wording'>>;
 
 const views = new WeakMap<AppStore, StoreApi<ShownView>>();
 
@@ -15,10 +15,10 @@ function viewOf(store: AppStore): StoreApi<ShownView> {
   return view;
 }
 
-export function useShareView({ without, words, focus }: StageView): void {
+export function useShareView(view: StageView): void {
   const shared = viewOf(useAppStore());
   // A stage makes its view anew for each frame.
-  const text = JSON.stringify({ without, words, focus });
+  const text = JSON.stringify(view);
   useEffect(() => {
     shared.setState(JSON.parse(text), true);
     return () => shared.setState({}, true);

@@ -203,6 +203,8 @@ export const decisionCardTexts = {
   notices: { newExample: 'A new example', byTheRules: 'Once more, by Raft’s rules' },
   /** At an entry that was overwritten. */
   lost: 'committed, yet lost',
+  /** After a wrong turn. */
+  stalls: { noLeader: 'Nobody leads', clientWaits: 'The client waits, and waits', noCommit: 'Nothing commits' },
   /** The one word at a decisive change. */
   beats: { leads: 'leads', committed: 'committed', deleted: 'deleted', refuses: 'refuses', stepsDown: 'steps down' },
   /** What a leader notes about a follower. */

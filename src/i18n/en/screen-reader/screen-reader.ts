@@ -8,6 +8,17 @@ const { server } = commonPhrases;
 export const screenReaderTexts = {
   describe: clusterDescriptionTexts,
   announce: announcementSentence,
+  /** The logs of a step's picture, as a table. */
+  logs: {
+    name: 'What each server stores',
+    states: {
+      open: 'not committed',
+      unaware: 'committed, but it does not know',
+      committed: 'committed',
+      snapshot: 'snapshot',
+    },
+    cell: (parts: readonly string[]): string => parts.filter(Boolean).join(', '),
+  },
   playing: 'Playing.',
   pausedAt: (time: number): string => `Paused at ${formatInstant(time)}.`,
   pausedWhen: (what: string): string => `Paused. ${what}`,

@@ -196,6 +196,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   you: '你',
   notices: { newExample: '新的例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
+  stalls: { noLeader: '没有领导者', clientWaits: '客户端一直在等', noCommit: '什么也提交不了' },
   beats: { leads: '当选', committed: '已提交', deleted: '已删除', refuses: '拒绝', stepsDown: '退位' },
   progress: (leader, next, match) =>
     `${server(leader)} 记的 nextIndex ${next}${match > 0 ? `，matchIndex ${match}` : ''}`,

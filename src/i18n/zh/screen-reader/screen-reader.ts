@@ -8,6 +8,11 @@ const { server } = commonPhrases;
 export const screenReaderTexts: typeof en = {
   describe: clusterDescriptionTexts,
   announce: announcementSentence,
+  logs: {
+    name: '各节点存下的内容',
+    states: { open: '未提交', unaware: '已提交，但它还不知道', committed: '已提交', snapshot: '快照' },
+    cell: (parts) => parts.filter(Boolean).join('，'),
+  },
   playing: '正在播放。',
   pausedAt: (time) => `已暂停在 ${formatInstant(time)}。`,
   pausedWhen: (what) => `已暂停。${what}`,

@@ -1,0 +1,128 @@
+/** What the tours' pictures must show and say, whatever their golden lines are. */
+
+import { describe, expect, test } from 'vitest';
+import { TOURS } from '../../content/tours/catalogue';
+import { frameAt } from '../../engine/trace/frame-at';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import type { Mark } from '../../picture/marks/mark-types';
+import { distance } from '../../picture/primitives/geometry';
+import { describeMarks } from '../../picture/stage/describe-marks';
+import { planMove } from '../../steps/move';
+import { stillOfStep } from '../../steps/step-stage';
+import { violationAt } from '../../steps/violation-at';
+import {
+  filmOf,
+  LAPTOP_STAGE,
+  stepsOfChapter,
+  stillOfChapter,
+  stillsOfTour,
+  wordsOf,
+} from '../../testing/chapter-films';
+
+const { stage: texts } = loadAllTextsSync('en');
+
+async function moveTo(tour: string, id: string) {
+  const steps = await stepsOfChapter(tour);
+  const at = steps.findIndex((step) => step.id === id);
+  const move = planMove(steps[at - 1], steps[at]);
+  return { move, film: filmOf(move, steps, LAPTOP_STAGE) };
+}
+
+async function spoken(tour: string, id: string) {
+  const steps = await stepsOfChapter(tour);
+  const still = stillOfStep(steps.find((step) => step.id === id) ?? steps[0], steps);
+  return describeMarks(still, { texts, broken: violationAt(still.trace, still.time) });
+}
+
+describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
+  test('leaders of different terms never share a hue', async () => {
+    const shared = (await stillsOfTour(tour)).filter(({ marks, moment }) => {
+      const leaders = marks.flatMap((mark) => (mark.type === 'server' && mark.look === 'leader' ? mark : []));
+      const terms = new Set(leaders.map(({ id }) => frameAt(moment.trace, moment.time).servers[id - 1].term));
+      return new Set(leaders.map(({ term }) => term)).size !== terms.size;
+    });
+    expect(shared.map(({ id }) => id)).toEqual([]);
+  });
+
+  test('a deleted entry stands in no row', async () => {
+    const inRows = (await stillsOfTour(tour)).filter(({ marks, layout }) =>
+      marks.some(
+        ({ key, y }) => /^cell .* deleted$/.test(key) && y === layout.seats[Number(key.split(' ')[1]) - 1].log.y,
+      ),
+    );
+    expect(inRows.map(({ id }) => id)).toEqual([]);
+  });
+
+  test('every wrong option that does harm ends in red words', async () => {
+    const wrong = (await stillsOfTour(tour)).filter(({ moment }) => moment.view.isHarm);
+    const unmarked = wrong.filter(({ marks }) => !marks.some((mark) => mark.type === 'text' && mark.look === 'fault'));
+    // Whoever takes no snapshot only has a longer log.
+    expect(unmarked.map(({ id }) => id).filter((id) => !id.startsWith('turn-snapshot-answer, second case'))).toEqual(
+      [],
+    );
+  });
+
+  test('all that is written in the picture of a turn is spoken', async () => {
+    const turns = (await stillsOfTour(tour)).filter(({ moment }) => moment.view.you !== undefined);
+    for (const { id, marks, moment } of turns) {
+      const said = JSON.stringify(describeMarks(moment, { texts }));
+      const written = marks.filter(({ key }) => /^(cell|term cell|carried|check|message|request|result) /.test(key));
+      expect(
+        wordsOf(written).filter((word) => !said.includes(word)),
+        id,
+      ).toEqual([]);
+    }
+  });
+});
+
+test.each([
+  ['tour', 'leader', 'leads'],
+  ['tour', 'committed', 'committed'],
+  ['tour', 'refused', 'refuses'],
+  ['tour', 'steps-down', 'steps down'],
+  ['tour-2', 'conflict', 'deleted'],
+  ['tour-3', 'joint-commits', 'committed'],
+])('%s/%s holds still while it says "%s"', async (tour, id, word) => {
+  const { move, film } = await moveTo(tour, id);
+  const [{ begins, lasts }] = move.holds.slice(-1);
+  expect(lasts).toBeGreaterThanOrEqual(500);
+  expect(wordsOf(film(begins + lasts - 150))).toContain(word);
+  expect(film(begins + lasts - 150)).toEqual(film(begins + lasts - 1));
+});
+
+test('the entry that follows a commit appears only after its beat', async () => {
+  const { move, film } = await moveTo('tour-3', 'joint-commits');
+  expect(wordsOf(film(move.settling - 1))).not.toContain('new only');
+  expect(wordsOf(film(move.duration))).toContain('new only');
+});
+
+test.each(['asks', 'replicate'])('the messages of tour/%s are first seen at their sender', async (id) => {
+  const { move, film } = await moveTo('tour', id);
+  const frames = Array.from({ length: move.duration / 20 }, (_, i) => film(i * 20));
+  const marks = frames.find((frame) => frame.some(({ message }) => message)) ?? [];
+  const [message, sender] = [marks.find((mark) => mark.message), marks.find(({ key }) => key === 'server 1')];
+  expect(message && sender?.type === 'server' && distance(message, sender) / sender.r).toBeLessThan(1.6);
+});
+
+test('a focus zooms, and moves no mark', async () => {
+  const [near, far] = [await stillOfChapter('tour', 'unsafe'), await stillOfChapter('tour', 'replicate')];
+  const placesIn = (marks: readonly Mark[]) =>
+    marks.flatMap(({ key, x, y }) => (/^(server|cell) 1/.test(key) ? [x, y] : []));
+  expect(placesIn(near.marks)).toEqual(placesIn(far.marks));
+  expect(near.viewBox.width).toBeLessThan(far.viewBox.width / 1.5);
+});
+
+test('harm is spoken first, and logs with their terms and serial numbers', async () => {
+  expect((await spoken('tour-2', 'two-leaders')).subject[0]).toContain('Two leaders in term 1');
+  expect((await spoken('tour-2', 'figure-8')).subject.join()).toContain('tea: committed, yet lost');
+  expect((await spoken('tour-2', 'conflict')).logs[0].cells[1]).toEqual({
+    label: 'cake',
+    head: 'term 2',
+    state: 'committed',
+  });
+  expect((await spoken('tour-3', 'once')).logs[0].cells.map((cell) => cell?.head)).toEqual([
+    'Client 1 #1',
+    'Client 2 #1',
+    'Client 1 #1',
+  ]);
+});

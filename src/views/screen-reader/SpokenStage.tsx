@@ -1,0 +1,51 @@
+import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
+import type { SpokenPicture } from '../../picture/stage/describe-marks';
+
+export const Sentences = ({ sentences }: { readonly sentences: readonly string[] }) =>
+  // biome-ignore lint/suspicious/noArrayIndexKey: sentences have no other identity.
+  sentences.map((sentence, i) => <p key={i}>{sentence}</p>);
+
+interface SpokenStageProps {
+  readonly picture: SpokenPicture;
+  /** False: the picture shows no indexes, so the table names none. */
+  readonly hasIndexes: boolean;
+}
+
+/** A step's picture for screen readers: its subject first, then the servers, their logs as a table, and the rest. */
+export function SpokenStage({ picture: { subject, servers, logs, firstIndex, rest }, hasIndexes }: SpokenStageProps) {
+  const { verdicts } = useTexts().stage;
+  const words = useTexts(SCREEN_READER_TEXTS).logs;
+  const indexes = logs[0]?.cells.map((_, i) => firstIndex + i) ?? [];
+  return (
+    <>
+      <Sentences sentences={[...subject, ...servers]} />
+      {logs.length > 0 && (
+        <table aria-label={words.name}>
+          {hasIndexes && (
+            <thead>
+              <tr>
+                <td />
+                {indexes.map((index) => (
+                  <th key={index} scope="col">
+                    {verdicts.entries(index, index)}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+          )}
+          <tbody>
+            {logs.map(({ name, cells }) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {cells.map((cell, i) => (
+                  <td key={indexes[i]}>{cell && words.cell([cell.label, cell.head, words.states[cell.state]])}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <Sentences sentences={rest} />
+    </>
+  );
+}
