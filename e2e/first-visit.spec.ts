@@ -44,7 +44,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Watch five servers agree.');
   const live = page.getByRole('region', { name: 'A live cluster' });
   const says = live.locator('p');
-  await expect(says).toHaveText('S4 is in charge. What it hears, all five remember.');
+  await expect(says).toHaveText('Three of five confirmed “milk”. Now crash S4: can it be lost?');
   await expect(live.getByText('S1 stores tea, bread, milk')).toBeAttached();
   expect(await page.evaluate('layoutShift()')).toBeLessThan(0.005);
 

@@ -107,6 +107,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     again: (request) => `↻ ${request}`,
     snapshot: ({ index }) => `${snapshot} ≤ ${index}`,
     skipped: '✕',
+    appliedTwice: '2 ×',
     stillLeader: `${leader}?`,
     insteadOf: (word) => `≠ ${word}`,
     butIs: (value) => `≠ ${value}`,

@@ -12,13 +12,13 @@ import { type Step, type StepProgress, showsStage } from './step';
 import { isNewCluster, traceOfStep } from './step-stage';
 
 /** In real milliseconds. */
-const FORWARD = { leadMs: 400, settleMs: 350 };
+const FORWARD = { leadMs: 400, settleMs: 300 };
 /** Long enough to see messages leave their sender. */
 const TO_DEPARTURE = { leadMs: 400, settleMs: 750 };
 /** Long enough to see a wait grow. */
 const TO_HARM = { leadMs: 400, settleMs: 1400 };
 /** Long enough to read the notice that a different cluster follows. */
-const TO_NEW_CLUSTER = { leadMs: 1500, settleMs: 200 };
+const TO_NEW_CLUSTER = { leadMs: 1300, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
 /** How long a beat holds time. A deletion has two parts: an entry leaves, and another takes its place. */

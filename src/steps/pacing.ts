@@ -37,8 +37,8 @@ const STEP_MAX = 4000;
 /** In a shorter step nothing moves, but messages set out. */
 export const AN_INSTANT: Microseconds = 3 * MILLISECOND;
 /** An election, from the first request to the new leader, in real milliseconds. */
-const ELECTION_MIN = 2800;
-const ELECTION_MAX = 3200;
+const ELECTION_MIN = 2400;
+const ELECTION_MAX = 2800;
 /** The total playback time for a step's failed elections, in real milliseconds. */
 const MAX_FAILED_ELECTIONS_MS = 3000;
 

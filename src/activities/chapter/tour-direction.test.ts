@@ -56,10 +56,9 @@ describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
   test('every wrong option that does harm ends in red words', async () => {
     const wrong = (await stillsOfTour(tour)).filter(({ moment }) => moment.view.isHarm);
     const unmarked = wrong.filter(({ marks }) => !marks.some((mark) => mark.type === 'text' && mark.look === 'fault'));
-    // Whoever takes no snapshot only has a longer log.
-    expect(unmarked.map(({ id }) => id).filter((id) => !id.startsWith('turn-snapshot-answer, second case'))).toEqual(
-      [],
-    );
+    // These break no promise and stall nothing: a log grows, and a client asks for a second write.
+    const isLegal = (id: string) => /^turn-(snapshot|retry)-answer, second case/.test(id);
+    expect(unmarked.map(({ id }) => id).filter((id) => !isLegal(id))).toEqual([]);
   });
 
   test('all that is written in the picture of a turn is spoken', async () => {

@@ -78,10 +78,11 @@ export function beatMarks(scene: StageScene): Mark[] {
 }
 
 /** At the end of the log if that is where the entry is, or else on the free side of its cell. Null if neither has room. */
-function placeOf(scene: StageScene, { server, index }: Beat, half: number): Point | null {
+function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number): Point | null {
   const { layout, viewBox } = scene;
   const { logs, sizes } = layout;
-  if (logs === null) return null;
+  // Where refusals have their crosses after the logs, those say it.
+  if (logs === null || (kind === 'refuses' && (scene.view.showsNext || scene.shows('verdicts')))) return null;
   const end = scene.atEnd();
   const { log } = end.frame.servers[server - 1];
   const seat = layout.seats[server - 1];

@@ -54,8 +54,11 @@ export function beatsBetween(
         : changesIn(trace, transition, servers[server - 1]).map((one) => ({ ...one, server, at }));
     });
   });
+  // The refusals that follow a win are late votes, or the usual repair of logs.
+  const won = all.findLast(({ kind }) => kind === 'leads')?.at ?? Infinity;
   return all.filter(
-    ({ kind, server, isEmpty }) =>
+    ({ kind, server, at, isEmpty }) =>
+      !(kind === 'refuses' && at > won) &&
       NEEDS[kind].every((part) => !without.includes(part)) &&
       focus?.servers.includes(server) !== false &&
       !(isEmpty && without.includes('indexes')),

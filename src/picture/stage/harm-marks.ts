@@ -8,7 +8,9 @@ function stallOf({ frame: { servers, clients }, texts }: StageScene): string | n
   const { stalls } = texts.verdicts;
   const leaders = servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
   if (leaders.length === 0) return stalls.noLeader;
-  if (clients.some(({ pending }) => pending.length > 0)) return stalls.clientWaits;
+  // A client that has gone on to a later request waits no more.
+  if (clients.some(({ pending, serial }) => pending.some((request) => request.serial === serial)))
+    return stalls.clientWaits;
   return leaders.every(({ log, commitIndex }) => commitIndex < log.index) ? stalls.noCommit : null;
 }
 

@@ -83,9 +83,11 @@ function marksOf(
   const lost = gone.find(wasCommitted);
   const word = lost === undefined ? verdicts.beats.deleted : verdicts.lost;
   const named = verdicts.withReason((lost ? [lost] : gone).map((entry) => scene.labelOf(entry)).join(', '), word);
+  const all = verdicts.withReason(gone.map((entry) => scene.labelOf(entry)).join(', '), verdicts.beats.deleted);
+  const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
   const words = {
     key: `deleted ${id}`,
-    says: `${scene.nameOf(id)}, ${named}`,
+    says,
     look: lost === undefined ? 'strong' : 'fault',
   } as const;
   const place = hasRoom ? wordBeside(scene, cells, word, y) : wordAfterLog(scene, id, [named, word]);

@@ -147,9 +147,11 @@ function commitMarks(scene: StageScene, { id, commitIndex, status, stored }: Ser
   ];
 }
 
-/** Says below an applied entry that it was skipped, because its client had sent that command before. */
+/** Says below an applied entry whose command its client had sent before that it was skipped, or else applied twice. */
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
-  if (!scene.subject.serials || scene.frame.options.off.includes('noDedup')) return [];
+  if (!scene.subject.serials) return [];
+  const { skipped, appliedTwice } = scene.texts.verdicts;
+  const isHarm = scene.frame.options.off.includes('noDedup');
   const seen = new Set<string>();
   return entriesBetween(log, scene.columns.shown[0], lastApplied).flatMap(({ command, index }): Mark | [] => {
     if (command.type !== 'client') return [];
@@ -157,7 +159,11 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
     const isRepeat = seen.has(name);
     seen.add(name);
     const { x, y } = below(scene, id, index);
-    const words = { key: `skipped ${id} ${index}`, text: scene.texts.verdicts.skipped, look: 'strong' } as const;
+    const words = {
+      key: `skipped ${id} ${index}`,
+      text: isHarm ? appliedTwice : skipped,
+      look: isHarm ? 'fault' : 'strong',
+    } as const;
     return isRepeat ? textMark(words, x, y, scene.layout.sizes.note) : [];
   });
 }

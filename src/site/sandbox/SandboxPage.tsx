@@ -76,10 +76,13 @@ function Workbench({ back, taken }: PanesProps) {
   );
 }
 
-/** Free play begins with an election, which a ring shows best. A run that is about its logs has them in rows. */
+const WRITES: readonly string[] = ['clientRequest', 'setClients', 'addServer', 'changeMembers'];
+
+/** A ring shows elections best: those of free play, and of a scenario in which nothing is written. A run that is about its logs has them in rows. */
 function usualArrangement({ session: { run, scenario } }: AppState, back: SandboxOrigin | null): Arrangement {
-  const isFreePlay = scenario === null && back === null && !('initial' in run.config && run.config.initial);
-  return isFreePlay ? 'ring' : pictureOfRun(run).arrangement;
+  const writes = scenario !== null && run.actions.some(({ action }) => WRITES.includes(action.type));
+  const isOfElections = !writes && back === null && !('initial' in run.config && run.config.initial);
+  return isOfElections ? 'ring' : pictureOfRun(run).arrangement;
 }
 
 interface PanesProps {

@@ -250,6 +250,7 @@ export const decisionCardTexts = {
   snapshot: ({ index, term }: IndexAndTerm): string => `snapshot to ${index}, term ${term}`,
   /** At an entry whose command was applied before. */
   skipped: 'skipped',
+  appliedTwice: 'applied twice',
   lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left}`),
   loyal: (left: string): string => `no vote for ${left}`,
   slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `disk writes: ${time}` : `slow disk: ${time}`),

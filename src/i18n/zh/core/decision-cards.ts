@@ -235,6 +235,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   again: (request) => `重发 ${request}`,
   snapshot: ({ index, term }) => `快照至 ${index}，任期 ${term}`,
   skipped: '跳过',
+  appliedTwice: '执行了两次',
   lease: (left) => (left === null ? '没有租约' : `租约剩 ${left}`),
   loyal: (left) => `${left} 内不投票`,
   slowDisk: (time, isWriting) => (isWriting ? `正在写盘：${time}` : `磁盘很慢：${time}`),
