@@ -27,7 +27,7 @@ export function FigureButtons(props: FigureButtonsProps) {
   const hasActed = state.step !== player.steps[state.index];
   const last = player.steps.length - 1;
   const goesOn = state.index < last || Boolean(state.sequel);
-  const next = state.sequel === 'takeBack' ? `↶ ${texts.back}` : (state.step.next ?? texts.next);
+  const next = state.sequel === 'takeBack' ? texts.takeBack : (state.step.next ?? texts.next);
   if (play === 'still' && !mayAct) return null;
   return (
     <div className="figure__buttons">

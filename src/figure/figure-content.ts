@@ -48,5 +48,12 @@ export function figureWordsFor(lesson: Lesson, usual: FigureWords): FigureWords 
   const { language, labels, isForeign } = voiceOf(lesson);
   const texts = language === undefined || isForeign ? usual : figureTextsIn(language);
   const { next, back, right, wrong } = { ...texts, ...labels };
-  return { ...texts, next, back, right, wrong, ...(isForeign && { again: '⇤', play: '▶', pause: '❚❚' }) };
+  return {
+    ...texts,
+    next,
+    back,
+    right,
+    wrong,
+    ...(isForeign && { again: '⇤', takeBack: '↶', play: '▶', pause: '❚❚' }),
+  };
 }

@@ -8,6 +8,7 @@ export const figureTexts = {
   back: 'Back',
   next: 'Next',
   again: 'Start over',
+  takeBack: 'Take it back',
   replay: 'Play this step again',
   play: 'Play',
   pause: 'Pause',

@@ -8,6 +8,7 @@ export const figureTexts: typeof en = {
   back: '上一步',
   next: '下一步',
   again: '从头再看',
+  takeBack: '撤回',
   replay: '重放这一步',
   play: '播放',
   pause: '暂停',
