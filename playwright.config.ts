@@ -21,6 +21,7 @@ const QUICK = [
   'class',
   'figure',
   'tour',
+  'board',
   'own-protocol',
 ].map((name) => `${name}.spec.ts`);
 

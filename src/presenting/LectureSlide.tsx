@@ -1,6 +1,6 @@
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { ChapterFigures } from '../activities/chapter/ChapterFigures';
-import { LECTURE_TEXTS, useTexts } from '../i18n';
+import { BOARD_TEXTS, EXAMPLE_TEXTS, LECTURE_TEXTS, useTexts } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import type { StageView } from '../picture/stage/stage-view';
 import { showsStage } from '../steps/step';
@@ -12,6 +12,7 @@ import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
 import { LazyHeadline } from '../views/why/LazyExplanationPane';
+import { takesMoves, useMoveCaption } from './board-move-caption';
 import { AskClassButtons, ClassPoll } from './ClassPoll';
 import {
   useIsQuestionOpenOnSlide,
@@ -27,7 +28,8 @@ import { SlideLines, SlideWords } from './SlideWords';
 import { TextSlide } from './TextSlide';
 
 const WhatIfStage = lazyComponent<LiveStageProps<SlideStep>>(
-  async () => (await import('./WhatIf')).WhatIfStage,
+  async (language) =>
+    (await Promise.all([import('./WhatIf'), BOARD_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]))[0].WhatIfStage,
   ({ player, view }) => <LiveStage player={player} view={view} />,
 );
 const WhatIfAnswers = lazyComponent<object>(async () => (await import('./WhatIf')).WhatIfAnswers);
@@ -144,6 +146,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
   const { improvised } = useLectureState();
   const { step, isPast } = useStepOfShownCaption();
   const isWhy = explains || improvised;
+  const move = useMoveCaption();
   const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
   // Our explanations are whole sentences, which the labels of a lesson in another language cannot translate.
   if (isWhy && voice?.isForeign) return null;
@@ -167,7 +170,9 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       data-length={isWhy ? 'long' : lengthOf([step?.sentence.text, step?.asks?.text, ...(step?.lines ?? [])].join(' '))}
       aria-live={quiet ? undefined : 'polite'}
     >
-      {improvised && isAtTable ? (
+      {move !== null ? (
+        <p>{move}</p>
+      ) : improvised && isAtTable ? (
         <WhatIfAnswers />
       ) : isWhy ? (
         <LazyHeadline />
@@ -196,7 +201,7 @@ function SlideStage() {
   const { isPast } = useStepOfShownCaption();
   const isAsking = useIsQuestionOpenOnSlide();
   const transform = useFocusTransform(box, show.focus);
-  const Stage = useAppState(({ session }) => session.run.text !== undefined) ? WhatIfStage : LiveStage<SlideStep>;
+  const Stage = useAppState(({ session }) => takesMoves(session.trace)) ? WhatIfStage : LiveStage<SlideStep>;
   const viewAt = (step: SlideStep): Partial<StageView> => ({
     ...(!isAsking && { isQuestion: false }),
     ...((improvised || side !== 0) && { notes: undefined }),

@@ -1,4 +1,4 @@
-/** "What if S2 had one more entry?": in a scenario's lecture, a click on a log changes it, and the slide answers. */
+/** "What if?" on a slide: the lecturer makes a move, or in a scenario's lecture changes a log, and the slide answers. */
 import { useMemo } from 'react';
 import { withoutUsualTerms } from '../activities/example/table-edits';
 import { useLogAnswers } from '../activities/example/useLogAnswers';
@@ -11,6 +11,7 @@ import { useAppState, useAppStore } from '../store';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { useLecturePermissions, useLectureState } from './lecture-hooks';
 import type { SlideStep } from './plan/lecture-plan';
+import { useSlideBoard } from './useSlideBoard';
 
 /** The logs on stage as a table; null during playback, or if a table cannot express the cluster's state. */
 function usePausedTable(): LogTable | null {
@@ -26,9 +27,12 @@ function usePausedTable(): LogTable | null {
 
 export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const store = useAppStore();
-  const table = usePausedTable();
   const { improvised } = useLectureState();
-  const mayChange = useLecturePermissions()('write');
+  const allows = useLecturePermissions();
+  const mayChange = allows('write');
+  const board = useSlideBoard(mayChange && allows('expireTimer'));
+  const paused = usePausedTable();
+  const table = board.editsTable ? paused : null;
   const show = (next: LogTable) => {
     const compiled = compileScenario(printTable(next));
     if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
@@ -41,10 +45,21 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const viewAt = (step: SlideStep) => ({
     ...(typeof view === 'function' ? view(step) : view),
     ...(entries !== null && { entries }),
+    ...board.view,
   });
   return (
     <>
-      <LiveStage {...props} view={viewAt} overlay={editor.overlay} />
+      <LiveStage
+        {...props}
+        view={viewAt}
+        overlay={(...place) => (
+          <>
+            {editor.overlay(...place)}
+            {board.overlay(...place)}
+          </>
+        )}
+      />
+      {board.words}
       {editor.menu}
     </>
   );

@@ -14,7 +14,8 @@ import { BoardHandles } from './BoardHandles';
 import { MoveList } from './MoveList';
 import type { PuzzleAction, PuzzleState } from './puzzle-state';
 import { asideOf, gestureInWords, sentenceOf } from './puzzle-words';
-import { type BoardGesture, useBoardGesture } from './useBoardGesture';
+import { ServerActions } from './ServerActions';
+import { useBoardGesture } from './useBoardGesture';
 import { useClip } from './useClip';
 
 interface BoardProps {
@@ -112,7 +113,7 @@ export function Board({ state, dispatch, isFirst, notice, lessonAddress, end, ch
         <div className="tour__hand board__hand" aria-live="polite">
           {aside !== '' && <p className={hint === null ? undefined : 'board__hint'}>{aside}</p>}
           {hint?.type === 'back' && <Button onClick={() => back(hint.moves)}>{texts.backTo(hint.moves)}</Button>}
-          {isOpen && <ServerActions state={state} gesture={gesture} />}
+          {isOpen && <ServerActions actions={actionsIn(puzzle, game)} hosts={hosts} gesture={gesture} />}
           {isWon && pick === null && <p>{texts.score(game.length, puzzle.solution?.length ?? null)}</p>}
           {isDone && (
             <p className="board__hint">
@@ -168,25 +169,4 @@ export function Board({ state, dispatch, isFirst, notice, lessonAddress, end, ch
     </fieldset>
   );
   return layOut(scene, controls);
-}
-
-/** What the puzzle allows her to do to the server that she has tapped. */
-function ServerActions({ state, gesture }: { readonly state: PuzzleState; readonly gesture: BoardGesture }) {
-  const texts = useTexts(BOARD_TEXTS);
-  const { puzzle, game } = state;
-  const { from: server } = gesture;
-  if (server === null) return null;
-  const leads = positionOf(puzzle, game).hosts[server - 1].server.role === 'leader';
-  const act = (type: 'read' | 'restart' | 'wipe') => {
-    // This button goes, and would take the focus with it.
-    document.querySelector<SVGElement>('.board-handles [aria-pressed="true"]')?.focus({ preventScroll: true });
-    gesture.make({ type, server });
-  };
-  return actionsIn(puzzle, game)
-    .filter((type) => leads || type !== 'read')
-    .map((type) => (
-      <Button key={type} onClick={() => act(type)}>
-        {texts.actions[type](server)}
-      </Button>
-    ));
 }

@@ -62,7 +62,7 @@ export function BoardHandles(props: BoardHandlesProps) {
       {seated.map((host) => {
         const { id } = host;
         const { x, y } = layout.seats[id - 1];
-        const ring = <circle className={`board-handles__ring ${lookOf(id)}`} cx={x} cy={y} r={layout.r + 5} />;
+        const ring = <circle className={`board-handles__ring ${lookOf(id)}`} cx={x} cy={y} r={layout.r + 3} />;
         if (!hasTaps) return <g key={id}>{ring}</g>;
         return (
           <Handle
@@ -83,6 +83,8 @@ export function BoardHandles(props: BoardHandlesProps) {
         const length = columns.left(server.log.index + 1);
         const side = layout.logs.cellHeight;
         const left = x + (1 - align) * length;
+        // It covers the blank cell that stands for an empty log.
+        const width = server.log.index === 0 ? Math.max(side, columns.width(1)) : side;
         const isGuided = guide?.type === 'write' && guide.server === id;
         return (
           <Handle
@@ -92,8 +94,8 @@ export function BoardHandles(props: BoardHandlesProps) {
           >
             <g className={`board-handles__write${isGuided ? ' is-target' : ''}`}>
               <title>{texts.actions.write(id)}</title>
-              <rect x={left} y={y - side / 2} width={side} height={side} rx={6} />
-              <path d={`M${left + side / 2 - 7} ${y}h14m-7 -7v14`} />
+              <rect x={left} y={y - side / 2} width={width} height={side} rx={6} />
+              <path d={`M${left + width / 2 - 7} ${y}h14m-7 -7v14`} />
             </g>
           </Handle>
         );

@@ -14,12 +14,10 @@ const LEAST_COLUMNS = 3;
 
 /** The board has no clock, and its sentence gives the reasons. The puzzle's own lines may show or hide more. */
 export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPicture {
-  const hasReads = task.allows?.includes('read') === true;
-  const without: StagePart[] = ['timers', 'clock', 'keys', 'verdicts'];
-  if (!hasReads) without.push('client');
-  if (!hasReads && goal !== 'stateMachineSafety') without.push('values');
   const isElectionOnly = goal === 'electionSafety' && start.hosts.every(({ server }) => server.log.index === 0);
-  if (isElectionOnly) without.push('logs');
+  // Behind the logs stands only the + of a leader.
+  const without: StagePart[] = ['timers', 'clock', 'keys', 'verdicts', 'values', isElectionOnly ? 'logs' : 'tallies'];
+  if (goal !== 'linearizability') without.push('client');
   const usual: StepPicture = { arrangement: isElectionOnly ? 'ring' : 'rows', without };
   return stepsOfLesson(lesson, { usual: () => usual }).find(({ line }) => line === task.line)?.picture ?? usual;
 }

@@ -1,7 +1,7 @@
 /** Plays a few steps in a row, at the pace of a game. */
 import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
 import { clamp } from '../../engine/utils';
-import { planMove } from '../../steps/move';
+import { type Move, planMove } from '../../steps/move';
 import type { Step, StepPlayback } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { useAppStore } from '../../store';
@@ -17,6 +17,12 @@ export interface Clip<S extends Step> {
 /** How long a move should take, in real milliseconds, and how much faster than in a tour it may play for that. */
 export const MOVE_MS = 1100;
 const MOST_SPEED = 4;
+
+/** What each beat, such as a win or a commit, adds to that. */
+const BEAT_MS = 350;
+
+const speedOf = ({ duration, holds }: Move): number =>
+  clamp(duration / (MOVE_MS + holds.length * BEAT_MS), 1, MOST_SPEED);
 
 const hurried = (playback: StepPlayback, speed: () => number): StepPlayback => ({
   ...playback,
@@ -38,7 +44,7 @@ export function useClip<S extends Step>(clip: Clip<S>) {
     const goOn = () => {
       const { index, goal } = player.position();
       if (goal !== null || index === end || player.progress.getSnapshot().motion !== null) return;
-      if (!isRewind) speed = clamp(planMove(steps[index], steps[index + 1]).duration / MOVE_MS, 1, MOST_SPEED);
+      if (!isRewind) speed = speedOf(planMove(steps[index], steps[index + 1]));
       if (isRewind) player.back();
       else player.next();
     };

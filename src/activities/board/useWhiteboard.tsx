@@ -38,6 +38,7 @@ export function useWhiteboard(
   return {
     overlay: (layout: StageLayout, columns: LogColumns): ReactNode =>
       position && <BoardHandles layout={layout} columns={columns} hosts={hosts} gesture={gesture} {...handles} />,
+    gesture,
     /** What the gesture will do; null if none has begun. */
     words: isBegun ? gestureInWords(gesture, hosts, texts) : null,
     /** The moves of a server, for a page on which a tap opens its menu. */

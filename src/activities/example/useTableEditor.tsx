@@ -32,11 +32,12 @@ const ARROWS: Readonly<Record<string, readonly [rows: number, columns: number]>>
 /**
  * @param table null: nothing can be edited now
  * @param options.servers false: only the logs can be edited
+ * @param options.movesOf further items for the menu of a server, by its id
  */
 export function useTableEditor(
   table: LogTable | null,
   onChange: (table: LogTable) => void,
-  { servers = true } = {},
+  { servers = true, movesOf }: { readonly servers?: boolean; readonly movesOf?: (id: number) => MenuItem[] } = {},
 ): TableEditor {
   const words = useTexts(EXAMPLE_TEXTS).table;
   const [wanted, setWanted] = useState<Place>({ row: 0, column: -1 });
@@ -131,12 +132,17 @@ export function useTableEditor(
   };
 
   const isThere = open !== null && open.column < (rows[open.row]?.log.length ?? -1);
+  const moves = isThere && open.column < 0 ? (movesOf?.(open.row + 1) ?? []) : [];
   const menu = isThere ? (
     <Menu
       titled
       label={labelOf(open)}
       anchor={open.anchor}
-      items={(open.column < 0 ? serverItems : cellItems)(table, open, words, onChange)}
+      items={[
+        ...moves,
+        ...(moves.length > 0 ? [{ type: 'rule' } as const] : []),
+        ...(open.column < 0 ? serverItems : cellItems)(table, open, words, onChange),
+      ]}
       onClose={() => setOpen(null)}
     />
   ) : null;

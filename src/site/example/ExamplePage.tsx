@@ -63,6 +63,11 @@ function Example({ example }: { readonly example: ExampleText }) {
     const following = steps.find((step) => lineOfStep(step) > line && !step.isTable);
     goTo(following === undefined ? line : lineOfStep(following) + 1);
   };
+  const append = (lines: readonly string[]) => {
+    const longer = `${[text.trimEnd(), ...lines].join('\n')}\n`;
+    example.replace(longer);
+    goTo(linesOf(longer).length);
+  };
   const { undo } = example;
   const isEditable = isCurrent && text === example.text;
   const own = (): MenuItem[] =>
@@ -130,6 +135,7 @@ function Example({ example }: { readonly example: ExampleText }) {
         fault={error}
         onUndo={undo}
         onStep={(step) => goTo(lineOfStep(step))}
+        onLines={isEditable && error === null ? append : null}
         onSkip={isEditable && error === null ? skip : null}
         onTable={
           !isCurrent ? null : (table, scene) => example.replace(withTable(example.text, table, scene) ?? example.text)

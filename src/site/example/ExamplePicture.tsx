@@ -37,6 +37,7 @@ import { LiveStage } from '../../views/LiveStage';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { Happenings } from './Happenings';
+import { useExampleBoard } from './useExampleBoard';
 
 interface ExamplePictureProps {
   readonly preview: ScenarioPreview;
@@ -44,6 +45,8 @@ interface ExamplePictureProps {
   readonly cursor: { readonly line: number };
   /** Null while the text cannot be read. */
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
+  /** Appends the lines of a move. Null while the text has an error. */
+  readonly onLines: ((lines: readonly string[]) => void) | null;
   /** The reader has gone to another step. */
   readonly onStep: (step: PreviewStep) => void;
   /** Gets the line of a step. Null while the text has an error. */
@@ -59,7 +62,16 @@ interface Detour extends ScenarioPreview {
   readonly from: ScenarioPreview;
 }
 
-export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUndo, fault }: ExamplePictureProps) {
+export function ExamplePicture({
+  preview,
+  cursor,
+  onTable,
+  onLines,
+  onStep,
+  onSkip,
+  onUndo,
+  fault,
+}: ExamplePictureProps) {
   const store = useAppStore();
   const [taken, setDetour] = useState<Detour | null>(null);
   const detour = taken?.from === preview ? taken : null;
@@ -97,6 +109,7 @@ export function ExamplePicture({ preview, cursor, onTable, onStep, onSkip, onUnd
       detour={detour}
       fault={fault}
       onTable={detour === null ? onTable : null}
+      onLines={detour === null ? onLines : null}
       onSkip={detour === null ? onSkip : null}
       onLeave={detour === null ? onUndo : () => setDetour(null)}
       onDetour={(next) => setDetour({ ...next, from: preview })}
@@ -109,7 +122,7 @@ function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: 
   return index === toldStepIndex(position()) && step.line === steps[index].line;
 }
 
-interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onSkip' | 'fault'> {
+interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onLines' | 'onSkip' | 'fault'> {
   readonly player: StepPlayer<PreviewStep>;
   readonly detour: Detour | null;
   /** Goes back from the first step. */
@@ -117,7 +130,7 @@ interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | '
   readonly onDetour: (detour: ScenarioPreview) => void;
 }
 
-function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDetour }: StepsProps) {
+function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLeave, onDetour }: StepsProps) {
   const { story } = useTexts().pages;
   const words = useTexts(EXAMPLE_TEXTS);
   const answers = useTexts(ANSWER_TEXTS);
@@ -154,8 +167,17 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
   const fates = search?.phase === 'done' && !isOutdated && !isAsking ? search.answers.entries : [];
   const safe = fates.filter(({ fate }) => fate === 'safe');
 
-  const editor = useTableEditor(isAtTable && onTable !== null ? scenario.table : null, (table) =>
-    onTable?.(table, lesson.scenes.indexOf(scenario)),
+  const board = useExampleBoard({
+    lesson,
+    step,
+    isAtTable,
+    onLines: isLast ? onLines : null,
+    onRefused: (problem) => setNote({ step, error: problem }),
+  });
+  const editor = useTableEditor(
+    isAtTable && onTable !== null ? scenario.table : null,
+    (table) => onTable?.(table, lesson.scenes.indexOf(scenario)),
+    { movesOf: board.itemsOf },
   );
   const takeOver = useTakeOver(steps[steps.length - 1]);
   // Next skips a later scene's table, because the reader has no such step. Only the cursor leads there.
@@ -209,10 +231,20 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
       <div className="example__stage">
         <LiveStage
           player={player}
-          view={{ safe, ...(subject && { subject }), ...(steps.length === 1 && { without: ['tallies'] }) }}
+          view={{
+            safe,
+            ...board.view,
+            ...(subject && { subject }),
+            ...(steps.length === 1 && { without: ['tallies'] }),
+          }}
           selection={null}
           onSelect={undefined}
-          overlay={editor.overlay}
+          overlay={(...place) => (
+            <>
+              {editor.overlay(...place)}
+              {board.overlay(...place)}
+            </>
+          )}
         />
       </div>
       {editor.menu}
@@ -244,7 +276,9 @@ function Steps({ player, preview, detour, fault, onTable, onSkip, onLeave, onDet
             {button.label}
           </Button>
         ))}
-        {isAtTable && onTable !== null ? <span className="example__hint quiet">{words.table.hint}</span> : null}
+        <span className={board.words ? 'example__hint' : 'example__hint quiet'} aria-live="polite">
+          {board.words ?? (isAtTable && onTable !== null ? words.table.hint : board.hint)}
+        </span>
       </div>
       <div className="example__notices" role="status">
         {isAsking ? null : <CurrentViolationBadge brief />}

@@ -1,0 +1,122 @@
+/** The board as a player uses it: by mouse, by touch and by keys, and as a whiteboard in the editor and on a slide. */
+import type { Page } from '@playwright/test';
+import { accessibilityViolations } from './axe.ts';
+import { chooseFromMenu, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+
+const sentence = (page: Page) => page.locator('.tour__sentence');
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+async function centreOf(page: Page, id: number): Promise<[number, number]> {
+  const box = await page.locator(`[data-server="${id}"] .hit`).boundingBox();
+  if (box === null) throw new Error(`S${id} is not drawn`);
+  return [box.x + box.width / 2, box.y + box.height / 2];
+}
+
+/** @param words what the page says before she lets go */
+async function drag(page: Page, from: number, to: number, words: string): Promise<void> {
+  await page.mouse.move(...(await centreOf(page, from)));
+  await page.mouse.down();
+  await page.mouse.move(...(await centreOf(page, to)), { steps: 3 });
+  await expect(page.getByText(words, { exact: true })).toBeVisible();
+  await page.mouse.up();
+}
+
+test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticked', async ({ page }) => {
+  await openPage(page, '#puzzle=two-votes');
+  await drag(page, 1, 2, 'S1 starts an election, and asks S2 for its vote');
+  await expect(sentence(page)).toHaveText('S1 wins term 1 with S2’s vote.');
+  await expect(page).toHaveURL(/#puzzle=two-votes&moves=12$/);
+  await drag(page, 3, 2, 'S3 starts an election, and asks S2 for its vote');
+  await expect(sentence(page)).toHaveText('S1 and S3 have both won term 1.');
+  await button(page, 'Now by Raft’s rules').click();
+  await page.getByRole('button', { name: /^2\. S3 wins/ }).click();
+  await expect(sentence(page)).toHaveText('S3 asks for term 1, but S2 refuses: it has voted for S1.');
+  await expect(page.getByRole('link', { name: 'See it in the tour' })).toHaveAttribute('href', '#story=tour&cue=votes');
+  await button(page, 'Next puzzle').click();
+  await expect(sentence(page)).toContainText('Lose a committed word.');
+  await page.getByRole('button', { name: /^Break it/ }).click();
+  await expect(page.getByText('1. Two votes (solved)')).toBeVisible();
+});
+
+test('Figure 8 is solved by keys alone @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#puzzle=figure-8');
+  expect(await accessibilityViolations(page)).toEqual([]);
+  const press = async (name: string | RegExp) => {
+    const target = button(page, name).and(page.locator(':focus'));
+    await expect(button(page, name)).toBeAttached();
+    for (let left = 30; left > 0 && (await target.count()) === 0; left--) await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+  };
+  const talk = async (from: number) => {
+    await press(new RegExp(`^Let S${from} `));
+    await press(new RegExp(`^S${from} .* S2`));
+  };
+  await press('Write at S1');
+  await talk(3);
+  await press('Write at S3');
+  for (const from of [1, 1, 3, 3]) await talk(from);
+  await expect(sentence(page)).toHaveText('“tea” was committed, and is lost.');
+  await expect(button(page, 'Now by Raft’s rules')).toBeFocused();
+});
+
+test.describe('on a phone in Chinese', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, locale: 'zh-CN' });
+
+  test('Figure 8 is solved by touch, with a hint that leads back @slow', async ({ page }) => {
+    await emulateReducedMotion(page);
+    await page.goto('./#puzzle=figure-8');
+    const talk = async (from: number, to: number) => {
+      for (const id of [from, to]) await page.touchscreen.tap(...(await centreOf(page, id)));
+    };
+    await button(page, '向 S1 写入').tap();
+    await talk(1, 2);
+    await talk(1, 3);
+    for (const name of ['提示', '再提示', '再提示', '回到第 1 步']) await button(page, name).tap();
+    await expect(page).toHaveURL(/moves=w1$/);
+    await expect(sentence(page)).toHaveText('S1 收下“茶”。');
+    await talk(3, 2);
+    await button(page, '向 S3 写入').tap();
+    for (const from of [1, 1, 3, 3]) await talk(from, 2);
+    await expect(sentence(page)).toHaveText('“茶”提交过，却丢了。');
+  });
+});
+
+test('a game opens in the editor, where a move appends its line, and is a puzzle again @slow', async ({ page }) => {
+  await openPage(page, '#puzzle=anybody-leads&moves=w1-12');
+  await chooseFromMenu(page, 'More', 'Open in the editor');
+  await expect(page.locator('.cm-content')).toContainText('S1 sends heartbeats, only to S2');
+  await button(page, 'Next').click();
+  await expect(button(page, 'Let S3 ask for a vote')).toBeVisible();
+  await drag(page, 3, 2, 'S3 starts an election, and asks S2 for its vote');
+  await expect(page.locator('.cm-content')).toContainText('S3 times out, only to S2');
+  await button(page, 'Play the puzzle').click();
+  await expect(page).toHaveURL(/#puzzle=own&run=/);
+  await expect(sentence(page)).toContainText('Lose a committed word.');
+});
+
+test('a move on a slide answers “what if”, and PageUp leads back @slow', async ({ page }) => {
+  await openPage(page, '#lecture=tour-2&cue=differ');
+  const caption = page.locator('.slide__caption');
+  await expect(page.locator('.board-handles')).toBeAttached();
+  const before = await caption.innerText();
+  await drag(page, 3, 2, 'S3 starts an election, and asks S2 for its vote');
+  await expect(caption).toContainText('S3 wins term 3 with S2’s vote');
+  await page.keyboard.press('PageUp');
+  await expect(caption).toHaveText(before);
+});
+
+test('an embedded puzzle reports its win @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#summary');
+  await page.evaluate(() => {
+    window.addEventListener('message', ({ data }) => {
+      if (data.type === 'challenge:answer')
+        document.title = `${data.challenge} ${data.success} ${data.moves} ${data.fewest}`;
+    });
+    document.body.innerHTML = '<iframe src="embed.html?challenge=puzzle-two-votes" width="640" height="580"></iframe>';
+  });
+  for (const name of ['Let S1 ask', 'asks S2', 'Let S3 ask', 'asks S2'])
+    await page.frameLocator('iframe').getByRole('button', { name }).click();
+  await expect(page).toHaveTitle('puzzle-two-votes true 2 2');
+});

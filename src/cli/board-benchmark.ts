@@ -1,0 +1,23 @@
+/** How long the board takes to answer a move: all that it computes before it draws. */
+import { median } from 'd3';
+import { builtInPuzzle } from '../activities/board/load-puzzle';
+import { openPuzzle, puzzleReducer } from '../activities/board/puzzle-state';
+import { parseMoves } from '../engine/board';
+import { puzzleTexts } from '../i18n/en/board/puzzles';
+
+/** Five servers that write, copy, and change their leader twice. */
+const NINETEEN_MOVES = 'w1-12-13-w1-14-15-42-43-w4-41-45-w4-43-32-35-w3-31-32-w3';
+const REPEATS = 9;
+
+/** The median, in milliseconds. */
+export function twentiethMoveMs(): number {
+  const puzzle = builtInPuzzle('figure-8-five', puzzleTexts, 'en');
+  const state = puzzle && openPuzzle(puzzle, parseMoves(NINETEEN_MOVES));
+  if (state?.game.length !== 19) throw new Error('The game of the benchmark cannot be played.');
+  const times = Array.from({ length: REPEATS }, () => {
+    const started = performance.now();
+    puzzleReducer(state, { type: 'move', move: { type: 'talk', from: 3, to: 4 } });
+    return performance.now() - started;
+  });
+  return Math.round((median(times) ?? 0) * 10) / 10;
+}
