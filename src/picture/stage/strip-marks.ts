@@ -53,8 +53,8 @@ const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'open', 'n
 /** Seats of radius `r` side by side. They fill from the left, towards the line that a majority reaches. */
 export function stripInLine(scene: StageScene, count: Count, half: number, r: number): StripMark {
   const row = count.rows[half];
-  const padding = r / 8;
-  const [step, gap] = [2 * (r + padding), r / 2];
+  const padding = r / 12;
+  const [step, gap] = [2 * (r + padding), r / 2.5];
   const width = row.voters.length * step + gap;
   const nameOf = (id: ServerId) => {
     const name = scene.nameOf(id);
