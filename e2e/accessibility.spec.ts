@@ -131,7 +131,7 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
   await expect(page.locator('[data-message].is-selected')).toBeVisible();
   await check(page, 'crashed, paused, isolated, a message selected');
 
-  for (const name of ['Menu', 'Views', /servers\. Start/, 'More speeds']) {
+  for (const name of ['Menu', 'Views', /^Protocol/, 'More speeds']) {
     await page.getByRole('button', { name }).click();
     await expect(page.getByRole('menu')).toBeVisible();
     await check(page, String(name), { within: '[role="menu"]' });

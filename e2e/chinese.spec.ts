@@ -152,7 +152,7 @@ test.describe('a browser set to Chinese', () => {
       await look(name);
       await page.keyboard.press('Escape');
     }
-    for (const name of ['菜单', '视图', /个节点/, '更多速度']) {
+    for (const name of ['菜单', '视图', /^协议/, '更多速度']) {
       await page.getByRole('button', { name }).first().click();
       await expect(page.getByRole('menu')).toBeVisible();
       await look(String(name));

@@ -64,8 +64,9 @@ export function Menu({ label, titled = false, items, anchor, isPassive = false, 
   useEffect(() => {
     if (!isPassive) return;
     const onKey = ({ target }: Event) => ref.current?.contains(target as Node) || onClose();
-    document.addEventListener('keydown', onKey, true);
-    return () => document.removeEventListener('keydown', onKey, true);
+    // On the window, to come before a shortcut whose render would remove this listener.
+    window.addEventListener('keydown', onKey, true);
+    return () => window.removeEventListener('keydown', onKey, true);
   }, [isPassive, onClose]);
   // In a low window, the chosen item may be out of view.
   useLayoutEffect(() => {

@@ -23,7 +23,7 @@ export const legendTexts = {
   client: 'A client, with its last request and what became of it',
   log: 'Entries: the hue is the term in which a leader made them',
   uncommitted: 'Dashed: not committed',
-  unaware: 'Pale: committed, but this server does not know it yet',
+  unaware: 'Outlined, not filled: committed, but this server does not know it yet',
   committed: 'Full: this server knows that it is committed',
   /** What the cells of the legend hold, and what that means. */
   cell: '4',

@@ -31,7 +31,7 @@ const UNSAYABLE: Readonly<Record<UnsayableTopic, string>> = {
   backup: 'The simulator has no backups. “wipe S1” loses the whole disk.',
   corruption: 'The simulator damages no data, and no server lies. “wipe S1” loses a whole disk.',
   fullDisk: 'A disk never fills up here, but it can hang: “slow disk S1 60 s”.',
-  learner: 'Every member votes here. “add S4” adds one, and “priority S4 0” keeps it from standing for election.',
+  learner: 'Every member votes here. “add S4” adds one, and “priority S4 0” keeps it from running for leader.',
   groups: 'A text has one Raft group. Free play can have more.',
   load: 'A client asks only when a line says so, as in “write 5 entries at S1”.',
 };
@@ -97,7 +97,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'cannotHandOver':
       return `${problem.server} cannot hand over while a change of members or another handover is under way.`;
     case 'noPriority':
-      return `${problem.server} has priority 0, so it never stands for election.`;
+      return `${problem.server} has priority 0, so it never runs for leader.`;
     case 'noMessage':
       return `No message from ${problem.server} to ${problem.other} is under way. End the line before with “, until sent”.`;
     case 'notCut':

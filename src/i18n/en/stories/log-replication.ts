@@ -50,7 +50,7 @@ export const chapterCaptions = {
       tryIt: 'Crash any two servers here, even {leader}. Can the entry still get lost?',
     },
     answer: {
-      say: 'The client hears: done, x is {value}. An entry without dashes is committed. It stays pale until its server knows that.',
+      say: 'The client hears: done, x is {value}. An entry without dashes is committed. It fills up once its server knows that.',
       predict: {
         question: 'How will the followers learn it?',
         options: ['An extra message', 'The next heartbeat'],

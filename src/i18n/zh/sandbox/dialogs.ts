@@ -47,7 +47,7 @@ const legend: typeof en = {
   client: '客户端，以及它最近一次请求的结果',
   log: '条目：颜色代表创建它的任期',
   uncommitted: '虚线：尚未提交',
-  unaware: '浅色：已经提交，只是这个节点还不知道',
+  unaware: '实线、未填满：已经提交，只是这个节点还不知道',
   committed: '深色：这个节点知道它已提交',
   cell: '4',
   numbered: '格子写不下命令时，就写任期',
