@@ -40,7 +40,7 @@ test('in the network panel, single directions are cut and held, and links lose m
   await direction(leader, other).click();
   await expect(words(page)).toContainText(`Held: S${leader} to S${other}.`);
   await letSecondsPass(page, 1);
-  await expect(serverLocator(page, other)).not.toHaveAccessibleName(/term 1\b/);
+  await expect(serverLocator(page, other)).not.toHaveAccessibleName(/, term 1\b/);
   await direction(leader, other).click();
   await expect(words(page)).not.toContainText('Held');
 

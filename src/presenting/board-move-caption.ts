@@ -3,10 +3,10 @@
  * move, so the audience's window and a reload show them, too.
  */
 
-import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { type AnyRun, type Bookmark, type Microseconds, withBookmarks } from '../engine/sim';
 import type { Trace } from '../engine/trace/trace-types';
 import { useAppState } from '../store';
+import { protocolSupportsAction } from '../store/action-refusal';
 import { useLectureState } from './lecture-hooks';
 
 export const withMoveCaption = (run: AnyRun, at: Microseconds, name: string, caption: string): AnyRun =>
@@ -31,7 +31,7 @@ export function useMoveCaption(): string | null {
 
 /** The board plays on one simulated group of Raft. */
 export const takesMoves = ({ kit, run, source }: Trace): boolean =>
-  kit.id === DEFAULT_PROTOCOL &&
+  protocolSupportsAction(kit, 'askVote') &&
   source.origin === null &&
   (run.config.groups ?? 1) === 1 &&
   run.config.code === undefined;

@@ -83,7 +83,8 @@ const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   const before = steps[steps.indexOf(step) - 1];
   // A slide of text shows no cluster that this one could differ from.
-  if (before === undefined || 'heading' in before || !showsStage(before) || !isNewCluster(before, step)) return undefined;
+  if (before === undefined || 'heading' in before || !showsStage(before) || !isNewCluster(before, step))
+    return undefined;
   // A turn or a new part shows a new example; it does not replay the previous one with the rule on.
   const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
   return isAgain && protocolKitOf(step.run).hasRoles ? 'byTheRules' : 'newExample';

@@ -82,7 +82,8 @@ export function Board({ state, dispatch, isFirst, notice, lessonAddress, end, ch
           {player && (
             <LiveStage
               player={player}
-              view={({ entries }) => ({ entries })}
+              // At rest, a leader's + takes the place of the word that named the latest change.
+              view={({ entries }) => ({ entries, ...(isOpen && place.isResting && { playedFrom: undefined }) })}
               selection={null}
               onSelect={undefined}
               overlay={(layout, columns) =>
@@ -93,7 +94,7 @@ export function Board({ state, dispatch, isFirst, notice, lessonAddress, end, ch
                     hosts={hosts}
                     gesture={gesture}
                     guide={hint?.type === 'move' ? hint.move : lesson}
-                    isPlaying={!place.isOver}
+                    isPlaying={!place.isResting}
                   />
                 )
               }
@@ -114,7 +115,12 @@ export function Board({ state, dispatch, isFirst, notice, lessonAddress, end, ch
           {aside !== '' && <p className={hint === null ? undefined : 'board__hint'}>{aside}</p>}
           {hint?.type === 'back' && <Button onClick={() => back(hint.moves)}>{texts.backTo(hint.moves)}</Button>}
           {isOpen && <ServerActions actions={actionsIn(puzzle, game)} hosts={hosts} gesture={gesture} />}
-          {isWon && pick === null && <p>{texts.score(game.length, puzzle.solution?.length ?? null)}</p>}
+          {isWon && pick === null && (
+            <p>
+              {win.playedOn && 'leader' in win.harm && texts.playedOn(win.harm.leader)}
+              {texts.score(game.length, puzzle.solution?.length ?? null)}
+            </p>
+          )}
           {isDone && (
             <p className="board__hint">
               {again !== null && `${texts.picked(Number(pick), again.length)} `}

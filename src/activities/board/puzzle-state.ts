@@ -19,6 +19,8 @@ import type { Clip } from './useClip';
 
 export interface Win {
   readonly harm: Harm;
+  /** The board has made moves of its own to show that harm. */
+  readonly playedOn: boolean;
   /** Her game with all rules on, up to the move that goes differently; null if none does. */
   readonly again: ReturnType<typeof byRaftsRules>;
 }
@@ -56,7 +58,7 @@ function stateAfter(puzzle: Puzzle, game: Game, hints: number, from?: Position):
     const without = picture.without?.filter((part) => part !== 'verdicts');
     steps.push({ ...(steps.pop() as BoardStep), picture: { ...picture, without } });
   }
-  const win = shown && { harm: shown.harm, again: byRaftsRules(puzzle, game) };
+  const win = shown && { harm: shown.harm, playedOn: shown.seenAt !== undefined, again: byRaftsRules(puzzle, game) };
   return { puzzle, game, clip: { steps }, win, pick: null, hints, hint: null };
 }
 

@@ -62,5 +62,7 @@ export function useClip<S extends Step>(clip: Clip<S>) {
   }, [store, clip, first, end]);
   const read = () => (started?.clip === clip ? started.player.position().index : first);
   const index = useSyncExternalStore(started?.player.subscribe ?? subscribeToNothing, read, read);
-  return { player: started?.player ?? null, index, isOver: index === end };
+  const isStill = () => started?.player.progress.getSnapshot().motion == null;
+  const rests = useSyncExternalStore(started?.player.progress.subscribe ?? subscribeToNothing, isStill, isStill);
+  return { player: started?.player ?? null, index, isOver: index === end, isResting: index === end && rests };
 }

@@ -38,6 +38,8 @@ export const boardTexts = {
     if (count > fewest) return `You took ${moves(count)}. It can be done in ${number(fewest)}.`;
     return `${capital(moves(count))}: ${count < fewest ? 'fewer than we knew!' : 'we know no shorter way.'}`;
   },
+  playedOn: (leader: number): string =>
+    `We let ${commonPhrases.server(leader)} go on leading, and its entries replaced the word. `,
   byTheRules: 'Now by Raft’s rules',
   pick: 'With the rule on, which of your moves is the first to go differently?',
   picked: (own: number, right: number): string =>

@@ -1,4 +1,5 @@
 import type { boardTexts as english } from '../../en/board/board';
+import { serverName } from '../../server-display-names';
 import { moveTexts } from './moves';
 
 const TAPS = { restart: '重启', read: '读取', wipe: '清空磁盘' };
@@ -31,6 +32,7 @@ export const boardTexts: typeof english = {
     if (count > fewest) return `你用了 ${count} 步，其实 ${fewest} 步就够。`;
     return count < fewest ? `只用 ${count} 步，比我们知道的还少！` : `${count} 步，已是已知的最少步数。`;
   },
+  playedOn: (leader) => `我们让 ${serverName(leader)} 接着领导，它的条目顶掉了这个词。`,
   byTheRules: '按 Raft 的规则再来',
   pick: '加上这条规则，你的哪一步最先走不一样？',
   picked: (own, right) => (own === right ? `对，是第 ${right} 步。` : `你选了第 ${own} 步，其实是第 ${right} 步。`),
