@@ -84,7 +84,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   await openAt(page, quietRun(), 400);
   const tools = page.getByRole('group', { name: 'What you can do' });
   const buttons = await tools.getByRole('button').all();
-  expect(buttons).toHaveLength(5);
+  expect(buttons).toHaveLength(6);
   for (const button of buttons) {
     await expectLarge(button);
     expect((await button.boundingBox())?.y).toBeGreaterThan(844 / 2);

@@ -189,7 +189,11 @@ test.describe('on a screen of 1280 × 720', () => {
     const said = await saidIn('leader-election', 'en');
     await openPage(page, '#story=leader-election&cue=requests');
     await expectStep(page, said[2], 2);
+    const servers = () =>
+      page.locator('[data-server] .hit').evaluateAll((all) => all.map((one) => one.ariaLabel?.split(', ', 3).join()));
     const before = await words(page);
+    const taken = await servers();
+    expect(taken).toContain('S4,candidate,term 1');
     const place = await serverLocator(page, 4).boundingBox();
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(page.getByRole('link', { name: 'Back to the chapter' })).toBeVisible();
@@ -199,7 +203,7 @@ test.describe('on a screen of 1280 × 720', () => {
     const now = await serverLocator(page, 4).boundingBox();
     expect(Math.hypot((now?.x ?? 0) - (place?.x ?? 0), (now?.y ?? 0) - (place?.y ?? 0))).toBeLessThan(60);
     await expect(page).toHaveURL(/#run=.*&back=leader-election\.requests$/);
-    expect(await words(page)).toBe(before);
+    expect(await servers()).toEqual(taken);
     await page.keyboard.press('4');
     await page.keyboard.press('c');
     await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);

@@ -69,6 +69,9 @@ const FEATURE_DETECTED = new Set([
   'ScrollTimeline',
   // fflate
   'Error.captureStackTrace',
+  // JSZip, inside pptxgenjs, assigns both itself
+  'clearImmediate',
+  'inherits',
   // CodeMirror
   'targetTouches',
   'contextmenu',
