@@ -22,7 +22,9 @@ export function withParts(slides: readonly SlideStep[], story: string | null): r
     // A question is not left without its answer.
     const isKept = (step: SlideStep, i: number): boolean =>
       isKey(step, i) || (steps[i - 1]?.isQuestion === true && isKept(steps[i - 1], i - 1));
-    return steps.map((step, i) => ({ ...step, inPart, isMinor: !isKept(step, i) }));
+    // A chapter names no key steps and has no words in bold, so it keeps all its steps.
+    const isChapter = story !== null && named === undefined;
+    return steps.map((step, i) => ({ ...step, inPart, isMinor: !isChapter && !isKept(step, i) }));
   });
   return [...slides.slice(0, slides.length - inParts.length), ...inParts];
 }
