@@ -1,6 +1,6 @@
 import { findViolations } from '../src/engine/invariants/safety-monitor';
 import { SECOND } from '../src/engine/sim';
-import { doubleVoteRun } from '../src/testing/double-vote-run';
+import { doubleVoteRun } from '../src/testing/runs/double-vote-run';
 import { accessibilityViolations } from './axe';
 import {
   displayedTime,

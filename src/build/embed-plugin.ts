@@ -23,7 +23,7 @@ const SCRIPTS: Readonly<Record<string, string>> = {
   'embed.js': 'src/embed/element/element-script-entry.ts',
   'embed-deck.js': 'src/embed/slides/deck-script.ts',
   [EMBED_BOOTSTRAP_FILE]: 'src/embed/frame/loader/bootstrap.ts',
-  'old-browser.js': 'src/embed/frame/old-browser-warning.ts',
+  'old-browser.js': 'src/embed/frame/loader/old-browser-warning.ts',
 };
 
 /** These must also run in old browsers, to show a message there. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryText } from '../testing/arbitrary-text';
+import { arbitraryText } from '../testing/arbitrary/arbitrary-text';
 import {
   AssertionError,
   assert,

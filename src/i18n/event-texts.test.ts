@@ -26,7 +26,7 @@ import { clusterAt, createTrace, transitionsBetween } from '../engine/trace/trac
 import type { RaftTrace } from '../engine/trace/trace-types';
 import { type NoticeContent, UI_COMMAND_GROUPS, UI_COMMAND_REGISTRY, uiCommandLabel } from '../store';
 import { expectGolden } from '../testing/golden';
-import { RAFT_EXTENSION_TEST_RUNS } from '../testing/raft-extension-test-runs';
+import { RAFT_EXTENSION_TEST_RUNS } from '../testing/runs/raft-extension-test-runs';
 import { noticeText } from '../views/notices/NoticeToast';
 import { LANGUAGES, topicTextsOf } from '.';
 import { type AllTexts, loadAllTextsSync } from './all-texts-eager';

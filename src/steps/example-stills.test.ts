@@ -3,8 +3,8 @@ import { compileLesson } from '../engine/scenario-text';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { scenarioExamples } from '../i18n/en/scenario-text/examples';
 import { stagePicture } from '../picture/stage/stage-picture';
-import { LAPTOP_STAGE, PHONE_STAGE } from '../testing/chapter-films';
-import { findCoveredMarks } from '../testing/find-covered-marks';
+import { LAPTOP_STAGE, PHONE_STAGE } from '../testing/pictures/chapter-films';
+import { findCoveredMarks } from '../testing/pictures/find-covered-marks';
 import { stepsOfLesson } from './scenario-steps';
 import { stillOfStep } from './step-stage';
 

@@ -5,7 +5,7 @@
  */
 import type { Microseconds } from '../engine/sim';
 import { clamp } from '../engine/utils';
-import { beatsBetween, SAME_BEAT } from '../picture/stage/beats';
+import { beatsBetween, SAME_BEAT } from '../picture/stage/scene/beats';
 import type { Hold } from '../picture/stage/stage-view';
 import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';

@@ -7,7 +7,7 @@ import { extendTrace, forkTrace } from '../engine/trace/trace-operations';
 import { chaosRun } from '../lab';
 import { serializeAddress } from '../store/address/serialize-address';
 import { createFakeEnvironment } from '../store/fake-environment';
-import { doubleVoteRun } from '../testing/double-vote-run';
+import { doubleVoteRun } from '../testing/runs/double-vote-run';
 import { safetyStatusAt } from './safety-status';
 
 const LENGTH = 10 * SECOND;

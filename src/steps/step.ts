@@ -5,7 +5,7 @@ import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/sc
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
 import type { ChapterCaptions, FigureTexts } from '../i18n';
-import type { StageSelectionTarget } from '../picture/stage/decision-to-show';
+import type { StageSelectionTarget } from '../picture/stage/scene/decision-to-show';
 import type { Hold, StageView } from '../picture/stage/stage-view';
 import type { AnimationClock } from './animation-clock';
 import type { PlayRequest } from './play-request';

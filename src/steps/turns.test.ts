@@ -3,7 +3,7 @@ import type { Run } from '../engine/sim';
 import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { storePlayback } from '../store/playback/store-playback';
-import { clusterFacts, lessonOrThrow } from '../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../testing/runs/scenario-helpers';
 import { stepsOfLesson } from './scenario-steps';
 import { createStepPlayer, type StepPlayer } from './step-player';
 import { parseStepPosition } from './step-position';

@@ -1,5 +1,5 @@
 import { useTexts } from '../i18n';
-import type { PointedMark } from '../picture/stage/pointed-mark';
+import type { PointedMark } from '../picture/stage/pointer/pointed-mark';
 import { type StageSelection, type UiCommandId, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
 import { commandMenuItems } from '../store/commands/command-menu-items';

@@ -1,7 +1,7 @@
 import './stage-pane.css';
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { useTexts } from '../i18n';
-import type { PointedMark } from '../picture/stage/pointed-mark';
+import type { PointedMark } from '../picture/stage/pointer/pointed-mark';
 import type { StageView } from '../picture/stage/stage-view';
 import { useAppStore } from '../store';
 import { mentionsInCaption } from '../store/texts/caption-mentions';

@@ -1,6 +1,6 @@
 import type { DecisionView } from '../engine/trace/decision-evidence';
 import type { Frame } from '../engine/trace/frame-types';
-import { decisionToShow } from '../picture/stage/decision-to-show';
+import { decisionToShow } from '../picture/stage/scene/decision-to-show';
 import { useAppState } from '../store';
 
 /** The decision whose evidence a table of the logs marks: undefined while it plays. */

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { PointedMark } from '../picture/stage/pointed-mark';
-import type { PointHandler } from '../picture/stage/useStageEvents';
+import type { PointedMark } from '../picture/stage/pointer/pointed-mark';
+import type { PointHandler } from '../picture/stage/pointer/useStageEvents';
 import { useAppState, useAppStore } from '../store';
 
 /** In real milliseconds: how long the pointer must rest, and how long it is ignored after the subject has changed. */

@@ -1,7 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { MILLISECOND } from '../engine/sim';
 import type { Trace } from '../engine/trace/trace-types';
-import { type Detail, detailAt } from '../picture/stage/effects';
+import { type Detail, detailAt } from '../picture/stage/scene/effects';
 import type { Step, StepProgress } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
 import { useAppStore } from '../store';

@@ -7,7 +7,7 @@ import type { ServerHost } from '../../engine/sim';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { interpolatePoint, type Point, type QuadraticCurve, towards } from '../../picture/primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import type { BoardGesture } from './useBoardGesture';
 import { reachOf, useServerDrag } from './useServerDrag';

@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point } from '../../picture/primitives/geometry';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { BoardGesture } from './useBoardGesture';
 
 /** A press that moves less than this is a tap. In the stage's pixels. */

@@ -5,7 +5,7 @@ import type { ScenarioError } from '../../engine/scenario-text';
 import { MILLISECOND, type Microseconds, type Run } from '../../engine/sim';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import { type AppStore, seekSynchronously } from '../../store';
 import type { MenuItem } from '../../ui';

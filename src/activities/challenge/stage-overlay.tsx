@@ -5,7 +5,7 @@ import { MILLISECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
 import { estimateTextWidth } from '../../picture/primitives/geometry';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { longestLogUntil, pictureOfRun } from '../../steps/step-stage';

@@ -6,7 +6,7 @@ import {
   motionFaultsOfChapter,
   PHONE_STAGE,
   STAGED_CHAPTER_IDS,
-} from '../../testing/chapter-films';
+} from '../../testing/pictures/chapter-films';
 
 describe.each(STAGED_CHAPTER_IDS)('every step of %s can be followed', (id) => {
   // The quick tests play the core chapters on a laptop.

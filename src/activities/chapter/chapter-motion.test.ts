@@ -8,8 +8,8 @@ import {
   LAPTOP_STAGE,
   motionFaultsOfChapter,
   stepsOfChapter,
-} from '../../testing/chapter-films';
-import { type Film, findMotionFaults } from '../../testing/find-motion-faults';
+} from '../../testing/pictures/chapter-films';
+import { type Film, findMotionFaults } from '../../testing/pictures/find-motion-faults';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 
 test.each(IS_FULL_TEST ? CORE_CHAPTER_IDS : ['tour'])('every step of %s can be followed frame by frame', async (id) => {

@@ -6,10 +6,10 @@ import {
   PHONE_STAGE,
   STAGED_CHAPTER_IDS,
   stillsOfChapter,
-} from '../../testing/chapter-films';
-import { findCoveredMarks, findHiddenWords } from '../../testing/find-covered-marks';
-import { findFalseCounts } from '../../testing/find-false-counts';
-import { findMiscounts } from '../../testing/find-miscounts';
+} from '../../testing/pictures/chapter-films';
+import { findCoveredMarks, findHiddenWords } from '../../testing/pictures/find-covered-marks';
+import { findFalseCounts } from '../../testing/pictures/find-false-counts';
+import { findMiscounts } from '../../testing/pictures/find-miscounts';
 
 describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
   test.each(LANGUAGES)(

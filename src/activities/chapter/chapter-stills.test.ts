@@ -1,8 +1,8 @@
 import { groups } from 'd3';
 import { expect, test } from 'vitest';
-import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/chapter-films';
-import { findHiddenWords } from '../../testing/find-covered-marks';
-import { findMiscounts } from '../../testing/find-miscounts';
+import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
+import { findHiddenWords } from '../../testing/pictures/find-covered-marks';
+import { findMiscounts } from '../../testing/pictures/find-miscounts';
 
 const marksAt = async (...step: Parameters<typeof stillOfChapter>) => (await stillOfChapter(...step)).marks;
 const wordsAt = async (chapter: string, step: string) => wordsOf(await marksAt(chapter, step));

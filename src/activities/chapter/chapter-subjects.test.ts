@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Mark } from '../../picture/marks/mark-types';
 import { boxAround, boxesOverlap } from '../../picture/primitives/geometry';
-import { stillOfChapter, wordsOf } from '../../testing/chapter-films';
-import { findFalseCounts } from '../../testing/find-false-counts';
+import { stillOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
+import { findFalseCounts } from '../../testing/pictures/find-false-counts';
 
 async function marksAt(address: string, about = {}): Promise<readonly Mark[]> {
   const [chapter, step] = address.split('/');

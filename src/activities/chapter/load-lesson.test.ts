@@ -10,7 +10,7 @@ import { CHAPTER_LIST_TEXTS } from '../../i18n';
 import { planMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
 import { stepsWithWord } from '../../steps/step';
-import { stillsOfChapter } from '../../testing/chapter-films';
+import { stillsOfChapter } from '../../testing/pictures/chapter-films';
 import { runToTakeOver } from '../reader/take-over';
 import { loadTour } from './load-lesson';
 

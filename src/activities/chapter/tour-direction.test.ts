@@ -17,7 +17,7 @@ import {
   stillOfChapter,
   stillsOfTour,
   wordsOf,
-} from '../../testing/chapter-films';
+} from '../../testing/pictures/chapter-films';
 
 const { stage: texts } = loadAllTextsSync('en');
 

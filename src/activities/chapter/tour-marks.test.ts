@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { TOURS } from '../../content/tours/catalogue';
-import { stillsOfTour } from '../../testing/chapter-films';
-import { formatMarks } from '../../testing/format-marks';
 import { expectGolden } from '../../testing/golden';
+import { stillsOfTour } from '../../testing/pictures/chapter-films';
+import { formatMarks } from '../../testing/pictures/format-marks';
 
 test.each(TOURS.map(({ id }) => id))('every step of %s keeps its marks', async (tour) => {
   const stills = await stillsOfTour(tour);

@@ -4,7 +4,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import { highestTermOf, type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';
 import { clamp } from '../../engine/utils';
 import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import { Menu, type MenuItem } from '../../ui';
 import { withEntryAdded, withEntryTerm, withLeader, withLogCut, withRow } from './table-edits';

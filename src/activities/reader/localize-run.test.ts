@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { simulateRaftRun } from '../../engine/sim';
 import { loadChapterCaptions } from '../../i18n';
-import { runOfScenario } from '../../testing/simulator-test-helpers';
+import { runOfScenario } from '../../testing/runs/simulator-test-helpers';
 import { localizeRunValues } from './localize-run';
 
 test('whoever takes over the first chapter in Chinese finds Chinese words, in the same run', async () => {

@@ -3,7 +3,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import { frameAt } from '../../engine/trace/frame-at';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { curvePath } from '../../picture/primitives/svg-paths';
-import { partitionGroups } from '../../picture/stage/sides';
+import { partitionGroups } from '../../picture/stage/layout/sides';
 import type { Step } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { traceOfStep } from '../../steps/step-stage';

@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { RAFT_RULES } from '../../engine/raft';
 import { simulateRun } from '../../engine/trace/trace-operations';
 import { type ChallengeTexts, LANGUAGES, type Language, loadChallengeTexts } from '../../i18n';
-import { challengeListTextsByLanguage, checkChallengeTexts } from '../../testing/check-challenge-texts';
-import { findProtocolViolations } from '../../testing/protocol-run-helpers';
+import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
+import { challengeListTextsByLanguage, checkChallengeTexts } from '../../testing/teaching/check-challenge-texts';
 import { CHAPTERS } from '../chapters';
 import {
   CHALLENGE_TOPICS,

@@ -11,8 +11,8 @@ import {
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { CORE_CHAPTERS } from '../../store/texts/syllabus';
-import { findContradictedClaims } from '../../testing/find-false-caption-claims';
-import { findProtocolViolations } from '../../testing/protocol-run-helpers';
+import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
+import { findContradictedClaims } from '../../testing/teaching/find-false-caption-claims';
 import { findScenario } from '../scenarios';
 import { THUMBNAIL_STEPS } from '../thumbnail-steps';
 import { TOURS } from '../tours/catalogue';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { findViolations } from '../../engine/invariants';
 import type { RaftOptions } from '../../engine/raft';
 import { type Microseconds, type Run, simulateRaftRun } from '../../engine/sim';
-import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 
 const factsAt = (run: Run, time: Microseconds) => ({
   ...clusterFacts(run, time),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { type AnyRun, SECOND } from '../../engine/sim';
-import { findProtocolViolations } from '../../testing/protocol-run-helpers';
+import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
 import { COUNTEREXAMPLE_PLANS } from './counterexamples';
 import { scenarioFromPlan } from './scenario-plan';
 

@@ -7,7 +7,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
 import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
-import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
+import { findProtocolViolations, transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { raftGroupClusterAt } from '../chapters/locate-steps';
 import { nonRaftScenarioById, SCENARIO_PLANS } from '.';
 

@@ -4,7 +4,7 @@ import { mostNotableTransitionAt } from '../../engine/trace/explain/transition-t
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { scenarioClimaxTexts as en } from '../../i18n/en/core/scenarios';
 import { scenarioClimaxTexts as zh } from '../../i18n/zh/core/scenarios';
-import { findContradictedClaims } from '../../testing/find-false-caption-claims';
+import { findContradictedClaims } from '../../testing/teaching/find-false-caption-claims';
 import { raftGroupClusterAt } from '../chapters/locate-steps';
 import { SCENARIOS } from '.';
 import { findScenarioClimaxTransition, scenarioClimaxOf } from './scenario-climaxes';

@@ -3,8 +3,8 @@ import { SAFETY_PROPERTY_IDS } from '../../engine/invariants/property-ids';
 import { findViolations } from '../../engine/invariants/safety-monitor';
 import { LIVENESS_RULES, mayLoseWritesWithout, RULE_IDS, RULE_SWITCHES, type RuleId } from '../../engine/raft';
 import { MILLISECOND, runOfRaftGroup, simulateRaftRun } from '../../engine/sim';
-import { formatRunForGoldenFile } from '../../testing/format-run-for-golden-file';
 import { expectGolden } from '../../testing/golden';
+import { formatRunForGoldenFile } from '../../testing/runs/format-run-for-golden-file';
 import { counterexampleScenarioFor, SCENARIOS, type Scenario } from '.';
 
 /** The run as text, one part for each group. */

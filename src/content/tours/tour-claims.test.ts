@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { loadStory } from '../../activities/chapter/load-story';
 import { findViolations } from '../../engine/invariants';
-import { lessonOrThrow } from '../../testing/scenario-helpers';
-import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/tour-helpers';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/teaching/tour-helpers';
 
 const all = (log: string, servers = 3) => Array(servers).fill(log).join(' / ');
 

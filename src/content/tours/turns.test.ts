@@ -5,8 +5,8 @@ import { partsOf } from '../../steps/parts';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step, StepPair } from '../../steps/step';
 import { readingMinutesOf } from '../../store/texts/syllabus';
-import { lessonOrThrow } from '../../testing/scenario-helpers';
-import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/tour-helpers';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/teaching/tour-helpers';
 import { STEP_COUNTS } from '../step-counts';
 import { TOURS } from './catalogue';
 

@@ -7,7 +7,7 @@ import { exportTrace } from '../../engine/trace/export/export-trace';
 import { attachTraceObserver, createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
-import { comparableFrameAt, messageArrivalKeys } from '../../testing/comparable-frame';
+import { comparableFrameAt, messageArrivalKeys } from '../../testing/runs/comparable-frame';
 import { decodeRecording, formatRecordingParseError, traceOfRecording } from '.';
 
 function exported(run: Run, until: number): string {

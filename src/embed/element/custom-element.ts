@@ -7,7 +7,7 @@ import { defaultEmbedSize } from '../../engine/share/embed-size';
 import { embedUrlWith } from '../../engine/share/embed-url';
 import { customElementTexts as english } from '../../i18n/en/embed/element';
 import { customElementTexts as chinese } from '../../i18n/zh/embed/element';
-import { suggestParameterName } from '../frame/misspelt-parameters';
+import { suggestParameterName } from '../frame/content/misspelt-parameters';
 import { EMBED_COMMANDS, EMBED_PARAMETER_NAMES, EmbedClient, embedCommandPayload } from '../protocol/embed-client';
 import { isOnDarkBackground } from './detect-dark-background';
 

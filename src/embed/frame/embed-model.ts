@@ -5,10 +5,10 @@ import type { ExercisePlayer } from '../../activities/challenge/challenge-player
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
-import type { EmbedContent } from './embed-content-types';
+import type { EmbedContent } from './content/embed-content-types';
+import { createEmbedStore, fetchEmbedContent, showEmbedContent } from './content/load-content';
 import type { EmbedModel, EmbedState } from './embed-state-types';
-import { createEmbedStore, fetchEmbedContent, showEmbedContent } from './load-content';
-import type { EmbedVisibility } from './visibility';
+import type { EmbedVisibility } from './playback/visibility';
 
 export function createEmbedModel(
   visibility: EmbedVisibility,

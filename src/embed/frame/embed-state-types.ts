@@ -4,8 +4,8 @@ import type { ExercisePlayer } from '../../activities/challenge/challenge-player
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
-import type { EmbedContent } from './embed-content-types';
-import type { EmbedVisibility } from './visibility';
+import type { EmbedContent } from './content/embed-content-types';
+import type { EmbedVisibility } from './playback/visibility';
 
 export interface EmbedState {
   readonly options: EmbedOptions;

@@ -11,19 +11,19 @@ import { watchOwnErrors } from '../../store/loading/own-errors';
 import { usePreferredTexts } from '../../store/texts/usePreferredTexts';
 import { openHostMessageQueue } from '../protocol/host-message-queue';
 import { listenToSlideVisibility } from '../slides/slide-visibility';
-import type { EmbedLoadErrorKind } from './embed-content-types';
+import { openHostPageBridge } from './api/host-page-bridge';
+import type { EmbedLoadErrorKind } from './content/embed-content-types';
+import { fetchEmbedContent } from './content/load-content';
+import { suggestParameterName } from './content/misspelt-parameters';
+import { preloadProtocolTexts } from './content/preload-protocol-texts';
 import { EmbedModelProvider } from './embed-context';
 import { createEmbedModel, embedErrorMessage } from './embed-model';
 import type { EmbedModel } from './embed-state-types';
-import { openHostPageBridge } from './host-page-bridge';
-import { fetchEmbedContent } from './load-content';
-import { suggestParameterName } from './misspelt-parameters';
-import { openLecture } from './open-lecture';
-import { pauseAtEnd } from './pause-at-end';
-import { preloadProtocolTexts } from './preload-protocol-texts';
+import { openLecture } from './lecture/open-lecture';
+import { pauseAtEnd } from './playback/pause-at-end';
+import { watchVisibility } from './playback/visibility';
 import { EmbedErrorBoundary } from './views/EmbedErrorBoundary';
 import { EmbedPlayer, LazyEmbedStory } from './views/EmbedPlayer';
-import { watchVisibility } from './visibility';
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
   const inbox = openHostMessageQueue();
@@ -73,12 +73,13 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   keepPageScrolling();
   // If a host changes the parameters after the `#`, the browser does not reload the frame by itself.
   window.addEventListener('hashchange', () => window.location.reload());
-  import('./keyboard-shortcuts')
+  import('./playback/keyboard-shortcuts')
     .then(({ listenToEmbedShortcuts }) => listenToEmbedShortcuts(embed, bridge))
     .catch(embed.fail);
   if (wasInLecture()) openLecture(embed, true);
   pauseAtEnd(embed);
-  if (options.autoplay) import('./autoplay').then(({ beginAutoplay }) => beginAutoplay(embed)).catch(embed.fail);
+  if (options.autoplay)
+    import('./playback/autoplay').then(({ beginAutoplay }) => beginAutoplay(embed)).catch(embed.fail);
 }
 
 /** Whether the page was reloaded during a lecture. */

@@ -1,4 +1,4 @@
-import type { HostPageBridge } from '../frame/host-page-bridge';
+import type { HostPageBridge } from '../frame/api/host-page-bridge';
 
 export type SlideDeckBridge = Pick<HostPageBridge, 'emit' | 'post'>;
 

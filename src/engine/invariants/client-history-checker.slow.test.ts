@@ -5,7 +5,7 @@ import {
   executeOperation,
   hasLinearization,
   operationsOfHistory,
-} from '../../testing/brute-force-linearizability';
+} from '../../testing/references/brute-force-linearizability';
 import type { Operation } from '../cluster-model';
 import { type ClientHistoryEvent, checkLinearizability, createClientHistoryChecker } from './client-history-checker';
 import type { ClientOperation, LinearizedOperation, NonLinearizableHistory } from './key-linearizability-checker';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FIGURE_8_TIMES, findScenario, type Scenario } from '../../content/scenarios';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
-import { runArbitrary } from '../../testing/arbitrary-actions';
+import { runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
 import { EMPTY_LOG, entryAt, termAt } from '../cluster-model';
 import { defaultRaftOptions, RULE_IDS, type RuleId, type RuleSwitch } from '../raft';
 import { type Run, SECOND, simulateRaftRun, type Transition } from '../sim';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { answerTexts } from '../../i18n/en/scenario-text/answers';
-import { lessonOrThrow } from '../../testing/scenario-helpers';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { happeningsOf } from './happenings';
 
 const LED = 'A: 1 |, leader; B: 1 |; C: 1 |';

@@ -11,7 +11,7 @@ import {
   isAmong,
   type Logs,
   reachable,
-} from '../../testing/enumerate-histories';
+} from '../../testing/references/enumerate-histories';
 import { runsOf } from '../../testing/seeded-sample';
 import { findViolations } from '../invariants';
 import { entriesBetween, termAt } from '../raft';

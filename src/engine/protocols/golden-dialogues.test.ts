@@ -4,7 +4,7 @@ import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../../cont
 import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';
 import { notableTransitionSentence } from '../../picture/texts/protocol-sentences';
 import { expectGolden } from '../../testing/golden';
-import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
+import { findProtocolViolations, transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { MILLISECOND } from '../sim';
 import type { NonRaftProtocolId } from './protocol-definition';
 

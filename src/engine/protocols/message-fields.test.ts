@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nonRaftScenarioById } from '../../content/protocols';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { transitionsOf } from '../../testing/protocol-run-helpers';
+import { transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { type AnyRun, isServerToServerPacket, SECOND } from '../sim';
 import { protocolKitOf } from './kit-registry';
 import { formatList } from './message-fields';

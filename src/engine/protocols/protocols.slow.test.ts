@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { findProtocolViolations } from '../../testing/protocol-run-helpers';
+import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
 import { SECOND } from '../sim';
 import type { NonRaftOptions } from './default-config';
 import { findProtocolKit } from './kit-registry';

@@ -6,7 +6,7 @@ import { type ScenarioPlan, scenarioFromPlan } from '../../content/protocols/sce
 import { act, on } from '../../content/vocabulary';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/random-protocol-runs';
 import { columnEntries } from '../../picture/logs/log-table-layout';
-import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
+import { findProtocolViolations, transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { type AnyAction, type AnyRun, type AnyTransition, isServerToServerPacket, MILLISECOND, SECOND } from '../sim';
 import { createTraceFromSource, extendTrace, simulateRun } from '../trace/trace-operations';

@@ -6,7 +6,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import { believesLeaderExists } from './become-leader';
 
 const MINIMUM = 150_000;

@@ -8,7 +8,7 @@ import {
   testCommand,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 
 describe('a client request', () => {
   test('a follower redirects to the leader', () => {

@@ -10,7 +10,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import { configurationOf } from './configuration';
 import type { Message } from './message';
 import { bootServer } from './server';

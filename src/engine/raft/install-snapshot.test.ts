@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { TestServerOptions } from '../../testing/raft-test-helpers';
+import type { TestServerOptions } from '../../testing/runs/raft-test-helpers';
 import {
   effectLabelsOf,
   logWithTerms,
@@ -9,7 +9,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import { EMPTY_CONFIGURATION } from './configuration';
 import { appendToLog, type Term } from './log';
 import type { InstallSnapshot, InstallSnapshotResponse } from './message';

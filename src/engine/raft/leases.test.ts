@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ms, type TimedTestActions, testRun } from '../../testing/simulator-test-helpers';
+import { ms, type TimedTestActions, testRun } from '../../testing/runs/simulator-test-helpers';
 import { findViolations } from '../invariants/safety-monitor';
 import type { Action, Run } from '../sim';
 import type { RaftOptions, ServerId } from '.';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { logWithTerms, termsOf, testCommand } from '../../testing/raft-test-helpers';
+import { logWithTerms, termsOf, testCommand } from '../../testing/runs/raft-test-helpers';
 import {
   appendEntry,
   appendToLog,

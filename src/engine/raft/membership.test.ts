@@ -9,7 +9,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import type { Command } from './command';
 import {
   type Configuration,

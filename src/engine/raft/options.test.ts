@@ -8,7 +8,7 @@ import {
   termsOf,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import { defaultRaftOptions, isRuleDisabled, RULE_SWITCHES, type RuleSwitch } from './options';
 
 const off = (rule: RuleSwitch) => ({ off: [rule] });

@@ -9,7 +9,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import { cloneServer, restartFromDisk } from './server';
 import type { ServerStepResult } from './step';
 

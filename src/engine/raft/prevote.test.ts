@@ -7,7 +7,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import type { PreVote, PreVoteResponse } from './message';
 
 const options = { preVote: true };

@@ -6,7 +6,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import type { ClientCommand, ReadMode } from './command';
 import { hasLease } from './reads';
 import { type RaftServer, restartFromDisk } from './server';

@@ -12,7 +12,7 @@ import {
   testCommand,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import type { Term } from './log';
 import type { RaftServer } from './server';
 

@@ -6,7 +6,7 @@ import {
   stepWithMessage,
   testMessage,
   testServer,
-} from '../../testing/raft-test-helpers';
+} from '../../testing/runs/raft-test-helpers';
 import { appendToLog } from './log';
 import { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalogue';
 import type { RaftServer } from './server';

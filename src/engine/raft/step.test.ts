@@ -7,8 +7,8 @@ import {
   optionsArbitrary,
   plausibleInputsArbitrary,
   serverArbitrary,
-} from '../../testing/arbitrary-input';
-import { allSentMessages, termsOf } from '../../testing/raft-test-helpers';
+} from '../../testing/arbitrary/arbitrary-input';
+import { allSentMessages, termsOf } from '../../testing/runs/raft-test-helpers';
 import { runsOf } from '../../testing/seeded-sample';
 import { majoritySize } from './configuration';
 import type { EffectSink, ServerInput } from './effects';

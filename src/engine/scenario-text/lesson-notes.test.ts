@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lessonOrThrow } from '../../testing/scenario-helpers';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { notesOfLesson } from '.';
 
 const TABLE = 'S1: 1 |, leader / S2: 1 / S3: 1\n';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { runsOf } from '../../testing/seeded-sample';
 import { decodeRun } from '../share/run-link';
 import { MILLISECOND } from '../sim';

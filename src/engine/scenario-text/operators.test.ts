@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ask } from '../../ask';
-import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { parseScenario } from '.';
 
 const LED = 'servers 3\nelect S1\nwrite x←1 at S1\n';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioErrorTexts } from '../../i18n/en/scenario-text/scenario-errors';
-import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
 import { type ActionType, MILLISECOND, simulateRaftRun } from '../sim';

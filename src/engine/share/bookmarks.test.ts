@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryBookmarkedRun } from '../../testing/arbitrary-run';
+import { arbitraryBookmarkedRun } from '../../testing/arbitrary/arbitrary-run';
 import { runsOf } from '../../testing/seeded-sample';
 import { type Bookmark, createRaftRun, type Run } from '../sim';
 import { seededRandom } from '../utils';

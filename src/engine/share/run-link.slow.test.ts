@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryRun } from '../../testing/arbitrary-run';
-import { arbitraryText } from '../../testing/arbitrary-text';
+import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
+import { arbitraryText } from '../../testing/arbitrary/arbitrary-text';
 import { type Action, createRaftRun, defaultRunConfig, type RecordedAction, type Run, SECOND } from '../sim';
 import { seededRandom, seededRandomBetween } from '../utils';
 import { parseRunLinkError } from './link-errors';

@@ -5,7 +5,7 @@ import {
   quietTestRun,
   simulateTestRun,
   type TimedTestActions,
-} from '../../testing/simulator-test-helpers';
+} from '../../testing/runs/simulator-test-helpers';
 import { type ServerId, termAt } from '../cluster-model';
 import { findViolations } from '../invariants';
 import type { AppendEntriesResponse, DecisionAnswer, DecisionId, RuleId } from '../raft';

@@ -5,7 +5,7 @@ import {
   type TestRunOptions,
   type TimedTestActions,
   testRun,
-} from '../../testing/simulator-test-helpers';
+} from '../../testing/runs/simulator-test-helpers';
 import type { Action, Run } from './run';
 
 const align: Action = { type: 'alignTimers' };

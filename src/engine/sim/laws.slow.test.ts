@@ -6,8 +6,8 @@ import {
   actionArbitrary,
   runArbitrary,
   timeArbitrary,
-} from '../../testing/arbitrary-actions';
-import { ms, testRun } from '../../testing/simulator-test-helpers';
+} from '../../testing/arbitrary/arbitrary-actions';
+import { ms, testRun } from '../../testing/runs/simulator-test-helpers';
 import { entryAt } from '../cluster-model';
 import type { PersistentState } from '../raft';
 import { allMessagesInFlight } from './apply-action';

@@ -8,7 +8,7 @@ import {
   simulateTestRun,
   type TestRunOptions,
   type TimedTestActions,
-} from '../../testing/simulator-test-helpers';
+} from '../../testing/runs/simulator-test-helpers';
 import { isLinkCut, LOST_MESSAGE_PATH_FRACTION } from './cluster-state';
 import type { Action } from './run';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryRun } from '../../testing/arbitrary-run';
+import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
 import { hashCluster } from './cluster-hash';
 import { withRecordedAction } from './edit-run';
 import { isSingleGroupAction, runOfRaftGroup, toRaftGroupAction } from './multi-raft';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { testRun } from '../../testing/simulator-test-helpers';
+import { testRun } from '../../testing/runs/simulator-test-helpers';
 import {
   directedLinkIndex,
   type Flight,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { termsOf } from '../../testing/raft-test-helpers';
+import { termsOf } from '../../testing/runs/raft-test-helpers';
 import {
   deliveryTransitions,
   flightsOf,
@@ -11,7 +11,7 @@ import {
   type TestRunOptions,
   type TimedTestActions,
   testRun,
-} from '../../testing/simulator-test-helpers';
+} from '../../testing/runs/simulator-test-helpers';
 import type { Action } from './run';
 
 const calm = (actions: TimedTestActions, until: number, words: TestRunOptions = {}) =>

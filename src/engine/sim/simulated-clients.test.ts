@@ -6,7 +6,7 @@ import {
   type TestRunOptions,
   type TimedTestActions,
   testRun,
-} from '../../testing/simulator-test-helpers';
+} from '../../testing/runs/simulator-test-helpers';
 import type { Operation } from '../cluster-model';
 import { MAX_FINISHED_OPERATIONS } from './cluster-state';
 import type { Action } from './run';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { NOTICE_TEXTS } from '../../i18n';
 import { violationSentence } from '../../store/texts/violation-text';
-import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { findViolations } from '../invariants';
 import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';

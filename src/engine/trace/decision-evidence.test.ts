@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
 import { decisionCardTexts } from '../../i18n/en/core/decision-cards';
+import { runOfScenario } from '../../testing/runs/simulator-test-helpers';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
-import { runOfScenario } from '../../testing/simulator-test-helpers';
 import type { AnyRun } from '../sim';
 import { type DecisionView, grantedVotersIn } from './decision-evidence';
 import { frameAt } from './frame-at';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary } from '../../testing/arbitrary-actions';
+import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
+import { ms } from '../../testing/runs/simulator-test-helpers';
 import { runsOf } from '../../testing/seeded-sample';
-import { ms } from '../../testing/simulator-test-helpers';
 import {
   advanceCluster,
   allMessagesInFlight,

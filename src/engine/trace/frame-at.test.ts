@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runArbitrary, timeArbitrary } from '../../testing/arbitrary-actions';
-import { termsOf } from '../../testing/raft-test-helpers';
-import { runsOf } from '../../testing/seeded-sample';
+import { runArbitrary, timeArbitrary } from '../../testing/arbitrary/arbitrary-actions';
+import { termsOf } from '../../testing/runs/raft-test-helpers';
 import {
   ms,
   quietTestRun,
@@ -10,7 +9,8 @@ import {
   type TestRunOptions,
   type TimedTestActions,
   testRun,
-} from '../../testing/simulator-test-helpers';
+} from '../../testing/runs/simulator-test-helpers';
+import { runsOf } from '../../testing/seeded-sample';
 import type { Action } from '../sim';
 import { frameAt } from './frame-at';
 import { DELIVERY_HIGHLIGHT_DURATION, EVENT_HIGHLIGHT_DURATION, type EventHighlight, type Frame } from './frame-types';

@@ -7,7 +7,7 @@ import { noticeTextBundle } from '../../i18n/en/sandbox/notice-bundle';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { transitionSentence } from '../../picture/texts/protocol-sentences';
 import { actionRefusalReason } from '../../store/action-refusal';
-import { transitionsOf } from '../../testing/protocol-run-helpers';
+import { transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { loadNarrator } from '../../views/explain/load-narrator';
 import { emptyRun, withRulesDisabled } from '../protocols/default-config';
 import { loadAllProtocols, protocolKitOf } from '../protocols/kit-registry';

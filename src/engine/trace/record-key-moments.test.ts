@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary, timeArbitrary } from '../../testing/arbitrary-actions';
+import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary, timeArbitrary } from '../../testing/arbitrary/arbitrary-actions';
+import { ms, quietTestRun, type TimedTestActions } from '../../testing/runs/simulator-test-helpers';
 import { runsOf } from '../../testing/seeded-sample';
-import { ms, quietTestRun, type TimedTestActions } from '../../testing/simulator-test-helpers';
 import { type Action, simulateRaftRun } from '../sim';
 import { clusterAt, createTrace, extendTrace } from './trace-operations';
 

@@ -5,8 +5,8 @@ import {
   actionArbitrary,
   runArbitrary,
   timeArbitrary,
-} from '../../testing/arbitrary-actions';
-import { ms, quietTestRun, stringifyState, testRun } from '../../testing/simulator-test-helpers';
+} from '../../testing/arbitrary/arbitrary-actions';
+import { ms, quietTestRun, stringifyState, testRun } from '../../testing/runs/simulator-test-helpers';
 import {
   type Action,
   hashCluster,

@@ -6,7 +6,7 @@ import type { EntryMark, Mark, PathMark, RimMark, ServerMark, StripSeat } from '
 import { rimWidth, sizesFor } from '../marks/sizes';
 import type { QuadraticCurve } from '../primitives/geometry';
 import { arrowHeadPath, barPath, crossPath, curvePath, POINTER_PATH } from '../primitives/svg-paths';
-import { lookOfSymbol, pillMark } from '../stage/message-parts';
+import { lookOfSymbol, pillMark } from '../stage/network/message-parts';
 import type { StageTexts } from '../stage/stage-types';
 
 interface LegendGroup {

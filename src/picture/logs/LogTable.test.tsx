@@ -12,7 +12,7 @@ import { TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
 import { enableReactAct } from '../../testing/react-act';
-import { runOfScenario, testRun } from '../../testing/simulator-test-helpers';
+import { runOfScenario, testRun } from '../../testing/runs/simulator-test-helpers';
 import { createStrictRoot } from '../../testing/strict-root';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { staticFrameSource } from '../stage/stage-types';

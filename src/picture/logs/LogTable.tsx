@@ -13,7 +13,7 @@ import type { PathMark } from '../marks/mark-types';
 import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../primitives/geometry';
 import { POINTER_PATH } from '../primitives/svg-paths';
 import { useTextScale } from '../primitives/useTextScale';
-import { currentLeader, type MembershipStatus, membershipStatusOf } from '../stage/membership-status';
+import { currentLeader, type MembershipStatus, membershipStatusOf } from '../stage/servers/membership-status';
 import { committedEntries } from './committed-entries';
 import { logCommandLabel, withoutDefaultKey } from './entry-labels';
 import { LogRow, tabOf } from './LogRow';

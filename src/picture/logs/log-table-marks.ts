@@ -7,7 +7,7 @@ import { termChipMark } from '../marks/badges';
 import type { Mark, PathMark } from '../marks/mark-types';
 import { MIN_FONT } from '../marks/sizes';
 import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
-import { decisionEvidenceCells, rejectedAppendCells } from '../stage/decision-to-show';
+import { decisionEvidenceCells, rejectedAppendCells } from '../stage/scene/decision-to-show';
 import { arePartitioned } from '../timeline/timeline-lanes';
 import { entryAtIndex, entryStorageStatus, lastMatchingIndex } from './log-lookup';
 import { CELL_GAP, type LogColumn, type LogTableLayout, logIndexCenterX, logRowY } from './log-table-layout';

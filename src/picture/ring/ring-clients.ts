@@ -4,7 +4,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import { crownHeight, type Sizes } from '../marks/sizes';
 import type { Box, Point } from '../primitives/geometry';
-import type { ClientPlace, LayoutNeeds } from '../stage/stage-layout';
+import type { ClientPlace, LayoutNeeds } from '../stage/layout/stage-layout';
 import { beside, SIDEWAYS } from './ring-labels';
 import { directionOf, type Ring } from './ring-paths';
 

@@ -3,7 +3,7 @@ import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, MARGIN_OF_DISC, type Sizes } from '../marks/sizes';
 import type { Box, Point } from '../primitives/geometry';
-import type { Seat } from '../stage/stage-layout';
+import type { Seat } from '../stage/layout/stage-layout';
 import { hasLogBelow, type LogsAtServers } from './ring-logs';
 import { directionOf, pointOnRing, type Ring } from './ring-paths';
 

@@ -13,7 +13,7 @@ import {
   roomOfClient,
   type Seat,
   type StageLayout,
-} from '../stage/stage-layout';
+} from '../stage/layout/stage-layout';
 import { tableBesideRing } from '../table/table-layout';
 import { placeClients, roomBesideClients, topOfLabels } from './ring-clients';
 import { labelOfSeat } from './ring-labels';

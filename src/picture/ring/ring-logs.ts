@@ -1,7 +1,7 @@
 /** The few entries of a short story stand at their servers, and need no table. */
 import { clamp } from '../../engine/utils';
 import { MARGIN_OF_DISC, MIN_FONT, type Sizes } from '../marks/sizes';
-import type { LayoutNeeds, LogsLayout, Seat } from '../stage/stage-layout';
+import type { LayoutNeeds, LogsLayout, Seat } from '../stage/layout/stage-layout';
 import { directionOf, pointOnRing, type Ring } from './ring-paths';
 
 /** Longer logs need the table. */

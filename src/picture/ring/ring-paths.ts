@@ -12,8 +12,8 @@ import {
   TAU,
   towards,
 } from '../primitives/geometry';
-import { bordersIn } from '../stage/sides';
-import type { ClientPlace, StageLayout } from '../stage/stage-layout';
+import { bordersIn } from '../stage/layout/sides';
+import type { ClientPlace, StageLayout } from '../stage/layout/stage-layout';
 
 export interface Ring {
   readonly seating: readonly ServerId[];

@@ -9,7 +9,7 @@ import {
   type Sizes,
 } from '../marks/sizes';
 import type { Box } from '../primitives/geometry';
-import type { LayoutNeeds } from '../stage/stage-layout';
+import type { LayoutNeeds } from '../stage/layout/stage-layout';
 import { widthOfTable } from '../table/table-layout';
 import type { LogsAtServers } from './ring-logs';
 import { directionOf, type Ring } from './ring-paths';

@@ -11,14 +11,14 @@ import { distance, roundToTenth, type Size } from '../primitives/geometry';
 import { formatSvgPoint } from '../primitives/svg-paths';
 import { useTextScale } from '../primitives/useTextScale';
 import type { LogColumns } from '../table/log-columns';
-import type { StageSelectionTarget } from './decision-to-show';
-import { markAt } from './pointed-mark';
-import type { StageOptions } from './stage-instant';
-import type { StageLayout } from './stage-layout';
+import type { StageLayout } from './layout/stage-layout';
+import { markAt } from './pointer/pointed-mark';
+import { pointOnStage, usePartitionGesture } from './pointer/usePartitionGesture';
+import { type PointHandler, useStageEvents } from './pointer/useStageEvents';
+import type { StageSelectionTarget } from './scene/decision-to-show';
+import type { StageOptions } from './scene/stage-instant';
 import { stagePicture } from './stage-picture';
 import type { StageMoment, StageMove } from './stage-view';
-import { pointOnStage, usePartitionGesture } from './usePartitionGesture';
-import { type PointHandler, useStageEvents } from './useStageEvents';
 
 export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   /** The step that is being played; null for a still. */

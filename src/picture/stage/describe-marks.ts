@@ -2,7 +2,7 @@
 import { groups, range, sort } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import type { EntryMark, Mark } from '../marks/mark-types';
-import type { StageOptions } from './stage-instant';
+import type { StageOptions } from './scene/stage-instant';
 import { stagePicture } from './stage-picture';
 import type { StageMoment, StageView } from './stage-view';
 

@@ -3,9 +3,9 @@ import { scaleBand } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { textMark } from '../marks/label';
 import { LAYER, type Mark } from '../marks/mark-types';
-import { recentHistory } from './recent-history';
-import type { StageOptions } from './stage-instant';
-import type { StagePicture, StageScene } from './stage-scene';
+import { recentHistory } from './scene/recent-history';
+import type { StageOptions } from './scene/stage-instant';
+import type { StagePicture, StageScene } from './scene/stage-scene';
 import type { StageMoment, StageMove, StageView } from './stage-view';
 
 type Draw = (moment: StageMoment, move: StageMove | null, options: StageOptions) => StagePicture;

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { wordsOf } from '../../testing/chapter-films';
+import { wordsOf } from '../../testing/pictures/chapter-films';
 import type { Mark } from '../marks/mark-types';
 import { distance, pointOnCurve } from '../primitives/geometry';
 import { columnSpans } from '../table/column-spans';
-import { shareAtCut } from './network-marks';
+import { shareAtCut } from './network/network-marks';
+import { sideOfDrawnLine } from './pointer/usePartitionGesture';
 import { stagePicture } from './stage-picture';
 import type { StageView } from './stage-view';
-import { sideOfDrawnLine } from './usePartitionGesture';
 
 const texts = loadAllTextsSync('en').stage;
 const PHONE = { width: 374, height: 400 };

@@ -1,6 +1,6 @@
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Texts } from '../../i18n';
-import type { StageSelectionTarget } from './decision-to-show';
+import type { StageSelectionTarget } from './scene/decision-to-show';
 
 /** The texts of the stage. */
 export type StageTexts = Texts['stage'];

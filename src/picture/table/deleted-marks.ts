@@ -12,9 +12,9 @@ import { textMark } from '../marks/label';
 import { type EntryMark, LAYER, type Mark } from '../marks/mark-types';
 import { MIN_FONT } from '../marks/sizes';
 import { estimateTextWidth, mix } from '../primitives/geometry';
-import type { Deletion } from '../stage/stage-instant';
-import type { LogsLayout } from '../stage/stage-layout';
-import type { StageScene } from '../stage/stage-scene';
+import type { LogsLayout } from '../stage/layout/stage-layout';
+import type { Deletion } from '../stage/scene/stage-instant';
+import type { StageScene } from '../stage/scene/stage-scene';
 import { commitmentOf, entryMark, wordsOfEntry } from './entry-marks';
 
 /** The size of a deleted entry as a share of its cell, and its tilt in degrees. */

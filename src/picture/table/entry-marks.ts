@@ -6,7 +6,7 @@ import { firstThatFits, fitText } from '../marks/fit-text';
 import { type EntryMark, LAYER } from '../marks/mark-types';
 import { MIN_FONT, type Sizes } from '../marks/sizes';
 import { estimateTextWidth, type Point, type Size } from '../primitives/geometry';
-import type { StageScene } from '../stage/stage-scene';
+import type { StageScene } from '../stage/scene/stage-scene';
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 

@@ -7,9 +7,9 @@ import { clamp } from '../../engine/utils';
 import { entryAtIndex, lastMatchingIndex } from '../logs/log-lookup';
 import { tabWidth } from '../marks/MarkShape';
 import { estimateTextWidth } from '../primitives/geometry';
-import { remember } from '../stage/remember';
-import type { StageInstant } from '../stage/stage-instant';
-import type { StageLayout } from '../stage/stage-layout';
+import type { StageLayout } from '../stage/layout/stage-layout';
+import { remember } from '../stage/scene/remember';
+import type { StageInstant } from '../stage/scene/stage-instant';
 import { columnSpans, type Span } from './column-spans';
 
 /** A longer command ends in an ellipsis. In ems. */

@@ -7,8 +7,8 @@ import { textMark, type Words } from '../marks/label';
 import { LAYER, type Mark } from '../marks/mark-types';
 import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../primitives/geometry';
 import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
-import { rejectedAppendCells } from '../stage/decision-to-show';
-import type { StageScene } from '../stage/stage-scene';
+import { rejectedAppendCells } from '../stage/scene/decision-to-show';
+import type { StageScene } from '../stage/scene/stage-scene';
 
 const MIN_WIDTH_FOR_CROSS = 13;
 

@@ -4,7 +4,7 @@ import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
 import { type Box, interpolatePoint, type Point, type QuadraticCurve, towards } from '../primitives/geometry';
-import { bordersIn } from '../stage/sides';
+import { bordersIn } from '../stage/layout/sides';
 import {
   byServer,
   type ClientPlace,
@@ -12,7 +12,7 @@ import {
   noteAndHeight,
   roomOfClient,
   type StageLayout,
-} from '../stage/stage-layout';
+} from '../stage/layout/stage-layout';
 import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout';
 
 /** On a narrower stage, clients stand below the rows. */

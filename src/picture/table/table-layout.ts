@@ -3,7 +3,7 @@ import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import type { Sizes } from '../marks/sizes';
 import type { Box } from '../primitives/geometry';
-import { byServer, type LayoutNeeds, type LogsLayout } from '../stage/stage-layout';
+import { byServer, type LayoutNeeds, type LogsLayout } from '../stage/layout/stage-layout';
 
 /** The most values that a server shows. */
 export const MAX_VALUES = 3;

@@ -4,8 +4,8 @@ import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import { MIN_FONT } from '../marks/sizes';
 import { interpolatePoint, mix } from '../primitives/geometry';
-import type { StageScene } from '../stage/stage-scene';
-import type { Way } from '../stage/travel';
+import type { Way } from '../stage/network/travel';
+import type { StageScene } from '../stage/scene/stage-scene';
 
 /** The middle of the gap beside a row, on the side of another server; without one, below. */
 export function gapBeside(

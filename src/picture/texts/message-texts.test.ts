@@ -3,7 +3,7 @@ import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { isServerToServerPacket, SECOND } from '../../engine/sim';
 import { LANGUAGES, loadTexts } from '../../i18n';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { transitionsOf } from '../../testing/protocol-run-helpers';
+import { transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from './protocol-text-adapter';
 
 test.each(['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication', 'copying'] as const)(

@@ -9,7 +9,7 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
 import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
-import { transitionsOf } from '../../testing/protocol-run-helpers';
+import { transitionsOf } from '../../testing/runs/protocol-run-helpers';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
 import {
   isNotableTransition,

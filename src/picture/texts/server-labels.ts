@@ -1,6 +1,6 @@
 import type { ServerView } from '../../engine/trace/frame-types';
 import type { StagePart } from '../../engine/trace/step-subject';
-import type { StageServerState } from '../stage/server-state';
+import type { StageServerState } from '../stage/servers/server-state';
 import type { StageTexts } from '../stage/stage-types';
 
 /** Its part in a change of members or of the leader; null if it has none. */

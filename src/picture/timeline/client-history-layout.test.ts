@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { clientHistory } from '../../testing/client-history';
 import { expectGolden } from '../../testing/golden';
-import { ms, testRun } from '../../testing/simulator-test-helpers';
+import { clientHistory } from '../../testing/runs/client-history';
+import { ms, testRun } from '../../testing/runs/simulator-test-helpers';
 import { type ClientOperationInterval, clientHistoryLayout, OPERATION_ROW_HEIGHT_PX } from './client-history-layout';
 
 const axis = { from: ms(100), to: ms(900), left: 40, right: 840 };

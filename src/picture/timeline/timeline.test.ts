@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 import { expectGolden } from '../../testing/golden';
-import { ms, quietTestRun, testRun } from '../../testing/simulator-test-helpers';
+import { ms, quietTestRun, testRun } from '../../testing/runs/simulator-test-helpers';
 import {
   createMessageLineTracker,
   estimateTransitionCount,

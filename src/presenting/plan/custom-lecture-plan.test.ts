@@ -20,7 +20,7 @@ import {
   plannedLectureMinutes,
   withEditedLectureStep,
 } from '../../site/teach/lecture-edits';
-import { EXAMPLE_LECTURE } from '../../testing/saved-lecture';
+import { EXAMPLE_LECTURE } from '../../testing/teaching/saved-lecture';
 import { USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import { createSavedLectureStore } from '../saved-lectures';
 import {

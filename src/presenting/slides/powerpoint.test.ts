@@ -1,7 +1,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { storyOfLesson } from '../../steps/lesson-story';
-import { lessonOrThrow } from '../../testing/scenario-helpers';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { planOfStory } from '../plan/story-plan';
 import { deckStepsOf } from './deck-steps';
 import { powerPointOf } from './powerpoint';

@@ -1,6 +1,6 @@
 import { estimateTextWidth } from '../../picture/primitives/geometry';
 import { circlePath } from '../../picture/primitives/svg-paths';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 
 interface InvitationProps {
   readonly layout: StageLayout;

@@ -1,7 +1,7 @@
 /** What stands between the stage and its buttons: one sentence, and below it what to try. */
 import { useEffect, useState } from 'react';
 import { BOOKMARK_TEXTS, EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import type { PointedMark } from '../../picture/stage/pointed-mark';
+import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
 import { useAppState, useAppStore } from '../../store';

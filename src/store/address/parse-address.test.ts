@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { encodeRun } from '../../engine/share/run-link';
 import { crc16, fromBase64Url, toBase64Url } from '../../engine/share/text-encoding';
 import { createRaftRun, defaultRunConfig, type Run, withRecordedAction } from '../../engine/sim';
-import { arbitraryText } from '../../testing/arbitrary-text';
+import { arbitraryText } from '../../testing/arbitrary/arbitrary-text';
 import { MAX_PLAYHEAD_TIME } from '../playback/playhead';
 import { linkCodec } from './link-codec';
 import { parseAddress } from './parse-address';

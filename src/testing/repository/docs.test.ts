@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { notesOfLesson } from '../../engine/scenario-text';
-import { lessonOrThrow } from '../scenario-helpers';
+import { lessonOrThrow } from '../runs/scenario-helpers';
 
 const PAGES = [
   'README.md',

@@ -24,7 +24,7 @@ const EXCEPTIONS = {
   'store/store-internals.ts': 1,
   'site/embed-builder/embed-draft.ts': 1,
   // Raft's servers have fields of their own in the inspector, and in the state that an embed reports.
-  'embed/frame/command-handler.ts': 1,
+  'embed/frame/api/command-handler.ts': 1,
   'views/inspector/ServerInspector.tsx': 1,
   // This test double provides Raft's monitor without a dynamic import.
   'store/fake-environment.ts': 1,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Bookmark } from '../../engine/sim';
-import { arbitraryBookmark } from '../../testing/arbitrary-run';
+import { arbitraryBookmark } from '../../testing/arbitrary/arbitrary-run';
 import {
   areBookmarksSorted,
   bookmarkIndexAt,

@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'react';
 import { type Configuration, isQuorum } from '../../engine/cluster-model';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { type PartitionVoterCount, partitionVoterCountsOf } from '../../picture/stage/sides';
+import { type PartitionVoterCount, partitionVoterCountsOf } from '../../picture/stage/layout/sides';
 import { useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
 import { shallowEqual } from '../../store/shallow-equal';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../engine/sim';
 import { userFunctionTexts as texts } from '../../i18n/en/user-code/user-function';
 import { runGeneratorToEnd } from '../../lab/run-generator-task';
-import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
+import { REFERENCE_USER_FUNCTIONS } from '../../testing/references/reference-user-functions';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
 import {
   codingHintSentences,

@@ -1,7 +1,7 @@
 /** The fuzzer's clusters are varied enough that no small change to a correct function goes undetected. */
 import { parser } from '@lezer/javascript';
 import { describe, expect, test } from 'vitest';
-import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
+import { REFERENCE_USER_FUNCTIONS } from '../../testing/references/reference-user-functions';
 import { FUZZ_RUN_DURATION, nthFuzzRun } from './demo-and-fuzz-runs';
 import { UserCodeException } from './errors';
 import { simulateUserFunction } from './run-user-function';

@@ -5,7 +5,7 @@ import { decodeRun } from '../../engine/share/run-link';
 import { advanceCluster, createRaftCluster, hashCluster, SECOND, type TransitionObserver } from '../../engine/sim';
 import { chaosRun } from '../../lab/raft/chaos-runs';
 import { runGeneratorToEnd } from '../../lab/run-generator-task';
-import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
+import { REFERENCE_USER_FUNCTIONS } from '../../testing/references/reference-user-functions';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 import {
   type FunctionFuzzResult,

@@ -20,7 +20,7 @@ import { assert } from '../../engine/utils';
 import { situationTexts as en } from '../../i18n/en/explanations/situations';
 import { type Situation, situationText } from '../../i18n/situation-text-params';
 import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
-import { runArbitrary } from '../../testing/arbitrary-actions';
+import { runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { type HeldSentence, holdSentence } from '../why/hold-sentence';
 import { isTrueOf } from './conditions';

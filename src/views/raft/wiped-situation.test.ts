@@ -4,7 +4,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { situationTexts } from '../../i18n/en/explanations/situations';
 import { situationText } from '../../i18n/situation-text-params';
-import { lessonOrThrow } from '../../testing/scenario-helpers';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { situationAt } from './situation';
 
 const WIPED = 'servers 3\nelect S1\nwrite x←1 at S1\nwipe S3\n';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import type { PointedMark } from '../../picture/stage/pointed-mark';
+import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { useAppState, useAppStore, useSettledFrame } from '../../store';
 import { Button } from '../../ui';
 import { useSelectedMessage } from '../useSelectedMessage';

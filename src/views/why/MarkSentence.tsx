@@ -2,7 +2,7 @@ import { type ReactNode, useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { StagePart } from '../../engine/trace/step-subject';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import type { PointedMark } from '../../picture/stage/pointed-mark';
+import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { useAppState, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
 import { factsOfMark } from '../raft/mark-facts';

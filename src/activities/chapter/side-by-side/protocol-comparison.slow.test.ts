@@ -5,8 +5,8 @@ import { createTrace } from '../../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { stagePicture } from '../../../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
-import { findCoveredMarks } from '../../../testing/find-covered-marks';
-import { findMotionFaults } from '../../../testing/find-motion-faults';
+import { findCoveredMarks } from '../../../testing/pictures/find-covered-marks';
+import { findMotionFaults } from '../../../testing/pictures/find-motion-faults';
 import { comparedViewOf } from './ProtocolComparison';
 
 const english = loadAllTextsSync('en');

@@ -25,7 +25,7 @@ import {
 } from '../../../i18n';
 import { Button } from '../../../ui';
 import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
-import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';
+import type { EmbedChallengeContent, EmbedLevelContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl } from '../full-page-url';
 import { FullPageLink } from '../views/EmbedControlBar';

@@ -6,7 +6,7 @@ import { USER_FUNCTION_TEXTS, useTexts } from '../../../i18n';
 import { Button } from '../../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
-import type { EmbedCodeExerciseContent } from '../embed-content-types';
+import type { EmbedCodeExerciseContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { InteractiveEmbedCluster } from '../views/EmbedCluster';
 import { EmbedControlBar } from '../views/EmbedControlBar';

@@ -9,7 +9,7 @@ import { formatMoves, type Puzzle, parseMoves } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
 import { puzzleAddress } from '../../../store/route';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
-import type { EmbedPuzzleContent } from '../embed-content-types';
+import type { EmbedPuzzleContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl } from '../full-page-url';
 import { FullPageLink } from '../views/EmbedControlBar';

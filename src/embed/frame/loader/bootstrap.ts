@@ -1,5 +1,5 @@
 /** Runs first in `embed.html`, as a classic script: loads the embed, and shows a prerendered placeholder. */
-import '../old-browser-warning';
+import './old-browser-warning';
 import { negotiateLanguage } from '../../../i18n/language';
 import { type PrerenderedEmbeds, showPrerendered } from '../../../store/loading/prerendered';
 import { cspMetaTag, embedCsp } from './content-security-policy';

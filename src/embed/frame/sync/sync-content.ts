@@ -3,9 +3,9 @@ import { parseEmbedOptions } from '../../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { serializeEmbedOptions } from '../../../engine/share/serialize-embed-options';
 import type { SyncValueParser, WindowSync } from '../../../presenting/sync';
-import type { EmbedContent } from '../embed-content-types';
+import type { EmbedContent } from '../content/embed-content-types';
+import { fetchEmbedContent } from '../content/load-content';
 import type { EmbedModel } from '../embed-state-types';
-import { fetchEmbedContent } from '../load-content';
 
 const optionsIn = (query: string) => parseEmbedOptions(new URLSearchParams(query)).options;
 

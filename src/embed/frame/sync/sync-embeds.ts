@@ -173,7 +173,7 @@ function watchLecture(embed: EmbedModel, sync: WindowSync): () => void {
     const address = given();
     if (address === null) embed.leaveLecture?.();
     else if (!embed.inLecture) {
-      import('../lecture-view')
+      import('../lecture/lecture-view')
         .then((lecture) => lecture.mountLectureView(embed, { along: address }))
         .then(() => {
           // The lecture may have ended while it was loading.

@@ -7,8 +7,8 @@ import { useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
 import type { StageContextMenuState } from '../../../views/StageContextMenu';
+import { isUnnamedCluster } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
-import { isUnnamedCluster } from '../load-content';
 import type { EmbedContextMenuProps } from './EmbedContextMenu';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 

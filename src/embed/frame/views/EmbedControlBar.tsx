@@ -3,11 +3,11 @@ import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { IconButton } from '../../../ui';
-import { CrashButton, WriteButton } from '../ActionButtons';
+import { isUnnamedCluster } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { fullPageUrl, fullPageUrlForEmbed } from '../full-page-url';
-import { isUnnamedCluster } from '../load-content';
-import { useShortcutNames } from '../useShortcutNames';
+import { useShortcutNames } from '../playback/useShortcutNames';
+import { CrashButton, WriteButton } from './ActionButtons';
 
 const Menus = lazyComponent<object>(
   async () => (await import('./EmbedMenus')).EmbedMenus,

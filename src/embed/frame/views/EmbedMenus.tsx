@@ -17,10 +17,10 @@ import {
 import { uiCommandContextOf } from '../../../store/commands/command-hooks';
 import { MenuButton, type MenuItem } from '../../../ui';
 import { leaderOrCandidate } from '../../../views/inspector/default-inspected-server';
+import { fetchEmbedContent } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
-import { fetchEmbedContent } from '../load-content';
 import { isCommandPermitted } from '../permissions';
-import { useShortcutNames } from '../useShortcutNames';
+import { useShortcutNames } from '../playback/useShortcutNames';
 
 /** In frames with room for them: the speed, and what the reader may do without choosing a server or a message. */
 export function EmbedMenus() {

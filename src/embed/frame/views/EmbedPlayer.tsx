@@ -10,9 +10,9 @@ import { LazyExplanationPane, LazyHeadline } from '../../../views/why/LazyExplan
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
 import type { EmbedPuzzleProps } from '../challenges/EmbedPuzzle';
+import { isUnnamedCluster } from '../content/load-content';
+import { suggestParameterName } from '../content/misspelt-parameters';
 import { useEmbedModel, useEmbedState } from '../embed-context';
-import { isUnnamedCluster } from '../load-content';
-import { suggestParameterName } from '../misspelt-parameters';
 import type { EmbedBookmarkCaptionProps } from './EmbedBookmarkCaption';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { EmbedControlBar } from './EmbedControlBar';

@@ -6,7 +6,7 @@ import { ServerBadge } from '../../../picture/marks/badges';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { useSize } from '../../../ui';
-import type { EmbedContent } from '../embed-content-types';
+import type { EmbedContent } from '../content/embed-content-types';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
 import { findKeyMomentsAhead, nonOverlappingKeyMoments, seekBarEndTime } from './seek-bar-range';
 

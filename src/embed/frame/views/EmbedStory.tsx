@@ -20,9 +20,9 @@ import type { StepPlayer } from '../../../steps/step-player';
 import { useAppState } from '../../../store';
 import { Button } from '../../../ui';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
-import type { EmbedStoryContent } from '../embed-content-types';
+import type { EmbedStoryContent } from '../content/embed-content-types';
+import { stepsInRange } from '../content/step-range';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
-import { stepsInRange } from '../step-range';
 import { useEmbedView } from './EmbedCluster';
 import { FullPageLink } from './EmbedControlBar';
 

@@ -2,8 +2,8 @@ import { useEffect, useRef } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { elementScale } from '../../../ui/css-zoom-rect-patch';
 import { useEmbedModel, useEmbedState } from '../embed-context';
-import { openLecture } from '../open-lecture';
-import { useShortcutNames } from '../useShortcutNames';
+import { openLecture } from '../lecture/open-lecture';
+import { useShortcutNames } from '../playback/useShortcutNames';
 
 /** From the edges of the stage, in pixels. */
 const INSET = 6;

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { nonRaftScenarioById } from '../../../content/protocols';
 import { chaosProtocolRun } from '../../../lab/random-protocol-runs';
-import { transitionsOf } from '../../../testing/protocol-run-helpers';
+import { transitionsOf } from '../../../testing/runs/protocol-run-helpers';
 import { type AnyRun, MILLISECOND, SECOND } from '../../sim';
 import { createProtocolTraceExporter } from '../export-trace';
 import { protocolKitOf } from '../kit-registry';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterFacts, lessonOrThrow } from '../../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../../testing/runs/scenario-helpers';
 import { decodeRun, encodeRun } from '../../share/run-link';
 import { lessonOfRun } from '..';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterFacts, lessonOrThrow } from '../../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../../testing/runs/scenario-helpers';
 import { withoutNoteLines } from '../../share/note-lines';
 import { compileLesson } from '..';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterFacts, lessonOrThrow } from '../../../testing/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../../testing/runs/scenario-helpers';
 
 const TABLE = 'A: 1, leader\nB: 1\nC: 1\n';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { logWithTerms, termsOf, testCommand } from '../../../testing/raft-test-helpers';
+import { logWithTerms, termsOf, testCommand } from '../../../testing/runs/raft-test-helpers';
 import { appendToLog, EMPTY_CONFIGURATION, type Log, type Role, type Term } from '../../cluster-model';
 import type { ServerSummary, Transition } from '../../sim';
 import { appendedIndexRange, becameLeader, commitIndexAdvance, truncatedEntriesOf } from './detect-server-changes';

@@ -1,0 +1,56 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest';
+import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
+import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
+import { fetchEmbedContent } from '../content/load-content';
+import { createEmbedModel } from '../embed-model';
+import { runEmbedCommand } from './command-handler';
+
+const visibility = { isVisible: () => true, isMostlyVisible: () => true, onChange: () => () => undefined };
+const host = { listenTo: () => undefined, destroy: () => undefined };
+
+test('theme and language that the host has set stay when it loads something else, and wait for the end of a lecture', async () => {
+  const embed = createEmbedModel(visibility, EMBED_DEFAULTS, await fetchEmbedContent(EMBED_DEFAULTS));
+  const settings = () => embed.store.getState().settings;
+  await runEmbedCommand(embed, { type: 'setTheme', theme: 'dark' }, host);
+  await runEmbedCommand(embed, { type: 'setLang', lang: 'zh-CN' }, host);
+  await runEmbedCommand(embed, { type: 'load', options: { ...EMBED_DEFAULTS, scenario: 'split-vote' } }, host);
+  expect(settings()).toMatchObject({ theme: 'dark', language: 'zh-CN' });
+  embed.inLecture = true;
+  await runEmbedCommand(embed, { type: 'setTheme', theme: 'light' }, host);
+  expect(settings().theme).toBe('dark');
+  expect(embed.state().options.theme).toBe('light');
+  embed.store.dispose();
+});
+
+test('the host loads a new cluster with its own size and seed, and hears of a scenario that does not exist', async () => {
+  const embed = createEmbedModel(
+    visibility,
+    { ...EMBED_DEFAULTS, servers: 7 },
+    await fetchEmbedContent(EMBED_DEFAULTS),
+  );
+  const load = (options: Partial<EmbedOptions>) =>
+    runEmbedCommand(embed, { type: 'load', options: { ...EMBED_DEFAULTS, ...options } }, host);
+  for (const protocol of ['raft', 'zab'] as const) {
+    await load({ protocol, servers: 3, seed: 4 });
+    const { run } = embed.store.getState().session;
+    expect(run).toMatchObject({ seed: 4, config: { servers: 3 } });
+    await expect(load({ protocol, scenario: 'nope' })).rejects.toThrow('There is no such scenario.');
+    expect(embed.store.getState().session.run).toBe(run);
+  }
+  embed.store.dispose();
+});
+
+test.each(BUILT_IN_PROTOCOL_IDS)('%s: getState tells which server is down', async (protocol) => {
+  const options = { ...EMBED_DEFAULTS, protocol, servers: 3 };
+  const embed = createEmbedModel(visibility, options, await fetchEmbedContent(options));
+  await runEmbedCommand(embed, { type: 'act', action: { type: 'crash', server: 2 } }, host);
+  expect(await runEmbedCommand(embed, { type: 'getState' }, host)).toMatchObject({
+    servers: [
+      { id: 1, status: 'up' },
+      { id: 2, status: 'crashed' },
+      { id: 3, status: 'up' },
+    ],
+  });
+  embed.store.dispose();
+});

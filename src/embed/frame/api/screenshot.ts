@@ -1,0 +1,25 @@
+/** Exports the picture at this instant as a file of its own. */
+
+import { cloneWithInlineStyles } from '../../../picture/primitives/inline-styles';
+import { createSvgElement, drawSvgOnCanvas, standaloneSvgText } from '../../../tools/export/svg-file';
+
+const FONTS = "'Source Sans 3', Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
+
+/** The stage as SVG text, or as a data URL of a PNG at twice its size. */
+export async function takeStageScreenshot(as: 'svg' | 'png'): Promise<string> {
+  const stage = document.querySelector<SVGSVGElement>(':is(.embed__stage, .tour__stage) .stage-svg');
+  if (stage === null) throw new Error('There is no picture, because the cluster is not shown.');
+  const { x, y, width, height } = stage.viewBox.baseVal;
+  const title = createSvgElement('title', {}, stage.getAttribute('aria-label') ?? '');
+  const marks = createSvgElement('g', { transform: `translate(${-x} ${-y})` });
+  marks.append(...[...stage.children].map((child) => cloneWithInlineStyles(child)));
+  // A file cannot load the page's fonts. These have the same widths.
+  for (const text of marks.querySelectorAll('[font-family]')) text.setAttribute('font-family', FONTS);
+  const svg = standaloneSvgText(width, height, getComputedStyle(document.body).backgroundColor, [title, marks]);
+  if (as === 'svg') return svg;
+  const canvas = document.createElement('canvas');
+  canvas.width = width * 2;
+  canvas.height = height * 2;
+  await drawSvgOnCanvas(svg, canvas);
+  return canvas.toDataURL('image/png');
+}

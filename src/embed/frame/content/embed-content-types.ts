@@ -1,0 +1,91 @@
+/** What an embed shows: a run, with the chapter or challenge that it belongs to. */
+
+import type { createChallengePlayer } from '../../../activities/challenge/challenge-player';
+import type { createLevelPlayer } from '../../../activities/level/level-player';
+import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../../content/challenges';
+import type { BeAServerLevel } from '../../../content/levels/level-types';
+import type { ProtocolId } from '../../../engine/protocols/protocol-registry';
+import type { EmbedOptions } from '../../../engine/share/embed-options';
+import type { AnyRun, Microseconds } from '../../../engine/sim';
+import type { Step, Story } from '../../../steps/step';
+import type { StepPlayer } from '../../../steps/step-player';
+import type { AppStore } from '../../../store';
+import type { PuzzleLink } from '../../../store/route';
+import type { UserFunctionExercise } from '../../../user-code/rules/exercises';
+import type { createBookmarkPlayer } from '../playback/bookmark-player';
+
+/** What could not be opened. The reader gets a message and a new cluster. */
+export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'step' | 'challenge';
+
+export interface EmbedStoryContent extends Story {
+  /** Loads it in another language; see `STORY_CACHE`. Empty for a typed lesson. */
+  readonly key: string;
+  createPlayer(store: AppStore, drivesPlayback: () => boolean): StepPlayer;
+  pressNext(player: StepPlayer): boolean;
+}
+
+/** The bookmarks in the shown part of a run, which are its steps. */
+export interface EmbedBookmarks {
+  readonly steps: readonly Step[];
+  readonly createPlayer: typeof createBookmarkPlayer;
+}
+
+export interface EmbedExerciseIdentity {
+  readonly id: string;
+  readonly variant: number;
+  /** On the full page, from `#` on. */
+  readonly address: string;
+}
+
+/** A level of "Be a server". */
+export interface EmbedLevelContent extends EmbedExerciseIdentity {
+  readonly level: BeAServerLevel;
+  readonly createPlayer: typeof createLevelPlayer;
+}
+
+/** A puzzle of the board, with the moves made so far. */
+export interface EmbedPuzzleContent extends EmbedExerciseIdentity {
+  readonly puzzle: PuzzleLink;
+  /** Of a typed puzzle. */
+  readonly text?: string;
+}
+
+/** A user function exercise. */
+export interface EmbedCodeExerciseContent extends EmbedExerciseIdentity {
+  readonly exercise: UserFunctionExercise;
+  /** The page author's starter code, which replaces the default. */
+  readonly code: string | null;
+}
+
+/** A variant of a challenge, paused at its question. */
+export interface EmbedChallengeContent extends EmbedExerciseIdentity {
+  readonly topic: ChallengeCatalogueEntry['topic'];
+  readonly logs: boolean;
+  readonly client: boolean;
+  readonly situation: ChallengeInstance;
+  readonly createPlayer: typeof createChallengePlayer;
+}
+
+export interface EmbedContent {
+  /** The options that this content was loaded from. */
+  readonly what: EmbedContentOptions;
+  /** The protocol to use for a new cluster. */
+  readonly protocol: ProtocolId;
+  /** Null for a new cluster. */
+  readonly run: AnyRun | null;
+  readonly time: Microseconds;
+  readonly scenario: string | null;
+  /** Where the part that is shown begins. */
+  readonly from: Microseconds;
+  /** The end of the demonstration; null if the run goes on. */
+  readonly until: Microseconds | null;
+  readonly story: EmbedStoryContent | null;
+  readonly bookmarks: EmbedBookmarks | null;
+  readonly challenge: EmbedChallengeContent | EmbedLevelContent | EmbedCodeExerciseContent | EmbedPuzzleContent | null;
+  readonly fault: EmbedLoadErrorKind | null;
+}
+
+export type EmbedContentOptions = Pick<
+  EmbedOptions,
+  'protocol' | 'servers' | 'scenario' | 'story' | 'word' | 'challenge' | 'run' | 'seed' | 't' | 'from' | 'to' | 'code'
+>;

@@ -1,0 +1,190 @@
+/** Loads what an embed shows: the run and the instant that its options name. */
+
+import { loadScenario } from '../../../content/load-scenario';
+import { DEFAULT_PROTOCOL } from '../../../engine/protocols/default-protocol';
+import { loadProtocol, protocolIdOf } from '../../../engine/protocols/kit-registry';
+import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
+import { type EmbedOptions, timeOfBound } from '../../../engine/share/embed-options';
+import { type Language, negotiateLanguage } from '../../../i18n';
+import type { Story } from '../../../steps/step';
+import {
+  type AppStore,
+  browserEnvironment,
+  createAppStoreWithEnvironment,
+  importLinkCodec,
+  SERVER_COUNT_RANGE,
+  type StoreEnvironment,
+} from '../../../store';
+import type { EmbedVisibility } from '../playback/visibility';
+import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
+import { stepsInRange } from './step-range';
+
+export const shownLanguage = (): Language =>
+  negotiateLanguage('auto', [globalThis.document?.documentElement.lang ?? 'en']);
+
+/** Loads what the options name. Rejects only if the server cannot be reached, never because of the options. */
+export async function fetchEmbedContent(what: EmbedContentOptions, language = shownLanguage()): Promise<EmbedContent> {
+  const content = await withBookmarkSteps(trimmed(await find(what, language)));
+  await loadProtocol(protocolIdOf(content.run ?? content));
+  return content;
+}
+
+/** A run's steps are its bookmarks, or those of its scenario. Their numbers are their ids. */
+async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
+  const { what, run, from, until } = content;
+  if (what.run === null || run === null || (run.bookmarks ?? run.text) === undefined) return content;
+  const [{ stepsOfBookmarks, createBookmarkPlayer }] = await Promise.all([
+    import('../playback/bookmark-player'),
+    import('../views/EmbedBookmarkCaption'),
+  ]);
+  const lessons = run.bookmarks ? null : await import('../../../activities/chapter/load-lesson');
+  if (what.story === null && lessons?.isPuzzleRun(run))
+    return (await import('./load-challenge')).withPuzzle(content, { puzzle: 'own', run: what.run }, run.text);
+  const story = lessons?.storyOfRun(run) ?? null;
+  if (story !== null && (what.story === 'own' || needsReader(story))) {
+    const [{ withStory }, { encodeRun }] = await Promise.all([import('./load-story'), importLinkCodec()]);
+    const scene = [...new Set(story.steps.map((step) => step.run))].find((one) => encodeRun(one) === what.run);
+    const first = story.steps.findIndex((step) => step.run === scene && step.time >= content.time);
+    return withStory(first < 0 ? { ...content, time: 0 } : content, story, '', Math.max(0, first));
+  }
+  const told = story?.steps.some(({ id }) => id !== '0') ? story.steps : [];
+  const all = [...stepsOfBookmarks(run), ...told.map((step) => ({ ...step, run }))];
+  if (all.length === 0) return content;
+  const range = stepsInRange(all, what);
+  if (range === null) return { ...content, fault: 'step' };
+  const steps = range.filter(({ time }) => time >= from && time <= (until ?? time));
+  if (steps.length === 0) return content;
+  const named = steps.find(({ id }) => what.t.type === 'cue' && id === what.t.id);
+  const bookmarks = { steps, createPlayer: createBookmarkPlayer };
+  const start = range[0] === all[0] ? from : steps[0].time;
+  const end = typeof what.to === 'string' ? steps[steps.length - 1].time : until;
+  const part = { ...content, bookmarks, from: start, until: end, time: Math.max(start, content.time) };
+  return named === undefined ? part : { ...part, time: named.time, fault: null };
+}
+
+/**
+ * Whether the story needs the reader's controls: one timeline cannot show several scenes, stored words, invitations to
+ * act, or a language that we have no texts for.
+ */
+const needsReader = ({ steps }: Story): boolean =>
+  steps.some(
+    ({ run, picture, invites, voice }) => run !== steps[0].run || picture?.words || invites || voice?.isForeign,
+  );
+
+/** Applies the times in `from` and `to`. Chapters and challenges ignore them. */
+function trimmed(content: EmbedContent): EmbedContent {
+  const { what, time, story, challenge, fault } = content;
+  const [start, end] = [what.from, what.to].map(timeOfBound);
+  if (story !== null || challenge !== null || (fault ?? 'step') !== 'step' || (start ?? end) === null) return content;
+  const from = start ?? 0;
+  const until = end ?? (content.until !== null && content.until > from ? content.until : null);
+  const isNamed = what.t.type === 'time' && what.t.at > 0;
+  const first = isNamed || start === null ? time : from;
+  return { ...content, from, until, time: first >= from && first <= (until ?? first) ? first : from };
+}
+
+async function find(what: EmbedContentOptions, language: Language): Promise<EmbedContent> {
+  const time = what.t.type === 'time' ? what.t.at : 0;
+  const stepId = what.t.type === 'cue' ? what.t.id : null;
+  // Content that cannot be opened falls back to a new cluster.
+  const plain: EmbedContent = {
+    what,
+    protocol: what.protocol ?? DEFAULT_PROTOCOL,
+    run: null,
+    time,
+    scenario: null,
+    from: 0,
+    until: null,
+    story: null,
+    bookmarks: null,
+    challenge: null,
+    fault: null,
+  };
+  if (what.run === null) await loadProtocol(plain.protocol);
+  else {
+    await (await import('../../../engine/protocols/load-detected-protocol')).loadDetectedProtocol(`#run=${what.run}`);
+    const run = (await importLinkCodec()).decodeRun(what.run);
+    if (!run.ok) return { ...plain, fault: 'run' };
+    // User code runs only after a click on the full page.
+    if (run.value.config.code !== undefined) return { ...plain, fault: 'code' };
+    return { ...plain, run: run.value, fault: stepId === null ? null : 'step' };
+  }
+  if (what.challenge !== null)
+    return (await import('./load-challenge')).fetchEmbedChallenge(plain, what.challenge, what);
+  if (what.story !== null) return (await import('./load-story')).fetchEmbedStory(plain, what.story, language);
+  const fault = stepId !== null || [what.from, what.to].some((at) => typeof at === 'string') ? 'step' : null;
+  const name = qualifiedScenarioName(what.protocol, what.scenario);
+  // A protocol alone begins with its first scenario.
+  const isNew = what.scenario === null && (what.servers !== null || what.seed !== null);
+  if (name === '' || isNew) return { ...plain, fault };
+  const found = await loadScenario(name);
+  if (found === null) return { ...plain, fault: 'scenario' };
+  const { id, run, start, until } = found;
+  return { ...plain, run, time: time || start, scenario: id, until, fault };
+}
+
+/** A store that runs only while visible, stores nothing, and leaves the address alone. */
+export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOptions, content: EmbedContent): AppStore {
+  const base = browserEnvironment(undefined, null, null);
+  const environment: StoreEnvironment = {
+    ...base,
+    history: { replaceState: () => undefined },
+    onHashChange: () => () => undefined,
+    findScenario: (id) => (id === content.scenario && content.run !== null ? { run: content.run, climax: null } : null),
+    isHidden: () => !visibility.isVisible(),
+    onVisibility: visibility.onChange,
+    // The first picture does not need any of these.
+    loadLinks: () => whenVisible(visibility).then(base.loadLinks),
+    loadMonitor: (kit) => whenVisible(visibility).then(() => base.loadMonitor(kit)),
+  };
+  const store = createAppStoreWithEnvironment(environment, undefined, protocolIdOf(content.run ?? content));
+  const { theme, lang: language, motion, scale, hotkeys } = options;
+  store.setSettings({ theme, language, motion, scale, shortcuts: hotkeys === 'focus' });
+  showEmbedContent(store, options, content);
+  return store;
+}
+
+/** Nothing says what to show, so it is a new cluster in which only the reader writes. */
+export const isUnnamedCluster = (
+  { servers, seed }: Pick<EmbedOptions, 'servers' | 'seed'>,
+  { run, what }: EmbedContent,
+): boolean => (run ?? what.servers ?? servers ?? what.seed ?? seed) === null;
+
+/** Shows the content, paused at its instant. */
+export function showEmbedContent(
+  store: AppStore,
+  { servers, seed, speed, loop }: EmbedOptions,
+  content: EmbedContent,
+): void {
+  if (content.run === null) {
+    const { what, protocol } = content;
+    store.newCluster(what.servers ?? servers ?? SERVER_COUNT_RANGE.usual, what.seed ?? seed, {
+      protocol,
+      isQuiet: isUnnamedCluster({ servers, seed }, content),
+    });
+    store.pause();
+    store.dismissNotice();
+    if (content.time > 0) store.seek(content.time);
+  } else {
+    store.openRun(content.run, content.time, content.scenario);
+  }
+  if (speed === 'auto') store.setAuto(true);
+  else store.setRate(speed);
+  if (loop !== null && content.challenge === null) store.setLoop(loop.from, loop.to);
+}
+
+/** Resolves after the first visible picture, when the browser is idle. */
+function whenVisible(visibility: EmbedVisibility): Promise<void> {
+  return new Promise((done) => {
+    const rest = () => setTimeout(done, 100);
+    if (visibility.isVisible()) {
+      rest();
+      return;
+    }
+    const stop = visibility.onChange(() => {
+      if (!visibility.isVisible()) return;
+      stop();
+      rest();
+    });
+  });
+}

@@ -1,0 +1,43 @@
+/** Loads a tour, a chapter, or a typed lesson. */
+
+import { STORY_CACHE, storyKeyOf } from '../../../activities/chapter/load-story';
+import { findChapter } from '../../../content/chapters/catalogue';
+import type { Language } from '../../../i18n';
+import { type Story, stepsWithWord } from '../../../steps/step';
+import { createStepPlayer, pressNext } from '../../../steps/step-player';
+import { storePlayback } from '../../../store/playback/store-playback';
+import type { EmbedContent, EmbedStoryContent } from './embed-content-types';
+import { stepsInRange } from './step-range';
+
+export async function fetchEmbedStory(plain: EmbedContent, id: string, language: Language): Promise<EmbedContent> {
+  const { t } = plain.what;
+  const entry = findChapter(id);
+  // An address with a time refers to the chapter's retired version, whose cache key is the chapter's id.
+  const key = entry?.released && plain.time > 0 ? id : storyKeyOf(id, t.type === 'cue' ? t.id : null);
+  if (key === '' || entry?.together) return { ...plain, fault: 'story' };
+  const story = await STORY_CACHE.load(language, key);
+  return story === null ? { ...plain, fault: 'story' } : withStory(plain, story, key);
+}
+
+/** @param usual the index of the first step, unless the options name one */
+export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0): EmbedContent {
+  const { t, word } = plain.what;
+  const all = stepsWithWord(story, word ?? '');
+  const range = stepsInRange(all, plain.what);
+  const steps = range ?? all;
+  const named = t.type === 'cue' ? steps.findIndex(({ id }) => id === t.id) : Math.max(0, steps.indexOf(all[usual]));
+  const first = Math.max(0, named);
+  const { run, time, scenario = null } = steps[first];
+  const createPlayer: EmbedStoryContent['createPlayer'] = (store, drivesPlayback) =>
+    createStepPlayer(storePlayback(store), steps, { first, drivesPlayback });
+  return {
+    ...plain,
+    run,
+    scenario,
+    from: 0,
+    time: plain.time || time,
+    until: steps.findLast((step) => step.run === run)?.time ?? null,
+    story: { ...story, key, createPlayer, pressNext },
+    fault: named < 0 || range === null ? 'step' : null,
+  };
+}

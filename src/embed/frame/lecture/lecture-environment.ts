@@ -1,0 +1,87 @@
+/** What the lecture view needs from the frame and the host page: storage for reloads, windows, and the slide deck. */
+
+import { BROWSER_SERVICES, type LectureEnvironment } from '../../../presenting/lecture-session';
+import { navigateSlideDeck, type SlideDeckBridge } from '../../slides/navigate-deck';
+import type { EmbedModel } from '../embed-state-types';
+import { fullPageUrl } from '../full-page-url';
+
+const nameOfKept = () => window.location.href;
+
+/** The stored state of the lecture, if storage is allowed. */
+export function readStoredLecture(): { readonly state: unknown; readonly address: string } | null {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(nameOfKept()) ?? 'null');
+    return typeof kept?.address === 'string' ? kept : null;
+  } catch {
+    return null;
+  }
+}
+
+export function clearStoredLecture(): void {
+  try {
+    sessionStorage.removeItem(nameOfKept());
+  } catch {
+    // Storage is blocked in a sandbox.
+  }
+}
+
+/** How long the note that there is no lecturer window stays, in milliseconds. */
+const NOTE_DURATION_MS = 8000;
+
+function say(text: string): void {
+  const word = document.createElement('p');
+  word.className = 'embed__word';
+  word.setAttribute('role', 'status');
+  document.body.append(word);
+  word.textContent = text;
+  setTimeout(() => word.remove(), NOTE_DURATION_MS);
+}
+
+/**
+ * The environment of a lecture in a frame.
+ *
+ * @param noWindow explains why there is no lecturer window
+ */
+export function embedLectureEnvironment(
+  embed: EmbedModel,
+  kept: unknown,
+  noWindow: string,
+): LectureEnvironment & { address(): string } {
+  let last = '';
+  return {
+    address: () => last,
+    drivesPlayback: () => embed.copies?.drivesPlayback() ?? true,
+    ...BROWSER_SERVICES,
+    kept,
+    replaceState: (state, address) => {
+      last = address;
+      try {
+        sessionStorage.setItem(nameOfKept(), JSON.stringify({ state, address }));
+      } catch {
+        // Storage is blocked in a sandbox.
+      }
+    },
+    openWindow: (address, name) => {
+      // Without an origin, the opened window could not follow this frame.
+      const opened =
+        window.origin === 'null' ? null : window.open(fullPageUrl(address), name, 'popup,width=1200,height=760');
+      if (opened === null) say(noWindow);
+    },
+    onEnd: (direction) => {
+      navigateSlideDeck(hostDeck(embed), direction, direction > 0 ? 'PageDown' : 'PageUp');
+      // From here on the presenter's remote controls the deck.
+      if (window.parent !== window) window.parent.focus();
+    },
+  };
+}
+
+/** The host page as a slide deck. */
+function hostDeck({ emit, state }: EmbedModel): SlideDeckBridge {
+  const { origin } = state().options;
+  return {
+    emit,
+    post: (message) => {
+      if (window.parent !== window) window.parent.postMessage(message, origin ?? '*');
+    },
+  };
+}

@@ -1,0 +1,95 @@
+/** Autoplay: only while the embed is visible, reduced motion is off, and no other embed is autoplaying. */
+import type { EmbedModel } from '../embed-state-types';
+
+/** Without controls, automatic motion must stop within five seconds (WCAG 2.2.2). */
+const MAX_AUTOPLAY_MS = 5000;
+
+export function beginAutoplay(embed: EmbedModel): void {
+  const { store, visibility } = embed;
+  const { options, exercisePlayer } = embed.state();
+  if (exercisePlayer !== null || options.role === 'preview') return;
+  /** Aborting it releases the autoplay lock; null if the lock is neither held nor requested. */
+  let turn: AbortController | null = null;
+  /** Playback was started by autoplay. */
+  let unasked = false;
+  /** The reader or the host has taken over, so autoplay is done. */
+  let over = false;
+  let played = 0;
+  let since = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The next change comes from autoplay, not from the reader. */
+  let own = false;
+  const doing = (work: () => void) => {
+    own = true;
+    work();
+    own = false;
+  };
+  const endTurn = () => {
+    turn?.abort();
+    turn = null;
+  };
+  const begin = () => {
+    if (!visibility.isMostlyVisible() || embed.copies?.hasJoined()) {
+      endTurn();
+      return;
+    }
+    unasked = true;
+    since = performance.now();
+    doing(() => embed.play());
+    if (options.controls === 'none') timer = setTimeout(rest, MAX_AUTOPLAY_MS - played);
+  };
+  const halt = () => {
+    clearTimeout(timer);
+    if (!unasked) return;
+    unasked = false;
+    played += performance.now() - since;
+    doing(() => store.pause());
+  };
+  const rest = () => {
+    halt();
+    finish();
+    embed.set({ resting: true });
+  };
+  const finish = () => {
+    over = true;
+    unasked = false;
+    clearTimeout(timer);
+    endTurn();
+  };
+  const look = () => {
+    if (over) return;
+    if (!visibility.isVisible()) {
+      // Synced copies keep playing and follow one another.
+      if (!embed.copies?.hasOthers()) halt();
+      endTurn();
+    } else if (visibility.isMostlyVisible() && !unasked && turn === null && !store.isMotionReduced()) {
+      turn = new AbortController();
+      awaitTurn(turn.signal, begin);
+    }
+  };
+  visibility.onChange(look);
+  store.subscribe((state, before) => {
+    if (own || over) return;
+    const turned = state.playback.playing !== before.playback.playing;
+    const acted = state.session.revision !== before.session.revision || state.view.selection !== before.view.selection;
+    // The run pauses by itself at its end.
+    if (turned || acted) finish();
+  });
+  look();
+}
+
+/**
+ * Starts once no other embed of this site holds the autoplay lock, and holds it until the signal aborts. Web Locks are
+ * unavailable in sandboxed frames and without HTTPS: there each embed decides by itself.
+ */
+function awaitTurn(signal: AbortSignal, begin: () => void): void {
+  const take = () =>
+    new Promise<void>((done) => {
+      if (signal.aborted) return done();
+      signal.addEventListener('abort', () => done());
+      begin();
+    });
+  const { locks } = navigator as Partial<Navigator>;
+  if (locks === undefined) take();
+  else locks.request('raftarium.autoplay', { signal }, take).catch(take);
+}

@@ -1,0 +1,127 @@
+/** What a step claims, worked out from the cluster's state: who holds an entry, who voted, who the members are. */
+
+import type { ServerId } from '../../../engine/cluster-model';
+import {
+  grantedVotersIn,
+  quorumCountOf,
+  relationOf,
+  voteTalliesPerVoterSet,
+} from '../../../engine/trace/decision-evidence';
+import type { StepClaim, StepSubject } from '../../../engine/trace/step-subject';
+import { entryAtIndex } from '../../logs/log-lookup';
+import { type LabelPlace, labelMarks, type Statement } from '../../marks/label';
+import type { Mark } from '../../marks/mark-types';
+import { outlineMarks } from '../../table/log-marks';
+import type { StageScene } from '../scene/stage-scene';
+import { fitsHub, hubCountMarks } from './hub-count';
+import { type Count, countStatements, stripsBesideRows } from './strip-marks';
+
+type Counted = Omit<Count, 'key' | 'opacity'>;
+
+function holdersOf(scene: StageScene, { server, index }: { server: ServerId; index: number }): Counted {
+  const { frame, texts } = scene;
+  const { log, configuration } = frame.servers[server - 1];
+  const entry = entryAtIndex(log, index);
+  const name = entry !== null && !scene.shows('indexes') ? scene.labelOf(entry) : texts.verdicts.entries(index, index);
+  const holders = frame.servers.filter(
+    (other) => entry !== null && entryAtIndex(other.log, index)?.term === entry.term,
+  );
+  const { rows } = quorumCountOf(
+    'copies',
+    configuration,
+    holders.map(({ id }) => id),
+  );
+  return { title: texts.verdicts.hold(name), term: scene.hueOf(entry?.term ?? 0), rows };
+}
+
+function votersOf(scene: StageScene, candidate: ServerId): Counted {
+  const { votes, configuration, term } = scene.frame.servers[candidate - 1];
+  const rows = voteTalliesPerVoterSet(configuration, (id) => votes?.[id - 1] ?? 'unknown');
+  return { title: scene.texts.verdicts.votedFor(candidate), term: scene.hueOf(term), rows, isElection: true };
+}
+
+/** The halves of the configuration that a server uses, or of the one in force at the counted entry. */
+function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepClaim, { type: 'members' }>): Counted[] {
+  const { servers } = scene.frame;
+  const words = scene.texts.verdicts;
+  const { configuration, log, votes, matchIndex, term } = servers[id - 1];
+  const command = typeof count === 'number' ? entryAtIndex(log, count)?.command : undefined;
+  const counts = (other: ServerId) =>
+    typeof count === 'number'
+      ? (matchIndex?.[other] ?? 0) >= count
+      : count === 'votes'
+        ? votes?.[other - 1] === 'granted'
+        : count === 'running' && servers[other - 1].status !== 'crashed';
+  const members = command?.type === 'configuration' ? command.configuration : configuration;
+  const rows = voteTalliesPerVoterSet(members, (other) => (counts(other) ? 'granted' : 'unknown'));
+  return rows.map((row, half) => ({
+    title: rows.length > 1 ? words.halves[half] : words.membersOf(of.length > 1 ? id : null),
+    term: scene.hueOf(term),
+    rows: [row],
+    ...(count === undefined && { share: words.needs(row.majority, row.voters.length), remark: '' }),
+  }));
+}
+
+/** The strips of a claim, and the sentence below the picture. */
+function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; notes: string[] } {
+  const { verdicts } = scene.texts;
+  const agreedIn = ({ rows }: Counted) => rows.flatMap(grantedVotersIn);
+  switch (claim.type) {
+    case 'copies':
+      return { counted: [holdersOf(scene, claim)], notes: [] };
+    case 'overlap': {
+      const counted = claim.of.map((side) =>
+        'index' in side ? holdersOf(scene, side) : votersOf(scene, side.candidate),
+      );
+      const both = agreedIn(counted[0]).filter((id) => counted.length > 1 && agreedIn(counted[1]).includes(id));
+      return { counted, notes: both.length === 0 ? [] : [verdicts.inBoth(both)] };
+    }
+    case 'members': {
+      const counted = claim.of.flatMap((id) => membersOf(scene, id, claim));
+      const agreed = [...new Set(counted.flatMap(agreedIn))].sort();
+      // Two servers count different things, so their counts are not added up.
+      return {
+        counted,
+        notes: claim.count === undefined || claim.of.length > 1 ? [] : [verdicts.counted(claim.count, agreed)],
+      };
+    }
+    case 'lastEntries': {
+      // Which log is more up to date (§5.4.1).
+      const { log: own } = scene.frame.servers[claim.server - 1];
+      const notes = claim.others.map((id) => {
+        const { log } = scene.frame.servers[id - 1];
+        const [unit, a, b] =
+          own.term === log.term ? (['entry', own.index, log.index] as const) : (['term', own.term, log.term] as const);
+        return verdicts.comparison(claim.server, id, unit, `${a} ${relationOf(a, b)} ${b}`);
+      });
+      return { counted: [], notes };
+    }
+  }
+}
+
+/** Equal for two steps that make the same claim. Members may change, so each step counts them anew, except for an entry. */
+export const claimKey = ({ claim, since }: StepSubject = {}): string =>
+  JSON.stringify({ ...claim, since: claim?.type === 'members' && typeof claim.count !== 'number' ? since : undefined });
+
+/** @param note the line below the picture; null if that is taken */
+export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
+  const { claim } = scene.subject;
+  const { layout, frame } = scene;
+  const opacity = scene.progress.claimed;
+  if (claim === undefined || opacity === 0) return [];
+  const { counted, notes } = contentOf(scene, claim);
+  const counts = counted.map((one, i): Count => ({ ...one, key: `claim ${i}`, opacity: 1 }));
+  const said = notes.map(
+    (text, i): Statement => ({ parts: [{ key: `claim note ${i}`, text, look: 'strong' }], rank: -1 }),
+  );
+  const isInHub = fitsHub(scene, counts);
+  const inLine = isInHub || layout.logs?.table?.strips ? [] : counts.flatMap((count) => countStatements(scene, count));
+  const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];
+  return [
+    ...(isInHub ? hubCountMarks(scene, counts[0]) : stripsBesideRows(scene, counts)),
+    ...labelMarks(note, [...inLine, ...said], layout.sizes),
+    ...compared.flatMap((server) =>
+      outlineMarks(scene, 'claim outline', { server, index: frame.servers[server - 1].log.index }, 'named'),
+    ),
+  ].map((mark) => ({ ...mark, key: `${mark.key} of ${claimKey(scene.subject)}`, opacity: mark.opacity * opacity }));
+}

@@ -1,0 +1,210 @@
+/** What each server is counting. A tally stays for as long as its count is open, and a while after. */
+import type { LogIndex, ServerId } from '../../../engine/cluster-model';
+import { isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
+import {
+  commitDecisionOf,
+  type DecisionView,
+  grantedVotersIn,
+  type ProtocolDecision,
+  type QuorumCount,
+  quorumCountOf,
+  voteTalliesPerVoterSet,
+} from '../../../engine/trace/decision-evidence';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import { entryAtIndex } from '../../logs/log-lookup';
+import { LINGER } from '../scene/effects';
+import type { Journey } from '../scene/recent-history';
+import type { StageScene } from '../scene/stage-scene';
+import type { Count } from './strip-marks';
+
+/** How long a count stays visible after its last change. */
+const COUNT_STAYS = 45 * MILLISECOND;
+
+/** Whether a message is an answer that its receiver counts. */
+function isCountedReply(scene: StageScene, { flight: { packet }, origin }: Journey): boolean {
+  if (origin === null || origin.isRoutine || origin.asker !== packet.to || !isServerToServerPacket(packet))
+    return false;
+  const { positive } = scene.kit.appearanceOf(packet);
+  if (origin.question.type === 'vote') return positive !== null;
+  // The tally of a new configuration has no place for an answer about an earlier entry.
+  const { configurationIndex = 0, commitIndex = 0 } = scene.frame.servers[packet.to - 1] ?? {};
+  if (configurationIndex > commitIndex && copiedUpTo(scene, origin, packet.from) < configurationIndex) return false;
+  return (
+    positive === true &&
+    origin.question.type !== 'commit' &&
+    origin.answer === 'yes' &&
+    (scene.shows('logs') || !scene.kit.hasRoles)
+  );
+}
+
+interface Counted {
+  readonly decision: ProtocolDecision;
+  readonly opacity: number;
+}
+
+export function talliesOf(scene: StageScene): Count[] {
+  const tallies = (scene.shows('tallies') ? scene.servers : []).flatMap((server) => {
+    const { id } = server;
+    const isElecting = server.votes !== null && server.role !== 'leader';
+    // At high speed, only an election's tally lasts long enough to be read.
+    if (server.status === 'crashed' || (scene.detail === 'states' && !isElecting)) return [];
+    const counts = scene.history.decisions.filter((one) => one.server === id && one.evidence?.type === 'count');
+    if (server.votes === null && counts.length === 0) return [];
+    const replies = scene.history.journeys.filter((one) => one.flight.packet.to === id && isCountedReply(scene, one));
+    const counted = server.votes === null ? lastCount(scene, counts) : raftCount(scene, server, counts, replies);
+    const opacity = (counted?.opacity ?? 0) * scene.emphasis.counts;
+    return counted?.decision.evidence?.type === 'count' && opacity > 0.01
+      ? { ...counted.decision, count: counted.decision.evidence, server, opacity }
+      : [];
+  });
+  return tallies.map(({ server, question, answer, count, opacity }) => {
+    const rivals = tallies.filter(
+      (other) => other.server !== server && other.server.term === server.term && other.answer === 'yes',
+    );
+    const { terms, rows, of } = count;
+    const { verdicts } = scene.texts;
+    const title = titleOf(scene, server, question, count);
+    const needs = scene.kit.hasRoles || answer !== 'open' ? undefined : verdicts.needs(rows[0].majority);
+    return {
+      key: `tally ${server.id} ${of}${'index' in question ? ` ${question.index}` : ''}`,
+      owner: server.id,
+      term: scene.hueOf(server.term),
+      title,
+      longTitle:
+        question.type === 'commit' ? verdicts.hold(title) : of === 'votes' ? verdicts.votedFor(server.id) : undefined,
+      rows,
+      remark: terms === undefined ? needs : verdicts.butTerm(terms.entry, terms.leader),
+      isElection: of === 'votes' || of === 'prevotes',
+      twice: of === 'votes' ? rivals.flatMap((other) => grantedVotersIn(other.count.rows[0])) : [],
+      opacity,
+    };
+  });
+}
+
+/** What a tally counts. Where indexes are hidden, an entry is named by its word. */
+function titleOf(
+  scene: StageScene,
+  { log }: ServerView,
+  question: ProtocolDecision['question'],
+  { of }: QuorumCount,
+): string {
+  const { verdicts } = scene.texts;
+  if (question.type === 'read') return verdicts.stillLeader;
+  if (question.type !== 'commit') return verdicts.counts[of];
+  const entry = scene.shows('indexes') ? null : entryAtIndex(log, question.index);
+  return entry === null ? verdicts.entries(question.index, question.index) : scene.labelOf(entry);
+}
+
+function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted | null {
+  const decision = counts.at(-1);
+  if (decision === undefined) return null;
+  const { at, server, answer } = decision;
+  const until = answer === 'open' ? at + 4 * COUNT_STAYS : Math.min(at + COUNT_STAYS, movedOnAt(scene, server, at));
+  return { decision, opacity: scene.during(counts[0].at, until) };
+}
+
+/**
+ * When a server next asked for votes, or became a follower. After that, its finished count would be mistaken for a new
+ * one.
+ */
+function movedOnAt(scene: StageScene, server: ServerId, after: Microseconds): Microseconds {
+  const asks = scene.history.journeys.flatMap(({ flight: { packet, sentAt } }) =>
+    isServerToServerPacket(packet) && packet.from === server && scene.kit.appearanceOf(packet).mark === 'vote'
+      ? sentAt
+      : [],
+  );
+  const follows = scene.events('role', server).flatMap(({ to, at }) => (to === 'follower' ? at : []));
+  return Math.min(...[...asks, ...follows].filter((at) => at > after));
+}
+
+function raftCount(
+  scene: StageScene,
+  server: ServerView,
+  counts: readonly DecisionView[],
+  replies: readonly Journey[],
+): Counted | null {
+  const { id, role, term, votes, configuration, log, commitIndex } = server;
+  const isPreVote = role === 'precandidate';
+  const rows = voteTalliesPerVoterSet(configuration, (voter) => votes?.[voter - 1] ?? 'unknown');
+  const election: ProtocolDecision = {
+    question: { type: 'win', term, isPreVote },
+    answer: role === 'leader' ? 'yes' : 'open',
+    evidence: { type: 'count', of: isPreVote ? 'prevotes' : 'votes', rows },
+  };
+  const roles = scene.events('role', id);
+  if (role !== 'leader') {
+    const stood = roles.findLast(({ from }) => from === 'follower');
+    return { decision: election, opacity: stood === undefined ? 1 : scene.effect(stood.at) };
+  }
+  // Two leaders of one term keep showing their votes, which explain the violation.
+  if (scene.frame.servers.some((other) => other.id !== id && other.role === role && other.term === term))
+    return { decision: election, opacity: 1 };
+  const reading = readCount(scene, server);
+  if (reading !== null) return reading;
+  const acks = replies.filter(({ origin }) => origin?.question.type !== 'vote');
+  // Entries before the latest configuration had other voters, so no tally is shown for them.
+  const index = Math.max(countedIndex(scene, server, acks), server.configurationIndex);
+  const entry = entryAtIndex(log, index);
+  const countsCopies =
+    scene.shows('logs') && !scene.view.showsNext && entry !== null && index > 0 && scene.columnOf(entry) !== null;
+  const won = roles.findLast(({ to }) => to === 'leader');
+  const commits = counts.filter(({ question }) => question.type === 'commit');
+  // Hides the votes once this leader has changed the configuration: they were cast by the old members.
+  if (won !== undefined && entryAtIndex(log, server.configurationIndex)?.term !== term) {
+    const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
+    const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
+    // Beside refused entries, the ticks and crosses of the votes would be taken for the answers to those.
+    const refused = scene.history.decisions.find(
+      ({ asker, question, answer, at }) => asker === id && question.type === 'append' && answer === 'no' && at > won.at,
+    );
+    const opacity = 1 - scene.effect(Math.min(won.at + COUNT_STAYS, refused?.at ?? Infinity));
+    if (!hasAcks && !isOver && opacity > 0) return { decision: election, opacity };
+  }
+  if (!countsCopies || index <= server.base || (scene.view.isQuestion && configuration.next === null)) return null;
+  // A leader that a run begins with has not asked anybody yet.
+  const hasAsked =
+    won !== undefined ||
+    counts.length + acks.length > 0 ||
+    server.matchIndex?.some((match, other) => other !== id && match > 0);
+  if (!hasAsked) return null;
+  const opened = scene.events('append', id).findLast(({ from, to }) => from <= commitIndex + 1 && commitIndex < to);
+  const opacity = Math.max(
+    index > commitIndex ? (opened === undefined || opened.seq === won?.seq ? 1 : scene.effect(opened.at)) : 0,
+    ...commits.map(({ at, answer }) => (answer === 'yes' ? 1 : scene.effect(at)) - scene.effect(at + COUNT_STAYS)),
+    ...acks.map(({ flight, end }) => scene.during(flight.sentAt, (end?.at ?? Infinity) + COUNT_STAYS)),
+  );
+  return { decision: commitDecisionOf(index, server), opacity };
+}
+
+/** Who has said that a leader still leads, while a read waits for that and a while after. */
+function readCount(scene: StageScene, { id, leaderActivity, configuration }: ServerView): Counted | null {
+  if (leaderActivity === null || scene.view.isQuestion || scene.subject.cells !== undefined) return null;
+  const reads = scene.history.decisions.filter(({ server, question }) => server === id && question.type === 'read');
+  const last = reads.at(-1);
+  const { readsWaiting, confirmedBy } = leaderActivity;
+  if (readsWaiting === 0 && (last?.evidence?.type !== 'count' || last.answer !== 'yes')) return null;
+  const isAsked = readsWaiting === 1 && last?.answer === 'open';
+  const opacity =
+    readsWaiting > 0 ? (isAsked ? scene.effect(last.at) : 1) : 1 - scene.effect((last?.at ?? 0) + COUNT_STAYS);
+  const evidence = quorumCountOf('answers', configuration, confirmedBy);
+  const answer = readsWaiting > 0 ? 'open' : 'yes';
+  return readsWaiting > 0 || opacity > 0
+    ? { decision: { question: { type: 'read' }, answer, evidence }, opacity }
+    : null;
+}
+
+/** The entry that the sentence is about, or that of the next answer, or else the leader's last. */
+function countedIndex(scene: StageScene, { log, commitIndex }: ServerView, acks: readonly Journey[]): LogIndex {
+  const named = Math.max(0, ...(scene.subject.cells ?? []).map(({ to }) => to));
+  if (named > 0 && named >= commitIndex) return Math.min(named, log.index);
+  const next = acks.find(({ end, flight }) => end === undefined && flight.dropReason === null);
+  const answered = next?.origin ? copiedUpTo(scene, next.origin, next.flight.packet.from) : log.index;
+  // Ignores late answers about committed entries, so that the tally stays with an uncommitted one.
+  return answered > commitIndex ? Math.min(answered, log.index) : log.index;
+}
+
+/** Up to where a follower's log equalled the leader's after it took entries. */
+function copiedUpTo(scene: StageScene, { question, at }: DecisionView, follower: ServerId): LogIndex {
+  const appended = scene.events('append', follower).find((event) => event.at === at);
+  return appended?.to ?? ('to' in question ? question.to : 0);
+}

@@ -1,0 +1,67 @@
+/** The part of the layout that a step shows. Framing zooms, and moves no mark against another. */
+import { extent } from 'd3';
+import type { ServerId } from '../../../engine/cluster-model';
+import { clamp } from '../../../engine/utils';
+import type { LabelPlace } from '../../marks/label';
+import { type Box, mix } from '../../primitives/geometry';
+import type { StageInstant } from '../scene/stage-instant';
+import { type StageLayout, WIDTH_OF_VERDICT } from './stage-layout';
+
+/** A smaller zoom is not worth the motion. With a larger one, the picture's words would rival the sentence. */
+const ZOOM = { least: 1.15, most: 1.8 };
+const PADDING = 6;
+
+export interface Framing {
+  readonly viewBox: Box;
+  /** The line below the picture, at the bottom of that box. */
+  readonly note: LabelPlace | null;
+}
+
+export function framingOf(
+  scene: StageInstant,
+  layout: StageLayout,
+  servers: readonly ServerId[],
+  hasClients: boolean,
+): Framing {
+  const { size, sizes, note } = layout;
+  const { view, subject } = scene;
+  const whole = { viewBox: { x: 0, y: 0, ...size }, note };
+  const isPart = Boolean(view.focus) && servers.length < layout.seating.length;
+  // Raft groups share one stage, column by column.
+  if ((view.subject === undefined && !isPart) || view.keyPrefix !== undefined) return whole;
+  const boxes = layout.roomOf(servers, {
+    clients: hasClients,
+    counts: scene.shows('tallies'),
+    labels: scene.shows('roles'),
+  });
+  const [left = 0, right = 0] = extent(boxes.flatMap(({ x, width }) => [x, x + width]));
+  const [top = 0, bottom = 0] = extent(boxes.flatMap(({ y, height }) => [y, y + height]));
+  const below = note === null ? 0 : note.lines * sizes.line + 4;
+  const verdict = scene.shows('verdicts') || subject.claim !== undefined ? WIDTH_OF_VERDICT * sizes.note : 0;
+  const fit = Math.min(
+    size.width / Math.max(verdict, right - left + 2 * PADDING),
+    size.height / (bottom - top + below + 2 * PADDING),
+  );
+  if (fit < ZOOM.least && !isPart) return whole;
+  const zoom = clamp(fit, 1, ZOOM.most);
+  const [width, height] = [size.width / zoom, size.height / zoom];
+  const x = zoom === 1 ? 0 : (left + right - width) / 2;
+  const y = (top + bottom + below - height) / 2;
+  return {
+    viewBox: { x, y, width, height },
+    note: note && {
+      ...note,
+      left: x + note.left,
+      right: x + width - note.left,
+      x: x + width / 2,
+      y: y + height - (size.height - note.y),
+    },
+  };
+}
+
+export const blendBoxes = (from: Box, to: Box, t: number): Box => ({
+  x: mix(from.x, to.x, t),
+  y: mix(from.y, to.y, t),
+  width: mix(from.width, to.width, t),
+  height: mix(from.height, to.height, t),
+});

@@ -1,0 +1,178 @@
+/**
+ * Which servers and clients are drawn, and what needs room. It looks at the whole run, so that the layout rarely
+ * changes during playback.
+ */
+import { max, range, sort } from 'd3';
+import type { Entry, Operation } from '../../../engine/cluster-model';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import type { Trace } from '../../../engine/trace/trace-types';
+import { entryAtIndex } from '../../logs/log-lookup';
+import { estimateTextWidth } from '../../primitives/geometry';
+import { MAX_VALUES } from '../../table/table-layout';
+import { remember } from '../scene/remember';
+import type { StageInstant } from '../scene/stage-instant';
+import { gaugeSamples } from '../servers/gauges';
+import { bordersIn, seatingOf, sideOfClient, sidesAmong } from './sides';
+import type { LayoutNeeds } from './stage-layout';
+
+interface Cast {
+  /** Those that have a place in the layout, and those of them that are in focus. */
+  readonly present: readonly ServerView[];
+  readonly servers: readonly ServerView[];
+  readonly clients: readonly number[];
+  readonly areClientsDrawn: boolean;
+}
+
+/** On a narrower stage, or beside longer logs, the strips of two candidates or leaders share the room of one. */
+const RIVALS = { width: 600, entries: 5 };
+
+const actionsOf = ({ trace }: StageInstant) => trace.run.actions.map(({ action }) => action);
+const requestsOf = (scene: StageInstant) => actionsOf(scene).filter((action) => action.type === 'clientRequest');
+
+/** In more rows than this, the word "term" at every disc and run of entries would drown the numbers. */
+const MAX_ROWS_WITH_TERM_WORDS = 5;
+
+/** Whether terms are bare numbers, except at the leader and above the first entry. */
+export const isTerse = ({ view, frame, subject, options }: StageInstant): boolean =>
+  view.arrangement === 'rows' &&
+  !subject.serials &&
+  !options.isSpoken &&
+  (frame.servers.length > MAX_ROWS_WITH_TERM_WORDS || view.keyPrefix !== undefined);
+
+export function castOf(scene: StageInstant): Cast {
+  const { view, frame } = scene;
+  // Spare servers are hidden in a story of one server, and until roles have been introduced.
+  const isAlone = view.subject !== undefined && frame.servers[0].configuration.voters.length === 1;
+  const inFocus = frame.servers.filter(({ id }) => view.focus?.servers.includes(id));
+  const known = frame.servers.filter(
+    (server) => server.membership !== 'spare' || inFocus.includes(server) || (!isAlone && scene.shows('roles')),
+  );
+  const present = known.length > 0 ? known : frame.servers;
+  const requests = requestsOf(scene);
+  const clients = frame.clients.filter(
+    ({ id, interval, serial }) =>
+      interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient),
+  );
+  return {
+    present,
+    servers: inFocus.length > 0 ? inFocus : present,
+    clients: scene.shows('client') ? clients.map(({ id }) => id) : [],
+    areClientsDrawn: inFocus.length === 0 || view.focus?.client === true,
+  };
+}
+
+/** The width of the widest text in ems, rounded up to a tenth, so that nearly equal needs share a layout. */
+const widest = (texts: readonly string[]) =>
+  Math.ceil(10 * (max(texts, (text) => estimateTextWidth(text, 1)) ?? 0)) / 10;
+
+export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }: Cast): LayoutNeeds {
+  const { view, frame, trace } = scene;
+  const actions = actionsOf(scene);
+  const given = remember(trace, 'given entries', () => givenEntries(trace));
+  const sent = requestsOf(scene)
+    .slice(-20)
+    .map(({ operation }) => operation as Operation);
+  const operations = [...sent, ...given.flatMap(({ command }) => (command.type === 'client' ? command.operation : []))];
+  const hasLoad = frame.clients.some(({ interval }) => interval > 0);
+  const written = operations.filter(({ type }) => type !== 'text');
+  const keys = new Set([
+    ...written.map(({ key }) => key),
+    ...frame.servers.flatMap(({ values }) => [...values.keys()]),
+  ]);
+  // Raft groups that are shown side by side get the same room for values, whether they are written to or not.
+  const values = !scene.shows('values')
+    ? 0
+    : hasLoad
+      ? MAX_VALUES
+      : Math.max(keys.size, Number(view.keyPrefix !== undefined));
+  const labels = written.flatMap((one) => ('value' in one ? scene.valueLabel(one.key, one.value) : []));
+
+  // If a story with up to three servers has a single value, it is drawn inside the discs.
+  const isOneWord = values === 1 && !scene.shows('keys') && view.arrangement === 'ring' && servers.length <= 3;
+
+  // A story keeps the seats of the servers that it will add.
+  const planned = trace.run.config.servers + actions.filter(({ type }) => type === 'addServer').length;
+  const isWhole = servers.length === frame.servers.length && view.entries !== undefined;
+  const joining = actions.flatMap((action) => (action.type === 'changeMembers' ? action.voters : []));
+  const later = [
+    ...(isWhole ? range(servers.length + 1, planned + 1) : []),
+    ...joining.filter((id) => id <= frame.servers.length),
+  ];
+  const ids = sort(new Set([...servers.map(({ id }) => id), ...later]));
+  const sides = sidesAmong(ids, scene.network);
+  const seating = seatingOf(ids, sides, view.arrangement);
+
+  const changesMembers = actions.some(({ type }) => type === 'changeMembers');
+  const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
+  const strips = Math.max(
+    stripsOfClaim(scene),
+    !scene.shows('tallies') ? 0 : changesMembers || hasRoomForRivals ? 2 : 1,
+  );
+  return {
+    ...scene.options.size,
+    arrangement: view.arrangement,
+    seating,
+    borders: view.arrangement === 'rows' ? bordersIn(seating, sides, 'rows') : [],
+    clients: clients.map((id) =>
+      view.subject === undefined ? [] : sideOfClient(trace.run, id).filter((one) => ids.includes(one)),
+    ),
+    entries: !scene.shows('logs')
+      ? 0
+      : view.entries === undefined
+        ? null
+        : Math.max(1, view.entries + 1 - frame.firstIndex),
+    hasIndexes: scene.shows('indexes') && scene.shows('logs'),
+    hasMessages: scene.shows('messages'),
+    hasNote: view.subject !== undefined || (scene.shows('verdicts') && !view.isQuestion),
+    strips,
+    command: widest([
+      ...given.map((one) => scene.labelOf(one)),
+      ...sent.map((one) => scene.requestLabel(one)),
+      hasLoad ? 'x←99' : '',
+    ]),
+    caption: widest(captionsOf(scene, changesMembers)),
+    value:
+      values === 0 || isOneWord
+        ? 0
+        : widest([...labels, hasLoad || !scene.shows('keys') ? 'x = 99' : `${view.keyPrefix ?? ''}x = 9`]),
+    values,
+  };
+}
+
+function stripsOfClaim({ subject: { claim }, frame }: StageInstant): number {
+  if (claim === undefined || claim.type === 'lastEntries') return 0;
+  if (claim.type !== 'members') return claim.type === 'copies' ? 1 : claim.of.length;
+  const { configuration, log } = frame.servers[claim.of[0] - 1];
+  const command = typeof claim.count === 'number' ? entryAtIndex(log, claim.count)?.command : undefined;
+  const { next } = command?.type === 'configuration' ? command.configuration : configuration;
+  return claim.of.length + Number(next !== null);
+}
+
+/** All that a server's caption may say, but for its role, which the disc shows. */
+function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
+  const { texts, view, kit, frame } = scene;
+  const roles = [
+    ...(kit.hasRoles ? [] : texts.usualStates),
+    ...(changesMembers ? [texts.standing.learner, texts.standing.removed] : []),
+    ...(frame.servers.some(({ status }) => status === 'paused') ? [texts.paused] : []),
+  ];
+  return [
+    ...(scene.shows('roles') ? roles : []),
+    // In rows, the strips tell who has voted for whom.
+    ...(view.arrangement === 'ring' && scene.shows('tallies') && scene.shows('terms') ? [texts.voted(9)] : []),
+    ...(view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? []),
+    // A label narrower than two characters shows no text, and 你 is only one. So '0000' reserves enough width.
+    ...(view.you === undefined ? [] : [texts.verdicts.you, '0000']),
+    ...gaugeSamples(scene),
+  ];
+}
+
+/** The last entries of the logs that a run begins with. */
+function givenEntries({ kit, keyframes: [start] }: Trace): Entry[] {
+  return start.hosts.flatMap((host) => {
+    const entries: Entry[] = [];
+    let entry: Entry = kit.viewOf(host, start, 0).log;
+    for (; entry.previous !== null && entries.length < 20; entry = entry.previous) entries.push(entry);
+    return entries;
+  });
+}

@@ -1,0 +1,84 @@
+/** The clients, each with its latest request and what came of it. */
+import type { Operation } from '../../../engine/cluster-model';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { labelMarks, type Statement, type Words } from '../../marks/label';
+import { LAYER, type Mark } from '../../marks/mark-types';
+import { isReading } from '../scene/stage-instant';
+import type { StageScene } from '../scene/stage-scene';
+
+type Finished = Frame['clients'][number]['recent'][number];
+
+/** The value that a read had to return, if it returned another. Null also where the clients' history leaves a doubt. */
+function missedValue({ clients }: Frame, read: Finished): string | null {
+  if (read.status !== 'ok' || clients.some(({ serial, recent, pending }) => serial > recent.length + pending.length))
+    return null;
+  const { key } = read.operation as Operation;
+  const writes = clients
+    .flatMap(({ recent, pending }) => [...recent, ...pending] as Partial<Finished>[])
+    .filter(({ operation, invokedAt = 0 }) => {
+      const one = operation as Operation;
+      return one.key === key && !isReading(one) && invokedAt <= read.finishedAt;
+    })
+    .sort((a, b) => (a.invokedAt ?? 0) - (b.invokedAt ?? 0));
+  const last = writes.at(-1);
+  const isClear = writes.every(
+    (one) => one.status === 'ok' && (one.finishedAt ?? 0) < (one === last ? read.invokedAt : (last?.invokedAt ?? 0)),
+  );
+  const written = last?.operation as Operation | undefined;
+  return isClear && written?.type === 'put' && written.value !== read.value ? written.value : null;
+}
+
+export function clientMarks(scene: StageScene): Mark[] {
+  const { frame, layout, texts } = scene;
+  const words = texts.verdicts;
+  return scene.clients.flatMap((id, i): Mark[] => {
+    const { pending, recent, crashed } = frame.clients[id - 1];
+    const { x, y, label } = layout.clients[i];
+    const done = recent.at(-1);
+    const isWaiting = (pending.at(-1)?.serial ?? 0) > (done?.serial ?? 0);
+    const latest = isWaiting ? pending.at(-1) : done;
+    const asked = latest?.operation as Operation | undefined;
+    const isRead = asked !== undefined && isReading(asked);
+    const result =
+      done === undefined ? '' : words.clientResult(done.status, isRead ? scene.wordOf(done.value ?? '∅') : null);
+    const status = crashed ? texts.crashed : isWaiting ? words.clientWaits : result;
+    const isAnswered = !isWaiting && done?.status === 'ok';
+    const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
+    const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
+      parts: [{ key: `${name} ${id}`, text, look }],
+      rank,
+    });
+    // Where keys are hidden, an answered read shows only its result, such as "reads milk".
+    const request =
+      asked === undefined || (isRead && isAnswered && !scene.shows('keys'))
+        ? ''
+        : scene.requestLabel(asked, latest?.serial);
+    const right =
+      missed && (scene.shows('keys') ? words.butIs : words.insteadOf)(scene.valueLabel(asked?.key ?? '', missed));
+    const name = scene.clients.length > 1 ? `${words.client} ${id}` : asked === undefined ? words.client : '';
+    // In free play, a request that is still open may yet take effect.
+    const earlier = (scene.view.expectsClient ? pending : [])
+      .filter((one) => one !== latest)
+      .map(({ operation, serial }) => scene.requestLabel(operation as Operation, serial));
+    const statements = [
+      say('client name', name, 'quiet', 0),
+      say('open requests', earlier.length === 0 ? '' : `${earlier.join(' ')} ${words.clientWaits}`, 'plain', 1.5),
+      right ? say('request', `✕ ${result}`, 'fault', 2) : say('request', request, 'plain', 1),
+      right ? say('result', right, 'fault', 1) : say('result', status, isAnswered ? 'strong' : 'quiet', 2),
+    ];
+    return [
+      {
+        type: 'client',
+        key: `client ${id}`,
+        says: name || words.client,
+        layer: LAYER.bodies,
+        x,
+        y,
+        r: layout.sizes.client,
+        isDown: crashed,
+        opacity: 1,
+      },
+      ...labelMarks(label, statements, layout.sizes),
+    ];
+  });
+}

@@ -1,0 +1,179 @@
+/** The messages that are drawn, each on its way. */
+import {
+  type AnyProtocolTypes,
+  type ClientRequest,
+  type ClientResponse,
+  isServerToServerPacket,
+  MILLISECOND,
+} from '../../../engine/sim';
+import { boxOfMark } from '../../marks/mark-box';
+import { LAYER, type Mark } from '../../marks/mark-types';
+import type { Size } from '../../primitives/geometry';
+import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
+import { outlineMarks } from '../../table/log-marks';
+import { wayThroughTable } from '../../table/table-ways';
+import type { Journey } from '../scene/recent-history';
+import type { StageScene } from '../scene/stage-scene';
+import { clientPart, entriesCarried, entriesInLine, isChecked, partsInColumns, partsOfMessage } from './message-parts';
+import { type Parcel, STAYS, travel, wasRefused, wayAlong } from './travel';
+
+type Message = AnyProtocolTypes['message'];
+
+/** How long the line between two servers stays visible after a heartbeat. */
+const LINK_STAYS = 160 * MILLISECOND;
+
+export function messageMarks(scene: StageScene): Mark[] {
+  if (scene.detail === 'states') return linkMarks(scene);
+  return scene.history.journeys.flatMap((journey) => {
+    const { end, flight } = journey;
+    if (end !== undefined && scene.effect(end.at + (end.isLost || wasRefused(journey) ? STAYS : 0)) === 1) return [];
+    const left = scene.emphasis.atRest(journey);
+    const light = left && left * scene.emphasis.message(journey);
+    if (light === 0) return [];
+    const { packet } = flight;
+    if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return clientMessageMarks(scene, journey, packet, light);
+    return scene.shows('messages') && scene.isSeated(packet.from) && scene.isSeated(packet.to)
+      ? serverMessageMarks(scene, journey, packet, light)
+      : [];
+  });
+}
+
+/** When messages are too fast to follow, a line shows which servers the leader has recently reached. */
+function linkMarks(scene: StageScene): Mark[] {
+  const { history, frame, layout, time } = scene;
+  const links = new Map<string, Mark>();
+  for (const { flight, end } of scene.shows('messages') ? history.journeys : []) {
+    const { packet } = flight;
+    if (end?.isLost !== false || end.at < time - LINK_STAYS || !isServerToServerPacket<AnyProtocolTypes>(packet))
+      continue;
+    const key = `heard ${packet.from} ${packet.to}`;
+    const sender = frame.servers[packet.from - 1];
+    if (links.has(key) || sender?.role !== 'leader' || sender.status !== 'up') continue;
+    if (!scene.isSeated(packet.from) || !scene.isSeated(packet.to)) continue;
+    const way = layout.wayBetween(packet.from, packet.to);
+    const d = curvePath(way) + arrowHeadPath(way);
+    links.set(key, {
+      type: 'path',
+      key,
+      layer: LAYER.ways,
+      look: 'way',
+      term: scene.hueOf(sender.term),
+      x: 0,
+      y: 0,
+      d,
+      opacity: 1,
+    });
+  }
+  return [...links.values()].sort((a, b) => a.key.localeCompare(b.key));
+}
+
+function sizeOf(parts: readonly Mark[]): Size {
+  const boxes = parts.flatMap((part) => boxOfMark(part) ?? []);
+  const span = (edges: readonly number[]) => Math.max(...edges) - Math.min(...edges);
+  return {
+    width: span(boxes.flatMap(({ x, width }) => [x, x + width])),
+    height: span(boxes.flatMap(({ y, height }) => [y, y + height])),
+  };
+}
+
+function clientMessageMarks(
+  scene: StageScene,
+  journey: Journey,
+  packet: ClientRequest<AnyProtocolTypes> | ClientResponse,
+  light: number,
+): Mark[] {
+  const { layout } = scene;
+  const isRequest = packet.type === 'ClientRequest';
+  const [client, server] = isRequest ? [packet.from, packet.to] : [packet.to, packet.from];
+  const place = layout.clients[scene.clients.indexOf(client)];
+  if (place === undefined || !scene.isSeated(server)) return [];
+  const part = clientPart(scene, journey, packet);
+  if (layout.arrangement === 'ring' || place.label.grows !== 'both')
+    return travel(
+      scene,
+      journey,
+      { way: wayAlong(layout.wayOfClient(place, server, isRequest), part), parts: [part] },
+      light,
+    );
+  // From a client below the rows, the line runs between the discs and their logs, and the words hang on its right.
+  const x = Math.max(place.x, layout.seats[server - 1].log.x - layout.sizes.note / 2);
+  const way = wayThroughTable(scene, isRequest ? null : server, isRequest ? server : null, x, !isRequest);
+  return travel(scene, journey, { way, parts: [{ ...part, x: part.width / 2 - 3 }] }, light);
+}
+
+function serverMessageMarks(scene: StageScene, journey: Journey, message: Message, light: number): Mark[] {
+  const { kit, texts } = scene;
+  const { flight, end } = journey;
+  const parcel = parcelOf(scene, journey, message);
+  const { mark, terms } = kit.appearanceOf(message);
+  const term = 'term' in message ? Number(message.term) : 0;
+  const description = texts.describeMessage({
+    kind: mark,
+    term,
+    entries: terms.length,
+    isDoomed: flight.dropReason === 'cut',
+    message,
+  });
+  const [first, ...rest] = parcel.parts;
+  const parts = end === undefined ? [{ ...first, message: { key: flight.key, description } }, ...rest] : parcel.parts;
+  const isFaint = first.type === 'pill' && first.look === 'echo';
+  const marks = travel(scene, journey, { ...parcel, parts, isFaint }, light);
+  // The consistency check points at the entry that it asks about.
+  const request = kit.summarizeRequest?.(message);
+  if (
+    request?.type !== 'append' ||
+    light < 0.5 ||
+    !entriesCarried(scene, journey, message) ||
+    !isChecked(scene, journey, request)
+  )
+    return marks;
+  const outline = outlineMarks(
+    scene,
+    `check ${flight.key} outline`,
+    { server: message.to, index: request.index },
+    'named',
+  );
+  return [...marks, ...outline.map((one) => ({ ...one, opacity: marks[0].opacity }))];
+}
+
+function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel {
+  const { layout, kit } = scene;
+  const { from, to } = message;
+  const carried = entriesCarried(scene, journey, message);
+  const isRows = layout.arrangement === 'rows';
+  if (carried !== null && isRows) {
+    const parts = partsInColumns(scene, journey, carried.request, carried.entries);
+    const { x } = parts[0];
+    const isTaken = journey.end?.isLost === false && !wasRefused(journey);
+    // The message's entries fade out as the stored ones appear in their place.
+    const opacity = isTaken && journey.end ? 1 - Math.min(1, 4 * scene.effect(journey.end.at)) : 1;
+    return {
+      way: wayThroughTable(scene, from, to, x, false),
+      parts: parts.map((part) => ({ ...part, x: part.x - x, opacity })),
+    };
+  }
+  const parts =
+    carried === null
+      ? partsOfMessage(scene, journey, message)
+      : entriesInLine(scene, journey, message, carried.request, carried.entries);
+  const size = sizeOf(parts);
+  const { width } = size;
+  // A message that is too wide for the lane beside the rows travels through the table.
+  if (!isRows || width <= layout.lane * 0.8) {
+    // One that a cut will stop takes the direct way, or it would come to rest beside its sender.
+    const curve = layout.wayBetween(from, to, journey.flight.dropReason === 'cut' ? undefined : size);
+    return { way: wayAlong(curve, size), parts };
+  }
+  const isAnswer = kit.appearanceOf(message).positive !== null;
+  // If two messages pass each other, the later one keeps to the right.
+  const { key, sentAt } = journey.flight;
+  const isOpposed = scene.history.journeys.some(
+    ({ flight: other, end }) =>
+      other.packet.from === to &&
+      other.packet.type === message.type &&
+      other.key < key &&
+      (end?.at ?? Infinity) > sentAt,
+  );
+  const aside = isOpposed ? width + 6 : 0;
+  return { way: wayThroughTable(scene, from, to, layout.seats[to - 1].log.x + width / 2 + aside, isAnswer), parts };
+}

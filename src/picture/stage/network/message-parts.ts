@@ -1,0 +1,316 @@
+/** Draws a message by its content: a dot for a heartbeat, a word or sign for a request or answer, or its entries. */
+import { max, sum } from 'd3';
+import type { Entry, MessageSymbol, Operation } from '../../../engine/cluster-model';
+import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../../engine/sim';
+import { type MessageLabel, messageLabel, type RequestSummary } from '../../../engine/trace/message-appearance';
+import { entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
+import { firstThatFits, fitText } from '../../marks/fit-text';
+import { type EntryMark, LAYER, type Mark, type PillMark } from '../../marks/mark-types';
+import type { Sizes } from '../../marks/sizes';
+import { estimateTextWidth } from '../../primitives/geometry';
+import { commandIn, commitmentOf, entryMark, wordsOfEntry } from '../../table/entry-marks';
+import { heightInGap } from '../../table/table-ways';
+import { isFutile, isRoutine, repeatsEarlier } from '../scene/emphasis';
+import type { Journey } from '../scene/recent-history';
+import { isReading } from '../scene/stage-instant';
+import type { StageScene } from '../scene/stage-scene';
+
+type Message = AnyProtocolTypes['message'];
+type Append = Extract<RequestSummary, { type: 'append' }>;
+
+const LOOKS: Readonly<Record<MessageSymbol, Pick<PillMark, 'look' | 'ballot'>>> = {
+  vote: { look: 'ask', ballot: 'vote' },
+  granted: { look: 'yes', ballot: 'vote' },
+  denied: { look: 'no', ballot: 'vote' },
+  prevote: { look: 'ask', ballot: 'preVote' },
+  pregranted: { look: 'yes', ballot: 'preVote' },
+  predenied: { look: 'no', ballot: 'preVote' },
+  append: { look: 'heartbeat' },
+  heartbeat: { look: 'heartbeat' },
+  success: { look: 'yes' },
+  rejected: { look: 'no' },
+  handover: { look: 'ask' },
+  snapshot: { look: 'snapshot' },
+  installed: { look: 'yes' },
+  readindex: { look: 'ask' },
+  readable: { look: 'yes' },
+};
+
+export const lookOfSymbol = (symbol: MessageSymbol) => LOOKS[symbol];
+
+/** A longer line ends in an ellipsis. In ems. */
+const MAX_LINE = 14;
+/** Of more entries, a message in a ring shows the last. */
+const MAX_CELLS = 4;
+
+/** Without words it is a small sign. */
+export function pillMark(
+  key: string,
+  style: Pick<PillMark, 'look' | 'ballot' | 'term'>,
+  words: readonly string[],
+  { note: font, sign }: Sizes,
+): PillMark {
+  const lines = words.flatMap((line) => (line === '' ? [] : fitText(line, MAX_LINE * font, font)));
+  const size = 2 * sign * (style.look === 'echo' ? 0.45 : style.look === 'heartbeat' ? 0.65 : 1);
+  const width = lines.length === 0 ? size : (max(lines, (line) => estimateTextWidth(line, font)) ?? 0) * 1.04 + font;
+  const height = lines.length === 0 ? size : font * (0.5 + 1.15 * lines.length);
+  const layer = lines.length === 0 ? LAYER.signs : LAYER.messages;
+  return { ...style, type: 'pill', key, layer, x: 0, y: 0, width, height, lines, font, opacity: 1 };
+}
+
+/** Whether a message shows its label. Of a broadcast, only one does. A lost message keeps its label. */
+const speaks = ({ emphasis }: StageScene, journey: Journey): boolean =>
+  emphasis.message({ ...journey, end: undefined }) === 1 &&
+  emphasis.hasWords(journey) &&
+  emphasis.speaksFor(journey) > 0;
+
+export function clientPart(
+  scene: StageScene,
+  journey: Journey,
+  packet: ClientRequest<AnyProtocolTypes> | ClientResponse,
+): PillMark {
+  const { verdicts } = scene.texts;
+  const pill = (text: string) =>
+    pillMark(
+      `message ${journey.flight.key}`,
+      { look: 'plain' },
+      scene.emphasis.speaksFor(journey) > 0 ? [text] : [],
+      scene.layout.sizes,
+    );
+  if (packet.type === 'ClientRequest') {
+    const { client, serial, operation } = packet.command;
+    const isAgain = scene.history.journeys.some(({ flight: { key, packet: other } }) => {
+      const sent = other.type === 'ClientRequest' && other.to === packet.to ? (other as typeof packet).command : null;
+      return key < journey.flight.key && sent?.client === client && sent.serial === serial;
+    });
+    const asked = scene.requestLabel(operation as Operation, serial);
+    return pill(isAgain ? verdicts.again(asked) : asked);
+  }
+  const { to, answer, serial } = packet;
+  if (answer.type === 'redirect') return pill(verdicts.clientRedirect(answer.leader));
+  const { pending, recent } = scene.frame.clients[to - 1];
+  const asked = [...pending, ...recent].find((one) => one.serial === serial)?.operation as Operation | undefined;
+  const value = asked !== undefined && isReading(asked) ? scene.wordOf(answer.value ?? '∅') : null;
+  return pill(verdicts.clientResult(answer.ok ? 'ok' : 'fail', value));
+}
+
+function hueOfMessage(scene: StageScene, { flight }: Journey, message: Message): number {
+  // A pre-vote names a term that its sender does not have yet.
+  const isOwn = 'term' in message && LOOKS[scene.kit.appearanceOf(message).mark].ballot !== 'preVote';
+  return scene.hueOf(isOwn ? Number(message.term) : scene.history.termAt(message.from, flight.sentAt));
+}
+
+/** The entries that a message brings, unless they are on their way already or no log is shown. */
+export function entriesCarried(
+  scene: StageScene,
+  journey: Journey,
+  message: Message,
+): { request: Append; entries: Entry[] } | null {
+  const request = scene.kit.summarizeRequest?.(message);
+  if (request?.type !== 'append' || !scene.shows('logs') || repeatsEarlier(scene, journey)) return null;
+  const entries = request.entries.filter((entry) => scene.columnOf(entry) !== null);
+  return entries.length > 0 || isChecked(scene, journey, request) ? { request, entries } : null;
+}
+
+/** Whether the entry that a request asks about is shown: if the check will fail, or the sentence is about it. */
+export function isChecked(scene: StageScene, journey: Journey, { index, term, entries }: Append): boolean {
+  const { to } = journey.flight.packet;
+  const { view, subject } = scene;
+  if (!scene.shows('indexes') || !scene.shows('terms') || index < scene.frame.firstIndex || isFutile(scene, journey))
+    return false;
+  const { log, base } = scene.frame.servers[to - 1];
+  if (index <= base) return false;
+  const isNamed = subject.cells?.some(
+    ({ servers, from, to: last }) => servers.includes(to) && from <= index && index <= last,
+  );
+  const isWatched =
+    entries.length > 0
+      ? view.showsNext || isNamed || view.you === to
+      : subject.heartbeats && (view.showsNext || (subject.messages && !subject.commitIndex));
+  const isChosen = scene.selects(journey.flight.key) && !subject.commitIndex;
+  return entryAtIndex(log, index)?.term !== term || isWatched === true || isChosen;
+}
+
+/** In rows, entries keep their columns, and the check stands in the column that it asks about. Positions are absolute. */
+export function partsInColumns(
+  scene: StageScene,
+  journey: Journey,
+  request: Append,
+  entries: readonly Entry[],
+): Mark[] {
+  const { key, packet } = journey.flight;
+  const { columns, layout, texts } = scene;
+  const sender = scene.frame.servers[packet.from - 1];
+  const height = heightInGap(scene);
+  const cells = entries.slice(-40).map((entry): Mark => {
+    const column = scene.columnOf(entry) ?? 0;
+    const box = { x: scene.slot(packet.to, column).x, y: 0, width: columns.width(column), height };
+    const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, box);
+    return { ...mark, ...wordsOfEntry(scene, sender, entry, box), look: 'travelling', layer: LAYER.messages };
+  });
+  if (!isChecked(scene, journey, request)) return cells;
+  const { x } = scene.slot(packet.to, request.index);
+  const { note } = layout.sizes;
+  const text = firstThatFits(
+    [texts.verdicts.asks(texts.chip(request.term))],
+    columns.width(request.index) - note,
+    note,
+  );
+  const check = pillMark(
+    `check ${key}`,
+    { look: 'ask', term: request.term },
+    [text || texts.verdicts.asks(String(request.term))],
+    layout.sizes,
+  );
+  // The consistency check does not fit into a narrow column, so it is drawn left of the entries.
+  const right = scene.endOf(packet.to, request.index).x;
+  return [
+    {
+      ...check,
+      height: Math.min(check.height, Math.max(height, note + 4)),
+      x: cells.length > 0 ? Math.min(x, right - check.width / 2) : x,
+    },
+    ...cells,
+  ];
+}
+
+/** Side by side, around the origin. */
+function inLine(parts: readonly (EntryMark | PillMark)[]): Mark[] {
+  let left = -(sum(parts, ({ width }) => width + 2) - 2) / 2;
+  return parts.map((part) => {
+    left += part.width + 2;
+    return { ...part, x: left - 2 - part.width / 2 };
+  });
+}
+
+/** An entry on its way through a ring is small, but wide enough for its word. */
+function asChip(mark: EntryMark, word: string, sizes: Sizes): EntryMark {
+  const { note: font, sign } = sizes;
+  const size =
+    word === ''
+      ? { width: sign * 1.6, height: sign * 2 }
+      : { width: Math.min(estimateTextWidth(word, font), 8 * font) + 12, height: font * 1.7 };
+  return {
+    ...mark,
+    ...size,
+    ...commandIn([word], size, { ...sizes, word: font }),
+    look: 'travelling',
+    layer: word === '' ? LAYER.signs : LAYER.messages,
+  };
+}
+
+export function entriesInLine(
+  scene: StageScene,
+  journey: Journey,
+  message: Message,
+  request: Append,
+  entries: readonly Entry[],
+): Mark[] {
+  const { key } = journey.flight;
+  const { sizes } = scene.layout;
+  const sender = scene.frame.servers[message.from - 1];
+  const hasWords = speaks(scene, journey) && !isFutile(scene, journey);
+  if (entries.length === 0) {
+    const words = hasWords
+      ? [scene.texts.verdicts.asks(scene.texts.verdicts.entries(request.index, request.index))]
+      : [];
+    return [pillMark(`check ${key}`, { look: 'ask', term: hueOfMessage(scene, journey, message) }, words, sizes)];
+  }
+  return inLine(
+    entries.slice(-MAX_CELLS).map((entry, i, { length }) => {
+      const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, {
+        x: 0,
+        y: 0,
+        width: 0,
+        height: 0,
+      });
+      return asChip(
+        mark,
+        hasWords && i === length - 1 ? scene.labelOf(entry) || scene.headOf(sender, entry).termNumber : '',
+        sizes,
+      );
+    }),
+  );
+}
+
+/** A message that carries no entries of Raft's. */
+export function partsOfMessage(scene: StageScene, journey: Journey, message: Message): Mark[] {
+  const { kit, layout } = scene;
+  const { key } = journey.flight;
+  const { mark, positive } = kit.appearanceOf(message);
+  const isEcho = mark === 'success' && isRoutine(scene, journey);
+  const style = { ...(isEcho ? { look: 'echo' as const } : LOOKS[mark]), term: hueOfMessage(scene, journey, message) };
+  const label =
+    kit.labelOf(message) ??
+    (journey.confirmsRead && positive !== false ? messageLabel(positive ? 'confirmed' : 'confirm') : null);
+  const words =
+    speaks(scene, journey) && !repeatsEarlier(scene, journey) ? wordsOf(scene, journey, message, label) : [];
+  // A heartbeat with a label gets the pale look of a request, on which text is easier to read.
+  const look = words.length > 0 && style.look === 'heartbeat' && label !== null ? 'ask' : style.look;
+  const pill = pillMark(`message ${key}`, { ...style, look }, words, layout.sizes);
+  if (words.length === 0 || label?.cells === undefined) return [pill];
+  const sender = scene.frame.servers[message.from - 1];
+  const cells = label.cells.slice(-2).map(({ text, note, look }, i) => {
+    const filled = Number(look !== 'open');
+    // Like its copy in the sender's log, it is solid once anybody has committed it.
+    const held = [sender.log, sender.log.previous].find(
+      (one) => one?.previous && scene.labelOf(one) === text && entryStorageStatus(sender, one).note === note,
+    );
+    const solid = filled || (held ? commitmentOf(scene, sender, held).solid : 0);
+    const cell = {
+      type: 'entry',
+      key: `carried ${key} ${i}`,
+      layer: 0,
+      x: 0,
+      y: 0,
+      width: 0,
+      height: 0,
+      opacity: 1,
+      label: '',
+      font: pill.font,
+    } as const;
+    const term = scene.hueOf(Number.parseInt(note, 10) || 0);
+    return asChip(
+      { ...cell, look: 'travelling', term, solid, filled },
+      text || scene.texts.verdicts.noop,
+      layout.sizes,
+    );
+  });
+  // In rows, label and entries share one line, to fit between two rows.
+  if (layout.arrangement === 'rows') return inLine([pill, ...cells]);
+  const below = cells.length === 0 ? 0 : cells[0].height / 2 + 1;
+  return [{ ...pill, y: -below }, ...inLine(cells).map((cell) => ({ ...cell, y: pill.height / 2 + 1 }))];
+}
+
+function wordsOf(scene: StageScene, journey: Journey, message: Message, label: MessageLabel | null): readonly string[] {
+  const { kit, texts, subject, view } = scene;
+  const { verdicts } = texts;
+  if (label !== null) {
+    const values = [...(label.snapshot?.values ?? [])].map(([key, value]) => scene.valueLabel(key, value));
+    // For one frame after a change of protocol, the texts are still those of the other.
+    return [...(verdicts.messageLabels[label.says]?.(label.numbers) ?? []), values.join(', ')];
+  }
+  const request = kit.summarizeRequest?.(message);
+  // If logs are hidden, a request's label includes its term.
+  const term =
+    !scene.shows('logs') && scene.shows('terms') && 'term' in message ? texts.chip(Number(message.term)) : '';
+  const hasIndexes = scene.shows('logs') && scene.shows('indexes');
+  if (request?.type === 'append') {
+    const isTold = subject.heartbeats === true || (view.subject !== undefined && !isRoutine(scene, journey));
+    const commit =
+      hasIndexes && subject.commitIndex && request.commitIndex > 0 ? texts.commit(request.commitIndex) : '';
+    return kit.hasRoles && isTold ? [verdicts.isHeartbeat, commit || term] : [];
+  }
+  if (request?.type === 'vote') {
+    const isCompared = [subject, ...(subject.cells ?? [])].some(({ servers }) => servers?.includes(message.to));
+    return [
+      verdicts.asksVote,
+      hasIndexes && (isCompared || scene.selects(journey.flight.key)) ? verdicts.endsAt(request) : term,
+    ];
+  }
+  const { mark } = kit.appearanceOf(message);
+  if (mark === 'granted' || mark === 'denied') return [verdicts.answers[mark]];
+  const { origin } = journey;
+  const isOutdated = origin?.answer === 'no' && origin.asker === message.to && origin.evidence?.type === 'numbers';
+  return isOutdated && 'term' in message && scene.shows('terms') ? [verdicts.newerTerm(Number(message.term))] : [];
+}

@@ -1,0 +1,150 @@
+/** Moves the marks of a message along its way. */
+import { easeSinOut } from 'd3';
+import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../../engine/sim';
+import { isLinkCut } from '../../../engine/sim/cluster-state';
+import { clamp } from '../../../engine/utils';
+import { boxOfMark } from '../../marks/mark-box';
+import { LAYER, type Mark } from '../../marks/mark-types';
+import { mix, pointOnCurve, type QuadraticCurve, type Size, subCurve } from '../../primitives/geometry';
+import { arrowHeadPath, crossPath, curvePath } from '../../primitives/svg-paths';
+import { LINGER } from '../scene/effects';
+import type { Journey } from '../scene/recent-history';
+import { remember } from '../scene/remember';
+import type { StageScene } from '../scene/stage-scene';
+import { BLOCKED_AT, shareAtCut } from './network-marks';
+
+/** All numbers are shares of the curve, from 0 to 1. */
+export interface Way {
+  readonly curve: QuadraticCurve;
+  /** Where a message is when it leaves, and when it arrives. */
+  readonly start: number;
+  readonly end: number;
+  /** Where a message at this share of its path is drawn at the end of a step. Never behind its true position. */
+  restAt(share: number): number;
+  /** Where it stands while free play is paused, if it would hide something at its true place. */
+  pauseAt?(share: number): number;
+  /** It fades where it arrives. Any other message enters its receiver. */
+  readonly staysOnArrival?: boolean;
+}
+
+/**
+ * From disc to disc, as near to each as the parts of a message allow. At rest a message is past the middle, where a
+ * broadcast has fanned out and two have passed each other.
+ */
+export function wayAlong(curve: QuadraticCurve, { width, height }: Size): Way {
+  const [dx, dy] = [Math.abs(curve.b.x - curve.a.x), Math.abs(curve.b.y - curve.a.y)];
+  const margin = Math.min(0.5, (0.75 * width) / (dx + 1), (0.75 * height) / (dy + 1));
+  const end = Math.min(0.86, 1 - margin);
+  return { curve, start: Math.max(0.08, margin * 0.6), end, restAt: (share) => Math.max(Math.min(0.6, end), share) };
+}
+
+/** The current look of a message. Its parts are positioned relative to the point that moves along the path. */
+export interface Parcel {
+  readonly way: Way;
+  readonly parts: readonly Mark[];
+  /** The line of its path is not drawn. */
+  readonly isFaint?: boolean;
+}
+
+/** The share of its flight in which a message fades in. */
+const EMERGES = 0.1;
+
+/** How long a message that was lost or refused stays. */
+export const STAYS = LINGER * 0.7;
+
+/** Whether its receiver did not take the entries that it carried. */
+export const wasRefused = ({ end }: Journey): boolean =>
+  end?.decision?.answer === 'no' && end.decision.question.type === 'append';
+
+/** The simulator loses a message at a fixed part of its flight, but on stage it gets as far as the cut. */
+function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number | null {
+  if (flight.dropReason !== 'cut' || !isServerToServerPacket<AnyProtocolTypes>(flight.packet)) return null;
+  // A message that was in flight when the cut was made is lost where it is, not at the cut.
+  const change = scene.history.networkChange;
+  const { from, to } = flight.packet;
+  if (change !== undefined && flight.sentAt < change.at && !isLinkCut(change.before(), from, to)) return null;
+  const at = remember(scene.cuts, JSON.stringify(curve), () => shareAtCut(curve, scene.cuts));
+  return Math.max(0.04, (at ?? BLOCKED_AT.broken) - 0.04);
+}
+
+/** Whether the reader has seen a message on its way before this move. */
+const hadLeft = ({ progress }: StageScene, { flight }: Journey): boolean =>
+  flight.sentAt <= progress.since && progress.wasDrawn?.(flight.key) !== false;
+
+/** How far along its curve a message stands. */
+function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | null): number {
+  const { flight, waits, end } = journey;
+  const { sentAt, arrivesAt, due } = flight;
+  if (waits !== undefined) return waits === 'link' ? Math.min(way.end, BLOCKED_AT.held - 0.04) : way.end;
+  const [last, goal] = reach === null ? [arrivesAt, way.end] : [due, reach];
+  const at = (time: Microseconds) =>
+    mix(Math.min(way.start, goal), goal, last > sentAt ? clamp((time - sentAt) / (last - sentAt)) : 1);
+  const now = at(end?.at ?? scene.time);
+  // In free play, a message is drawn where it is at that time; only steps move it to a resting place.
+  const { since, until, settle } = scene.progress;
+  if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
+  const restAt = (share: number) => Math.min(goal, way.restAt(share));
+  const share = hadLeft(scene, journey) ? Math.max(now, restAt(at(Math.min(since, end?.at ?? scene.time)))) : now;
+  return mix(share, restAt(share), easeSinOut(settle));
+}
+
+/** @param light its opacity */
+export function travel(scene: StageScene, journey: Journey, { way, parts, isFaint }: Parcel, light: number): Mark[] {
+  const { end, flight } = journey;
+  const { curve } = way;
+  const reach = reachOf(scene, journey, way);
+  const ended = end === undefined ? 0 : scene.effect(end.at);
+  const lingers = end !== undefined && (end.isLost || (way.staysOnArrival === true && wasRefused(journey)));
+  const left = lingers ? mix(1, 0.6, ended) * (1 - scene.effect(end.at + STAYS)) : 1 - ended;
+  const arrived = shareOf(scene, journey, way, reach);
+  const share = lingers || way.staysOnArrival ? arrived : mix(arrived, 1, ended);
+  const point = pointOnCurve(curve, share);
+  // A message comes out of its sender gradually.
+  const flown = (scene.time - flight.sentAt) / (flight.arrivesAt - flight.sentAt + 1);
+  const emerged = hadLeft(scene, journey) ? 1 : clamp((flown + scene.progress.settle) / EMERGES);
+  const opacity = light * left * emerged;
+  const boxes = parts.flatMap((part) => boxOfMark(part) ?? []);
+  const x = clamp(
+    point.x,
+    1 - Math.min(...boxes.map((box) => box.x)),
+    scene.layout.size.width - 1 - Math.max(...boxes.map((box) => box.x + box.width)),
+  );
+  const marks = parts.map(
+    (part): Mark => ({
+      ...part,
+      flight: flight.key,
+      x: x + part.x,
+      y: point.y + part.y,
+      opacity: part.opacity * opacity,
+    }),
+  );
+  const line = { layer: LAYER.ways, x: 0, y: 0, term: parts[0].term };
+  if (!isFaint) {
+    const d = reach === null ? curvePath(curve) + arrowHeadPath(curve) : curvePath(subCurve(curve, 0, reach));
+    marks.push({
+      ...line,
+      type: 'path',
+      key: `way ${flight.key}`,
+      look: 'way',
+      d,
+      opacity: light * emerged * (1 - ended),
+    });
+  }
+  if (end?.isLost) {
+    // At the corner, so that the words stay in sight.
+    const box = boxes[boxes.length - 1];
+    const hasWords = box.height > 2.2 * scene.layout.sizes.sign;
+    const corner = hasWords ? { x: x + box.x + box.width, y: point.y + box.y } : { x, y: point.y };
+    const shown = Math.min(1, light * 1.5) * scene.during(end.at, end.at + STAYS);
+    marks.push({
+      ...corner,
+      type: 'path',
+      key: `lost ${flight.key}${hasWords ? ' @corner' : ''}`,
+      layer: LAYER.messages,
+      look: 'fault',
+      d: crossPath(light < 1 ? 4 : 6),
+      opacity: shown,
+    });
+  }
+  return marks;
+}

@@ -1,0 +1,100 @@
+/** The one word of a beat, at the thing that changed. A deletion has its word in `deleted-marks.ts`. */
+import { min } from 'd3';
+import type { ServerId } from '../../../engine/cluster-model';
+import { MILLISECOND, type Microseconds } from '../../../engine/sim';
+import { clamp } from '../../../engine/utils';
+import { faded } from '../../marks/blend-marks';
+import { type Statement, textMark } from '../../marks/label';
+import { LAYER, type Mark } from '../../marks/mark-types';
+import { estimateTextWidth, type Point } from '../../primitives/geometry';
+import { outlineMarks } from '../../table/log-marks';
+import { type Beat, SAME_BEAT } from '../scene/beats';
+import type { StageScene } from '../scene/stage-scene';
+
+/** A refusal leaves no trace in the picture, so its word would soon be a riddle. */
+const REFUSAL_STAYS: Microseconds = 60 * MILLISECOND;
+/** Between a word and its cell. */
+const MARGIN = 8;
+
+/** A word stays until the next beat, or until its server has moved on. */
+function opacityOf(scene: StageScene, beat: Beat): number {
+  const { kind, server, at } = beat;
+  const { role, status } = scene.frame.servers[server - 1];
+  const changes = [
+    ...scene.events('status', server),
+    ...(kind === 'committed' ? [] : scene.events('role', server)),
+    ...(kind === 'refuses' ? scene.events('append', server) : []),
+  ].filter((change) => change.at > at + SAME_BEAT);
+  const isTrue = status !== 'crashed' && (kind !== 'leads' || role === 'leader');
+  if (!isTrue && changes.length === 0) return 0;
+  const replacing = scene.beats.filter(
+    (other) => other.at > at + SAME_BEAT || (other.at > at && other.server === server && other.kind === kind),
+  );
+  const end = min([...changes, ...replacing], (one) => one.at) ?? Infinity;
+  return scene.during(at, Math.min(end, kind === 'refuses' ? at + REFUSAL_STAYS : Infinity));
+}
+
+const isAtServer = ({ kind }: Beat) => kind !== 'committed' && kind !== 'deleted';
+
+/** What has just happened to a server. It takes the place of its role. */
+export function beatStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
+  const beat = scene.beats.findLast((one) => one.server === id && isAtServer(one) && one.at <= scene.time);
+  const opacity = beat === undefined ? 0 : opacityOf(scene, beat);
+  if (beat === undefined || opacity < 0.01) return null;
+  const text = scene.texts.verdicts.beats[beat.kind];
+  return {
+    parts: [
+      {
+        key: `beat ${beat.kind} ${id} ${beat.at}`,
+        text,
+        says: `${scene.nameOf(id)} ${text}`,
+        look: 'strong',
+        font: scene.layout.sizes.word,
+      },
+    ],
+    rank,
+    opacity,
+  };
+}
+
+/** The words at entries, and at servers that have no label. */
+export function beatMarks(scene: StageScene): Mark[] {
+  const { layout, texts } = scene;
+  return scene.beats.flatMap((beat): readonly Mark[] => {
+    const { kind, server, index } = beat;
+    const hasOwnMark = kind === 'committed' || (isAtServer(beat) && layout.seats[server - 1].label === null);
+    const opacity = hasOwnMark && scene.isSeated(server) ? opacityOf(scene, beat) : 0;
+    if (opacity === 0) return [];
+    const key = `beat ${kind} ${server} ${beat.at}`;
+    const text = texts.verdicts.beats[kind];
+    const place = placeOf(scene, beat, estimateTextWidth(text, layout.sizes.word) / 2);
+    const entry = index === undefined || !scene.shows('indexes') ? '' : ` ${texts.verdicts.entries(index, index)}`;
+    const says = `${scene.nameOf(server)} ${text}${entry}`;
+    const word = place && textMark({ key, text, says, look: 'strong' }, place.x, place.y, layout.sizes.word);
+    const isNamed = scene.subject.cells?.some(({ servers }) => servers.includes(server));
+    const outline = index === undefined || isNamed ? [] : outlineMarks(scene, 'outline', { server, index }, 'named');
+    return faded([...outline, ...(word ? [{ ...word, layer: LAYER.messages }] : [])], opacity);
+  });
+}
+
+/** At the end of the log if that is where the entry is, or else on the free side of its cell. Null if neither has room. */
+function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number): Point | null {
+  const { layout, viewBox } = scene;
+  const { logs, sizes } = layout;
+  // Where refusals have their crosses after the logs, those say it.
+  if (logs === null || (kind === 'refuses' && (scene.view.showsNext || scene.shows('verdicts')))) return null;
+  const end = scene.atEnd();
+  const { log } = end.frame.servers[server - 1];
+  const seat = layout.seats[server - 1];
+  const [left, right] = [viewBox.x + half + 2, viewBox.x + viewBox.width - half - 2];
+  const after = end.endOf(server);
+  const isLast = index === undefined || index === log.index;
+  const hasRoomAfter = after.x + MARGIN + 2 * half <= Math.min(right + half, end.limitOfRow(server));
+  if (isLast && hasRoomAfter && seat.log.align === 0) return { x: after.x + MARGIN + half, y: after.y };
+  const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
+  if (index === undefined || hasPointers || (logs.table !== null && logs.table.gap < sizes.line)) return null;
+  const { x, y } = scene.slotOfIndex(server, index);
+  const line = y + (seat.log.free ?? 1) * (logs.cellHeight / 2 + sizes.line * 0.8);
+  const isOnCut = layout.arrangement === 'rows' && scene.cuts.some(({ a }) => Math.abs(a.y - line) < sizes.line * 0.7);
+  return isOnCut ? null : { x: clamp(x, left, right), y: line };
+}

@@ -1,0 +1,41 @@
+/** After a wrong turn, harm that leaves no other mark: nobody leads, or somebody waits in vain. */
+import { labelMarks } from '../../marks/label';
+import { boxOfMark } from '../../marks/mark-box';
+import { LAYER, type Mark } from '../../marks/mark-types';
+import type { StageScene } from '../scene/stage-scene';
+
+function stallOf({ frame: { servers, clients }, texts }: StageScene): string | null {
+  const { stalls } = texts.verdicts;
+  const leaders = servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
+  if (leaders.length === 0) return stalls.noLeader;
+  // A client that has gone on to a later request waits no more.
+  if (clients.some(({ pending, serial }) => pending.some((request) => request.serial === serial)))
+    return stalls.clientWaits;
+  return leaders.every(({ log, commitIndex }) => commitIndex < log.index) ? stalls.noCommit : null;
+}
+
+/** Red words below the picture. Once time has stopped, a line grows under them as the wait goes on. */
+export function stallMarks(scene: StageScene): Mark[] {
+  const { note, layout, progress, time } = scene;
+  const text = time === progress.until && progress.settle > 0 ? stallOf(scene) : null;
+  if (text === null || note === null) return [];
+  const words = { key: 'harm', text, look: 'fault', font: layout.sizes.word } as const;
+  const opacity = Math.min(1, progress.settle * 6);
+  const marks = labelMarks({ ...note, y: note.y - 4 }, [{ parts: [words], opacity }], layout.sizes);
+  const box = marks.length === 1 ? boxOfMark(marks[0]) : null;
+  if (box === null) return marks;
+  const d = `M0 0h${Math.round(box.width * progress.settle)}`;
+  return [
+    ...marks,
+    {
+      type: 'path',
+      key: 'harm grows',
+      layer: LAYER.notes,
+      look: 'fault',
+      x: box.x,
+      y: box.y + box.height + 3,
+      d,
+      opacity,
+    },
+  ];
+}

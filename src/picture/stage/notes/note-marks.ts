@@ -1,0 +1,107 @@
+/** The line below the picture, with the marks that belong to what it says. */
+
+import { MILLISECOND, type Microseconds } from '../../../engine/sim';
+import type { DecisionView } from '../../../engine/trace/decision-evidence';
+import { faded } from '../../marks/blend-marks';
+import { labelMarks, type Words } from '../../marks/label';
+import type { Mark } from '../../marks/mark-types';
+import { outlineMarks } from '../../table/log-marks';
+import { claimMarks } from '../counts/claim-marks';
+import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } from '../scene/decision-to-show';
+import { LINGER } from '../scene/effects';
+import type { StageScene } from '../scene/stage-scene';
+import { stallMarks } from './harm-marks';
+
+/** A step that names no server shows only decisions that are at most this old: those of its last event. */
+const LAST_EVENT: Microseconds = MILLISECOND;
+
+/**
+ * The decisions that get a verdict, oldest first. Each replaces the one before. Counts get none, since tallies show
+ * them.
+ */
+function decisionsToTell(scene: StageScene): DecisionView[] {
+  const { history, subject, progress, view } = scene;
+  const chosen = history.journeys.find(({ flight }) => scene.selects(flight.key));
+  if (chosen !== undefined && progress.until === scene.time)
+    return chosen.origin?.asker === chosen.flight.packet.to && chosen.origin.evidence?.type !== 'count'
+      ? [chosen.origin]
+      : [];
+  const { selection } = scene.options;
+  const named = view.subject === undefined && selection?.type === 'server' ? [selection.id] : (subject.servers ?? []);
+  const recent = named.length === 0 && view.subject !== undefined ? LAST_EVENT : LINGER;
+  return scene.toldDecisions().filter((decision) => {
+    const { server, at, question, answer, evidence, isRoutine } = decision;
+    if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
+    if (evidence?.type === 'committed' && !scene.shows('logs')) return false;
+    // A decision from before the step's event is shown only if it is the reason for that event.
+    const isReason = named.length > 0 && question.type !== 'stand';
+    if (progress.until !== null && progress.until >= at && progress.until - at <= recent)
+      return subject.claim === undefined && (isReason || at >= (subject.since ?? at));
+    // During a move, only refusals, overwrites and new candidates get a verdict. The picture shows the rest.
+    const isNews = answer === 'no' || question.type === 'overwrite' || question.type === 'stand';
+    return isNews && at > progress.since && evidence?.type !== 'count' && (progress.until ?? 0) - at > LINGER;
+  });
+}
+
+/**
+ * Harm has the line to itself. Otherwise it tells a claim or a verdict, or else a notice.
+ *
+ * @param isHarmMarked red words already stand in the picture
+ */
+export function noteMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
+  const { frame, options, view, texts, time } = scene;
+  const hasVerdicts = scene.shows('verdicts') && !view.isQuestion && scene.detail === 'all';
+  const owesHarm = view.isHarm === true && !isHarmMarked && time === scene.progress.until;
+  const tellsHarm = hasVerdicts || owesHarm || (options.isSpoken && !view.isQuestion);
+  const violation = tellsHarm && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
+  if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
+  const stall = owesHarm ? stallMarks(scene) : [];
+  if (stall.length > 0) return [...claimMarks(scene, null), ...stall];
+  const said = [...claimMarks(scene, scene.note), ...(hasVerdicts ? verdictMarks(scene) : [])];
+  if (said.length > 0 || !view.notice) return said;
+  return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
+}
+
+function verdictMarks(scene: StageScene): Mark[] {
+  const { texts } = scene;
+  const decisions = decisionsToTell(scene);
+  return decisions.flatMap((decision, i) => {
+    const { at, server, question, answer, evidence, asker } = decision;
+    const shown = scene.emphasis.counts * scene.during(at, Math.min(at + LINGER + 1, decisions[i + 1]?.at ?? Infinity));
+    if (shown === 0 || !scene.isSeated(server) || (evidence?.type === 'count' && question.type !== 'adopt')) return [];
+    const key = `verdict ${server} ${at}`;
+    // Only answers to requests get a check or a cross.
+    const isAnswer = !['overwrite', 'commit', 'stepDown', 'read', 'compact', 'stand'].includes(question.type);
+    const sign = isAnswer ? { yes: '✓ ', no: '✕ ', open: '' }[answer] : '';
+    // In Zab, a vote may be passed on by a third server.
+    const reason =
+      evidence === null ? '' : texts.verdicts.reason(evidence, question.type === 'vote' ? question.candidate : asker);
+    const compared = question.type === 'overwrite' || question.type === 'commit' ? [] : decisionEvidenceCells(decision);
+    const marks = [
+      ...lineMarks(scene, { key, text: sign + texts.verdicts.decided(decision), look: 'strong' }, reason),
+      ...compared.flatMap((cell) => outlineMarks(scene, `${key} outline`, cell, 'named')),
+    ];
+    // One verdict has gone before the next comes, or their words would mix.
+    return faded(marks, Math.max(0, 2 * shown - 1));
+  });
+}
+
+function violationMarks(scene: StageScene, { property, servers, index, election }: ViolationLocation): Mark[] {
+  const { verdicts } = scene.texts;
+  const [text, reason] =
+    election === null
+      ? [verdicts.broken(property), index === 0 ? '' : verdicts.brokenEntry(servers, index)]
+      : [
+          verdicts.twoLeaders(election.term),
+          election.voters.length === 0 ? '' : verdicts.votedForBoth(election.voters),
+        ];
+  return [
+    ...lineMarks(scene, { key: 'violation', text, look: 'fault' }, reason),
+    ...servers.flatMap((server) => outlineMarks(scene, 'violation outline', { server, index }, 'broken')),
+  ];
+}
+
+function lineMarks({ layout, note }: StageScene, title: Words, reason = ''): Mark[] {
+  const why: Words = { key: `${title.key} reason`, text: reason, look: 'quiet' };
+  return labelMarks(note, [{ parts: [title], rank: 1 }, { parts: [why] }], layout.sizes);
+}

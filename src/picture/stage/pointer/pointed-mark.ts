@@ -1,0 +1,80 @@
+/** What lies under the pointer. A mark's key names what it stands for. */
+import { least, range } from 'd3';
+import type { LogIndex, ServerId } from '../../../engine/cluster-model';
+import type { Mark } from '../../marks/mark-types';
+import { distance, estimateTextWidth, type Point, pointOnCurve } from '../../primitives/geometry';
+import type { StageSelectionTarget } from '../stage-types';
+
+export type PointedMark =
+  | StageSelectionTarget
+  | { readonly type: 'timer' | 'snapshot' | 'values'; readonly server: ServerId }
+  | { readonly type: 'entries'; readonly server: ServerId; readonly from: LogIndex; readonly count: number }
+  /** `yes`: the seats that are filled. */
+  | { readonly type: 'strip'; readonly key: string; readonly yes: number; readonly all: number }
+  | { readonly type: 'client'; readonly id: number }
+  | { readonly type: 'link'; readonly from: ServerId; readonly to: ServerId }
+  | { readonly type: 'cut' };
+
+/** How far beside a mark the pointer may be, in the units of the layout. */
+const SLACK = 9;
+const CURVE_SAMPLES = 60;
+
+function meaningOf(mark: Mark): PointedMark | null {
+  if (mark.message !== undefined) return { type: 'message', key: mark.message.key };
+  const [name, ...numbers] = mark.key.split(' ');
+  const [first, second] = numbers.map(Number);
+  switch (mark.type) {
+    case 'server':
+      return { type: 'server', id: mark.id };
+    case 'rim':
+      return name === 'timer' ? { type: 'timer', server: first } : null;
+    case 'client':
+      return { type: 'client', id: first };
+    case 'strip': {
+      const yes = mark.seats.filter(({ vote }) => vote === 'yes' || vote === 'twice').length;
+      return { type: 'strip', key: mark.key, yes, all: mark.seats.length };
+    }
+    case 'entry': {
+      if (name === 'snapshot') return { type: 'snapshot', server: first };
+      const [server, from] = mark.cell?.split(' ').map(Number) ?? [];
+      return from === undefined ? null : { type: 'entries', server, from, count: mark.count ?? 1 };
+    }
+    case 'text':
+      if (name === 'request' || name === 'result') return { type: 'client', id: first };
+      return name === 'value' ? { type: 'values', server: first } : null;
+    case 'path':
+      if (mark.look === 'cut') return { type: 'cut' };
+      return mark.look === 'broken-link' ? { type: 'link', from: first, to: second } : null;
+    default:
+      return null;
+  }
+}
+
+/** From a point to the edge of a mark; 0 inside it. */
+function gapTo(mark: Mark, point: Point): number {
+  const [x, y] = [point.x - mark.x, point.y - mark.y];
+  const toBox = (width: number, height: number, shift = 0) =>
+    Math.hypot(Math.max(0, Math.abs(x - shift) - width / 2), Math.max(0, Math.abs(y) - height / 2));
+  if (mark.type === 'rim') return Math.max(0, Math.abs(Math.hypot(x, y) - mark.r) - mark.thickness);
+  if (mark.type === 'text') {
+    const width = estimateTextWidth(mark.text, mark.font);
+    return toBox(width, mark.font, { start: width / 2, middle: 0, end: -width / 2 }[mark.anchor]);
+  }
+  if (mark.type === 'path') {
+    const numbers = mark.d.match(/-?[\d.]+/g)?.map(Number) ?? [];
+    const [a, control, b] = [0, 2, 4].map((i) => ({ x: numbers[i], y: numbers[i + 1] }));
+    const steps = range(CURVE_SAMPLES + 1).map((i) => pointOnCurve({ a, control, b }, i / CURVE_SAMPLES));
+    return Math.min(...steps.map((step) => distance(step, { x, y })));
+  }
+  return 'width' in mark ? toBox(mark.width, mark.height) : Math.max(0, Math.hypot(x, y) - mark.r);
+}
+
+/** The nearest mark that means something. Of several under the point, the one in front. */
+export function markAt(marks: readonly Mark[], point: Point): PointedMark | null {
+  const near = marks.flatMap((mark) => {
+    const meaning = mark.opacity > 0.2 && !mark.isAside ? meaningOf(mark) : null;
+    const gap = meaning === null ? Number.POSITIVE_INFINITY : gapTo(mark, point);
+    return gap <= SLACK ? [{ meaning, gap, layer: mark.layer }] : [];
+  });
+  return least(near, (a, b) => a.gap - b.gap || b.layer - a.layer)?.meaning ?? null;
+}

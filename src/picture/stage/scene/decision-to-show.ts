@@ -1,0 +1,107 @@
+/** Which of a frame's decisions a picture shows, and the cells of the logs that it rests on. */
+
+import type { LogIndex, ServerId, Term } from '../../../engine/cluster-model';
+import type { Violation } from '../../../engine/invariants/safety-property';
+import type { Microseconds } from '../../../engine/sim';
+import { type DecisionView, grantedVotersIn } from '../../../engine/trace/decision-evidence';
+import { EVENT_HIGHLIGHT_DURATION, type Frame } from '../../../engine/trace/frame-types';
+
+export type StageSelectionTarget =
+  | { readonly type: 'server'; readonly id: ServerId }
+  | { readonly type: 'message'; readonly key: number };
+
+/** The caption describes the latest event, so an older decision would be mistaken for its subject. */
+const MAX_DECISION_AGE: Readonly<Record<'named' | 'unnamed', Microseconds>> = { named: 15_000, unnamed: 1_000 };
+
+/**
+ * The decision that a selected reply carries, the last one of the selected server, or the last of all.
+ *
+ * @param named the servers that the sentence beside the picture names; null if there is no sentence
+ */
+export function decisionToShow(
+  { decisions, messages, time }: Frame,
+  selection: StageSelectionTarget | null,
+  named: readonly ServerId[] | null = null,
+): DecisionView | null {
+  const selected = selection?.type === 'message' ? messages.find(({ key }) => key === selection.key) : undefined;
+  if (selected !== undefined) {
+    const { from, to, positive, sentAt } = selected;
+    if (positive === null) return null;
+    return decisions.findLast(({ server, asker, at }) => server === from && asker === to && at <= sentAt) ?? null;
+  }
+  const isSelected = selection?.type === 'server';
+  const subjects = isSelected ? [selection.id] : (named ?? []);
+  const own = decisions.filter(({ server }) => subjects.length === 0 || subjects.includes(server));
+  const last = own.findLast(({ isRoutine }) => !isRoutine) ?? null;
+  const isCounting = last?.evidence?.type === 'count' && last.answer !== 'yes';
+  if (named === null || isCounting) return last;
+  const fresh = own.filter(
+    ({ at }) => time - at <= (subjects.length > 0 ? MAX_DECISION_AGE.named : MAX_DECISION_AGE.unnamed),
+  );
+  return fresh.findLast(({ isRoutine }) => !isRoutine) ?? (isSelected ? fresh.at(-1) : null) ?? null;
+}
+
+/** A place in the log of a server, with or without an entry. */
+export interface LogCellPosition {
+  readonly server: ServerId;
+  readonly index: LogIndex;
+}
+
+/** The cells that were compared, or the copies that were counted. */
+export function decisionEvidenceCells({ server, asker, question, evidence }: DecisionView): LogCellPosition[] {
+  const of = (id: ServerId | null, index: LogIndex) => (id === null || index === 0 ? [] : [{ server: id, index }]);
+  switch (evidence?.type) {
+    case 'lastEntries':
+      return [...of(asker, evidence.theirs.index), ...of(server, evidence.local.index)];
+    case 'slot':
+      return [...of(asker, evidence.theirs.index), ...of(server, evidence.theirs.index)];
+    case 'mismatch':
+      return [...of(server, evidence.index), ...of(asker, evidence.index)];
+    case 'committed':
+      return 'index' in question ? [...of(asker, question.index), ...of(server, question.index)] : [];
+    case 'count':
+      return 'index' in question ? evidence.rows.flatMap(grantedVotersIn).flatMap((id) => of(id, question.index)) : [];
+    default:
+      return [];
+  }
+}
+
+/** The indexes at which followers rejected AppendEntries since they last accepted one: the leader's backtracking. */
+export function rejectedAppendCells({ decisions }: Pick<Frame, 'decisions'>) {
+  let refused: (LogCellPosition & { readonly at: Microseconds })[] = [];
+  for (const { server, answer, evidence, at } of decisions) {
+    if (evidence?.type !== 'slot') continue;
+    const { index } = evidence.theirs;
+    if (answer !== 'no') refused = refused.filter((cell) => cell.server !== server);
+    else if (!refused.some((cell) => cell.server === server && cell.index === index))
+      refused.push({ server, index, at });
+  }
+  return refused;
+}
+
+/** Where a safety property was violated. */
+export interface ViolationLocation {
+  readonly property: string;
+  readonly servers: readonly ServerId[];
+  /** The entry about which they disagree; 0 if it is about none. */
+  readonly index: LogIndex;
+  /** For two leaders: their term, and the votes that are in both majorities. */
+  readonly election: { readonly term: Term; readonly voters: readonly ServerId[] } | null;
+}
+
+/** Null once the cluster has moved on. */
+export function violationLocationOf(
+  violation: Violation<string> | null,
+  { time, servers }: Frame,
+): ViolationLocation | null {
+  if (violation === null || violation.at > time || time - violation.at > EVENT_HIGHLIGHT_DURATION) return null;
+  const { property } = violation;
+  const involved = [...new Set(violation.servers)].filter((id) => id <= servers.length).sort();
+  if (involved.length === 0) return null;
+  const index = Math.max(0, ...violation.proof.map((step) => step.index));
+  const leaders = involved.map((id) => servers[id - 1]).filter(({ role }) => role === 'leader');
+  if (leaders.length < 2 || leaders[0].term !== leaders[1].term)
+    return { property, servers: involved, index, election: null };
+  const voters = servers.flatMap(({ id }) => (leaders.every(({ votes }) => votes?.[id - 1] === 'granted') ? id : []));
+  return { property, servers: leaders.map(({ id }) => id), index: 0, election: { term: leaders[0].term, voters } };
+}

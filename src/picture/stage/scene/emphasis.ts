@@ -1,0 +1,215 @@
+/** Decides, before anything is drawn, which messages a sentence is about, and which others are dimmed or left out. */
+import { greatest } from 'd3';
+import type { ServerId } from '../../../engine/cluster-model';
+import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../../engine/sim';
+import { entryAtIndex } from '../../logs/log-lookup';
+import type { Journey } from './recent-history';
+import type { StageInstant } from './stage-instant';
+
+/** The opacity of messages that change nothing, or that the sentence is not about. */
+export const ROUTINE = 0.45;
+
+/** Among more messages, words would cover each other. */
+const MAX_WORDED = 6;
+
+/** Each number is an opacity; 0 leaves a mark out. */
+export interface Emphasis {
+  message(journey: Journey): number;
+  /** What remains visible of a message at the end of its step. */
+  atRest(journey: Journey): number;
+  /** Whether a message says what it is. Where they are many, only those of a step's own event do. */
+  hasWords(journey: Journey): boolean;
+  /** How many equal messages its label stands for. One of them has the label, and the others are drawn small. */
+  speaksFor(journey: Journey): number;
+  /** The opacity of tallies and verdicts, which fade out as a claim fades in. */
+  readonly counts: number;
+}
+
+export function emphasisOf(scene: StageInstant): Emphasis {
+  const { view, subject, frame, progress } = scene;
+  const { servers: named = [], cells = [], claim, since } = subject;
+  const namesAll = claim !== undefined || named.length + cells.length === 0;
+  const hasCells = (id: ServerId) => cells.some(({ servers }) => servers.includes(id));
+  const isNamed = (id: ServerId) => namesAll || named.includes(id) || hasCells(id);
+  const isAboutWrite = cells.length > 0 || subject.client === true || claim !== undefined;
+
+  const message = (journey: Journey) => {
+    const { flight, end } = journey;
+    const { packet } = flight;
+    if (subject.untold?.includes(flight.key)) return 0;
+    if (scene.selects(flight.key) || !isServerToServerPacket<AnyProtocolTypes>(packet)) return 1;
+    if (isRoutine(scene, journey)) {
+      // During a step, readers would mistake a heartbeat for a copy of the entry, and its answer for a confirmation.
+      const isAnswer = scene.kit.appearanceOf(packet).positive !== null;
+      const misleads = subject.heartbeats
+        ? isAnswer && subject.commitIndex
+        : isAnswer
+          ? view.subject !== undefined
+          : isAboutWrite;
+      if (misleads && scene.kit.hasRoles && scene.shows('logs')) return 0;
+      if (!subject.heartbeats) return ROUTINE;
+    }
+    const ends = [packet.from, packet.to].filter((id) => named.includes(id)).length;
+    if (ends >= Math.min(2, named.length)) return 1;
+    return named.length < 2 && !isFutile(scene, journey) && end?.isLost !== true ? 1 : ROUTINE;
+  };
+  const isTold = (journey: Journey) => {
+    const { flight, end, waits } = journey;
+    if (since === undefined || view.isQuestion || waits === 'link' || scene.selects(flight.key)) return true;
+    if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
+    if (subject.messages) return true;
+    if (isOvertaken(scene, journey)) return false;
+    const { from, to } = flight.packet;
+    const isAside = isServerToServerPacket<AnyProtocolTypes>(flight.packet) && !isNamed(from) && !isNamed(to);
+    if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
+    return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
+  };
+  // Messages are counted at the time when one was sent, so that its look does not change on the way.
+  const underWayAt = (at: Microseconds) =>
+    scene.history.journeys.filter(
+      (one) => one.flight.sentAt <= at && at < (one.end?.at ?? Infinity) && !isRoutine(scene, one),
+    ).length;
+  // Of equal messages, the label goes to the one that the step is about. Ties go to one that stays visible, then one
+  // that arrives, has room, or travels longest.
+  const rankOf = (journey: Journey) => {
+    const { key, packet, due, dropReason } = journey.flight;
+    const apart = Math.abs(packet.from - packet.to);
+    return [
+      scene.selects(key),
+      message(journey),
+      view.subject !== undefined && due > (progress.until ?? 0),
+      named.includes(packet.to),
+      dropReason === null && !isFutile(scene, journey),
+      view.arrangement === 'ring' && Math.min(apart, frame.servers.length - apart),
+      due,
+      -key,
+    ].map(Number);
+  };
+  const speaksFor = (journey: Journey) => {
+    // With up to three servers, messages don't overlap in the ring, so each keeps its own label.
+    if (view.arrangement === 'ring' && frame.servers.length <= 3 && view.subject !== undefined) return 1;
+    const { sentAt, packet } = journey.flight;
+    const alike = scene.history.journeys.filter(
+      ({ flight }) =>
+        flight.sentAt === sentAt &&
+        flight.packet.from === packet.from &&
+        flight.packet.type === packet.type &&
+        entriesOf(scene, flight) === entriesOf(scene, journey.flight),
+    );
+    if (follows(scene, journey)) return 0;
+    if (alike.length === 1) return Number(!echoes(scene, journey, isTold));
+    const ranked = alike.map((one) => ({ one, rank: rankOf(one) }));
+    const best = greatest(ranked, (a, b) => a.rank.map((value, i) => value - b.rank[i]).find(Boolean) ?? 0);
+    return best?.one === journey ? alike.length : 0;
+  };
+  const rest = progress.since === progress.until ? 1 : progress.settle;
+
+  return {
+    message,
+    speaksFor,
+    atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
+    hasWords: ({ flight }) =>
+      view.subject === undefined
+        ? underWayAt(flight.sentAt) <= MAX_WORDED
+        : scene.kit.hasRoles || flight.sentAt >= (since ?? 0) || underWayAt(flight.sentAt) <= MAX_WORDED,
+    counts: claim === undefined ? 1 : 1 - progress.claimed,
+  };
+}
+
+/**
+ * Whether a message with the same label was on its way to the same receiver when this one was sent, and is still
+ * visible when the step ends.
+ */
+function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
+  const wordsOf = ({ packet }: Journey['flight']) =>
+    JSON.stringify(
+      isServerToServerPacket<AnyProtocolTypes>(packet)
+        ? (scene.kit.labelOf(packet) ?? scene.kit.appearanceOf(packet).mark)
+        : null,
+    );
+  // In free play, the refusals sent to an old leader are all alike, so one label is enough.
+  const isRefusal = scene.view.subject === undefined && origin?.answer === 'no' && origin.asker === flight.packet.to;
+  if ((scene.kit.hasRoles && !isRefusal) || scene.selects(flight.key)) return false;
+  const until = scene.progress.until ?? Infinity;
+  return scene.history.journeys.some((one) => {
+    const { key, packet, due } = one.flight;
+    const isInSight = flight.due > until ? due > until && isTold(one) : due > flight.sentAt;
+    return key < flight.key && packet.to === flight.packet.to && isInSight && wordsOf(one.flight) === wordsOf(flight);
+  });
+}
+
+/** In free play, whether it left right behind a message of the same kind and sender, as quick writes do. */
+function follows({ view, history }: StageInstant, { flight: { packet, sentAt, arrivesAt } }: Journey): boolean {
+  const isAhead = ({ flight: other }: Journey) =>
+    other.packet.from === packet.from &&
+    other.packet.type === packet.type &&
+    other.sentAt < sentAt &&
+    sentAt - other.sentAt < (arrivesAt - sentAt) / 3;
+  return view.subject === undefined && history.journeys.some(isAhead);
+}
+
+export const isFutile = ({ frame }: StageInstant, { flight }: Journey): boolean =>
+  flight.dropReason === 'cut' || frame.servers[flight.packet.to - 1]?.status === 'crashed';
+
+/** A heartbeat, a request that is on its way already, or an answer to one of those that says nothing new. */
+export function isRoutine(scene: StageInstant, journey: Journey): boolean {
+  const { kit, frame } = scene;
+  const { flight, origin } = journey;
+  const { packet } = flight;
+  if (journey.confirmsRead || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
+  const { mark } = kit.appearanceOf(packet);
+  if (mark === 'success') {
+    const confirmsNothing = origin?.question.type === 'commit' || !scene.shows('logs');
+    return origin === null || origin.isRoutine === true || (kit.hasRoles && confirmsNothing);
+  }
+  if (mark !== 'heartbeat') return repeatsEarlier(scene, journey);
+  // A request that will be refused matters, because it starts a log repair.
+  const request = kit.summarizeRequest?.(packet);
+  const receiver = frame.servers[packet.to - 1];
+  if (request === undefined || receiver === undefined || isFutile(scene, journey)) return true;
+  return request.index <= receiver.base || entryAtIndex(receiver.log, request.index)?.term === request.term;
+}
+
+const requestOf = ({ kit }: StageInstant, { packet }: Journey['flight']) =>
+  isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
+
+/** Which entries a message carries, as a text; null for none. */
+function entriesOf(scene: StageInstant, flight: Journey['flight']): string | null {
+  const request = requestOf(scene, flight);
+  const last = request?.type === 'append' ? request.entries.at(-1) : undefined;
+  return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
+}
+
+/** What a request asks for, as a text; null for heartbeats and answers. */
+function contentOf(scene: StageInstant, flight: Journey['flight']): string | null {
+  const { packet } = flight;
+  if (requestOf(scene, flight)?.type !== 'vote') return entriesOf(scene, flight);
+  return `vote ${Reflect.get(packet, 'term')} ${packet.type} ${packet.to}`;
+}
+
+/** Whether the same request was sent again, and will arrive first. */
+function isOvertaken(scene: StageInstant, { flight }: Journey): boolean {
+  const content = contentOf(scene, flight);
+  const overtakes = ({ flight: other }: Journey) =>
+    other.key > flight.key &&
+    other.arrivesAt < flight.arrivesAt &&
+    other.dropReason === null &&
+    other.packet.to === flight.packet.to &&
+    contentOf(scene, other) === content;
+  return content !== null && scene.history.journeys.some(overtakes);
+}
+
+/** Whether the same request is already on its way, or was lost just like this one. Drawing all would pile them up. */
+export function repeatsEarlier(scene: StageInstant, journey: Journey): boolean {
+  const { flight } = journey;
+  const { packet, arrivesAt, dropReason } = flight;
+  const content = contentOf(scene, flight);
+  const isInVain = isFutile(scene, journey) || dropReason !== null;
+  const isEarlier = ({ flight: other, end }: Journey) =>
+    other.key < flight.key &&
+    other.packet.from === packet.from &&
+    (other.packet.to === packet.to || (dropReason === 'cut' && other.dropReason === 'cut')) &&
+    (isInVain || (other.arrivesAt <= arrivesAt && other.dropReason === null && end?.isLost !== true)) &&
+    contentOf(scene, other) === content;
+  return content !== null && !scene.selects(flight.key) && scene.history.journeys.some(isEarlier);
+}

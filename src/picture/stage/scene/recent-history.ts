@@ -1,0 +1,138 @@
+/** What has just happened in a run: the decisions, and the fate of each message. It changes only with a transition. */
+
+import { min } from 'd3';
+import type { Log, ServerId } from '../../../engine/cluster-model';
+import {
+  type AnyProtocolTypes,
+  type Flight,
+  isServerToServerPacket,
+  MILLISECOND,
+  type Microseconds,
+} from '../../../engine/sim';
+import type { DecisionView } from '../../../engine/trace/decision-evidence';
+import { decisionIn, frameAt } from '../../../engine/trace/frame-at';
+import type { EventHighlight, Frame } from '../../../engine/trace/frame-types';
+import { clusterAt, transitionsBetween } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
+import { clamp } from '../../../engine/utils';
+import { committedEntries } from '../../logs/committed-entries';
+import { entryAtIndex } from '../../logs/log-lookup';
+import { AFTER_BEAT } from './effects';
+import { remember } from './remember';
+
+/** A message that is on its way, or whose way has just ended. */
+export interface Journey {
+  readonly flight: Flight<AnyProtocolTypes>;
+  /** What its sender had decided last; a reply carries this decision. */
+  readonly origin: DecisionView | null;
+  /** The message asks whether its sender still leads, on behalf of a read, or answers that question. */
+  readonly confirmsRead: boolean;
+  /** It stands at the end of a held link, or at a server that is busy. */
+  readonly waits?: 'link' | 'server';
+  readonly end?: { readonly at: Microseconds; readonly isLost: boolean; readonly decision: DecisionView | null };
+}
+
+type ServerHighlight = Extract<EventHighlight, { readonly server: unknown }>;
+
+export type ServerEvent<Type = ServerHighlight['type']> = Extract<ServerHighlight, { readonly type: Type }> & {
+  readonly at: Microseconds;
+};
+
+export interface RecentHistory {
+  /** The frame at the last transition. Its time, timers and disk writes may be out of date. */
+  readonly frame: Frame;
+  /** Of each server, oldest first; index 0 is S1. */
+  readonly events: readonly (readonly ServerEvent[])[];
+  /** Oldest first. */
+  readonly decisions: readonly DecisionView[];
+  /** Those that have ended come first, in that order. */
+  readonly journeys: readonly Journey[];
+  /** What earlier leaders had committed. A crash makes a server forget that, but it stays true. */
+  readonly committed: readonly Log[];
+  /** The last cut or repair, if it is recent. */
+  readonly networkChange?: { readonly at: Microseconds; before(): Frame['network'] };
+  /** The term of a Raft server at a recent instant. */
+  termAt(id: ServerId, at: Microseconds): number;
+}
+
+const WINDOW: Microseconds = 400 * MILLISECOND;
+const LONGEST_WINDOW: Microseconds = 2 * WINDOW;
+
+export function recentHistory(trace: Trace, time: Microseconds): RecentHistory {
+  const { transitions, time: latest } = clusterAt(trace, time);
+  return remember(trace, `history ${transitions}`, () => readHistory(trace, frameAt(trace, latest)));
+}
+
+function readHistory(trace: Trace, frame: Frame): RecentHistory {
+  const { time, servers } = frame;
+  const committed = committedEntries(trace, { time, servers: [] });
+  const { flights, held, hosts } = clusterAt(trace, time);
+  // The history reaches further back while a slow message is in flight, whose look would otherwise change on the way.
+  const oldest = min(flights, ({ sentAt }) => sentAt) ?? time;
+  const recent = transitionsBetween(trace, time - clamp(time - oldest + 1, WINDOW, LONGEST_WINDOW), time);
+  const changed = trace.marks.findLast(
+    ({ type, at }) => (type === 'cut' || type === 'heal') && at <= time && at > Math.max(0, time - WINDOW),
+  );
+  const decisions: DecisionView[] = [];
+  const last = new Map<number, DecisionView | null>();
+  const origins = new Map<number, DecisionView | null>();
+  const confirming = { servers: new Map<number, boolean>(), flights: new Set<number>() };
+  const journeyOf = (flight: Journey['flight']): Journey => ({
+    flight,
+    origin: origins.get(flight.key) ?? null,
+    confirmsRead: confirming.flights.has(flight.key),
+  });
+  const journeys: Journey[] = [];
+  for (const transition of recent) {
+    const { at, kind, server, flight, events } = transition;
+    const decision = decisionIn(trace.kit, transition, servers);
+    if (decision !== null) decisions.push(decision);
+    // Messages leave when the disk is done, after the transition that decided.
+    if (server !== null && kind !== 'diskWrite' && kind !== 'wait' && kind !== 'lose') {
+      const answers = flight !== null && confirming.flights.has(flight.key) && transition.after?.role !== 'leader';
+      confirming.servers.set(server, answers || trace.kit.confirmsRead?.(transition) === true);
+      last.set(server, decision);
+    }
+    if (kind === 'deliver' && flight !== null)
+      journeys.push({ ...journeyOf(flight), end: { at, isLost: false, decision } });
+    for (const event of events) {
+      if (event.type === 'send' && isServerToServerPacket<AnyProtocolTypes>(event.flight.packet)) {
+        origins.set(event.flight.key, last.get(event.flight.packet.from) ?? null);
+        if (confirming.servers.get(event.flight.packet.from)) confirming.flights.add(event.flight.key);
+      }
+      if (event.type === 'lose')
+        journeys.push({ ...journeyOf(event.flight), end: { at, isLost: true, decision: null } });
+    }
+  }
+  const underWay = [
+    ...flights.map(journeyOf),
+    ...held.map((flight): Journey => ({ ...journeyOf(flight), waits: 'link' })),
+    ...hosts.flatMap(({ inbox }) => inbox.map((flight): Journey => ({ ...journeyOf(flight), waits: 'server' }))),
+  ];
+  const events = servers.map(({ id }) => eventsOf(id, frame));
+  return {
+    frame,
+    events,
+    decisions,
+    committed,
+    networkChange: changed && { at: changed.at, before: () => stillAt(trace, changed.at - 1).network },
+    termAt: (id, instant) =>
+      recent.find(({ server, at }) => server === id && at > instant)?.before?.currentTerm ?? servers[id - 1].term,
+    journeys: [...journeys, ...underWay.sort((a, b) => a.flight.key - b.flight.key)],
+  };
+}
+
+function eventsOf(id: ServerId, { time, servers, eventHighlights }: Frame): ServerEvent[] {
+  const own = eventHighlights.flatMap((event) => ('server' in event && event.server === id ? event : []));
+  const { log, term } = servers[id - 1];
+  const followsBeat = (event: ServerHighlight) =>
+    event.type === 'append' &&
+    own.some(({ seq, type }) => seq === event.seq && (type === 'role' || type === 'commit')) &&
+    servers[id - 1].role === 'leader' &&
+    entryAtIndex(log, event.from)?.term === term;
+  return own.map((event) => ({ ...event, at: time - event.age + (followsBeat(event) ? AFTER_BEAT : 0) }));
+}
+
+/** An earlier frame. Going back means simulating from a keyframe. */
+const stillAt = (trace: Trace, time: Microseconds): Frame =>
+  remember(trace, `frame ${time}`, () => frameAt(trace, time));

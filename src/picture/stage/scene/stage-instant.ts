@@ -1,0 +1,245 @@
+/** One instant of a run as a step shows it, before any layout: the cluster, its effects, and its words. */
+import type { Entry, LogIndex, Operation, ServerId } from '../../../engine/cluster-model';
+import type { Violation } from '../../../engine/invariants/safety-property';
+import { MILLISECOND, type Microseconds } from '../../../engine/sim';
+import type { DecisionView } from '../../../engine/trace/decision-evidence';
+import { type ServerClocks, serverClocksAt } from '../../../engine/trace/frame-at';
+import { EVENT_HIGHLIGHT_DURATION, type Frame, type ServerView } from '../../../engine/trace/frame-types';
+import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
+import type { StepSubject } from '../../../engine/trace/step-subject';
+import type { Trace } from '../../../engine/trace/trace-types';
+import { configurationEntryLabel, logCommandLabel } from '../../logs/entry-labels';
+import { configurationBefore, entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
+import type { Size } from '../../primitives/geometry';
+import type { StageTexts } from '../stage-types';
+import type { StageMoment, StagePart, StageView } from '../stage-view';
+import type { StageSelectionTarget } from './decision-to-show';
+import { CHANGE_STAYS, type Detail, effectAt, type SceneProgress } from './effects';
+import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
+import { remember } from './remember';
+
+export interface StageOptions {
+  readonly size: Size;
+  readonly texts: StageTexts;
+  readonly selection?: StageSelectionTarget | null;
+  readonly reducedMotion?: boolean;
+  /** The violation that the run has reached by now. */
+  readonly broken?: Violation<string> | null;
+  /** What there is time to see at the speed of playback; all by default. */
+  readonly detail?: Detail;
+  /** The marks are read aloud, so none hides another, and a broken promise is always named. */
+  readonly isSpoken?: boolean;
+}
+
+/** Entries that a server has lately deleted, and how visible they still are. */
+export interface Deletion {
+  readonly at: Microseconds;
+  readonly entries: readonly Entry[];
+  readonly opacity: number;
+}
+
+/** In the step that deletes it, an entry stays for as long as the frame remembers it. */
+const DELETED_IN_STEP: Microseconds = EVENT_HIGHLIGHT_DURATION - 10 * MILLISECOND;
+
+let wordings = 0;
+
+/** Names a view in its size and wording, for what is remembered. */
+export const sceneId = (view: StageView, { size, texts, isSpoken }: StageOptions): string =>
+  JSON.stringify([view, size, isSpoken, remember(texts, 'number', () => wordings++)]);
+
+export const isReading = ({ type }: Operation): boolean => type === 'get' || type === 'read';
+
+export class StageInstant {
+  readonly id: string;
+  readonly trace: Trace;
+  readonly groups: readonly Trace[];
+  readonly time: Microseconds;
+  /** At the last transition. */
+  readonly frame: Frame;
+  readonly network: Frame['network'];
+  readonly kit: ProtocolKit;
+  readonly history: RecentHistory;
+  readonly view: StageView;
+  readonly subject: StepSubject;
+  readonly options: StageOptions;
+  readonly detail: Detail;
+  readonly texts: StageTexts;
+  readonly progress: SceneProgress;
+
+  /** @param network in place of that of the frame, while one turns into the other */
+  constructor(moment: StageMoment, progress: SceneProgress, options: StageOptions, network?: Frame['network']) {
+    const { trace, time, view, groups = [] } = moment;
+    this.id = `${sceneId(view, options)} ${network === undefined}`;
+    this.trace = trace;
+    this.groups = groups;
+    this.time = time;
+    this.kit = trace.kit;
+    this.history = recentHistory(trace, time);
+    this.frame = this.history.frame;
+    this.network = network ?? this.frame.network;
+    this.view = view;
+    this.subject = view.subject ?? {};
+    this.options = options;
+    this.detail = options.detail ?? 'all';
+    this.texts = options.texts;
+    this.progress = progress;
+  }
+
+  /** The term whose hue a mark has. A lesson that never shows terms has one hue. */
+  hueOf(term: number): number {
+    if (this.shows('terms')) return term;
+    return this.view.keepsHues ? Math.max(1, term) : 1;
+  }
+
+  /** The decisions, except those that sent a message which the step leaves out. */
+  toldDecisions(): readonly DecisionView[] {
+    const { history, subject } = this;
+    if (subject.untold === undefined) return history.decisions;
+    const untold = history.journeys.filter(({ flight }) => subject.untold?.includes(flight.key));
+    return history.decisions.filter((decision) => !untold.some(({ origin }) => origin === decision));
+  }
+
+  /** How far the effect of something that happened at an instant has come, 0 to 1. */
+  effect(at: Microseconds): number {
+    const isAtOnce = this.options.reducedMotion || this.detail !== 'all';
+    return isAtOnce ? Number(Math.floor(at) <= this.time) : effectAt(at, this.time, this.progress);
+  }
+
+  /** The opacity of a mark that appears at one instant and goes at another. */
+  during(from: Microseconds, to: Microseconds): number {
+    return Math.max(0, this.effect(from) - this.effect(to));
+  }
+
+  /** The timers and disks of the servers, which move between transitions. */
+  clocks(): ServerClocks[] {
+    return serverClocksAt(this.trace, this.frame, this.time);
+  }
+
+  shows(part: StagePart): boolean {
+    return this.view.without?.includes(part) !== true;
+  }
+
+  /** A server's recent events of one type, oldest first. */
+  events<Type extends ServerEvent['type']>(type: Type, id: ServerId) {
+    return (this.history.events[id - 1]?.filter((event) => event.type === type) ?? []) as ServerEvent<Type>[];
+  }
+
+  deletionAt(id: ServerId): Deletion | null {
+    const event = this.events('truncate', id).at(-1);
+    const entries = event?.entries.filter((entry) => !this.isLeftOut(entry)) ?? [];
+    const after = this.view.subject === undefined ? undefined : this.view.playedFrom;
+    if (event === undefined || entries.length === 0 || event.at <= (after ?? -1)) return null;
+    const opacity = 1 - this.effect(event.at + (after === undefined ? CHANGE_STAYS : DELETED_IN_STEP));
+    return opacity === 0 ? null : { at: event.at, entries, opacity };
+  }
+
+  selects(message: number): boolean {
+    const { selection } = this.options;
+    return selection?.type === 'message' && selection.key === message;
+  }
+
+  nameOf(id: ServerId): string {
+    const { name } = this.frame.servers[id - 1];
+    return name === `S${id}` ? this.texts.server(id) : name;
+  }
+
+  /** Its column, from 1; null if it is left out. */
+  columnOf(entry: Entry): number | null {
+    return this.isLeftOut(entry) ? null : this.columnAt(entry, entry.index);
+  }
+
+  isLeftOut({ command, previous }: Entry): boolean {
+    return command.type === 'noop' && previous !== null && !this.shows('indexes');
+  }
+
+  /** The column of an index, which may lie past the end of the log. */
+  columnAt(log: Entry, index: LogIndex): number {
+    if (this.shows('indexes')) return index;
+    let column = index;
+    for (let entry: Entry | null = log; entry !== null; entry = entry.previous)
+      if (entry.index <= index && this.isLeftOut(entry)) column--;
+    return column;
+  }
+
+  entryIn(log: Entry, column: number): Entry | null {
+    if (this.shows('indexes')) return entryAtIndex(log, column);
+    let at = this.columnAt(log, log.index);
+    for (let entry = log; entry.previous !== null && at >= column; entry = entry.previous)
+      if (!this.isLeftOut(entry) && at-- === column) return entry;
+    return null;
+  }
+
+  /** The number of columns that a log fills. It has a fraction while an entry is being added. */
+  lengthOf({ id, log, stored }: ServerView): number {
+    const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
+    let length = this.columnAt(log, log.index);
+    for (const { from, to, at } of this.events('append', id))
+      length -= pending(this.columnAt(log, to) - this.columnAt(log, from - 1), at);
+    // In other protocols, the entries that replace deleted ones appear at once.
+    for (const { entries, at } of this.events('truncate', id))
+      length += pending(
+        stored === null ? entries.length : Math.max(0, ...entries.map(({ index }) => index - log.index)),
+        at,
+      );
+    return length;
+  }
+
+  /**
+   * The text above an entry, in a long and a short form: its term or, in a step about serial numbers, the command's.
+   */
+  headOf(holder: ServerView, entry: Entry): { readonly termText: string; readonly termNumber: string } {
+    const { command } = entry;
+    if (this.subject.serials && !this.shows('keys') && command.type === 'client') {
+      const hasOthers = this.trace.run.actions.some(
+        ({ action }) => action.type === 'clientRequest' && action.client > 1,
+      );
+      const text = `${hasOthers ? `${this.texts.verdicts.client} ${command.client} ` : ''}#${command.serial}`;
+      return { termText: text, termNumber: text };
+    }
+    const { note } = entryStorageStatus(holder, entry);
+    if (!this.shows('terms') || !this.shows('indexes') || !/\d/.test(note)) return { termText: '', termNumber: '' };
+    return { termText: holder.stored === null ? this.texts.chip(entry.term) : note, termNumber: note };
+  }
+
+  labelOf(entry: Entry): string {
+    const { command } = entry;
+    if (command.type === 'client')
+      return this.requestLabel(command.operation, this.shows('keys') ? command.serial : undefined);
+    if (command.type !== 'configuration') return logCommandLabel(command, this.texts.verdicts.noop);
+    const before = configurationBefore(entry, this.frame.firstVoters);
+    return configurationEntryLabel(command.configuration, before, this.texts.verdicts.change);
+  }
+
+  /** Its label, and a shorter one for a narrow cell if there is any. */
+  labelsOf(entry: Entry): string[] {
+    const { command } = entry;
+    const label = this.labelOf(entry);
+    if (command.type === 'configuration') {
+      const before = configurationBefore(entry, this.frame.firstVoters);
+      // The entries that begin and end a joint configuration have no shorter label.
+      const isJoint = command.configuration.next !== null || Boolean(before?.next);
+      return isJoint ? [label] : [label, configurationEntryLabel(command.configuration, before)];
+    }
+    // In a narrow cell, a request's serial number is shown in place of its command.
+    return [label, ...(/ (#\d+)$/.exec(label)?.slice(1) ?? [])];
+  }
+
+  /** @param serial the number that its client gave it */
+  requestLabel(operation: Operation, serial?: number): string {
+    const number = this.subject.serials && serial ? ` #${serial}` : '';
+    if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value) + number;
+    if (!this.shows('keys') && isReading(operation)) return this.texts.verdicts.clientReads;
+    const worded = 'value' in operation ? { ...operation, value: this.wordOf(operation.value) } : operation;
+    const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation: worded }, '');
+    return `${this.view.keyPrefix ?? ''}${label}${number}`;
+  }
+
+  valueLabel(key: string, value: string): string {
+    return this.shows('keys') ? `${this.view.keyPrefix ?? ''}${key} = ${this.wordOf(value)}` : this.wordOf(value);
+  }
+
+  wordOf(value: string): string {
+    const { words = {} } = this.view;
+    return Object.hasOwn(words, value) ? words[value] : value;
+  }
+}

@@ -1,0 +1,151 @@
+/** An instant with its layout: all that is needed to draw marks. */
+import type { LogIndex, ServerId } from '../../../engine/cluster-model';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import type { LabelPlace } from '../../marks/label';
+import type { Mark } from '../../marks/mark-types';
+import { MIN_RADIUS_FOR_VALUE } from '../../marks/sizes';
+import type { Box, Point, QuadraticCurve } from '../../primitives/geometry';
+import { ringLayout } from '../../ring/ring-layout';
+import { LogColumns } from '../../table/log-columns';
+import { rowsLayout } from '../../table/rows-layout';
+import { framingOf } from '../layout/framing';
+import { castOf, layoutNeedsOf } from '../layout/layout-needs';
+import { sidesAmong } from '../layout/sides';
+import type { StageLayout } from '../layout/stage-layout';
+import { type Beat, beatsBetween } from './beats';
+import { atRest } from './effects';
+import { type Emphasis, emphasisOf } from './emphasis';
+import { remember } from './remember';
+import { StageInstant } from './stage-instant';
+
+export interface StagePicture {
+  /** From the back to the front. */
+  readonly marks: readonly Mark[];
+  readonly layout: StageLayout;
+  /** The part of the layout that fills the stage. */
+  readonly viewBox: Box;
+  readonly columns: LogColumns;
+  readonly cuts: readonly QuadraticCurve[];
+  /** The groups of a partition. */
+  readonly sides: readonly (readonly ServerId[])[];
+}
+
+export class StageScene extends StageInstant {
+  readonly layout: StageLayout;
+  readonly viewBox: Box;
+  /** The line below the picture. */
+  readonly note: LabelPlace | null;
+  /** Those of the step's whole move, also the ones that are still to come. */
+  readonly beats: readonly Beat[];
+  /** The servers and clients that are drawn. */
+  readonly servers: readonly ServerView[];
+  readonly clients: readonly number[];
+  readonly cuts: readonly QuadraticCurve[];
+  /** Whether the run writes a single key, whose value stands inside its server. */
+  readonly hasOneValue: boolean;
+  /** The columns that the longest log fills; see `lengthOf`. */
+  readonly longestLog: number;
+  readonly columns: LogColumns;
+  /**
+   * The width reserved for later entries. Until they exist, what is drawn at the end of the rows moves left by this
+   * much.
+   */
+  readonly slack: number;
+  readonly emphasis: Emphasis;
+
+  constructor(...instant: ConstructorParameters<typeof StageInstant>) {
+    super(...instant);
+    const { servers, clients, needs, layout, cuts, viewBox, note } = remember(this.frame, `layout ${this.id}`, () =>
+      arrange(this),
+    );
+    const { view, trace, progress } = this;
+    this.servers = servers;
+    this.clients = clients;
+    this.layout = layout;
+    this.viewBox = viewBox;
+    this.note = note;
+    this.cuts = cuts;
+    this.beats =
+      view.subject === undefined || view.playedFrom === undefined
+        ? []
+        : beatsBetween(trace, view.playedFrom, progress.until ?? this.time, view);
+    const hasRowEnd = layout.seats[servers[0].id - 1].values !== null;
+    const hasRoomForValue = layout.r >= MIN_RADIUS_FOR_VALUE[this.shows('terms') ? 'withTerm' : 'alone'];
+    this.hasOneValue = needs.values === 1 && !hasRowEnd && hasRoomForValue;
+    this.longestLog = Math.max(...servers.map((server) => this.lengthOf(server)));
+    this.columns = new LogColumns(this, layout);
+    const { width = 0, spare = 0 } = layout.arrangement === 'rows' && needs.entries !== 0 ? (layout.logs ?? {}) : {};
+    const used = Math.max(this.frame.firstIndex, ...servers.map((server) => this.reachOf(server)));
+    const slack = Math.max(0, width - spare - this.columns.left(used + 1));
+    // Room for the entries of a move is made before it begins, so that nothing shifts when they come.
+    const end = this.atEnd();
+    this.slack = end === this ? slack : Math.min(slack, end.slack);
+    this.emphasis = emphasisOf(this);
+  }
+
+  /** The columns that a log takes, with the entries that it has just deleted. */
+  private reachOf(server: ServerView): number {
+    const length = this.lengthOf(server);
+    const deletion = this.deletionAt(server.id);
+    const last = deletion === null ? 0 : (this.columnOf(deletion.entries[deletion.entries.length - 1]) ?? 0);
+    return length + Math.max(0, last - length) * (deletion?.opacity ?? 0);
+  }
+
+  /** The still that a step's move leads to. */
+  atEnd(): StageScene {
+    const { trace, view, groups, options, progress } = this;
+    const { since, until, settle } = progress;
+    if (view.subject === undefined || until === null || (since === until && settle === 1)) return this;
+    const moment = { trace, time: until, view, groups };
+    return remember(trace, `end ${until} ${this.id}`, () => new StageScene(moment, atRest(until), options));
+  }
+
+  /** How far right words may reach that follow a server's log. */
+  limitOfRow(id: ServerId): number {
+    const { logs, seats } = this.layout;
+    const { values, label } = seats[id - 1];
+    const strips = logs?.table?.strips?.width ? logs.table.strips : null;
+    const next = values ?? (label?.grows === 'both' ? label : strips);
+    return Math.min(this.viewBox.x + this.viewBox.width, next === null ? Infinity : next.left - this.slack);
+  }
+
+  isSeated(id: ServerId): boolean {
+    return this.servers.some((server) => server.id === id);
+  }
+
+  /** The centre of some columns in a server's log. */
+  slot(id: ServerId, from: number, to = from): Point {
+    const { x, y, align } = this.layout.seats[id - 1].log;
+    const start = align === 0 ? x : x - align * this.columns.left(this.lengthOf(this.frame.servers[id - 1]) + 1);
+    return { x: start + this.columns.left(from) + this.columns.width(from, to) / 2, y };
+  }
+
+  /** The middle of a column's right edge; by default, the end of the server's log. */
+  endOf(id: ServerId, column = this.lengthOf(this.frame.servers[id - 1])): Point {
+    const { x, y } = this.slot(id, column);
+    return { x: x + this.columns.width(column) / 2, y };
+  }
+
+  slotOfIndex(id: ServerId, index: LogIndex): Point {
+    return this.slot(id, this.columnAt(this.frame.servers[id - 1].log, index));
+  }
+}
+
+function arrange(instant: StageInstant) {
+  const cast = castOf(instant);
+  const needs = layoutNeedsOf(instant, cast);
+  const layout = remember(arrange, JSON.stringify(needs), () =>
+    (needs.arrangement === 'ring' ? ringLayout : rowsLayout)(needs),
+  );
+  const drawn = cast.servers.map(({ id }) => id);
+  const clients = cast.areClientsDrawn ? cast.clients : [];
+  const isCutSeen = !instant.view.focus || sidesAmong(drawn, instant.network).length > 1;
+  return {
+    ...framingOf(instant, layout, drawn, clients.length > 0),
+    servers: cast.servers,
+    clients,
+    needs,
+    layout,
+    cuts: isCutSeen ? layout.cutsBetween(sidesAmong(needs.seating, instant.network)) : [],
+  };
+}

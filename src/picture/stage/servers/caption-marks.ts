@@ -1,0 +1,183 @@
+/** The words at a server: its caption, in a ring its strip, and its stored values. */
+
+import { entriesBetween, type ServerId } from '../../../engine/cluster-model';
+import { MILLISECOND } from '../../../engine/sim';
+import type { ServerClocks } from '../../../engine/trace/frame-at';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import { type LabelPlace, labelMarks, type Statement, type Words } from '../../marks/label';
+import type { Mark } from '../../marks/mark-types';
+import { crownHeight } from '../../marks/sizes';
+import { MAX_VALUES } from '../../table/table-layout';
+import { serverStateText, specialStandingText } from '../../texts/server-labels';
+import { talliesAtEnd } from '../counts/hub-count';
+import { type Count, countStatements } from '../counts/strip-marks';
+import { groupsLedBy } from '../group-columns';
+import { beatStatement } from '../notes/beat-marks';
+import { CHANGE_STAYS } from '../scene/effects';
+import { remember } from '../scene/remember';
+import type { StageScene } from '../scene/stage-scene';
+import { countsDown, gaugeOf } from './gauges';
+import { currentLeader } from './membership-status';
+import { stageServerStateOf } from './server-state';
+import { hasElectionTimer } from './timer-marks';
+
+/** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
+const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, beat: 5 };
+
+export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
+  const { layout, frame } = scene;
+  const first = Math.min(...clocks.filter(hasElectionTimer).map(({ timer }) => timer?.remaining ?? 0));
+  return clocks.flatMap((clock) => {
+    const { server } = clock;
+    const seat = layout.seats[server.id - 1];
+    const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
+    const beat = beatStatement(scene, server.id, RANK.beat);
+    const { place, sizes } = sizeOfLabel(scene, server.id, tally);
+    const moving = [
+      ...waitingStatements(scene, clock, first),
+      ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
+    ];
+    const values = valueStatements(scene, server);
+    const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
+    const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
+    const draw = () => {
+      const standing = standingStatements(scene, server, beat !== null);
+      const statements = [...(beat === null ? [] : [beat]), ...standing, ...moving];
+      const label = place && moved(place, place.grows === 'both' ? -scene.slack : 0, drop);
+      const end = seat.values && moved(seat.values, -scene.slack, 0);
+      return end === null || seat.values === seat.label
+        ? labelMarks(label, [...statements, ...values], sizes)
+        : [...labelMarks(label, statements, sizes), ...labelMarks(end, values, layout.sizes)];
+    };
+    return remember(
+      frame,
+      `caption ${server.id} ${JSON.stringify([beat, moving, values, scene.slack, sizes.note])} ${scene.id}`,
+      draw,
+    );
+  });
+}
+
+/** How much larger the label of a server is drawn if its count is the subject, and the lines that it must keep. */
+const MAGNIFIED = { factor: 1.4, lines: 2 };
+
+/** Where the hub is taken, a step's count makes its server's label larger, if that has room. */
+function sizeOfLabel(scene: StageScene, id: ServerId, tally: Count | undefined) {
+  const { sizes, seats } = scene.layout;
+  const { label } = seats[id - 1];
+  const { factor } = MAGNIFIED;
+  const last = tally === undefined ? [] : talliesAtEnd(scene);
+  const lines = Math.floor((label?.lines ?? 0) / factor);
+  const isLarge = last.some(({ owner }) => owner === id) && lines >= MAGNIFIED.lines;
+  if (label === null || !isLarge || label.right - label.left < 2 * sizes.label * factor * 0.9)
+    return { place: label, sizes };
+  const [note, line, seat] = [sizes.note, sizes.line, sizes.seat].map((size) => size * factor);
+  const y = label.y + ((line - sizes.line) / 2) * (label.grows === 'up' ? -1 : 1);
+  return { place: { ...label, y, lines }, sizes: { ...sizes, note, line, seat } };
+}
+
+const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
+  ...place,
+  left: place.left + dx,
+  right: place.right + dx,
+  x: place.x + dx,
+  y: place.y + dy,
+});
+
+/** Its role, or what it does in another protocol; and its vote, or whatever else is special about it. */
+function standingStatements(scene: StageScene, server: ServerView, hasBeat: boolean): Statement[] {
+  const { texts, view, kit, frame, layout } = scene;
+  const { id, role, status, votedFor, leader, term } = server;
+  const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
+    parts: [{ key: `${name} ${id}`, text, look }],
+    rank,
+  });
+  const own = [
+    say('you', view.you === id ? texts.verdicts.you : '', 'strong', RANK.own),
+    say('note', view.notes?.[id - 1] ?? '', 'plain', RANK.own),
+  ];
+  if (!scene.shows('roles')) return own;
+  const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
+  // Where logs are shown, a server's vote is named only until it has heard from a leader.
+  const isOpen =
+    leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
+  const tellsVote =
+    scene.shows('terms') &&
+    scene.shows('tallies') &&
+    role === 'follower' &&
+    status !== 'crashed' &&
+    // Beside a later election, a vote of an earlier term would be taken for one of that election.
+    scene.atEnd().frame.servers.every((one) => one.term <= term || one.status === 'crashed') &&
+    (isOpen || !scene.shows('logs'));
+  const vote = tellsVote && votedFor !== null ? texts.voted(votedFor) : '';
+  // In rows or with a claim, the tallies already show which half of a joint configuration a server is in.
+  const half = layout.arrangement === 'rows' || scene.subject.claim !== undefined ? null : state.half;
+  const waiting = state.waiting > 0 ? texts.waiting(state.waiting) : null;
+  const special = groupsLedBy(scene, id) || (waiting ?? specialStandingText({ ...state, half }, texts) ?? vote);
+  const isShownByDisc =
+    kit.hasRoles && status !== 'paused' && state.membership !== 'learner' && state.membership !== 'spare';
+  const isPlain = kit.hasRoles && isShownByDisc && role === 'follower' && status === 'up';
+  const text = isPlain && (scene.shows('logs') || special !== '') ? '' : serverStateText(state, texts);
+  const place = layout.seats[id - 1].label;
+  // A role that the disc shows is not repeated at the far end of its row.
+  const isAtDisc = place?.grows !== 'both';
+  const isLit = role !== 'follower' && status === 'up';
+  return [
+    ...own,
+    say(
+      'state',
+      isShownByDisc && (hasBeat || !isAtDisc) ? '' : text,
+      isLit ? 'plain' : 'quiet',
+      isShownByDisc ? RANK.role : RANK.own,
+    ),
+    say('standing', special, 'quiet', RANK.standing),
+  ];
+}
+
+/** @param first what is left of the timer that will run out first */
+function waitingStatements(scene: StageScene, clock: ServerClocks, first: number): Statement[] {
+  const { server, timer } = clock;
+  const words = [...(gaugeOf(scene, clock)?.words ?? [])];
+  if (countsDown(scene) && hasElectionTimer(clock) && timer !== null) {
+    const text = scene.texts.verdicts.timeLeft(Math.round(timer.remaining / MILLISECOND));
+    words.push({ text, look: timer.remaining === first && !scene.view.isQuestion ? 'strong' : 'quiet' });
+  }
+  return words.map(({ isLoud, ...one }, i) => ({
+    parts: [{ ...one, font: isLoud ? scene.layout.sizes.word : undefined, key: `waits ${server.id} ${i}` }],
+    rank: RANK.count - i / 10,
+  }));
+}
+
+/** Of many values, those that were written last. One that has just changed stands out. */
+function valueStatements(scene: StageScene, server: ServerView): Statement[] {
+  const { id, values, status, log, base, lastApplied } = server;
+  if (!scene.shows('values') || scene.hasOneValue || status === 'crashed' || values.size === 0) return [];
+  const applied = scene.events('commit', id).at(-1);
+  const isNew = applied !== undefined && scene.during(applied.at, applied.at + CHANGE_STAYS) > 0;
+  const entries = isNew ? entriesBetween(log, Math.max(applied.from + 1, applied.to - 8), applied.to) : [];
+  // After a snapshot is installed, all values count as changed.
+  const isRestored = isNew && applied.to === base && applied.to - applied.from > 1;
+  const isStressed = (key: string) =>
+    scene.subject.key !== undefined
+      ? key === scene.subject.key
+      : isRestored || entries.some(({ command }) => command.type === 'client' && command.operation.key === key);
+  const written =
+    values.size > 1 ? entriesBetween(log, Math.max(base + 1, lastApplied - 8), Math.min(lastApplied, log.index)) : [];
+  const recent = [
+    ...written.map(({ command }) => command.type === 'client' && command.operation.key),
+    scene.subject.key,
+  ];
+  const kept = [...values.keys()].sort((a, b) => recent.lastIndexOf(a) - recent.lastIndexOf(b)).slice(-MAX_VALUES);
+  return [...values]
+    .filter(([key]) => kept.includes(key))
+    .map(([key, value]) => ({
+      // The key changes when another value is added, which moves this one. One part, so that it is never wrapped.
+      parts: [
+        {
+          key: `value ${id} ${key} among ${[...kept].sort()}`,
+          text: scene.valueLabel(key, value).replace(' = ', '\u00a0=\u00a0'),
+          look: isStressed(key) ? 'strong' : scene.view.subject === undefined ? 'quiet' : 'plain',
+        },
+      ],
+      rank: RANK.value + kept.indexOf(key) / 10,
+    }));
+}

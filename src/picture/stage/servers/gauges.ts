@@ -1,0 +1,78 @@
+/** What a server waits for, in words: its timer, a lease that drains, and a slow disk with the messages behind it. */
+import type { Operation } from '../../../engine/cluster-model';
+import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
+import type { ServerClocks } from '../../../engine/trace/frame-at';
+import type { Words } from '../../marks/label';
+import type { StageInstant } from '../scene/stage-instant';
+
+interface Gauge {
+  readonly words: readonly (Omit<Words, 'key'> & { readonly isLoud?: boolean })[];
+  /** What is left of a lease, or of the time in which a follower will not vote. */
+  readonly left?: Microseconds;
+}
+
+const SLOW_DISK: Microseconds = 100 * MILLISECOND;
+
+const isLeaseRead = (operation: unknown): boolean =>
+  (operation as Operation | undefined)?.type === 'read' && Reflect.get(operation as Operation, 'mode') === 'lease';
+
+/** Whether the last request of a client was a read by lease. */
+const usesLease = ({ frame }: StageInstant): boolean =>
+  frame.options.stickyLeader === true &&
+  frame.clients.some(({ pending, recent }) => isLeaseRead((pending.at(-1) ?? recent.at(-1))?.operation));
+
+/** Whether the step is about a disk, and servers answer before they have saved. */
+const promisesEarly = ({ subject, frame }: StageInstant): boolean =>
+  subject.disk === true && frame.options.off.includes('ackBeforeFsync');
+
+export const countsDown = (scene: StageInstant): boolean =>
+  scene.shows('clock') &&
+  scene.shows('timers') &&
+  (scene.view.isTimed === true || (scene.subject.timers === true && scene.view.arrangement === 'ring'));
+
+const hasGauges = ({ view, kit }: StageInstant) => !view.isQuestion && kit.hasRoles && view.keyPrefix === undefined;
+
+/** The longest words that gauges may have in this run. */
+export function gaugeSamples(scene: StageInstant): string[] {
+  const { verdicts } = scene.texts;
+  const actions = scene.trace.run.actions.map(({ action }) => action);
+  const time = verdicts.timeLeft(999);
+  const hasDisk =
+    promisesEarly(scene) ||
+    scene.clocks().some(({ diskTime }) => diskTime >= SLOW_DISK) ||
+    actions.some((action) => action.type === 'setDisk' && action.latency.max >= SLOW_DISK);
+  const hasLease = actions.some((action) => action.type === 'clientRequest' && isLeaseRead(action.operation));
+  return [
+    countsDown(scene) ? time : '',
+    hasGauges(scene) && hasDisk ? verdicts.slowDisk(time, true) : '',
+    hasGauges(scene) && hasLease ? verdicts.loyal(time) : '',
+  ];
+}
+
+export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime, outbox }: ServerClocks): Gauge | null {
+  const { verdicts } = scene.texts;
+  const inWords = (length: Microseconds) => verdicts.timeLeft(Math.ceil(length / MILLISECOND));
+  if (server.status === 'crashed' || !hasGauges(scene)) return null;
+  if (diskTime >= SLOW_DISK || (promisesEarly(scene) && writing !== null)) {
+    const waiting = outbox.filter((packet) => isServerToServerPacket<AnyProtocolTypes>(packet));
+    const areHeartbeats = waiting.every((packet) => scene.kit.appearanceOf(packet).mark === 'heartbeat');
+    return {
+      words: [
+        { text: verdicts.slowDisk(inWords(diskTime), writing !== null), look: 'fault' },
+        { text: waiting.length === 0 ? '' : verdicts.stuck(areHeartbeats, waiting.length), look: 'plain' },
+      ],
+    };
+  }
+  if (!usesLease(scene)) return null;
+  if (server.leaderActivity !== null) {
+    const left = server.leaderActivity.leaseEndsAt - scene.time;
+    return { words: [{ text: verdicts.lease(left > 0 ? inWords(left) : null), look: 'strong', isLoud: true }], left };
+  }
+  // A follower ignores candidates for the shortest election timeout after it has heard its leader.
+  const left = server.leader === null || timer === null ? 0 : scene.frame.timing.electionMin - timer.age;
+  // Their inner rims say the same, so only the first of them has words.
+  const isFirst =
+    scene.frame.servers.find(({ role, leader, status }) => role === 'follower' && leader !== null && status === 'up')
+      ?.id === server.id;
+  return left > 0 ? { words: isFirst ? [{ text: verdicts.loyal(inWords(left)), look: 'quiet' }] : [], left } : null;
+}

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { frameAt } from '../../../engine/trace/frame-at';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
+import { faultFreeProtocolRun } from '../../../lab/random-protocol-runs';
+import { runOfScenario } from '../../../testing/runs/simulator-test-helpers';
+import { currentLeader, membershipStatusOf, voteTallyRowsOf } from './membership-status';
+
+/** The frame of a scenario at a time in milliseconds. */
+const scene = (id: string, ms: number): Frame => frameAt(createTrace(runOfScenario(id)), ms * 1000);
+
+test('two leaders in one term keep the votes that each of them had', () => {
+  const trace = createTrace(runOfScenario('break-voteTwice'));
+  extendTrace(trace, 3_000_000);
+  const won = trace.marks.filter(({ type }) => type === 'leader').map(({ at }) => at);
+  const frame = frameAt(trace, won[1]);
+  const granted = frame.servers.flatMap((view) =>
+    (voteTallyRowsOf(view, frame) ?? []).map(({ votes }) => votes.filter((vote) => vote === 'granted').length),
+  );
+  expect(granted).toEqual([2, 2]);
+});
+
+test('only elections of Raft have ballots', () => {
+  const trace = createTrace(faultFreeProtocolRun('two-phase-commit', 1, 3));
+  const frames = Array.from({ length: 200 }, (_, i) => frameAt(trace, i * 5000));
+  expect(
+    frames.some(({ eventHighlights }) => eventHighlights.some((echo) => echo.type === 'role' && echo.to === 'leader')),
+  ).toBe(true);
+  expect(
+    frames.flatMap((frame) => frame.servers.map((server) => voteTallyRowsOf(server, frame))).filter(Boolean),
+  ).toEqual([]);
+});
+
+test('whom the leader counts is part of the picture, though it has yet to hear of it', () => {
+  const standings = Array.from({ length: 60 }, (_, i) => {
+    const { servers } = scene('joint-consensus', i * 10);
+    const leader = currentLeader(servers);
+    return servers
+      .filter(({ id }) => leader?.configuration.voters.includes(id) || leader?.configuration.next?.includes(id))
+      .map((server) => membershipStatusOf(server, leader));
+  });
+  expect(standings.flat()).toContain('learner');
+  expect(standings.flat()).not.toContain('spare');
+});

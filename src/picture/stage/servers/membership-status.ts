@@ -1,0 +1,74 @@
+/** Where a server stands in the configuration, and which votes it has. */
+import type { ServerId } from '../../../engine/cluster-model';
+import { type VoteTallyRow, voteTalliesPerVoterSet } from '../../../engine/trace/decision-evidence';
+import type { Frame, ServerView } from '../../../engine/trace/frame-types';
+
+export type ShownConfiguration = ServerView['configuration'];
+
+/**
+ * - voter: in the configuration that it and the leader know
+ * - learner: catches up before it votes, or has yet to hear that it does
+ * - spare: in no configuration
+ * - leaving: leads or is a candidate, although its own log removes it
+ * - removed: considers itself a voter, but the leader's configuration, which is at least as new, excludes it
+ */
+export type MembershipStatus = 'voter' | 'learner' | 'spare' | 'leaving' | 'removed';
+
+/** The running leader of the highest term, or null. */
+export function currentLeader(servers: readonly ServerView[]): ServerView | null {
+  let found: ServerView | null = null;
+  for (const server of servers) {
+    if (server.role !== 'leader' || server.status === 'crashed') continue;
+    if (found === null || server.term > found.term) found = server;
+  }
+  return found;
+}
+
+function isIn({ voters, next }: ShownConfiguration, id: ServerId): boolean {
+  return voters.includes(id) || next?.includes(id) === true;
+}
+
+export function membershipStatusOf(view: ServerView, leader: ServerView | null): MembershipStatus {
+  if (view.membership === 'voter') {
+    if (leader === null || leader.id === view.id || isIn(leader.configuration, view.id)) return 'voter';
+    const isNews = leader.term >= view.term - 1 && leader.configurationIndex >= view.configurationIndex;
+    return isNews ? 'removed' : 'voter';
+  }
+  if (view.role !== 'follower') return 'leaving';
+  return leader !== null && isIn(leader.configuration, view.id) ? 'learner' : view.membership;
+}
+
+/** The halves of a joint configuration that a server is in; null if the configuration is not joint. */
+export type JointConfigurationHalf = 'old' | 'new' | 'both' | null;
+
+export function jointConfigurationHalfOf({ voters, next }: ShownConfiguration, id: ServerId): JointConfigurationHalf {
+  if (next === null) return null;
+  const isNew = next.includes(id);
+  if (voters.includes(id)) return isNew ? 'both' : 'old';
+  return isNew ? 'new' : null;
+}
+
+/** How long a new leader still shows the votes that elected it, in virtual time. */
+const WINNING_VOTES_SHOWN_US = 20_000;
+
+/** The votes that a server collects. For a leader in a joint configuration, the copies of the entry that joins them. */
+export function voteTallyRowsOf(view: ServerView, { servers, eventHighlights }: Frame): readonly VoteTallyRow[] | null {
+  const { id, votes, configuration, status, role, term } = view;
+  // Other protocols than Raft have leaders without votes.
+  if (status === 'crashed' || votes === null) return null;
+  if (role === 'leader') {
+    if (configuration.next !== null) {
+      const { matchIndex, configurationIndex } = view;
+      return voteTalliesPerVoterSet(configuration, (other) =>
+        (matchIndex?.[other] ?? 0) >= configurationIndex ? 'granted' : 'unknown',
+      );
+    }
+    const isNew = eventHighlights.some(
+      (echo) => echo.type === 'role' && echo.server === id && echo.to === role && echo.age < WINNING_VOTES_SHOWN_US,
+    );
+    // Two leaders of one term keep showing their votes, which explain the violation.
+    const hasRival = servers.some((other) => other.id !== id && other.role === role && other.term === term);
+    if (!isNew && !hasRival) return null;
+  }
+  return voteTalliesPerVoterSet(configuration, (other) => votes[other - 1] ?? 'unknown');
+}

@@ -1,0 +1,86 @@
+/** Each server as one disc. */
+
+import type { ServerView } from '../../../engine/trace/frame-types';
+import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
+import { describeServer, serverHint } from '../../texts/server-labels';
+import { groupsLedBy } from '../group-columns';
+import { isTerse } from '../layout/layout-needs';
+import type { StageScene } from '../scene/stage-scene';
+import { currentLeader } from './membership-status';
+import { stageServerStateOf } from './server-state';
+
+export function serverMarks(scene: StageScene): Mark[] {
+  const { layout, subject, servers, view } = scene;
+  // Where an entry is outlined or a change is named, that has the emphasis.
+  const hasOtherEmphasis = scene.beats.length > 0 || (subject.cells !== undefined && scene.shows('logs'));
+  const named = view.you !== undefined ? [view.you] : hasOtherEmphasis ? [] : (subject.servers ?? []);
+  // Halos single servers out, so there are none if the sentence names all servers.
+  const lit = servers.every(({ id }) => named.includes(id)) ? [] : servers.filter(({ id }) => named.includes(id));
+  const r = layout.r + Math.max(4, layout.r * 0.15);
+  const halos = lit.map(({ id }): Mark => {
+    const { x, y } = layout.seats[id - 1];
+    return {
+      type: 'box',
+      key: `halo ${id}`,
+      layer: LAYER.ground,
+      look: 'halo',
+      x,
+      y,
+      // A round one would look like a timer.
+      r: r * 0.3,
+      width: 2 * r,
+      height: 2 * r,
+      opacity: 1,
+    };
+  });
+  return [...halos, ...servers.map((server) => discOf(scene, server))];
+}
+
+function discOf(scene: StageScene, server: ServerView): ServerMark {
+  const { frame, layout, texts, view } = scene;
+  const { id, role, status, term } = server;
+  const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
+  const { x, y } = layout.seats[id - 1];
+  // In other protocols a pre-candidate is one that can do nothing until others answer.
+  const isOutsider = scene.kit.hasRoles
+    ? state.membership === 'learner' || state.membership === 'spare'
+    : role === 'precandidate';
+  const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
+  const termText = scene.shows('terms') ? texts.chip(term) : '';
+  const details = [valueDescription(scene, server), view.notes?.[id - 1] ?? logDescription(scene, server)];
+  return {
+    type: 'server',
+    key: `server ${id}`,
+    layer: LAYER.bodies,
+    id,
+    x,
+    y,
+    r: layout.r,
+    opacity: 1,
+    term: scene.hueOf(term),
+    look: !scene.shows('roles') || status === 'crashed' ? 'follower' : isOutsider ? 'outsider' : role,
+    status,
+    name: scene.nameOf(id),
+    description: describeServer(state, texts, [...details, groupsLedBy(scene, id)], view.without),
+    hint: view.subject === undefined && scene.shows('terms') ? serverHint(server, texts) : '',
+    termText: isTerse(scene) && role !== 'leader' ? '' : termText,
+    termNumber: termText === '' ? '' : String(term),
+    value: held && scene.valueLabel(...held),
+  };
+}
+
+/** The log is drawn without words that a screen reader could read. */
+function logDescription(scene: StageScene, { log, commitIndex }: ServerView): string {
+  if (!scene.shows('logs') || (log.index === 0 && scene.shows('indexes'))) return '';
+  const hasTerms = scene.kit.hasRoles && scene.shows('terms');
+  const entries: string[] = [];
+  for (let entry = log; entry.previous !== null && entries.length < 14; entry = entry.previous)
+    if (!scene.isLeftOut(entry))
+      entries.unshift([scene.labelOf(entry), hasTerms ? `(${scene.texts.chip(entry.term)})` : ''].join(' ').trim());
+  return scene.texts.verdicts.log(entries, scene.shows('commit') ? scene.columnAt(log, commitIndex) : null);
+}
+
+function valueDescription(scene: StageScene, { values, status }: ServerView): string {
+  if (!scene.shows('values') || status === 'crashed' || (values.size === 0 && scene.shows('keys'))) return '';
+  return scene.texts.holds([...values].slice(-3).map((held) => scene.valueLabel(...held)));
+}

@@ -1,0 +1,52 @@
+import type { Role, ServerId, Term } from '../../../engine/cluster-model';
+import type { VoteTallyRow } from '../../../engine/trace/decision-evidence';
+import type { Frame, ServerStateLabel, ServerView } from '../../../engine/trace/frame-types';
+import {
+  type JointConfigurationHalf,
+  jointConfigurationHalfOf,
+  type MembershipStatus,
+  membershipStatusOf,
+  voteTallyRowsOf,
+} from './membership-status';
+
+export interface StageServerState {
+  readonly id: ServerId;
+  readonly role: Role;
+  readonly status: ServerView['status'];
+  readonly term: Term;
+  readonly votedFor: ServerId | null;
+  readonly membership: MembershipStatus;
+  /** The halves of a joint configuration in which the leader has it. */
+  readonly half: JointConfigurationHalf;
+  /** The votes that it collects, a row for each deciding configuration; null if none. */
+  readonly ballots: readonly VoteTallyRow[] | null;
+  /** The target of its leadership transfer, or null. */
+  readonly handsOverTo: ServerId | null;
+  readonly isolated: boolean;
+  /** Messages that a paused server has not handled yet. */
+  readonly waiting: number;
+  /** The label for its current state. */
+  readonly stateLabel: ServerStateLabel;
+}
+
+export function stageServerStateOf(view: ServerView, leader: ServerView | null, frame: Frame): StageServerState {
+  const { id, role, status, term, votedFor, isolated } = view;
+  return {
+    id,
+    role,
+    status,
+    term,
+    votedFor,
+    membership: membershipStatusOf(view, leader),
+    half: leader === null ? null : jointConfigurationHalfOf(leader.configuration, view.id),
+    ballots: voteTallyRowsOf(view, frame),
+    handsOverTo: view.leaderActivity?.transferTo ?? null,
+    isolated,
+    waiting: waitingAt(view),
+    stateLabel: view.stateLabel,
+  };
+}
+
+function waitingAt(view: ServerView): number {
+  return view.status === 'paused' ? view.waiting : 0;
+}

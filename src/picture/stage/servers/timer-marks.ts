@@ -1,0 +1,65 @@
+/** What moves between transitions: election timers, leases, disks and the clock. */
+import { max } from 'd3';
+import { MILLISECOND } from '../../../engine/sim';
+import type { ServerClocks } from '../../../engine/trace/frame-at';
+import { clamp } from '../../../engine/utils';
+import { textMark } from '../../marks/label';
+import { LAYER, type Mark, type RimMark } from '../../marks/mark-types';
+import { MIN_RADIUS_FOR_NAME, rimWidth } from '../../marks/sizes';
+import { polarPoint, TAU } from '../../primitives/geometry';
+import type { StageScene } from '../scene/stage-scene';
+import { gaugeOf } from './gauges';
+
+/** All rims shrink at the same instants, in steps of this many pixels, because each change repaints the stage. */
+const STEP = 2;
+
+export const hasElectionTimer = ({ server: { role, membership }, timer }: ServerClocks): boolean =>
+  timer !== null && role !== 'leader' && (membership === 'voter' || role !== 'follower');
+
+export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): Mark[] {
+  const { layout, frame, view, texts, subject } = scene;
+  // All timer rings share one scale, so that a short timeout has a short arc.
+  const longest = Math.max(
+    frame.timing.electionMax,
+    max(clocks.filter(hasElectionTimer), ({ timer }) => timer?.total) ?? 0,
+  );
+  const sinceStep = scene.time % Math.round((longest * STEP) / (TAU * layout.r));
+  const width = rimWidth(layout.r);
+  // The rim of a tiny disc moves outward, so that it does not cover the name.
+  const edge = Math.max(layout.r, MIN_RADIUS_FOR_NAME + width);
+  const marks = clocks.flatMap((clock): Mark[] => {
+    const { server, timer, writing } = clock;
+    const { id, role, term } = server;
+    const { x, y } = layout.seats[id - 1];
+    const rim = (name: string, r: number, thickness: number, left: number): RimMark => ({
+      type: 'rim',
+      key: `${name} ${id}`,
+      layer: LAYER.notes,
+      x,
+      y,
+      r,
+      thickness,
+      term: scene.hueOf(term),
+      fraction: left > 0 ? Math.round(clamp((left + sinceStep) / longest) * 1000) / 1000 : 0,
+      look: role === 'leader' ? 'on-leader' : 'timer',
+      opacity: 1,
+    });
+    const left = gaugeOf(scene, clock)?.left ?? 0;
+    const hasDisk = subject.disk === true && subject.servers?.includes(id) !== false;
+    const disk = {
+      ...polarPoint({ x, y }, layout.r * 1.05, 0.7),
+      r: Math.max(6, layout.r * 0.24),
+      fraction: writing ?? 1,
+    };
+    return [
+      ...(scene.shows('timers') && hasElectionTimer(clock) ? [rim('timer', edge, width, timer?.remaining ?? 0)] : []),
+      ...(left > 0 ? [rim('lease', layout.r - width * 1.4, width * 0.6, left)] : []),
+      ...(hasDisk ? [{ ...disk, type: 'disk', key: `disk ${id}`, layer: LAYER.signs, opacity: 1 } as const] : []),
+    ];
+  });
+  if (!view.isTimed || !scene.shows('clock')) return marks;
+  const { note: font } = layout.sizes;
+  const { x, y, width: across } = scene.viewBox;
+  const text = texts.verdicts.clock(Math.floor(scene.time / MILLISECOND));
+  return [...marks, textMark({ key: 'clock', text, look: 'strong' }, x + across - 4, y + font * 0.7, font, 'end')];
+}

@@ -1,0 +1,105 @@
+/** The stills and moves of chapters, as the stage draws them. */
+
+import { loadStory } from '../../activities/chapter/load-story';
+import { CHAPTERS } from '../../content/chapters';
+import { TOURS } from '../../content/tours/catalogue';
+import { type Language, loadTexts } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import type { Mark } from '../../picture/marks/mark-types';
+import type { Size } from '../../picture/primitives/geometry';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
+import { type Move, sampleMove } from '../../steps/move';
+import type { Step } from '../../steps/step';
+import { isNewCluster, stageMoveOf, stillOfStep } from '../../steps/step-stage';
+import { stepsBehindTurn, stepsInTurn } from '../../steps/turns';
+import { violationAt } from '../../steps/violation-at';
+import { type Film, findMotionFaults } from './find-motion-faults';
+
+export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
+/**
+ * Chapters that show several protocols at once are left out: they have no single stage, and are tested with their
+ * component.
+ */
+export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
+export const LAPTOP_STAGE: Size = { width: 1200, height: 480 };
+export const PHONE_STAGE: Size = { width: 374, height: 420 };
+export const LANDSCAPE_STAGE: Size = { width: 506, height: 380 };
+
+const english = loadAllTextsSync('en');
+const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load('en');
+
+export async function stepsOfChapter(id: string, language: Language = 'en'): Promise<readonly Step[]> {
+  const story = await loadStory(language, id);
+  if (story === null) throw new Error(`There is no story ${id}.`);
+  return story.steps;
+}
+
+export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
+  const { trace, view, groups } = stillOfStep(move.to, steps);
+  const texts = inProtocol(english, trace.kit.id).stage;
+  return (elapsed) => {
+    const { time, motion } = sampleMove(move, elapsed);
+    return stagePicture({ trace, time, view, groups }, motion && stageMoveOf(motion, steps, trace), { size, texts })
+      .marks;
+  };
+}
+
+/** @param plan the move between a step and the next */
+export async function motionFaultsOfChapter(id: string, size: Size, plan: (step: Step, next: Step) => Move) {
+  const steps = await stepsOfChapter(id);
+  return steps.slice(1).flatMap((step, i) => {
+    // Another cluster fades in after this one has gone.
+    if (step.figure || steps[i].figure || isNewCluster(steps[i], step)) return [];
+    const move = plan(steps[i], step);
+    return findMotionFaults(filmOf(move, steps, size), move.duration, size).map((fault) => `${step.id}: ${fault}`);
+  });
+}
+
+/** @param about changes what each step is about */
+export async function stillsOfChapter(id: string, language: Language, size = LAPTOP_STAGE, about: Step['about'] = {}) {
+  const [steps, texts, adapt] = await Promise.all([
+    stepsOfChapter(id, language),
+    loadTexts(language),
+    LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
+  ]);
+  return steps
+    .filter(({ figure }) => figure === undefined)
+    .map((step) => {
+      const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
+      const options = { size, texts: adapt(texts, still.trace.kit.id).stage, selection: step.point?.() };
+      return { id: step.id, sentence: step.sentence.text, ...stagePicture(still, null, options) };
+    });
+}
+
+/** The stills of a tour, with those that only a wrong answer leads to. */
+export async function stillsOfTour(id: string, size = LAPTOP_STAGE) {
+  const steps = await stepsOfChapter(id);
+  return steps.flatMap((step, index) =>
+    [{ step, index, turn: undefined }, ...stepsBehindTurn(steps, index)].map(({ index: at, turn }) => {
+      const shown = stepsInTurn(steps, turn);
+      const still = stillOfStep(shown[at], shown);
+      const broken = still.view.isHarm ? violationAt(still.trace, still.time) : null;
+      const variant = [turn?.stage === 'second' && 'second case', turn?.detour != null && `option ${turn.detour + 1}`];
+      return {
+        id: [shown[at].id, ...variant].filter(Boolean).join(', '),
+        moment: still,
+        ...stagePicture(still, null, { size, texts: english.stage, broken }),
+      };
+    }),
+  );
+}
+
+export async function stillOfChapter(chapter: string, step: string, about: Step['about'] = {}, size = LAPTOP_STAGE) {
+  const still = (await stillsOfChapter(chapter, 'en', size, about)).find(({ id }) => id === step);
+  if (still === undefined) throw new Error(`There is no step ${chapter}/${step}.`);
+  return still;
+}
+
+/** All that can be read on some marks, from the back to the front. */
+export const wordsOf = (marks: readonly Mark[]): string[] =>
+  marks
+    .flatMap((mark) =>
+      mark.type === 'pill' ? mark.lines : mark.type === 'entry' ? mark.label : mark.type === 'text' ? mark.text : [],
+    )
+    .flatMap((text) => text.replaceAll('\u00a0', ' ') || []);

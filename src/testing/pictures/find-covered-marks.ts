@@ -1,0 +1,100 @@
+/** Finds what cannot be read in a still of the stage. Messages pass over everything, so they do not count. */
+import { range } from 'd3';
+import { boxOfMark } from '../../picture/marks/mark-box';
+import { LAYER, type Mark } from '../../picture/marks/mark-types';
+import { crownHeight } from '../../picture/marks/sizes';
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  distance,
+  type Point,
+  pointOnCurve,
+} from '../../picture/primitives/geometry';
+import type { StagePicture } from '../../picture/stage/scene/stage-scene';
+
+/** A box, or the disc inside it. */
+interface Shape extends Box {
+  readonly key: string;
+  readonly disc?: Point & { readonly r: number };
+}
+
+const shrunk = ({ x, y, width, height }: Box, across: number, down: number): Box => ({
+  x: x + across,
+  y: y + down,
+  width: width - 2 * across,
+  height: height - 2 * down,
+});
+
+/** The areas that a mark covers, without its empty corners and line spacing. */
+function shapesOf(mark: Mark): Shape[] {
+  const box = boxOfMark(mark);
+  const key = mark.key.replace(/ of \{.*/, '');
+  if (box === null || mark.opacity <= 0.3) return [];
+  switch (mark.type) {
+    case 'text':
+      return mark.text === '' ? [] : [{ key, ...shrunk(box, box.width * 0.03, mark.font * 0.14) }];
+    case 'server': {
+      const crown = {
+        ...boxAround(mark, crownHeight(mark.r) * 1.4, 0),
+        y: box.y + 1,
+        height: mark.y - mark.r - box.y - 2,
+      };
+      return [{ key, ...boxAround(mark, 2 * mark.r), disc: mark }, ...(crown.height > 0 ? [{ key, ...crown }] : [])];
+    }
+    case 'entry':
+      return mark.look === 'travelling' ? [] : [{ key, ...shrunk(box, 0.5, 1) }];
+    case 'pill':
+      return key.startsWith('leading row') ? [{ key, ...box }] : [];
+    case 'strip':
+    case 'client':
+      return [{ key, ...shrunk(box, 1, 1.5) }];
+    default:
+      return [];
+  }
+}
+
+function touches({ disc, ...box }: Shape, other: Box): boolean {
+  if (disc === undefined) return boxesOverlap(box, other);
+  const x = Math.max(other.x, Math.min(disc.x, other.x + other.width));
+  const y = Math.max(other.y, Math.min(disc.y, other.y + other.height));
+  return distance(disc, { x, y }) < disc.r - 0.5;
+}
+
+const overlap = (one: Shape, other: Shape): boolean =>
+  one.disc && other.disc
+    ? distance(one.disc, other.disc) < one.disc.r + other.disc.r
+    : touches(one, other) && touches(other, one);
+
+/** One sentence for each fault. */
+export function findCoveredMarks({ marks, viewBox, cuts }: Pick<StagePicture, 'marks' | 'viewBox' | 'cuts'>): string[] {
+  const shapes = marks.flatMap(shapesOf);
+  const line = cuts.flatMap((cut) => range(0, 1.001, 0.004).map((t) => boxAround(pointOnCurve(cut, t), 3)));
+  // In the row layout, a vertical counting strip may cross the line of a network cut.
+  const mayBeCut = ({ key }: Shape) =>
+    marks.some((mark) => mark.type === 'strip' && mark.key.startsWith(key) && mark.height > mark.width);
+  return shapes.flatMap((shape, i) => {
+    const { key, width, height } = shape;
+    const [x, y] = [shape.x - viewBox.x, shape.y - viewBox.y];
+    return [
+      ...(x < -1 || y < -1 || x + width > viewBox.width + 1 || y + height > viewBox.height + 1
+        ? [`${key} is cut off`]
+        : []),
+      ...(line.some((point) => touches(shape, point)) && !mayBeCut(shape) ? [`a cut crosses ${key}`] : []),
+      ...shapes
+        .slice(i + 1)
+        .flatMap((other) => (other.key !== key && overlap(shape, other) ? `${other.key} covers ${key}` : [])),
+    ];
+  });
+}
+
+/** Where a step rests, its messages leave the words of the servers in sight, and no caption is cut short. */
+export function findHiddenWords(marks: readonly Mark[]): string[] {
+  const messages = marks.filter(({ layer, opacity }) => layer === LAYER.messages && opacity > 0.8);
+  const boxes = messages.flatMap((message) => boxOfMark(message) ?? []);
+  return marks.flatMap((mark) => {
+    if (mark.type === 'text') return /[^/]…$/.test(mark.text) ? `"${mark.text}" is cut short` : [];
+    const isHidden = mark.type === 'server' && boxes.some((box) => boxesOverlap(box, boxAround(mark, mark.r * 0.6)));
+    return isHidden ? `a message hides ${mark.key}` : [];
+  });
+}

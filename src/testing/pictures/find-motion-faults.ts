@@ -1,0 +1,127 @@
+/** Plays a move of the stage frame by frame, and finds what a reader could not follow. */
+import { boxOfMark } from '../../picture/marks/mark-box';
+import { type EntryMark, LAYER, type Mark } from '../../picture/marks/mark-types';
+import { boxAround, boxesOverlap, distance, estimateTextWidth, type Size } from '../../picture/primitives/geometry';
+
+/** The marks at some real milliseconds into a move, from the back to the front. */
+export type Film = (elapsed: number) => readonly Mark[];
+
+const FRAME_MS = 1000 / 60;
+/** Fainter marks are coming or going. */
+const VISIBLE = 0.25;
+/** A mark that moves further at once has jumped, in pixels. */
+const JUMP = 10;
+
+const visibleByKey = (marks: readonly Mark[], least = VISIBLE) =>
+  new Map(marks.filter(({ opacity }) => opacity >= least).map((mark) => [mark.key, mark]));
+
+/** One sentence for each fault. */
+export function findMotionFaults(film: Film, duration: number, size: Size): string[] {
+  const faults = new Set<string>();
+  const last = visibleByKey(film(duration));
+  let before = visibleByKey(film(0));
+  const first = before;
+  const lasting = [...before.values()].filter((mark) => saysTheSame(mark, last.get(mark.key)));
+  const atRest = new Set([...before.values(), ...last.values()].map(standingOf));
+  const seen = new Map(before);
+  const [missed, covered, changed] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  for (let elapsed = FRAME_MS; elapsed < duration + FRAME_MS; elapsed += FRAME_MS) {
+    const marks = film(elapsed);
+    const now = visibleByKey(marks);
+    for (const { key } of lasting.filter(({ key }) => !isPresent(key, now, marks))) {
+      if (isUnderMessage(key, marks, seen)) covered.add(key);
+      else if (!hasNoRoom(key, marks, first)) missed.add(key);
+    }
+    for (const mark of marks) if (mark.type === 'server' && !atRest.has(standingOf(mark))) changed.add(String(mark.id));
+    for (const [key, mark] of now) {
+      const earlier = before.get(key);
+      if (
+        earlier !== undefined &&
+        saysTheSame(earlier, mark) &&
+        jumps(film, [elapsed - FRAME_MS, earlier], [elapsed, mark])
+      )
+        faults.add(`${key} jumps`);
+    }
+    for (const label of unreadableCommands(marks, size)) faults.add(`${label} travels, but cannot be read`);
+    before = now;
+    for (const [key, mark] of now) seen.set(key, mark);
+  }
+  // A server that was down during the move, or changed its role or term, may lose its timer, tally and labels
+  // meanwhile.
+  const isOfChanged = (key: string) =>
+    changed.has(
+      /^(?:timer|lease|tally|state|standing|value|waits|commitIndex|leading row|row name) (\d+)/.exec(key)?.[1] ?? '',
+    );
+  const vanished = [...missed].filter((key) => !isOfChanged(key) && !covered.has(key));
+  return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
+}
+
+/** A text still counts as present if it has moved to another line, or if a server's tally or beat has replaced its caption. */
+function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: readonly Mark[]): boolean {
+  if (visible.has(key)) return true;
+  const [name] = key.split(' @');
+  const server = /^(?:state|standing) (\d+)/.exec(key)?.[1];
+  return (
+    [...visible.keys()].some((other) => other.split(' @')[0] === name) ||
+    marks.some((mark) => new RegExp(`^(tally|beat \\w+) ${server} `).test(mark.key))
+  );
+}
+
+/** A text may be hidden while a message passes over it. */
+function isUnderMessage(key: string, marks: readonly Mark[], places: ReadonlyMap<string, Mark>): boolean {
+  const word = marks.find((mark) => mark.key === key) ?? places.get(key);
+  const box = word?.type === 'text' ? boxOfMark(word) : null;
+  const covers = marks.flatMap((mark) => (mark.layer === LAYER.messages ? (boxOfMark(mark) ?? []) : []));
+  return box !== null && covers.some((cover) => boxesOverlap(box, cover));
+}
+
+const standingOf = (mark: Mark) =>
+  mark.type === 'server' ? `${mark.id} ${mark.status} ${mark.look} ${mark.term}` : '';
+
+/** The words of a text or a message, or how many entries a bar stands for. */
+const contentOf = (mark: Mark) =>
+  mark.type === 'text' ? mark.text : mark.type === 'pill' ? mark.lines.join() : mark.type === 'entry' ? mark.count : '';
+
+const saysTheSame = (one: Mark, other: Mark | undefined): boolean =>
+  other !== undefined && contentOf(one) === contentOf(other);
+
+/** Index and term labels may be hidden while the log's columns move. */
+function hasNoRoom(key: string, marks: readonly Mark[], first: ReadonlyMap<string, Mark>): boolean {
+  const hasMoved = (mark: Mark) => mark.key.startsWith('cell ') && (first.get(mark.key) ?? mark).x !== mark.x;
+  return /^(term cell|index) /.test(key) && marks.some(hasMoved);
+}
+
+/** Distinguishes a jump from fast motion, by halving the interval until either the distance or the time is tiny. */
+function jumps(film: Film, [from, start]: readonly [number, Mark], [to, end]: readonly [number, Mark]): boolean {
+  if (distance(start, end) <= JUMP) return false;
+  if (to - from < 0.001) return true;
+  const at = (from + to) / 2;
+  const middle = film(at).find(({ key }) => key === start.key);
+  if (middle === undefined || middle.opacity < VISIBLE) return false;
+  return distance(start, middle) > distance(middle, end)
+    ? jumps(film, [from, start], [at, middle])
+    : jumps(film, [at, middle], [to, end]);
+}
+
+/** Copies of an entry start on top of each other, so it is enough that one of them is legible. */
+function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
+  const entries = marks.filter((mark) => mark.type === 'entry').filter(({ opacity }) => opacity > 0.5);
+  const isLegible = (mark: EntryMark, i: number) => {
+    const width = estimateTextWidth(mark.label, mark.font);
+    if (width > mark.width) return false;
+    const box = boxAround(mark, width * 0.8, mark.font * 0.5);
+    const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height;
+    // Paths cross in the ring layout, so one entry may pass over another, but must not travel along on top of it.
+    const passes = (over: EntryMark) =>
+      over.look === 'travelling' && Math.abs(over.y - mark.y) > 2 && over.x !== mark.x;
+    const covers = (over: EntryMark) =>
+      over.label !== mark.label && !passes(over) && boxesOverlap(box, boxAround(over, over.width, over.height));
+    return isInside && !entries.slice(i + 1).some(covers);
+  };
+  const travelling = entries.flatMap((mark) =>
+    mark.look === 'travelling' && mark.label !== '' && mark.opacity > 0.9 ? mark.label : [],
+  );
+  return [...new Set(travelling)].filter(
+    (label) => !entries.some((mark, i) => mark.label === label && isLegible(mark, i)),
+  );
+}

@@ -1,0 +1,38 @@
+/** A picture as one line for a golden file: what stands there, with hue and state, and without places or sizes. */
+import type { Mark } from '../../picture/marks/mark-types';
+
+const SEATS = { open: 'o', yes: '+', no: 'x', twice: '!' };
+
+/** Its parts that are not empty. */
+function partsOf(mark: Mark): readonly (string | false | undefined)[] {
+  const hue = mark.term ? `h${mark.term}` : '';
+  switch (mark.type) {
+    case 'server':
+      return [mark.name, mark.status === 'up' ? mark.look : mark.status, hue, mark.termText, mark.value];
+    case 'entry': {
+      const state = mark.solid < 1 ? 'dashed' : mark.filled < 1 ? 'pale' : 'full';
+      const place = mark.cell === undefined ? mark.look : `S${mark.cell.replace(' ', '/')}`;
+      return [place, mark.cell !== undefined && mark.look !== 'stored' && mark.look, mark.label, hue, state];
+    }
+    case 'pill':
+      return [`(${[mark.look, ...mark.lines].join(': ')})`, hue];
+    case 'strip':
+      return [`[${mark.seats.map(({ id, vote }) => id + SEATS[vote]).join(' ')}]`, hue];
+    case 'text':
+      return [`"${mark.text}"`, mark.look === 'fault' && 'red', hue];
+    case 'box':
+    case 'path':
+      // A message's way and a row's background say nothing of their own.
+      return mark.look === 'way' || mark.look === 'ground'
+        ? []
+        : [mark.type === 'box' ? mark.key.split(' of ')[0] : mark.look];
+    default:
+      return [mark.key];
+  }
+}
+
+export const formatMarks = (marks: readonly Mark[]): string =>
+  marks
+    .flatMap((mark) => partsOf(mark).filter(Boolean).join(' ') || [])
+    .join(', ')
+    .replaceAll('\u00a0', ' ');

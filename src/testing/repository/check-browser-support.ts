@@ -1,0 +1,289 @@
+/** Checks by Mozilla's compatibility data that the build calls nothing that the oldest supported browsers lack. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseAst } from 'vite';
+import { OLDEST_SUPPORTED_BROWSERS } from '../../i18n/oldest-browser-versions.ts';
+
+interface Node {
+  readonly type: string;
+  readonly [field: string]: unknown;
+}
+
+type Versions = Readonly<Record<keyof typeof OLDEST_SUPPORTED_BROWSERS, number>>;
+
+/**
+ * The browser versions that introduced each call: members by name, static members with their object's name, and
+ * globals.
+ */
+interface KnownCalls {
+  readonly members: ReadonlyMap<string, Versions>;
+  readonly statics: ReadonlyMap<string, Versions>;
+  readonly globals: ReadonlyMap<string, Versions>;
+}
+
+/** These are feature-detected before they are used. */
+const FEATURE_DETECTED = new Set([
+  // WebCodecs, behind `canEncodeVideo`
+  'VideoEncoder',
+  'VideoFrame',
+  'isConfigSupported',
+  'encodeQueueSize',
+  'copyTo',
+  'EncodedVideoChunk',
+  // Mediabunny, and what only its audio uses
+  'Duration',
+  'transferToFixedLength',
+  'suppressed',
+  'SuppressedError',
+  'Symbol.dispose',
+  'Symbol.asyncDispose',
+  'imageSmoothingQuality',
+  'AudioData',
+  'EncodedAudioChunk',
+  // Full screen, and a lecture's screen that stays on
+  'wakeLock',
+  'fullscreenEnabled',
+  'fullscreenElement',
+  'requestFullscreen',
+  'exitFullscreen',
+  // React
+  'Profiler',
+  'popover',
+  'navigation',
+  'canIntercept',
+  'currentEntry',
+  'connection',
+  'downlink',
+  'startViewTransition',
+  'skipTransition',
+  'ViewTransition',
+  'setImmediate',
+  'displayName',
+  'fromElement',
+  'cssFloat',
+  // React's own function, which the data knows as a method of WebNN
+  'createContext',
+  // Preact
+  'moveBefore',
+  // framer-motion
+  'ScrollTimeline',
+  // fflate
+  'Error.captureStackTrace',
+  // JSZip, inside pptxgenjs, assigns both itself
+  'clearImmediate',
+  'inherits',
+  // CodeMirror
+  'targetTouches',
+  'contextmenu',
+  'EditContext',
+  'characterboundsupdate',
+  'textformatupdate',
+  'textupdate',
+  'getComposedRanges',
+  'getTextFormats',
+  'prevValue',
+  'rangeEnd',
+  'rangeStart',
+  'underlineStyle',
+  'underlineThickness',
+  'updateCharacterBounds',
+  'updateRangeEnd',
+  'updateRangeStart',
+  'updateSelectionBounds',
+  'updateText',
+  'cancelIdleCallback',
+  'timeRemaining',
+  'scheduling',
+  'isInputPending',
+  'mousewheel',
+  'touchcancel',
+  'touchend',
+  'touchmove',
+  'touchstart',
+  'phrases',
+  'closedBy',
+  // CodeMirror's own annotation, which the data knows as a member of media elements
+  'remote',
+]);
+
+/** Calls in the scripts that are too new, as `name (file)`. */
+export function findUnsupportedBrowserApis(
+  scripts: ReadonlyMap<string, string>,
+  known: KnownCalls,
+  oldest: Versions = OLDEST_SUPPORTED_BROWSERS,
+): string[] {
+  const trees = [...scripts].map(([file, code]) => ({ file, nodes: nodesOf(parseAst(code) as unknown as Node) }));
+  // A name that the scripts define themselves is assumed to be theirs.
+  const own = new Set(trees.flatMap(({ nodes }) => nodes.flatMap(madeBy)));
+  const found = new Set<string>();
+  const isNewer = (since: Versions | undefined) =>
+    since !== undefined && Object.entries(oldest).some(([browser, version]) => since[browser as 'chrome'] > version);
+  for (const { file, nodes } of trees) {
+    for (const node of nodes) {
+      const name = nameOf(node);
+      if (name === null || FEATURE_DETECTED.has(name.whole) || FEATURE_DETECTED.has(name.last)) continue;
+      const since = known.statics.get(name.whole) ?? (own.has(name.last) ? undefined : known[name.kind].get(name.last));
+      if (isNewer(since)) found.add(`${name.whole} (${file})`);
+    }
+  }
+  return [...found];
+}
+
+interface Name {
+  readonly kind: 'members' | 'globals';
+  readonly whole: string;
+  readonly last: string;
+}
+
+/** The name that a node calls, or null. */
+function nameOf(node: Node): Name | null {
+  if (node.type === 'Identifier') {
+    const name = String(node.name);
+    return { kind: 'globals', whole: name, last: name };
+  }
+  if (node.type !== 'MemberExpression' || node.computed === true) return null;
+  const [object, property] = [node.object as Node, node.property as Node];
+  const last = String(property.name);
+  return { kind: 'members', whole: object.type === 'Identifier' ? `${object.name}.${last}` : last, last };
+}
+
+/** The names that a node defines: variables, parameters, properties, methods. */
+function madeBy(node: Node): string[] {
+  const named = (part: unknown): string[] => {
+    const { type, name, value } = (part ?? {}) as { type?: string; name?: string; value?: unknown };
+    if (type === 'Identifier' && name !== undefined) return [name];
+    return type === 'Literal' && typeof value === 'string' ? [value] : [];
+  };
+  switch (node.type) {
+    case 'VariableDeclarator':
+    case 'ClassDeclaration':
+      return named(node.id);
+    case 'FunctionDeclaration':
+    case 'FunctionExpression':
+    case 'ArrowFunctionExpression':
+      return [node.id, ...(node.params as unknown[])].flatMap(named);
+    case 'Property':
+      return [node.key, node.value].flatMap(named);
+    case 'MethodDefinition':
+    case 'PropertyDefinition':
+      return named(node.key);
+    case 'ImportSpecifier':
+      return named(node.local);
+    case 'CatchClause':
+      return named(node.param);
+    case 'AssignmentExpression': {
+      const { type, object, property } = node.left as {
+        type: string;
+        object?: Node;
+        property?: Node & { name?: string };
+      };
+      const isOwn = type === 'MemberExpression' && (object?.type === 'ThisExpression' || isDataset(object));
+      return isOwn ? named(property) : [];
+    }
+    default:
+      return [];
+  }
+}
+
+const isDataset = (node: Node | undefined): boolean =>
+  node?.type === 'MemberExpression' && (node.property as { name?: string }).name === 'dataset';
+
+function nodesOf(root: Node): Node[] {
+  const found: Node[] = [];
+  const waiting: unknown[] = [root];
+  while (waiting.length > 0) {
+    const next = waiting.pop();
+    if (typeof next !== 'object' || next === null) continue;
+    if ('type' in next) found.push(next as Node);
+    // `name` in `object.name` and `{ name: value }` is not a variable.
+    const { computed, property, key, ...rest } = next as { readonly [field: string]: unknown };
+    waiting.push(...Object.values(rest), ...(computed === false ? [] : [property, key]));
+  }
+  return found;
+}
+
+interface DataEntry {
+  readonly __compat?: { readonly support: Readonly<Record<string, Support | readonly Support[]>> };
+  readonly [name: string]: unknown;
+}
+
+interface Support {
+  readonly version_added: string | false | null;
+  readonly version_removed?: string;
+  readonly prefix?: string;
+  readonly alternative_name?: string;
+  readonly flags?: unknown;
+  readonly notes?: string | readonly string[];
+}
+
+interface Data {
+  readonly api: DataEntry;
+  readonly javascript: { readonly builtins: DataEntry };
+  readonly css: { readonly properties: DataEntry };
+}
+
+/**
+ * Reads the data. If several objects have a member of the same name, the oldest counts, because the object is unknown.
+ */
+export function indexCompatData(data: Data): KnownCalls {
+  const known = {
+    members: new Map<string, Versions>(),
+    statics: new Map<string, Versions>(),
+    globals: new Map<string, Versions>(),
+  };
+  const add = (kind: keyof KnownCalls, name: string, entry: DataEntry) => {
+    const before = known[kind].get(name);
+    const since = sinceOf(entry);
+    const older = (browser: keyof Versions) => Math.min(since[browser], before?.[browser] ?? Number.POSITIVE_INFINITY);
+    known[kind].set(name, { chrome: older('chrome'), firefox: older('firefox'), safari: older('safari') });
+  };
+  for (const [object, members] of [...Object.entries(data.api), ...Object.entries(data.javascript.builtins)]) {
+    if (object === '__compat') continue;
+    add('globals', object, members as DataEntry);
+    for (const [member, entry] of Object.entries(members as DataEntry)) {
+      if (member === '__compat' || (entry as DataEntry).__compat === undefined) continue;
+      const name = member.replace(/_(static|event)$/, '');
+      add('members', name, entry as DataEntry);
+      if (member.endsWith('_static') || object in data.javascript.builtins)
+        add('statics', `${object}.${name}`, entry as DataEntry);
+      if (object === 'Window' || object === 'WorkerGlobalScope') add('globals', name, entry as DataEntry);
+    }
+  }
+  // Style objects have a member for each CSS property, and browsers ignore unknown ones.
+  for (const property of Object.keys(data.css.properties)) {
+    const name = property.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+    known.members.set(name, { chrome: 0, firefox: 0, safari: 0 });
+  }
+  return known;
+}
+
+function sinceOf({ __compat }: DataEntry): Versions {
+  const of = (browser: string) => {
+    const all = [__compat?.support[browser] ?? []].flat() as readonly Support[];
+    const plain = all.filter((one) => !one.prefix && !one.flags && !one.alternative_name && !one.version_removed);
+    // The compatibility data lists iPad-only features under iOS, so these are left out.
+    const onPhones = plain.filter(({ notes }) => !/not on iPhone/.test(String(notes)));
+    return Math.min(...onPhones.map(({ version_added: added }) => versionOf(added)));
+  };
+  return { chrome: of('chrome'), firefox: of('firefox'), safari: Math.max(of('safari'), of('safari_ios')) };
+}
+
+function versionOf(added: string | false | null): number {
+  const version = Number.parseFloat(String(added).replace('≤', ''));
+  return Number.isNaN(version) ? Number.POSITIVE_INFINITY : version;
+}
+
+export const loadCompatData = (): Data =>
+  JSON.parse(readFileSync('node_modules/@mdn/browser-compat-data/data.json', 'utf8'));
+
+export async function main(): Promise<number> {
+  const files = readdirSync('dist', { recursive: true }).map(String);
+  // These repeat the files of `embed`.
+  const scripts = files.filter((file) => file.endsWith('.js') && !/^embed-(protocol-)?whole/.test(file));
+  const found = findUnsupportedBrowserApis(
+    new Map(scripts.map((file) => [file, readFileSync(join('dist', file), 'utf8')])),
+    indexCompatData(loadCompatData()),
+  );
+  for (const name of found) process.stderr.write(`Newer than the browsers that the README promises: ${name}\n`);
+  return found.length === 0 ? 0 : 1;
+}

@@ -1,0 +1,66 @@
+/** Checks the texts of a challenge in all languages. */
+import { expect } from 'vitest';
+import type { ChallengeInstance } from '../../content/challenges/challenge-builders';
+import {
+  CHALLENGE_LIST_TEXTS,
+  type ChallengeTexts,
+  fillCaptionPlaceholders,
+  LANGUAGES,
+  type Language,
+} from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+
+const ASK_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };
+const WHY_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };
+const SHORT_MAX: Readonly<Record<Language, number>> = { en: 70, 'zh-CN': 26 };
+
+/** Digits and server names. Texts must take these from the situation. */
+const BARE_FACT = /\d/;
+
+export const challengeListTextsByLanguage = new Map(
+  await Promise.all(LANGUAGES.map(async (language) => [language, await CHALLENGE_LIST_TEXTS.load(language)] as const)),
+);
+
+/** All texts of a situation, with their maximum lengths. */
+function textsWithLimits(
+  situation: ChallengeInstance,
+  own: ChallengeTexts,
+  language: Language,
+): (readonly [string, string | undefined, number])[] {
+  const ask = situation.ask ?? 'ask';
+  const choices = situation.parts.flatMap(({ choices: all }) =>
+    all.flatMap((one) => (one.type === 'word' ? [one.id] : [])),
+  );
+  const shared: Readonly<Record<string, unknown>> = challengeListTextsByLanguage.get(language)?.choices ?? {};
+  const short = SHORT_MAX[language] ?? SHORT_MAX.en;
+  return [
+    ['ask', own.ask[ask], ASK_MAX[language] ?? ASK_MAX.en],
+    ['why', own.why[situation.outcome], WHY_MAX[language] ?? WHY_MAX.en],
+    ...(situation.rule === undefined ? [['rule', own.rule, WHY_MAX[language] ?? WHY_MAX.en] as const] : []),
+    ['change', own.change[situation.outcome] ?? own.change[ask] ?? own.change.ask, short],
+    ...situation.parts.map(({ id }): [string, string | undefined, number] => [id, own.parts[id], short]),
+    ...choices.map((id): [string, string | undefined, number] => {
+      const text = own.words?.[id] ?? shared[id];
+      return [id, typeof text === 'string' ? text : undefined, short];
+    }),
+  ];
+}
+
+/** @param own the texts of the challenge by language */
+export function checkChallengeTexts(
+  id: string,
+  situation: ChallengeInstance,
+  own: (language: Language) => ChallengeTexts | undefined,
+): void {
+  for (const language of LANGUAGES) {
+    const words = own(language);
+    if (words === undefined) throw new Error(`${id} has no texts`);
+    for (const [name, template, most] of textsWithLimits(situation, words, language)) {
+      expect(template, `${language}: ${id}/${name}`).toBeTruthy();
+      const text = fillCaptionPlaceholders(template ?? '', situation.facts, loadAllTextsSync(language).common);
+      expect(text, `${language}: ${id}/${name}`).not.toMatch(/[{}]/);
+      expect(text.length, text).toBeLessThanOrEqual(most);
+      expect((template ?? '').replace(/\{\w+\}/g, ''), `${language}: ${name}`).not.toMatch(BARE_FACT);
+    }
+  }
+}

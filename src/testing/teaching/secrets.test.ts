@@ -1,0 +1,94 @@
+// @vitest-environment happy-dom
+/** Whatever the parser takes for a note or a marking guide reaches no outlet for an audience. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
+import { compileLesson, type Lesson } from '../../engine/scenario-text';
+import { withoutSpeakerNotes } from '../../engine/share/lecture-file';
+import { assert } from '../../engine/utils';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import markdownItRaftarium from '../../markdown/markdown-it';
+import remarkRaftarium from '../../markdown/remark';
+import { parseLectureAddress } from '../../presenting/lecture-address';
+import { parseProjectedRunState, projectionOf, writeLook } from '../../presenting/phone-mirroring';
+import { loadLecturePlan } from '../../presenting/plan/load-plan';
+import { revealDeckHtml, withoutAnyNotes } from '../../presenting/slides/reveal-deck';
+import { FIGURE_CODE_KINDS, figureCode } from '../../site/embed-builder/figure-code';
+import { addressOfExample } from '../../site/example/useExampleText';
+import { runsOf } from '../seeded-sample';
+
+const SECRET = 'xyzzy';
+const texts = loadAllTextsSync('en');
+
+const oneOf = (...choices: string[]) => fc.constantFrom(...choices);
+const joined = (...pieces: fc.Arbitrary<string>[]) => fc.tuple(...pieces).map((all) => all.join(''));
+const indent = oneOf('', '  ', '\t', '\u3000', '\u200b', '\ufeff ');
+const listMark = oneOf('', '- ', '-', '* ', '+ ', '• ', '\uf0b7\t', 'o\t', '— ', '1. ', '12) ', '(a) ', '（3）', '2、');
+const secretLine = joined(
+  indent,
+  listMark,
+  oneOf('note', 'Note', 'marking', 'MARKING', '备注', '评分'),
+  oneOf(' ', ': ', ':', '：', '\t', '\u00a0', ''),
+  oneOf(SECRET, `3 ${SECRET}`, `答案是 ${SECRET}。`, `S1: ${SECRET}, 1 | 2`),
+);
+const stepLine = joined(indent, listMark, oneOf('> ', '＞', '》', '» ', '\\> '), oneOf('One.', '一。'));
+const lessonText = fc
+  .tuple(
+    oneOf('servers 3', '3 个节点', 'servers 3\n> Zero.\nscene\nservers 3'),
+    stepLine,
+    oneOf('', 'predict Who?\n- [x] S1\n- [ ] S2', 'S1 times out', '## Part'),
+    secretLine,
+    oneOf('\n', '\r\n', '\r', '\u2028'),
+  )
+  .map(([table, step, between, secret, end]) => [table, step, between, secret, '> Two.'].join(end));
+
+/** With the runs of its links spelled out. */
+const opened = (address: string) =>
+  decodeURIComponent(address) +
+  JSON.stringify([...address.matchAll(/run=([\w.~-]+)/g)].map(([, run]) => decodeAnyRun(run)));
+
+async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
+  const { text } = lesson;
+  const run = encodeAnyRun(lesson.scenes[0].run);
+  const address = parseLectureAddress(`#lecture=own&run=${run}`);
+  const loaded = address && (await loadLecturePlan(address, texts, { decodeRun: decodeAnyRun }));
+  assert(loaded !== null, 'it is a lecture');
+  const { plan } = loaded;
+  const tree = { type: 'root', children: [{ type: 'code', lang: 'raft', value: text }] };
+  remarkRaftarium()(tree);
+  const md = { renderer: { rules: { fence: (..._: unknown[]): unknown => '' } } };
+  markdownItRaftarium(md);
+  const [saved] = withoutSpeakerNotes({ name: '', steps: [{ type: 'run', at: 0, run }] }).steps;
+  return {
+    link: opened(addressOfExample(text, lesson, true)),
+    lecture: saved.type === 'run' && decodeAnyRun(saved.run),
+    remark: tree,
+    markdownIt: md.renderer.rules.fence([{ info: 'raft', content: text, map: [0, 1] }], 0, {}, {}),
+    figures: FIGURE_CODE_KINDS.map((kind) => figureCode(kind, { text, base: '', language: 'en', sandbox: true })),
+    deck: opened(revealDeckHtml(withoutAnyNotes(plan), 'en', true).replaceAll(/%(?![\dA-F]{2})/g, '')),
+    phones: await Promise.all(
+      plan.steps.map(async (step) => parseProjectedRunState(await writeLook(projectionOf(step, plan.steps)))),
+    ),
+  };
+}
+
+test('a secret in any spelling reaches no outlet', async () => {
+  await fc.assert(
+    fc.asyncProperty(lessonText, async (text) => {
+      const lesson = compileLesson(text);
+      fc.pre(lesson.ok);
+      const steps = lesson.value.scenes.flatMap((scene) => scene.steps);
+      fc.pre(JSON.stringify(steps.map(({ note, teaching }) => [note, teaching?.marking])).includes(SECRET));
+      expect(opened(addressOfExample(text, lesson.value))).toContain(SECRET);
+      const leaks = Object.entries(await outletsOf(lesson.value)).filter(([, given]) =>
+        JSON.stringify(given).includes(SECRET),
+      );
+      expect(leaks.map(([outlet]) => outlet)).toEqual([]);
+    }),
+    { numRuns: runsOf(160) },
+  );
+});
+
+test('the link of a text with an error loses a note above the first step, too', () => {
+  expect(opened(addressOfExample(`servers 3\n- note: ${SECRET}\n> One.`, null, true))).not.toContain(SECRET);
+});
