@@ -19,6 +19,8 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   challenges: [['#challenges', 'a[href^="#challenge="]']],
   challenge: randomSample(CHALLENGES, 3).map(({ id }) => [`#challenge=${id}`, 'main form']),
   puzzle: [['#puzzle=figure-8&moves=w1-32', '.board-handles']],
+  practise: [['#practise=turn/tour-2/turn-vote', '.step-question']],
+  explain: [['#explain=tour-2/longest', `main:has(textarea) ${STAGE}`]],
   summary: [['#summary=commit', '.summary__figure .stage-svg']],
   levels: [['#levels', `main:has(.opening ${STAGE}) a[href^="#server="]`]],
   server: [['#server=restart', STAGE]],

@@ -28,6 +28,7 @@ async function lockGuess(page: Page): Promise<void> {
 test('the first page goes on, and the tours lead to a test and its mistakes', async ({ page }) => {
   await emulateReducedMotion(page);
   await haveRead(page, 2);
+  await page.evaluate(() => localStorage.setItem('raftarium.practice', '{"version":1}'));
   await page.goto('./#home');
   await page.getByRole('link', { name: 'Raft at work', exact: true }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
@@ -40,7 +41,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(page.getByRole('link', { name: 'Test yourself' })).toBeVisible();
   await page.getByRole('link', { name: 'Learn' }).first().click();
   await expect(page.getByText('You have finished 3 of the 3 tours.')).toBeVisible();
-  await page.getByRole('link', { name: /Test yourself.*Begin$/ }).click();
+  await page.getByRole('link', { name: 'Test yourself', exact: true }).click();
   const heading = page.getByRole('heading', { level: 1 });
   for (let question = 1; question <= 10; question++) {
     await expect(heading).toHaveText(`Question ${question} of 10`);
@@ -54,9 +55,8 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
 
   await page.getByRole('link', { name: 'See why: Raft in ten minutes' }).first().click();
   await expect(page.locator('#narration')).toContainText('a majority is enough');
-  await page.getByRole('link', { name: `My mistakes: ${mistakes} to try again` }).click();
-  await expect(heading).toHaveText(`Question 1 of ${mistakes}`);
-  await expect(page).toHaveURL(/four-or-five\.1,/);
+  await page.getByRole('link', { name: `Practise: ${mistakes} due` }).click();
+  await expect(page.getByRole('link', { name: `Practise / 1 of ${Math.min(mistakes, 5)}` })).toBeVisible();
 });
 
 test('on a phone, the lock comes into sight with the last answer, and the logs are there in words', async ({
@@ -90,7 +90,10 @@ test('on a small phone, an exercise opens with its answers in sight, and nothing
 test('the exercises of a tour lead to one another and back, and a rule that is off has its sign', async ({ page }) => {
   await emulateReducedMotion(page);
   await page.goto('./#learn');
-  await page.getByRole('link', { name: 'Done twice?' }).click();
+  await page
+    .getByRole('link', { name: /^More exercises/ })
+    .last()
+    .click();
   await expect(page.locator('.challenge__off')).toContainText('Retried commands run only once');
   await lockGuess(page);
   await page.getByRole('link', { name: 'Next exercise' }).click();

@@ -122,16 +122,10 @@ test('a missed turn is played, taken back, asked with another case, and offered 
   await press('No');
   await expect(page.getByText('You were right.')).toBeVisible();
 
-  await page.keyboard.press('End');
-  const offer = page.locator('.missed-turns').getByRole('link');
-  await expect(offer).toHaveText(['Longest wins?']);
   await page.goto('./#learn');
-  await page.reload();
-  await offer.click();
-  await press('Yes');
-  await page.keyboard.press('End');
-  await expect(sentence(page)).toContainText('That is why nothing committed is lost.');
-  await expect(offer).toHaveCount(0);
+  await expect(page.getByRole('link', { name: 'Decide: Longest wins? (missed)' })).toBeVisible();
+  await page.getByRole('link', { name: 'Practise: 1 due' }).click();
+  await expect(sentence(page)).toContainText(/^You are [B-D]\./);
 });
 
 test('a term in bold opens its line, and "More on this" leads to its step and back', async ({ page }) => {

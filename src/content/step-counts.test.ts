@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { loadTour } from '../activities/chapter/load-lesson';
+import { LANGUAGES, languageFolder } from '../i18n/language';
+import { partsOf } from '../steps/parts';
 import { expectGoldenFile } from '../testing/golden';
 import { CHAPTERS } from './chapters/catalogue';
 import { TOURS } from './tours/catalogue';
@@ -43,4 +45,37 @@ test('the ids of steps are those of the tours and chapters', async () => {
     return line.length <= 120 ? line : `  [\n    ${items.join(',\n    ')},\n  ],`;
   });
   expectGoldenFile(join(import.meta.dirname, 'step-ids.ts'), [IDS_HEAD, ...lines, ']);'].join('\n'));
+});
+
+const OUTLINE_HEAD = `// Written by \`npm run golden -- step-counts\`. Do not edit.
+
+/** A part of a tour, for pages that do not load the tours. */
+export interface OutlinedPart {
+  /** As \`TOUR/STEP\`, with its first step. */
+  readonly key: string;
+  readonly tour: string;
+  /** By the folder of each language. */
+  readonly titles: Readonly<Record<string, string>>;
+  readonly steps: readonly string[];
+  /** The steps at which the reader decides. */
+  readonly turns: readonly string[];
+}
+
+// biome-ignore format: a line for each part.
+export const TOUR_OUTLINE: readonly OutlinedPart[] = [`;
+
+test('the outline is that of the tours', async () => {
+  const tours = TOURS.map(async ({ id: tour }) => {
+    const partsIn = async (language: string) => partsOf((await loadTour(language, tour)).steps);
+    const translations = await Promise.all(LANGUAGES.map(partsIn));
+    return translations[LANGUAGES.indexOf('en')].map(({ id, steps }, i) => ({
+      key: `${tour}/${id}`,
+      tour,
+      titles: Object.fromEntries(LANGUAGES.map((language, n) => [languageFolder(language), translations[n][i].title])),
+      steps: steps.map((step) => step.id),
+      turns: steps.flatMap((step) => (step.question?.turn ? step.id : [])),
+    }));
+  });
+  const lines = (await Promise.all(tours)).flat().map((part) => `  ${JSON.stringify(part)},`);
+  expectGoldenFile(join(import.meta.dirname, 'tour-outline.ts'), [OUTLINE_HEAD, ...lines, '];'].join('\n'));
 });

@@ -235,6 +235,10 @@ function PageOf({ route }: { readonly route: Route }) {
       return <PAGES.challenges place={route} />;
     case 'puzzle':
       return <PAGES.puzzle link={route} />;
+    case 'practise':
+      return <PAGES.practise link={route} />;
+    case 'explain':
+      return <PAGES.explain key={route.part} part={route.part} from={route.from} />;
     case 'summary':
       return <PAGES.summary link={route} />;
     case 'levels':

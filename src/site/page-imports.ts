@@ -26,6 +26,7 @@ import {
   SCENARIO_ERROR_TEXTS,
   SCENARIO_EXAMPLES,
   SCENARIO_TEXTS,
+  STEP_QUESTION_TEXTS,
   SUMMARY_TEXTS,
   TEACH_PAGE_TEXTS,
   TOUR_TEXTS,
@@ -55,7 +56,7 @@ const page =
 const learn = page(async () => (await import('./chapters/ChaptersPage')).ChaptersPage);
 const challenges = page(
   async () => (await import('./challenges/ChallengesPage')).ChallengesPage,
-  [CHALLENGE_LIST_TEXTS],
+  [CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS],
 );
 const teach = page(
   async () => (await import('./teach/TeachPage')).TeachPage,
@@ -78,7 +79,15 @@ export const PAGE_IMPORTS = {
     async () => (await import('./be-a-server/BeAServerPage')).BeAServerPage,
     [CHALLENGE_LIST_TEXTS, LEVEL_TEXTS],
   ),
-  puzzle: page(async () => (await import('./puzzle/PuzzlePage')).PuzzlePage, [BOARD_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS]),
+  puzzle: page(
+    async () => (await import('./puzzle/PuzzlePage')).PuzzlePage,
+    [BOARD_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, PROGRESS_TEXTS],
+  ),
+  practise: page(
+    async () => (await import('./practice/PracticePage')).PracticePage,
+    [PROGRESS_TEXTS, TOUR_TEXTS, STEP_QUESTION_TEXTS],
+  ),
+  explain: page(async () => (await import('./practice/ExplainPage')).ExplainPage, [PROGRESS_TEXTS, TOUR_TEXTS]),
   levels: page(async () => (await import('./be-a-server/LevelsPage')).LevelsPage, [LEVEL_TEXTS]),
   summary: page(async () => (await import('./summary/SummaryPage')).SummaryPage, [SUMMARY_TEXTS, GLOSSARY_TEXTS]),
   embed: page(async () => {

@@ -7,6 +7,15 @@ export function browserStorage(kind: 'localStorage' | 'sessionStorage'): Storage
   }
 }
 
+/** The JSON value in localStorage; null if there is none, or it cannot be read. */
+export function loadFromStorage(key: string): unknown {
+  try {
+    return JSON.parse(browserStorage('localStorage')?.getItem(key) ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
 /** Keeps a text for the next visit, or forgets it if it is null. Returns false where storage is full or blocked. */
 export function saveToStorage(kind: 'localStorage' | 'sessionStorage', key: string, text: string | null): boolean {
   try {

@@ -32,6 +32,13 @@ export interface PuzzleLink {
   readonly moves?: string | undefined;
   /** The step of a tour at which the reader goes on, as `STORY/STEP`. */
   readonly from?: string | undefined;
+  /** The tour among whose exercises it is opened. */
+  readonly tour?: string | undefined;
+}
+
+export interface PracticeLink {
+  /** Their keys, as in activities/progress/path.ts; none for what is due. */
+  readonly exercises: readonly string[];
 }
 
 /** Where the sandbox was opened from, for its way back. */
@@ -69,6 +76,9 @@ export type Route =
   | { readonly page: 'embed'; readonly link: string | null }
   | ({ readonly page: 'challenge' } & ChallengeLink)
   | ({ readonly page: 'puzzle' } & PuzzleLink)
+  | ({ readonly page: 'practise' } & PracticeLink)
+  /** The written question of a part. `from`: the step at which the reader goes on. Both are `TOUR/STEP`. */
+  | { readonly page: 'explain'; readonly part: string; readonly from: string | undefined }
   /** "Raft on one page". `place`: a line or the glossary; empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
   /** The list of the levels of "Be a server". */
@@ -116,15 +126,20 @@ export function parseRoute(hash: string): Route | null {
       stepId: fields.get('cue') ?? undefined,
     };
   if (fields.get('challenges') === '') return { page: 'challenges', variant: readVariant(fields.get('v')) };
+  const tour = /^[\w-]+$/.exec(fields.get('tour') ?? '')?.[0];
+  const from = /^[\w-]+\/[\w-]+$/.exec(fields.get('from') ?? '')?.[0];
   const puzzle = fields.get('puzzle');
   if (puzzle !== null) {
-    const [run, moves, from] = ['run', 'moves', 'from'].map((name) => fields.get(name) ?? undefined);
-    return { page: 'puzzle', puzzle, run, moves, from: /^[\w-]+\/[\w-]+$/.exec(from ?? '')?.[0] };
+    const [run, moves] = ['run', 'moves'].map((name) => fields.get(name) ?? undefined);
+    return { page: 'puzzle', puzzle, run, moves, from, tour };
   }
+  if (fields.has('practise') || fields.has('practice') || fields.get('quiz') === 'mistakes')
+    return { page: 'practise', exercises: fields.get('practise')?.match(/[^,]+/g) ?? [] };
+  const part = fields.get('explain');
+  if (part !== null) return { page: 'explain', part, from };
   const place = fields.get('summary');
   if (place !== null) return { page: 'summary', place };
   const challenge = fields.get('challenge');
-  const tour = /^[\w-]+$/.exec(fields.get('tour') ?? '')?.[0];
   if (challenge !== null) return { page: 'challenge', challenge, variant: variantOf(fields.get('v') ?? '1'), tour };
   if (fields.has('server')) return { page: 'server', level: fields.get('server') || null, tour };
   const room = fields.get('class');
@@ -171,10 +186,16 @@ export function stepAddress(place: string): string {
   return chapterAddress({ chapter, stepId });
 }
 
-export function puzzleAddress({ puzzle, run, moves, from }: PuzzleLink): string {
-  const fields = Object.entries({ puzzle, run, moves, from }).filter(([, value]) => value);
+export function puzzleAddress({ puzzle, run, moves, from, tour }: PuzzleLink): string {
+  const fields = Object.entries({ puzzle, run, moves, from, tour }).filter(([, value]) => value);
   return `#${fields.map((field) => field.join('=')).join('&')}`;
 }
+
+export const practiceAddress = (exercises: readonly string[] = []): string =>
+  exercises.length === 0 ? '#practise' : `#practise=${exercises.join()}`;
+
+export const explainAddress = (part: string, from?: string): string =>
+  `#explain=${part}${from === undefined ? '' : `&from=${from}`}`;
 
 /** The same step in a lecture. */
 export const chapterLectureAddress = (link: ChapterLink): string => chapterAddress(link).replace('story=', 'lecture=');
@@ -206,9 +227,8 @@ export function challengeAddress({ challenge, variant, tour }: ChallengeLink): s
   return `#challenge=${challenge}&v=${variant}${tourField(tour)}`;
 }
 
-/** Quizzes whose questions depend on what the reader has answered. */
+/** A quiz whose questions depend on what the reader has answered. */
 export const SELF_TEST_ADDRESS = '#quiz=core';
-export const MISTAKES_ADDRESS = '#quiz=mistakes';
 export const TOUR_ADDRESS = '#story=tour';
 
 export const summaryAddress = (place = ''): string =>

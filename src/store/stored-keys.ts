@@ -2,7 +2,6 @@
 import { browserStorage, saveToStorage } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
-export const MISSED_TURNS_KEY = 'raftarium.missed-turns';
 export const LECTURES_KEY = 'raftarium.lectures';
 /** In sessionStorage: the reader's own word, which the first page passes on to the tours. */
 export const TOUR_WORD_KEY = 'raftarium.tour-word';

@@ -27,6 +27,8 @@ interface BoardProps {
   readonly notice?: string;
   /** The address of the step that teaches the rule. */
   readonly lessonAddress?: string;
+  /** The address of the written question about that rule. */
+  readonly questionAddress?: string;
   /** Where the main button leads at the end. By default it starts over. */
   readonly end?: { readonly label: string; go(): void };
   /** At the end of the row of controls. */
@@ -34,7 +36,8 @@ interface BoardProps {
   readonly layOut: (scene: ReactNode, controls: ReactNode) => ReactNode;
 }
 
-export function Board({ state, dispatch, isFirst, notice, lessonAddress, end, children, layOut }: BoardProps) {
+export function Board(props: BoardProps) {
+  const { state, dispatch, isFirst, notice, lessonAddress, questionAddress, end, children, layOut } = props;
   const { app, pages } = useTexts();
   const texts = useTexts(BOARD_TEXTS);
   const { puzzle, game, clip, win, pick, hint } = state;
@@ -126,6 +129,8 @@ export function Board({ state, dispatch, isFirst, notice, lessonAddress, end, ch
               {again !== null && `${texts.picked(Number(pick), again.length)} `}
               {puzzle.moral && <SentenceText sentence={puzzle.moral} target="_blank" />}{' '}
               {lessonAddress && <a href={lessonAddress}>{texts.seeInTour}</a>}
+              {lessonAddress && questionAddress && ' · '}
+              {questionAddress && <a href={questionAddress}>{texts.explainIt}</a>}
             </p>
           )}
         </div>

@@ -6,7 +6,7 @@ import {
   progressWithAnswer,
 } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { currentSelfTest, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../content/challenges/self-test';
+import { currentSelfTest, finishedSelfTests, selfTest } from '../../content/challenges/self-test';
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { parseWorksheet, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, TOUR_EXERCISES } from '../../content/core-topics';
@@ -32,7 +32,7 @@ const readUpTo = ({ places }: ReadingProgress, id: string, stepId: string): Read
   places: { ...places, [id]: { cue: stepId, step: 6 } },
 });
 
-test('the way leads through the tours, a test and its mistakes to further chapters', () => {
+test('the way leads through the tours and a test to further chapters', () => {
   expect([0, 1, 2].map((tours) => nextStepOf(read(tours), {}).address)).toEqual([
     '#story=tour',
     '#story=tour-2',
@@ -42,11 +42,8 @@ test('the way leads through the tours, a test and its mistakes to further chapte
   expect(nextStepOf(all, {})).toMatchObject({ type: 'test', answered: 0 });
   expect(nextStepOf(all, answer({}, selfTest(0, {}).slice(0, 4)))).toMatchObject({ type: 'test', answered: 4 });
   const tested = answer({}, selfTest(0, {}), ['long-log', 'stale-read']);
-  expect(nextStepOf(all, tested)).toMatchObject({ type: 'mistakes', count: 2 });
   expect(currentSelfTest(tested)).toEqual(selfTest(1, {}));
-  const once = answer(tested, mistakesToAskAgain(tested), ['stale-read']);
-  expect(mistakesToAskAgain(once)).toEqual([{ id: 'stale-read', variant: 6 }]);
-  expect(nextStepOf(all, answer(once, mistakesToAskAgain(once))).address).toBe('#story=leader-crashes');
+  expect(nextStepOf(all, tested).address).toBe('#story=leader-crashes');
 });
 
 test('a chapter goes on where it was left, unless it was looked up from a tour', () => {

@@ -1,17 +1,16 @@
-/** The path: the tours, a test, its mistakes, and then the chapters that go further. */
+/** The path: the tours, a test, and then the chapters that go further. */
 
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { answerTo, currentSelfTest, finishedSelfTests, mistakesToAskAgain } from '../../content/challenges/self-test';
+import { answerTo, currentSelfTest, finishedSelfTests } from '../../content/challenges/self-test';
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { isTour, TOURS } from '../../content/tours/catalogue';
-import { chapterAddress, MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
+import { chapterAddress, SELF_TEST_ADDRESS } from '../../store/route';
 import { CHAPTER_SYLLABUS, CORE_CHAPTERS, type SyllabusChapter } from '../../store/texts/syllabus';
 import { isLastChapterStep, type ReadingPosition, type ReadingProgress } from './reading-progress';
 
 export type NextStep = { readonly address: string } & (
   | { readonly type: 'tour' | 'chapter'; readonly id: string }
   | { readonly type: 'test'; readonly answered: number }
-  | { readonly type: 'mistakes'; readonly count: number }
 );
 
 /** Where the reader stopped. A finished chapter begins anew. */
@@ -35,10 +34,8 @@ export function nextStepOf(reading: ReadingProgress, answers: SavedAnswers): Nex
   });
   const answered = currentSelfTest(answers).filter((item) => answerTo(item, answers)).length;
   const test: NextStep = { type: 'test', answered, address: SELF_TEST_ADDRESS };
-  const count = mistakesToAskAgain(answers).length;
   const isTested = finishedSelfTests(answers) > 0;
   if (answered > 0 && finishedSelfTests(answers) < SELF_TESTS) return test;
-  if (isTested && count > 0) return { type: 'mistakes', count, address: MISTAKES_ADDRESS };
   const isBegun = ({ id }: SyllabusChapter) => id in reading.places && !isLastChapterStep(id, reading.places[id]);
   const chapter = CHAPTER_SYLLABUS.find(({ id }) => id === reading.last);
   // Once a tour is begun, an opened chapter was probably only looked up, so it is not suggested here.

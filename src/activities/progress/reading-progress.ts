@@ -20,14 +20,18 @@ const NOTHING: ReadingProgress = { last: null, places: {} };
 
 export function loadReadingProgress(storage = browserStorage('localStorage')): ReadingProgress {
   try {
-    const saved: unknown = JSON.parse(storage?.getItem(KEY) ?? 'null');
-    if (typeof saved !== 'object' || saved === null || !('places' in saved) || !('last' in saved)) return NOTHING;
-    const { last, places } = saved;
-    if (typeof last !== 'string' || typeof places !== 'object' || places === null) return NOTHING;
-    return { last, places: Object.fromEntries(Object.entries(places).filter(([, place]) => isPlace(place))) };
+    return readingProgressOf(JSON.parse(storage?.getItem(KEY) ?? 'null'));
   } catch {
     return NOTHING;
   }
+}
+
+/** The valid parts of what was saved. */
+export function readingProgressOf(saved: unknown): ReadingProgress {
+  if (typeof saved !== 'object' || saved === null || !('places' in saved) || !('last' in saved)) return NOTHING;
+  const { last, places } = saved;
+  if (typeof last !== 'string' || typeof places !== 'object' || places === null) return NOTHING;
+  return { last, places: Object.fromEntries(Object.entries(places).filter(([, place]) => isPlace(place))) };
 }
 
 function isPlace(place: unknown): place is ReadingPosition {

@@ -1,6 +1,5 @@
-/** "Test yourself" and "My mistakes". Both follow from the saved answers, so they store nothing of their own. */
-import { CORE_CHALLENGE_IDS } from '../core-topics';
-import { latestAnswerOf, type SavedAnswers } from './challenge-progress';
+/** "Test yourself". It follows from the saved answers, so it stores nothing of its own. */
+import type { SavedAnswers } from './challenge-progress';
 import { formerSelfTest, QUESTIONS_WITHOUT_REMEDIES } from './former-self-test';
 import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
@@ -71,9 +70,3 @@ export function finishedSelfTests(answers: SavedAnswers): number {
 /** The test that is begun, or else a new one. */
 export const currentSelfTest = (answers: SavedAnswers): readonly WorksheetItem[] =>
   selfTest(Math.min(finishedSelfTests(answers), SELF_TESTS - 1), answers);
-
-/** The challenges whose latest answer was wrong, each in a new variant. */
-export const mistakesToAskAgain = (answers: SavedAnswers, among = CORE_CHALLENGE_IDS): readonly WorksheetItem[] =>
-  among
-    .filter((id) => latestAnswerOf(id, answers)?.right === false)
-    .map((id) => ({ id, variant: variantToPractise(id, answers) }));

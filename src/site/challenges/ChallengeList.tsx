@@ -1,18 +1,17 @@
 import '../../activities/challenge/list.css';
 import { type ReactNode, useId, useState } from 'react';
 import { getChallengeProgressStore, useChallengeProgress } from '../../activities/challenge/progress-store';
+import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
   challengeScoreOf,
   firstUnansweredVariant,
   MAX_CHALLENGE_VARIANTS,
-  serializeChallengeProgress,
 } from '../../content/challenges';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { challengeAddress, challengeListAddress } from '../../store/route';
 import { Button, Icon } from '../../ui';
-import { downloadBlob } from '../../ui/download';
 import { CopyLink } from '../../views/CopyLink';
 import { PageHeading } from '../../views/layout/PageHeading';
 
@@ -141,11 +140,6 @@ function ProgressBox() {
   const { answered, right, certain, certainRight } = challengeScoreOf(progress);
   const isEmpty = answered === 0 && Object.keys(progress.tasks).length === 0;
   const texts = contents.progress;
-  const save = () =>
-    downloadBlob(
-      new Blob([serializeChallengeProgress(progress)], { type: 'application/json' }),
-      'raftarium-challenges.json',
-    );
   const clear = () => {
     getChallengeProgressStore().clear();
     setAsks(false);
@@ -165,24 +159,20 @@ function ProgressBox() {
           </a>
         </p>
       ))}
-      {isEmpty ? null : (
-        <div className="wrap">
-          {asks ? (
-            <>
-              <span role="status">{texts.sure}</span>
-              <Button onClick={clear}>{texts.yes}</Button>
-              <Button onClick={() => setAsks(false)}>{texts.no}</Button>
-            </>
-          ) : (
-            <>
-              <Button icon={<Icon name="save" />} onClick={save}>
-                {texts.save}
-              </Button>
-              <Button onClick={() => setAsks(true)}>{texts.clear}</Button>
-            </>
-          )}
-        </div>
-      )}
+      <div className="wrap">
+        {asks ? (
+          <>
+            <span role="status">{texts.sure}</span>
+            <Button onClick={clear}>{texts.yes}</Button>
+            <Button onClick={() => setAsks(false)}>{texts.no}</Button>
+          </>
+        ) : (
+          <>
+            {!isEmpty && <Button onClick={() => setAsks(true)}>{texts.clear}</Button>}
+            <ProgressFileButtons />
+          </>
+        )}
+      </div>
     </section>
   );
 }

@@ -3,13 +3,10 @@
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
 import { isTour } from '../../content/tours/catalogue';
 import {
-  CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   createLazyCache,
   type Language,
-  LEVEL_TEXTS,
   PROGRESS_TEXTS,
-  PUZZLE_TEXTS,
   STEP_QUESTION_TEXTS,
   TOUR_TEXTS,
 } from '../../i18n';
@@ -34,10 +31,7 @@ export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') =>
 });
 
 async function loadList(language: Language) {
-  const bundles = [PROGRESS_TEXTS, CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, PUZZLE_TEXTS].map((texts) =>
-    texts.load(language),
-  );
-  const [{ ChapterList }] = await Promise.all([import('./ChapterList'), ...bundles]);
+  const [{ ChapterList }] = await Promise.all([import('./ChapterList'), PROGRESS_TEXTS.load(language)]);
   return ChapterList;
 }
 

@@ -4,12 +4,21 @@ import { Board } from '../../activities/board/Board';
 import { builtInPuzzle, puzzleOfText } from '../../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
 import { PuzzleRow } from '../../activities/progress/PuzzleRow';
+import { findExercise } from '../../activities/progress/path';
+import { saveAttempt } from '../../activities/progress/practice-record';
 import { saveSolvedPuzzle, solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
 import { formatMoves, type Puzzle, parseMoves, winOf } from '../../engine/board';
 import { decodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
-import { type PuzzleLink, puzzleAddress, replaceAddressUnlessNavigated, stepAddress } from '../../store/route';
+import {
+  explainAddress,
+  type PuzzleLink,
+  puzzleAddress,
+  replaceAddressUnlessNavigated,
+  stepAddress,
+} from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -81,12 +90,21 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
   }, [game, link, onMoves]);
   useEffect(() => {
     // A won game that somebody has sent her is not her solution.
-    if (win !== null && !isFromLink && link.run === undefined) saveSolvedPuzzle(link.puzzle, game.length);
+    if (win === null || isFromLink || link.run !== undefined) return;
+    saveSolvedPuzzle(link.puzzle, game.length);
+    saveAttempt(`puzzle/${link.puzzle}`, 'right');
   }, [win, isFromLink, link, game]);
+  const part = link.run === undefined ? findExercise(`puzzle/${link.puzzle}`)?.part : undefined;
+  const wayOn = useWayOn();
   const to = (label: string, address: string) => ({ label, go: () => window.location.assign(address) });
   const next = link.run === undefined ? nextPuzzleOf(solvedPuzzles(), link.puzzle) : undefined;
   const nextAddress = next && puzzleAddress({ puzzle: next });
   const wayBack = link.from && stepAddress(link.from);
+  const endOf = () => {
+    if (wayBack) return to(texts.backToTour, wayBack);
+    if (link.tour !== undefined) return to(wayOn.label, wayOn.address);
+    return nextAddress ? to(texts.nextPuzzle, nextAddress) : undefined;
+  };
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
@@ -102,7 +120,8 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           isFirst={link.puzzle === PUZZLES[0].id}
           notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
           lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
-          end={wayBack ? to(texts.backToTour, wayBack) : nextAddress ? to(texts.nextPuzzle, nextAddress) : undefined}
+          questionAddress={part && link.tour === undefined ? explainAddress(part.key, link.from) : undefined}
+          end={endOf()}
           layOut={(scene, controls) => (
             <>
               <main>

@@ -1,7 +1,7 @@
 import { useChallengeProgress } from '../../activities/challenge/progress-store';
 import { NextStepLink } from '../../activities/progress/NextStepLink';
 import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
-import { answerTo, mistakesToAskAgain } from '../../content/challenges/self-test';
+import { answerTo } from '../../content/challenges/self-test';
 import { type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import { CHAPTERS } from '../../content/chapters/catalogue';
 import { coreTopicOf } from '../../content/core-topics';
@@ -30,8 +30,7 @@ export function QuizResult({ questions }: { readonly questions: readonly Workshe
     const core = coreTopicOf(id);
     return core === undefined ? contents.topics[findChallenge(id)?.topic ?? 'elections'] : words.topics[core.id];
   };
-  const ids = questions.map(({ id }) => id);
-  const mistakes = mistakesToAskAgain(answers, ids);
+  const willReturn = questions.some((question) => !isRight(question) && coreTopicOf(question.id));
   const others = questions.map(({ id, variant }) => ({ id, variant: (variant % MAX_CHALLENGE_VARIANTS) + 1 }));
   return (
     <main className="page-body quiz">
@@ -40,18 +39,10 @@ export function QuizResult({ questions }: { readonly questions: readonly Workshe
         <p>{questions.every(isRight) ? texts.resultAbout : words.result.about}</p>
       </div>
       <div className="wrap">
-        {mistakes.length > 0 ? (
-          <a className="button button--primary next-step" href={worksheetQuizAddress(mistakes)}>
-            {words.next.mistakes(mistakes.length)}
-          </a>
-        ) : (
-          <>
-            {hasReadChapters() ? <NextStepLink className="button button--primary" /> : null}
-            <a className="button next-step" href={worksheetQuizAddress(others)}>
-              {texts.again}
-            </a>
-          </>
-        )}
+        {(willReturn || hasReadChapters()) && <NextStepLink className="button button--primary" />}
+        <a className="button next-step" href={worksheetQuizAddress(others)}>
+          {texts.again}
+        </a>
         <a className="button next-step" href="#learn">
           {words.result.progress}
         </a>

@@ -5,20 +5,12 @@ import './quiz.css';
 import { useEffect, useState } from 'react';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { useChallengeProgress } from '../../activities/challenge/progress-store';
-import { NextStepLink } from '../../activities/progress/NextStepLink';
 import { findChallenge } from '../../content/challenges';
-import { answerTo, currentSelfTest, mistakesToAskAgain } from '../../content/challenges/self-test';
+import { answerTo, currentSelfTest } from '../../content/challenges/self-test';
 import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
-import {
-  CHALLENGE_LIST_TEXTS,
-  type Language,
-  PROGRESS_TEXTS,
-  useLocalizedResource,
-  useTexts,
-  WORKSHEET_TEXTS,
-} from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
-import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../store/route';
+import { SELF_TEST_ADDRESS } from '../../store/route';
 import { Button } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
@@ -37,19 +29,17 @@ async function loadQuestion(language: Language, { id, variant }: WorksheetItem):
 const loadQuestions = async (language: Language, items: string): Promise<readonly QuizQuestion[]> =>
   (await Promise.all(parseWorksheet(items).map((item) => loadQuestion(language, item)))).flat();
 
-const OWN_QUIZZES = new Map([
-  [SELF_TEST_ADDRESS, currentSelfTest],
-  [MISTAKES_ADDRESS, mistakesToAskAgain],
-]);
-
 /** Challenges one after the other, and how many were right. */
 export function WorksheetQuizPage({ items }: { readonly items: string }) {
   const { answers } = useChallengeProgress();
-  const own = OWN_QUIZZES.get(`#quiz=${items}`)?.(answers);
   usePageTitle(useTexts(WORKSHEET_TEXTS).quiz.pageTitle);
   return (
     <PageShell page="quiz">
-      {own === undefined ? <LoadedQuiz items={items} /> : own.length === 0 ? <NoMistakes /> : <OwnQuiz items={own} />}
+      {`#quiz=${items}` === SELF_TEST_ADDRESS ? (
+        <OwnQuiz items={currentSelfTest(answers)} />
+      ) : (
+        <LoadedQuiz items={items} />
+      )}
     </PageShell>
   );
 }
@@ -59,19 +49,6 @@ function OwnQuiz({ items }: { readonly items: readonly WorksheetItem[] }) {
   const address = worksheetQuizAddress(items);
   useEffect(() => window.location.replace(address), [address]);
   return null;
-}
-
-function NoMistakes() {
-  return (
-    <main className="page-body quiz">
-      <div className="intro">
-        <PageHeading>{useTexts(PROGRESS_TEXTS).result.noMistakes}</PageHeading>
-      </div>
-      <div>
-        <NextStepLink className="button button--primary" />
-      </div>
-    </main>
-  );
 }
 
 function LoadedQuiz({ items }: { readonly items: string }) {

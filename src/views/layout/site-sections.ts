@@ -29,7 +29,7 @@ export const siteSections = (): readonly Section[] => [
   {
     id: 'learn',
     pages: ['learn', 'summary', 'challenges', 'levels', 'write'],
-    below: ['story', 'puzzle', 'challenge', 'server', 'quiz'],
+    below: ['story', 'puzzle', 'practise', 'explain', 'challenge', 'server', 'quiz'],
   },
   { id: 'play', pages: ['play', 'example'] },
   { id: 'questions', pages: ['questions'] },

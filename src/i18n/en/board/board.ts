@@ -45,6 +45,7 @@ export const boardTexts = {
   picked: (own: number, right: number): string =>
     own === right ? `Right: move ${right}.` : `You chose move ${own}, but it is move ${right}.`,
   seeInTour: 'See it in the tour',
+  explainIt: 'Explain it',
   nextPuzzle: 'Next puzzle',
   playAgain: 'Play again',
   backToTour: 'Back to the tour',

@@ -86,15 +86,15 @@ export const siteSearchTexts = {
       text: 'Ten mixed questions on the core, with a score by topic.',
       also: 'exam, mock exam, self-test, test, quiz, revision, am I ready',
     },
-    'quiz=mistakes': {
-      title: 'My mistakes',
-      text: 'What you got wrong, asked again with other numbers.',
-      also: 'mistakes, wrong answers',
+    practise: {
+      title: 'Practise',
+      text: 'Five minutes of what is due, your mistakes first.',
+      also: 'practice, my mistakes, wrong answers, missed turns, review, spaced repetition',
     },
     learn: {
       title: 'My progress',
       text: 'The path through Raft: what is done, what went wrong, what is next.',
-      also: 'progress, practise, practice, continue, go on',
+      also: 'progress, continue, go on',
     },
     teach: {
       title: 'Teach with it',

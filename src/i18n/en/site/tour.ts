@@ -5,6 +5,7 @@ export const tourTexts = {
   drawCut: 'Draw the cut along the dots.',
   cutAgain: (sides: readonly string[]) => `Once more: cut ${sides.join(' from ')}.`,
   breakIt: 'Now you break it',
+  explainIt: 'Explain it',
   play: 'Play by itself',
   pause: 'Pause',
   skip: 'Skip',
@@ -15,8 +16,6 @@ export const tourTexts = {
   backTo: (title: string) => `Back to “${title}”`,
   takeBack: 'Take it back',
   secondCase: 'Try another case',
-  missedTurns: (count: number): string =>
-    count === 1 ? 'You missed a turn. Try it again:' : 'You missed these turns. Try them again:',
   backToStory: 'Back to the story',
   present: 'Present',
   handout: 'Handout',

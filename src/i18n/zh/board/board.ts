@@ -37,6 +37,7 @@ export const boardTexts: typeof english = {
   pick: '加上这条规则，你的哪一步最先走不一样？',
   picked: (own, right) => (own === right ? `对，是第 ${right} 步。` : `你选了第 ${own} 步，其实是第 ${right} 步。`),
   seeInTour: '去导览里看看',
+  explainIt: '你来解释',
   nextPuzzle: '下一题',
   playAgain: '再玩一次',
   backToTour: '回到导览',

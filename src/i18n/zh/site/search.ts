@@ -80,12 +80,12 @@ export const siteSearchTexts: typeof en = {
     'quiz=core': {
       title: '自测',
       text: '核心内容的十道混合题，按主题给分。',
-      also: '考试, 复习, 模拟题, 测试, 测验, 刷题',
+      also: '考试, 模拟题, 测试, 测验, 刷题',
     },
-    'quiz=mistakes': {
-      title: '我的错题',
-      text: '答错的题，换一组数字再做一遍。',
-      also: '错题, 错题本',
+    practise: {
+      title: '复习',
+      text: '花五分钟做到期的题，错题优先。',
+      also: '错题, 错题本, 我的错题, 练习, 间隔重复',
     },
     learn: {
       title: '我的进度',

@@ -161,7 +161,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['summary', 'page:summary'],
   ['cheat sheet', 'page:summary'],
   ['test yourself', 'page:quiz=core'],
-  ['错题', 'page:quiz=mistakes'],
+  ['错题', 'page:practise'],
   ['progress', 'page:learn'],
   ['handout', 'page:teach'],
   ['write code', 'page:write'],

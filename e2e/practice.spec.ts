@@ -1,0 +1,144 @@
+/** A student on her phone, over four days. She believes that the longer log wins. */
+import type { Page } from '@playwright/test';
+import { TOUR_OUTLINE } from '../src/content/tour-outline.ts';
+import { accessibilityViolations } from './axe.ts';
+import { emulateReducedMotion, expect, test } from './helpers.ts';
+
+test.use({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true });
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
+
+interface LastEntry {
+  readonly index: number;
+  readonly term: number;
+}
+
+/** Whether a voter grants its vote. */
+type Belief = (candidate: LastEntry, own: LastEntry) => boolean;
+
+const longerLogWins: Belief = (candidate, own) => candidate.index >= own.index;
+const laterTermWins: Belief = (candidate, own) =>
+  candidate.term === own.term ? candidate.index >= own.index : candidate.term > own.term;
+
+/** Reads the turn from the picture's description, and votes. After a miss she takes her vote back. */
+async function vote(page: Page, belief: Belief): Promise<{ asked: string; isRight: boolean }> {
+  await expect(button(page, 'Yes')).toBeInViewport({ ratio: 1 });
+  const asked = await page.locator('.tour__sentence').innerText();
+  const you = /You are (\w+)/.exec(asked)?.[1];
+  const request = await page.getByText(new RegExp(`^RequestVote from \\w+ to ${you},`)).innerText();
+  const [index, term] = /last: entry (\d+), term (\d+)/.exec(request)?.slice(1).map(Number) ?? [];
+  const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: you, exact: true }) });
+  const terms = (await row.innerText()).match(/(?<=term )\d+/g) ?? [];
+  const grants = belief({ index, term }, { index: terms.length, term: Number(terms.at(-1)) });
+  await button(page, grants ? 'Yes' : 'No').tap();
+  await expect(button(page, 'Take it back').or(page.getByText('You were right.'))).toBeVisible();
+  const isRight = await page.getByText('You were right.').isVisible();
+  if (!isRight) {
+    await button(page, 'Take it back').tap();
+    await button(page, grants ? 'No' : 'Yes').tap();
+  }
+  return { asked, isRight };
+}
+
+async function beginDay(page: Page, day: number, address: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.clock.setFixedTime(new Date(2027, 0, 10 + day, 19));
+  await page.goto(`./${address}`);
+}
+
+/** Answers the turns of one session, and puts off the other exercises. */
+async function practise(page: Page, belief: Belief) {
+  await link(page, /^Practise: \d+ due$/).tap();
+  const votes = [];
+  const end = page.locator('.practice-end');
+  for (let place = 1; ; place++) {
+    await expect(link(page, new RegExp(`^Practise / ${place} of`)).or(end)).toBeVisible();
+    if (await end.isVisible()) return votes;
+    if (await button(page, 'Not today').isVisible()) {
+      await button(page, 'Not today').tap();
+    } else {
+      votes.push(await vote(page, belief));
+      await button(page, 'Next').tap();
+    }
+  }
+}
+
+const missesIn = (votes: readonly { isRight: boolean }[]) => votes.filter(({ isRight }) => !isRight).length;
+
+test('a wrong belief is caught, and comes back in new cases until she is right', async ({ page }) => {
+  await emulateReducedMotion(page);
+  const { steps = [], turns = [] } = TOUR_OUTLINE.find(({ key }) => key === 'tour-2/longest') ?? {};
+  await beginDay(page, 1, '#story=tour-2&cue=longest');
+  const first = [];
+  for (const step of steps.slice(0, -1)) {
+    await expect(page).toHaveURL(new RegExp(`cue=${step}$`));
+    if (turns.includes(step)) first.push(await vote(page, longerLogWins));
+    else await page.locator('.controls__next').tap();
+  }
+  await expect(page).toHaveURL(new RegExp(`cue=${steps.at(-1)}$`));
+  const caught = missesIn(first);
+  expect(caught).toBeGreaterThan(0);
+  await page.goto('./#learn');
+  await expect(link(page, 'Read: Longest wins? (done)')).toBeVisible();
+  await expect(link(page, 'Decide: Longest wins? (missed)')).toBeVisible();
+  await expect(link(page, `Practise: ${caught} due`)).toBeInViewport();
+
+  await beginDay(page, 2, '#home');
+  const second = await practise(page, longerLogWins);
+  expect(second[0].isRight).toBe(false);
+  expect(missesIn(second)).toBe(2 * caught);
+  await expect(page.getByRole('heading', { name: /still due\.$/ })).toBeVisible();
+  await expect(link(page, 'Longest wins?')).toHaveAttribute('href', '#story=tour-2&cue=longest');
+  expect(await accessibilityViolations(page)).toEqual([]);
+
+  await beginDay(page, 3, '#home');
+  const third = await practise(page, laterTermWins);
+  expect(third.length).toBeGreaterThanOrEqual(caught);
+  expect(missesIn(third)).toBe(0);
+
+  await beginDay(page, 4, '#home');
+  const fourth = await practise(page, laterTermWins);
+  expect(fourth).toHaveLength(caught);
+  expect(missesIn(fourth)).toBe(0);
+  const returns = [first.find(({ isRight }) => !isRight), second[0], third[0]].map((one) => one?.asked);
+  expect(new Set(returns).size).toBe(3);
+  expect(fourth[0].asked).not.toBe(third[0].asked);
+  await page.goto('./#learn');
+  await expect(link(page, 'Decide: Longest wins? (done)')).toBeVisible();
+});
+
+test('she explains a part, marks her own answer, and takes it to another device', async ({ page }) => {
+  await page.goto(`./#story=tour&cue=${TOUR_OUTLINE[0].steps.at(-1)}`);
+  await link(page, 'Explain it').tap();
+  const field = page.getByRole('textbox', { name: /^Why is it not enough to keep copies/ });
+  await field.fill('A <b>crashed</b> server misses writes.');
+  await expect(page.getByRole('checkbox')).toHaveCount(0);
+  await page.reload();
+  await expect(field).toHaveValue('A <b>crashed</b> server misses writes.');
+  await button(page, 'Compare').tap();
+  await page.getByRole('checkbox', { name: /misses writes/ }).check();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await link(page, 'Read on').tap();
+  await expect(page).toHaveURL(/#story=tour&cue=raft$/);
+
+  await page.goto('./#learn');
+  const download = page.waitForEvent('download');
+  await button(page, 'Save as a file').tap();
+  const file = await (await download).path();
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await expect(link(page, 'Explain: The problem')).toBeVisible();
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await link(page, 'Explain: The problem (done)').tap();
+  await expect(page.getByText('A <b>crashed</b> server misses writes.')).toBeVisible();
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
+});
+
+test('the address of "My mistakes" leads to practice, with the mistakes that were stored before', async ({ page }) => {
+  await page.goto('./#quiz=mistakes');
+  await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
+  await page.evaluate(() => localStorage.setItem('raftarium.missed-turns', '["tour-2/turn-vote"]'));
+  await page.reload();
+  await expect(page.locator('.tour__sentence')).toContainText('asks for your vote');
+});

@@ -1,0 +1,74 @@
+/** The reader's progress as a file, to keep it or to take it to another device. */
+import {
+  CHALLENGE_PROGRESS_FORMAT_VERSION,
+  parseChallengeProgress,
+  serializeChallengeProgress,
+} from '../../content/challenges/challenge-progress';
+import { isRecord } from '../../engine/utils';
+import { getChallengeProgressStore } from '../challenge/progress-store';
+import { changePractice, loadPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
+import { loadReadingProgress, readingProgressOf, saveReadingStep } from './reading-progress';
+import { saveSolvedPuzzle, solvedPuzzles, solvedPuzzlesOf } from './solved-puzzles';
+
+/** The progress in challenges, which is all that older files hold, with the rest as further fields. */
+export const progressFileText = (): string =>
+  JSON.stringify({
+    ...JSON.parse(serializeChallengeProgress(getChallengeProgressStore().getState())),
+    reading: loadReadingProgress(),
+    puzzles: solvedPuzzles(),
+    practice: { version: PRACTICE_VERSION, ...loadPractice() },
+  });
+
+export type OpeningResult = 'opened' | 'notProgress' | 'newer' | 'notSaved';
+
+/** Adds a file's progress to that on this device. */
+export function openProgressFile(text: string): OpeningResult {
+  const file = parsed(text);
+  if (!isRecord(file) || typeof file.version !== 'number' || !isRecord(file.answers)) return 'notProgress';
+  const practice = isRecord(file.practice) ? file.practice : {};
+  if (file.version > CHALLENGE_PROGRESS_FORMAT_VERSION || Number(practice.version) > PRACTICE_VERSION) return 'newer';
+  if (!changePractice((own) => merged(own, practiceOf(practice)))) return 'notSaved';
+  const { places, last } = readingProgressOf(file.reading);
+  const here = loadReadingProgress().places;
+  // The one that she read last is saved last.
+  for (const [id, place] of Object.entries(places).sort(([a], [b]) => Number(a === last) - Number(b === last)))
+    if (place.step > (here[id]?.step ?? 0)) saveReadingStep(id, place);
+  for (const [id, moves] of Object.entries(solvedPuzzlesOf(file.puzzles))) saveSolvedPuzzle(id, moves);
+  const { answers, tasks } = parseChallengeProgress(JSON.stringify({ ...file, practice: undefined }));
+  getChallengeProgressStore().change((own) => ({
+    answers: { ...answers, ...own.answers },
+    tasks: { ...tasks, ...own.tasks },
+  }));
+  return 'opened';
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
+/** Joins two records. `choose` settles the keys that both have. */
+function joined<Value>(
+  own: Readonly<Record<string, Value>>,
+  other: Readonly<Record<string, Value>>,
+  choose: (own: Value, other: Value) => Value,
+): Record<string, Value> {
+  const chosen = Object.entries(other).map(([key, one]) => [
+    key,
+    Object.hasOwn(own, key) ? choose(own[key], one) : one,
+  ]);
+  return { ...own, ...Object.fromEntries(chosen) };
+}
+
+/** The later attempt counts. Of two different explanations, both texts are kept. */
+const merged = (own: PracticeRecord, other: PracticeRecord): PracticeRecord => ({
+  read: joined(own.read, other.read, Math.min),
+  attempts: joined(own.attempts, other.attempts, (a, b) => (b.at > a.at ? b : a)),
+  explanations: joined(own.explanations, other.explanations, (a, b) => {
+    const [later, earlier] = b.at > a.at ? [b, a] : [a, b];
+    return later.text.includes(earlier.text) ? later : { ...later, text: `${later.text}\n\n${earlier.text}`.trim() };
+  }),
+});

@@ -1,0 +1,56 @@
+import './practice.css';
+import type { ReactNode } from 'react';
+import { TOUR_TEXTS, useTexts } from '../../i18n';
+import { Icon, MenuButton } from '../../ui';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
+import { HeaderFrame } from '../shell/PageHeader';
+import { LanguageButton } from '../shell/PreferenceButtons';
+import { useSiteMenuItems } from '../shell/site-menu';
+
+interface PracticeFrameProps {
+  readonly page: 'practise' | 'explain';
+  readonly title: string;
+  /** Beside the title. */
+  readonly place?: string;
+  /** At the end of the header. */
+  readonly action?: ReactNode;
+  /** A `main`, and a `footer` with the controls. */
+  readonly children: ReactNode;
+}
+
+/** The reader's frame, with a header whose title leads back to the path. */
+export function PracticeFrame({ page, title, place, action, children }: PracticeFrameProps) {
+  const layout = useMeasuredPageLayout();
+  const { more } = useTexts(TOUR_TEXTS);
+  const siteItems = useSiteMenuItems();
+  usePageTitle(`${title} · Raftarium`);
+  return (
+    <PageLayoutProvider value={layout}>
+      <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour ${page}`}>
+        <HeaderFrame page={page} content="narration">
+          <a className="button button--plain reader__place" href="#learn">
+            {place && <span className="reader__title">{`${title} / `}</span>}
+            <span>{place ?? title}</span>
+          </a>
+          <div className="head__space" />
+          {action}
+          {layout.form !== 'narrow' && <LanguageButton />}
+          <MenuButton className="button button--plain button--icon" label={more} items={siteItems} hideArrow>
+            <Icon name="more" size={18} />
+          </MenuButton>
+        </HeaderFrame>
+        {children}
+      </div>
+    </PageLayoutProvider>
+  );
+}
+
+/** The row of controls on a screen that has no steps. */
+export const Buttons = ({ children }: { readonly children: ReactNode }) => (
+  <footer className="controls practice-buttons">
+    <div className="controls__start" />
+    <div className="controls__main">{children}</div>
+    <div className="controls__end" />
+  </footer>
+);

@@ -1,0 +1,156 @@
+/** A turn, a puzzle or a challenge, in a case that the reader has not just seen. */
+import { type ReactNode, useCallback, useEffect, useEffectEvent, useReducer, useState } from 'react';
+import { Board } from '../../activities/board/Board';
+import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
+import { loadChallenge } from '../../activities/challenge/load-challenge';
+import { loadPuzzleCase, loadTurnCase } from '../../activities/practice/load-case';
+import type { Exercise } from '../../activities/progress/path';
+import { saveAttempt } from '../../activities/progress/practice-record';
+import { useProgress } from '../../activities/progress/progress';
+import type { AttemptResult } from '../../activities/progress/schedule';
+import { saveSolvedPuzzle } from '../../activities/progress/solved-puzzles';
+import { useFirstChoice } from '../../activities/progress/useFirstChoice';
+import { LessonScene } from '../../activities/reader/LessonScene';
+import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
+import { findChallenge } from '../../content/challenges';
+import { variantToPractise } from '../../content/challenges/self-test';
+import type { Puzzle } from '../../engine/board';
+import {
+  BOARD_TEXTS,
+  CHALLENGE_LIST_TEXTS,
+  type Language,
+  PROGRESS_TEXTS,
+  useLocalizedResource,
+  useTexts,
+} from '../../i18n';
+import type { Step } from '../../steps/step';
+import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { usePlayer } from '../../steps/usePlayer';
+import { useAppStore } from '../../store';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
+import { storePlayback } from '../../store/playback/store-playback';
+import { Button } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
+
+interface ExerciseProps {
+  readonly exercise: Exercise;
+  /** Called when the result has been saved. */
+  readonly onResult: (result: AttemptResult) => void;
+  readonly end: { readonly label: string; go(): void };
+}
+
+async function loadCase(language: Language, exercise: Exercise, number: number) {
+  if (exercise.kind === 'turn') return { language, steps: await loadTurnCase(language, exercise, number) };
+  if (exercise.kind === 'puzzle') {
+    const [puzzle] = await Promise.all([loadPuzzleCase(language, exercise, number), BOARD_TEXTS.load(language)]);
+    return { language, puzzle };
+  }
+  const entry = findChallenge(exercise.id);
+  if (entry === null) throw new Error(`There is no challenge ${exercise.id}.`);
+  const [{ InlineChallenge }, challenge] = await Promise.all([
+    import('../activity/ChallengePage'),
+    loadChallenge(entry, language),
+    CHALLENGE_LIST_TEXTS.load(language),
+  ]);
+  return { language, InlineChallenge, challenge };
+}
+
+/** Give it a `key`: the case is chosen when it mounts. */
+export function PractisedExercise(props: ExerciseProps) {
+  const { exercise, onResult, end } = props;
+  const { answers, practice } = useProgress();
+  const [number] = useState(
+    exercise.kind === 'challenge'
+      ? variantToPractise(exercise.id, answers)
+      : (practice.attempts[exercise.key]?.count ?? 0) + 1,
+  );
+  const load = useCallback((language: Language) => loadCase(language, exercise, number), [exercise, number]);
+  const { data, failed, retry } = useLocalizedResource(load);
+  const isRight = exercise.kind === 'challenge' ? answers[`${exercise.id}.${number}`]?.right : undefined;
+  const report = useEffectEvent((result: AttemptResult) => {
+    saveAttempt(exercise.key, result);
+    onResult(result);
+  });
+  useEffect(() => {
+    if (isRight !== undefined) report(isRight ? 'right' : 'wrong');
+  }, [isRight]);
+  if (data === undefined) return <PageLoadingFallback failed={failed} retry={retry} />;
+  if (data.steps) return <Turn key={data.language} {...props} steps={data.steps} />;
+  if (data.puzzle) return <PractisedPuzzle key={data.language} {...props} puzzle={data.puzzle} />;
+  return (
+    <Main>
+      <data.InlineChallenge
+        {...data.challenge}
+        variant={number}
+        nextSteps={
+          <Button variant="primary" onClick={end.go}>
+            {end.label}
+          </Button>
+        }
+      />
+    </Main>
+  );
+}
+
+const Main = ({ children }: { readonly children: ReactNode }) => (
+  <main>
+    <PageHeading className="unseen">{useTexts(PROGRESS_TEXTS).practice.title}</PageHeading>
+    {children}
+  </main>
+);
+
+function Turn({ steps, ...props }: ExerciseProps & { readonly steps: readonly Step[] }) {
+  const store = useAppStore();
+  const player = usePlayer(() => createStepPlayer(storePlayback(store), steps));
+  return player && <PlayedTurn {...props} player={player} />;
+}
+
+function PlayedTurn({ exercise, onResult, end, player }: ExerciseProps & { readonly player: StepPlayer }) {
+  const autoplay = useAutoplay(player);
+  useFirstChoice(player, (_, result) => {
+    saveAttempt(exercise.key, result);
+    onResult(result);
+  });
+  return (
+    <>
+      <Main>
+        <LessonScene player={player} word="" onWord={() => undefined} />
+      </Main>
+      <footer>
+        <ReaderControls player={player} autoplay={autoplay} end={end} />
+      </footer>
+      <ScreenReaderText announces={false} />
+    </>
+  );
+}
+
+function PractisedPuzzle({ exercise, onResult, end, puzzle }: ExerciseProps & { readonly puzzle: Puzzle }) {
+  const [state, dispatch] = useReducer(puzzleReducer, puzzle, (first) => openPuzzle(first, []));
+  const [wasShownMove, setShownMove] = useState(false);
+  if (state.hint?.type === 'move' && !wasShownMove) setShownMove(true);
+  const save = useEffectEvent(() => {
+    // A solution that the hints have dictated comes back tomorrow.
+    const result = wasShownMove ? 'skipped' : 'right';
+    saveSolvedPuzzle(exercise.id, state.game.length);
+    saveAttempt(exercise.key, result);
+    onResult(result);
+  });
+  const isWon = state.win !== null;
+  useEffect(() => {
+    if (isWon) save();
+  }, [isWon]);
+  return (
+    <Board
+      state={state}
+      dispatch={dispatch}
+      end={end}
+      layOut={(scene, controls) => (
+        <>
+          <Main>{scene}</Main>
+          <footer>{controls}</footer>
+        </>
+      )}
+    />
+  );
+}
