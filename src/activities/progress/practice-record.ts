@@ -46,6 +46,14 @@ export function saveAttempt(exercise: string, result: AttemptResult): void {
   }));
 }
 
+/** @param kind of exercise */
+export function forgetAttempts(kind: string): void {
+  changePractice((record) => ({
+    ...record,
+    attempts: Object.fromEntries(Object.entries(record.attempts).filter(([key]) => !key.startsWith(`${kind}/`))),
+  }));
+}
+
 /** The last step of a part marks it as read. Call this before the reading position moves, which the migration trusts. */
 export function saveTourStep(tour: string, stepId: string): void {
   const part = TOUR_OUTLINE.find((one) => one.tour === tour && one.steps.at(-1) === stepId);

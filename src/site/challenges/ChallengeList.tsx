@@ -2,6 +2,7 @@ import '../../activities/challenge/list.css';
 import { type ReactNode, useId, useState } from 'react';
 import { getChallengeProgressStore, useChallengeProgress } from '../../activities/challenge/progress-store';
 import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
+import { forgetAttempts } from '../../activities/progress/practice-record';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
@@ -141,6 +142,7 @@ function ProgressBox() {
   const isEmpty = answered === 0 && Object.keys(progress.tasks).length === 0;
   const texts = contents.progress;
   const clear = () => {
+    forgetAttempts('challenge');
     getChallengeProgressStore().clear();
     setAsks(false);
   };

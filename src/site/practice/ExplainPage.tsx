@@ -126,11 +126,11 @@ function WrittenQuestion({ part, steps, from }: WrittenQuestionProps) {
 
 const focusOnMount = (element: HTMLElement | null) => element?.focus({ preventScroll: true });
 
-/** The last key step of the part, as a reminder of its cluster. */
+/** The key step before the part's conclusion. It shows the problem, and gives less away. */
 function PartPicture({ part, steps }: Omit<WrittenQuestionProps, 'from'>) {
   const { stage, app } = useTexts();
   const still = useMemo(() => {
-    const id = KEY_STEPS[part.key]?.split(' ').at(-1) ?? part.steps[0];
+    const id = KEY_STEPS[part.key]?.split(' ').at(-2) ?? part.steps[0];
     const step = steps.find((one) => one.id === id) ?? steps[0];
     return stillOfStep(step, [step]);
   }, [part, steps]);
