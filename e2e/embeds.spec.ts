@@ -90,7 +90,9 @@ test('in a post its size never changes, lets an unknown host only read, and lets
   await ask(page, 'e.play()');
   await expect.poll(() => page.evaluate('heard.join()')).toContain('raft:leader');
   await expect.poll(() => page.evaluate('heard.join()')).toContain('ended');
-  expect(await ask(page, 'e.describe()')).toEqual(expect.arrayContaining([expect.stringMatching(/^S3 leads term 4/)]));
+  expect(await ask(page, 'e.describe()')).toEqual(
+    expect.arrayContaining([expect.stringMatching(/^S3, leader, term 4/)]),
+  );
   expect(await ask(page, 'e.screenshot()')).toMatch(/^<svg /);
   expect(await ask(page, "e.screenshot('png')")).toMatch(/^data:image\/png/);
   expect(await ask(page, 'e.getEmbedCode()')).toContain('<iframe src="');

@@ -14,8 +14,8 @@ import { compileLesson, type Lesson, type ScenarioError } from '../engine/scenar
 import { linesOf } from '../engine/scenario-text/parse/parse-lesson';
 import { clamp } from '../engine/utils';
 import type { FigureWords } from '../i18n/figure-texts';
+import { describeInLines } from '../picture/stage/describe-marks';
 import { StageDrawing } from '../picture/stage/Stage';
-import { stagePicture } from '../picture/stage/stage-picture';
 import { browserAnimationFrames } from '../steps/animation-clock';
 import type { TextStep } from '../steps/scenario-steps';
 import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
@@ -156,13 +156,11 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
   );
 }
 
-/** For screen readers: the number of a step and, if it has no sentence, the state of the servers. */
+/** For screen readers: the number of a step and, if it has no sentence, its picture. */
 function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords): string {
   const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
   if (step.sentence.text !== '' || step.id === '0') return place.join();
-  const size = { width: USUAL_WIDTH, height: USUAL_WIDTH };
-  const { marks } = stagePicture(stillOfStep(step, steps), null, { size, texts: texts.stage });
-  return [...place, ...marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []))].join('. ');
+  return [...place, ...describeInLines(stillOfStep(step, steps), { texts: texts.stage })].join('. ');
 }
 
 interface FigureStageProps {

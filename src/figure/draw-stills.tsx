@@ -1,4 +1,5 @@
 /** Stills of the stage as a file: cut to what is drawn, without heading or footer. */
+
 import type { ReactNode } from 'react';
 import type { Violation } from '../engine/invariants/safety-property';
 import { textMark } from '../picture/marks/label';
@@ -6,6 +7,7 @@ import { MarkView } from '../picture/marks/MarkView';
 import { boxOfMark } from '../picture/marks/mark-box';
 import type { Mark, TextMark } from '../picture/marks/mark-types';
 import { type Box, boxAround, estimateTextWidth, type Size } from '../picture/primitives/geometry';
+import { describeInLines } from '../picture/stage/describe-marks';
 import { stagePicture } from '../picture/stage/stage-picture';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { StageMoment, StageMove } from '../picture/stage/stage-view';
@@ -82,14 +84,15 @@ const warningAt = (x: number, y: number, { warning }: Still) =>
 function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
   const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement);
   const view = still.sentence || still.move !== undefined ? still.view : { ...still.view, subject: undefined };
-  const { marks, cuts } = stagePicture({ ...still, view }, still.move ?? null, {
+  const drawn = { ...still, view };
+  const { marks, cuts } = stagePicture(drawn, still.move ?? null, {
     size: { width, height },
     texts,
     broken: still.broken,
   });
   const boxes = [...marks.flatMap(boxesOf), ...cuts.flatMap(({ a, b }) => [boxAround(a, 4), boxAround(b, 4)])];
   const { x, y } = around(boxes);
-  return { still, marks, box: around([...boxes, ...warningAt(x, y - MARGIN, still).flatMap(boxesOf)]) };
+  return { still: drawn, marks, box: around([...boxes, ...warningAt(x, y - MARGIN, still).flatMap(boxesOf)]) };
 }
 
 type Panel = ReturnType<typeof layOut>;
@@ -147,24 +150,27 @@ function drawPanels(panels: readonly Panel[], options: DrawingOptions, leastHeig
       </g>
     );
   });
-  const { marks } = panels[panels.length - 1];
-  return fileOf(drawn, { width, height: Math.max(height, leastHeight), marks, view: panels[0].still.view }, options);
+  return fileOf(
+    drawn,
+    { width, height: Math.max(height, leastHeight), still: panels[panels.length - 1].still },
+    options,
+  );
 }
 
-/** `marks` describe the picture to screen readers. */
+/** The still is described to screen readers. */
 export function fileOf(
   drawn: ReactNode,
-  { width, height, marks, view }: Size & Pick<Panel, 'marks'> & Pick<Still, 'view'>,
+  { width, height, still }: Size & Pick<Panel, 'still'>,
   { texts, theme, title, hasBackground }: DrawingOptions,
 ): Drawing {
   const background = <rect width={width} height={height} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
   const content = [(hasBackground || theme === 'auto') && background, drawn];
-  const described = marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []));
+  const described = describeInLines(still, { texts, broken: still.broken });
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${FONTS}">`,
     `<title>${escapeXml(title ?? texts.name)}</title>`,
     `<desc>${escapeXml(described.join('\n'))}</desc>`,
-    svgMarkup(content, ['stage-svg', `is-${view.arrangement}`], theme),
+    svgMarkup(content, ['stage-svg', `is-${still.view.arrangement}`], theme),
     '</svg>\n',
   ];
   return { svg: svg.join('\n'), width, height };

@@ -21,7 +21,7 @@ test('a film tells every step, moves between them, and keeps one size', () => {
   expect([...new Set(frames.map(({ sentence }) => sentence?.slice(0, 5)))]).toEqual(['', 'S1 wi', 'Long.']);
   expect(files.filter((svg) => !svg.includes(`width="${width}" height="${height}"`))).toEqual([]);
   expect(files.some((svg) => svg.includes('>Candidate<'))).toBe(true);
-  expect(files.at(-1)).toContain('>Crashed<');
+  expect(files.at(-1)).toContain('>crashes<');
 });
 
 test('speed shortens the moves, but not the time to read', () => {

@@ -16,14 +16,13 @@ import {
   withRecordedAction,
 } from '../engine/sim';
 import { ACTION_REFUSAL_REASONS } from '../engine/trace/action-refusal-reasons';
-import { describeFrameForScreenReader } from '../engine/trace/explain/describe-frame';
 import { explainTransition, type TransitionExplanation } from '../engine/trace/explain/explain-transition';
 import { addToAnnouncement, EMPTY_ANNOUNCEMENT } from '../engine/trace/explain/screen-reader-announcements';
 import { transitionFacts } from '../engine/trace/explain/transition-facts';
 import { explanationTopicOf, mostNotableTransition } from '../engine/trace/explain/transition-topics';
-import { frameAt } from '../engine/trace/frame-at';
 import { clusterAt, createTrace, transitionsBetween } from '../engine/trace/trace-operations';
 import type { RaftTrace } from '../engine/trace/trace-types';
+import { describeInLines } from '../picture/stage/describe-marks';
 import { type NoticeContent, UI_COMMAND_GROUPS, UI_COMMAND_REGISTRY, uiCommandLabel } from '../store';
 import { expectGolden } from '../testing/golden';
 import { RAFT_EXTENSION_TEST_RUNS } from '../testing/runs/raft-extension-test-runs';
@@ -124,6 +123,11 @@ function announcements(texts: AllTexts, trace: RaftTrace, until: number): string
 group.each(languages)('%s', (language, texts) => {
   const isInLanguage = (sentence: string) => isClean(sentence) && (language === 'zh-CN') === CHINESE.test(sentence);
 
+  const described = (trace: RaftTrace, at: number) =>
+    describeInLines({ trace, time: at * MS, view: { arrangement: 'rows' } }, { texts: texts.stage }).map(
+      (line) => `  ${line}`,
+    );
+
   test('headlines of an eventful run read like this', () => {
     expectGolden(
       `words/headlines-${language}`,
@@ -134,10 +138,7 @@ group.each(languages)('%s', (language, texts) => {
   });
 
   test('descriptions of an eventful run read like this', () => {
-    const lines = [0, 230, 600, 800, 1250, 1400, 1750, 2080].flatMap((at) => [
-      `${at} ms`,
-      ...describeFrameForScreenReader(frameAt(eventful, at * MS), texts.describe).map((sentence) => `  ${sentence}`),
-    ]);
+    const lines = [0, 230, 600, 800, 1250, 1400, 1750, 2080].flatMap((at) => [`${at} ms`, ...described(eventful, at)]);
     expectGolden(`words/descriptions-${language}`, lines.join('\n'));
   });
 
@@ -170,10 +171,7 @@ group.each(languages)('%s', (language, texts) => {
       `== ${name}`,
       ...[0.2, 0.35, 0.8]
         .map((part) => Math.round((until / MS) * part))
-        .flatMap((at) => [
-          `${at} ms`,
-          ...describeFrameForScreenReader(frameAt(trace, at * MS), texts.describe).map((sentence) => `  ${sentence}`),
-        ]),
+        .flatMap((at) => [`${at} ms`, ...described(trace, at)]),
       ...announcements(texts, trace, until),
     ]);
     for (const line of lines) expect(line).toSatisfy(isClean);

@@ -5,7 +5,7 @@
  */
 import type { Microseconds } from '../engine/sim';
 import { clamp } from '../engine/utils';
-import { beatsBetween, SAME_BEAT } from '../picture/stage/scene/beats';
+import { beatsBetween, isDecisive, SAME_BEAT } from '../picture/stage/scene/beats';
 import type { Hold } from '../picture/stage/stage-view';
 import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';
@@ -86,7 +86,9 @@ const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : nul
 
 /** Where the way to a step holds time. Beats that follow each other closely share a hold. */
 function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
-  const beats = showsStage(step) ? beatsBetween(traceOfStep(step), start, step.time, step.picture ?? {}) : [];
+  const beats = showsStage(step)
+    ? beatsBetween(traceOfStep(step), start, step.time, step.picture ?? {}).filter(isDecisive)
+    : [];
   const lasts = beats.filter(({ at }, i) => (beats[i + 1]?.at ?? Infinity) > at + SAME_BEAT);
   return lasts.slice(-MAX_HOLDS).map(({ at }) => {
     const deletes = beats.some((beat) => beat.kind === 'deleted' && Math.abs(beat.at - at) <= SAME_BEAT);

@@ -30,7 +30,10 @@ test('a question keeps the entries and servers of the step before it, but no ver
   const fates = (marks: typeof told) =>
     marks.flatMap((mark) => (mark.type === 'entry' ? [[mark.key, mark.solid]] : []));
   expect(fates(asking)).toEqual(fates(told));
-  expect(told.map(({ key }) => key)).toEqual(expect.arrayContaining(asking.map(({ key }) => key)));
+  // The word "times out" stands in place of the candidate's role.
+  expect(told.map(({ key }) => key.replace(/^beat timesOut (\d).*/, 'state $1'))).toEqual(
+    expect.arrayContaining(asking.map(({ key }) => key)),
+  );
   expect([told, asking].map((marks) => marks.some(({ key }) => key.startsWith('verdict')))).toEqual([true, false]);
 });
 

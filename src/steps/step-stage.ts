@@ -149,7 +149,7 @@ export function unnamedRuleOf(
 }
 
 /** The warning that a rule is off, so that the scene is not mistaken for correct Raft. Empty if all rules are on. */
-export function ruleOffNoteOf(step: Step, texts: StageTexts): string {
+export function ruleOffNoteOf(step: Pick<Step, 'run' | 'voice' | 'hidesRules'>, texts: StageTexts): string {
   const { off } = step.run.config.options;
   if (off.length === 0) return '';
   return (

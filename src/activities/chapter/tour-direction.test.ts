@@ -75,7 +75,7 @@ describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
 });
 
 test.each([
-  ['tour', 'leader', 'leads'],
+  ['tour', 'leader', 'elected'],
   ['tour', 'committed', 'committed'],
   ['tour', 'refused', 'refuses'],
   ['tour', 'steps-down', 'steps down'],

@@ -230,7 +230,8 @@ function Pill({ mark }: Of<PillMark>) {
 }
 
 function Strip({ mark }: Of<StripMark>) {
-  const { r, seats, isElection, line, height } = mark;
+  const { r, seats, isElection, line, isUpright } = mark;
+  const reach = tenth((isUpright ? mark.width : mark.height) / 2 + r / 5);
   return (
     <g className={isElection ? 'strip is-election' : 'strip'}>
       <rect className="strip__ground" {...rectOf(mark, Math.min(mark.width, mark.height) / 2)} />
@@ -238,7 +239,7 @@ function Strip({ mark }: Of<StripMark>) {
         <path
           className="strip__line"
           strokeWidth={tenth(1 + r / 12)}
-          d={`M${tenth(line)} ${tenth(-height / 2 - r / 5)}v${tenth(height + r / 2.5)}`}
+          d={isUpright ? `M${-reach} ${tenth(line)}H${reach}` : `M${tenth(line)} ${-reach}V${reach}`}
         />
       )}
       {(['open', 'yes', 'twice', 'no'] as const).map((vote) => {
@@ -247,7 +248,7 @@ function Strip({ mark }: Of<StripMark>) {
         return d === '' ? null : <path key={vote} className={`strip__seats is-${vote}`} d={d} />;
       })}
       {seats.map(({ id, name, vote, x, y }) =>
-        name === '' || vote === 'open' || vote === 'no' ? null : (
+        name === '' || vote === 'no' ? null : (
           <text key={id} className={`strip__name is-${vote}`} {...textAt(x, y, Math.max(MIN_FONT, r * 0.8))}>
             {name}
           </text>

@@ -17,7 +17,13 @@ export const faded = <M extends Mark>(marks: readonly M[], opacity: number): rea
 
 /** A line or a strip that changes its shape cannot glide. Words that change sides would glide across their server. */
 const shapeOf = (mark: Mark) =>
-  mark.type === 'path' ? mark.d : mark.type === 'strip' ? mark.seats.length : mark.type === 'text' ? mark.anchor : '';
+  mark.type === 'path'
+    ? mark.d
+    : mark.type === 'strip'
+      ? `${mark.seats.length} ${mark.isUpright}`
+      : mark.type === 'text'
+        ? mark.anchor
+        : '';
 
 /**
  * A picture between two others, `t` from 0 to 1: common marks glide, the others fade.

@@ -94,8 +94,10 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     let left = start;
     // Text that wraps differently gets a new key, so that it fades and does not jump between lines.
     const offset = Math.round((2 * (top - place.y)) / line) + 2 * row;
-    return parts.map(({ isWrapped, ...own }, i): Mark => {
-      const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset} ${i + 1}/${parts.length}`;
+    // So does text that gets other neighbours.
+    const neighbours = parts.length === 1 ? '' : ` among ${parts.map(nameOf)}`;
+    return parts.map(({ isWrapped, ...own }): Mark => {
+      const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset}${neighbours}`;
       const part = { ...own, key: own.key + setting };
       const [width, y] = [widthOf(part), top + row * line];
       const x = left + width * ('text' in part ? { start: 0, middle: 0.5, end: 1 }[anchor] : 0.5);
@@ -106,6 +108,9 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     });
   });
 }
+
+/** What a part is, whatever its numbers are. */
+const nameOf = (part: Part): string => ('text' in part ? part.text.replace(/\d/g, '') : part.key);
 
 /** The first lines. The last of them says that more would follow. */
 function shortened(lines: readonly Part[][], count: number, withEllipsis: (text: string) => string): Part[][] {

@@ -97,7 +97,7 @@ export interface StripSeat extends Point {
   readonly id: ServerId;
   /** `twice`: it has voted for another winner, too. */
   readonly vote: 'open' | 'yes' | 'no' | 'twice';
-  /** The voter's name; empty if the seat is on that voter's row. */
+  /** The voter's name; empty if it has no room, or if the seat says nothing by it. */
   readonly name: string;
 }
 
@@ -109,6 +109,8 @@ export interface StripMark extends MarkBase, Size {
   readonly isElection: boolean;
   /** Where the line stands that the filled seats must reach, from the centre; absent if each seat is on a row. */
   readonly line?: number;
+  /** Its seats fill from the bottom, and not from the left. */
+  readonly isUpright?: boolean;
 }
 
 export interface ClientMark extends MarkBase {

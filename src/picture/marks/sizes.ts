@@ -13,6 +13,8 @@ const LARGE = {
   seat: 9,
   /** The same for a seat on its server's row, in a step. */
   rowSeat: 16,
+  /** The same for a seat of the count that a step is about, where that is not in the hub. */
+  largeSeat: 23,
   client: 13,
   /** The largest radius of a server, in a ring and in rows. */
   ringRadius: 84,
@@ -44,6 +46,7 @@ const SMALL: Sizes = {
   sign: 7.5,
   seat: 5.5,
   rowSeat: 7.5,
+  largeSeat: 15,
   client: 10,
   ringRadius: 56,
   rowRadius: 22,

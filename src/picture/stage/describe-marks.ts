@@ -1,10 +1,9 @@
 /** The picture in words, read from the marks that draw it. So it says all that they say, and nothing that they hide. */
-import { groups, range, sort } from 'd3';
-import type { ServerId } from '../../engine/cluster-model';
-import type { EntryMark, Mark } from '../marks/mark-types';
+import { groups, sort } from 'd3';
+import type { EntryMark, Mark, ServerMark } from '../marks/mark-types';
 import type { StageOptions } from './scene/stage-instant';
 import { stagePicture } from './stage-picture';
-import type { StageMoment, StageView } from './stage-view';
+import type { StageMoment } from './stage-view';
 
 export interface SpokenCell {
   readonly label: string;
@@ -17,15 +16,19 @@ export interface SpokenPicture {
   /** What has just happened, what is broken, and what is counted. */
   readonly subject: readonly string[];
   readonly servers: readonly string[];
-  /** A cell for each index from `firstIndex`; null where a log has none. */
+  /** A cell for each of `indexes`; null where a log has none. */
   readonly logs: readonly { readonly name: string; readonly cells: readonly (SpokenCell | null)[] }[];
-  readonly firstIndex: number;
-  /** The clients, and the messages on their way. */
+  readonly indexes: readonly number[];
+  /** What is wrong with the network, the clients, and the messages on their way. */
   readonly rest: readonly string[];
 }
 
 /** Room for every word. */
 const SIZE = { width: 2400, height: 1400 };
+/** Of a longer log, the table has only the end. */
+const MAX_CELLS = 12;
+
+type SpokenOptions = Omit<StageOptions, 'size'>;
 
 const wordsOn = (mark: Mark): readonly string[] => {
   if (mark.says !== undefined) return [mark.says];
@@ -49,43 +52,71 @@ function cellOf({ label, head = '', look, solid, filled }: EntryMark): SpokenCel
   return { label, head, state: look === 'snapshot' ? look : state };
 }
 
-export function describeMarks(moment: StageMoment, options: Omit<StageOptions, 'size'>): SpokenPicture {
-  const draw = (view: StageView) =>
-    stagePicture({ ...moment, view: { ...view, arrangement: 'rows' } }, null, {
-      ...options,
-      size: SIZE,
-      isSpoken: true,
-    }).marks;
-  const { view } = moment;
-  const marks = draw(view);
-  // The logs have their table, so the servers are described without them.
-  const discs = draw({ ...view, without: [...(view.without ?? []), 'logs'] }).filter((mark) => mark.type === 'server');
+const marksOf = (moment: StageMoment, options: SpokenOptions) =>
+  stagePicture({ ...moment, view: { ...moment.view, arrangement: 'rows' } }, null, {
+    ...options,
+    size: SIZE,
+    isSpoken: true,
+  }).marks;
+
+const discsOf = (marks: readonly Mark[]) => marks.filter((mark) => mark.type === 'server');
+
+const subjectOf = (marks: readonly Mark[]): string[] =>
+  [/^(violation|harm)/, /^((?:beat \w+|deleted) \d+)/, /^(verdict)/, /^((?:tally|claim) \w+)/].flatMap((pattern) =>
+    sentencesOf(marks, pattern),
+  );
+
+/** What is said of its disc, and what else stands at it. */
+function serverOf(marks: readonly Mark[], { id }: ServerMark, said: string): string {
+  const notes = sentencesOf(marks, new RegExp(`^(you|waits|standing|progress|commitIndex|skipped) ${id}\\b`));
+  return sentenceOf([said, ...notes.filter((note) => !said.includes(note))]);
+}
+
+function restOf(marks: readonly Mark[]): string[] {
+  // A client that has asked nothing has only its name.
+  const idle = sentencesOf(marks, /^client (\d+)/);
+  const flights = groups(marks, ({ flight }) => flight).filter(([flight]) => flight !== undefined);
+  return [
+    ...sentencesOf(marks, /^(cut|link \d+ \d+)/),
+    ...sentencesOf(marks, /^(?:client|client name|open requests|request|result) (\d+)/).filter(
+      (said) => !idle.includes(said),
+    ),
+    ...flights.flatMap(
+      ([, parts]) =>
+        sentenceOf([parts.find(({ message }) => message)?.message?.description ?? '', ...parts.flatMap(wordsOn)]) || [],
+    ),
+  ];
+}
+
+function tableOf(marks: readonly Mark[]): Pick<SpokenPicture, 'logs' | 'indexes'> {
   const cells = marks.flatMap((mark) => {
     const place = mark.type === 'entry' ? /^(?:cell|snapshot) (\d+) (\d+)(?: \d+)?$/.exec(mark.key) : null;
-    return mark.type === 'entry' && place ? { id: Number(place[1]), index: Number(place[2]), cell: cellOf(mark) } : [];
+    if (mark.type !== 'entry' || place === null) return [];
+    const [id, from] = place.slice(1).map(Number);
+    // A bar stands for several old entries.
+    return { id, from, to: from + (mark.count ?? 1) - 1, cell: cellOf(mark) };
   });
-  const indexes = sort(cells.map(({ index }) => index));
-  const columns = range(indexes[0] ?? 0, (indexes.at(-1) ?? -1) + 1);
-  const notesOn = (id: ServerId) =>
-    sentencesOf(marks, new RegExp(`^(you|waits|standing|progress|commitIndex|skipped) ${id}\\b`));
-  const flights = groups(marks, ({ flight }) => flight).filter(([flight]) => flight !== undefined);
-  return {
-    subject: [/^(violation|harm)/, /^((?:beat \w+|deleted) \d+)/, /^(verdict)/, /^((?:tally|claim) \w+)/].flatMap(
-      (pattern) => sentencesOf(marks, pattern),
+  const ends = groups(cells, ({ id }) => id).flatMap(([, own]) => sort(own.map(({ to }) => to)).slice(-MAX_CELLS));
+  const indexes = sort(new Set(ends));
+  const logs = (cells.length === 0 ? [] : discsOf(marks)).map(({ id, name }) => ({
+    name,
+    cells: indexes.map(
+      (index) => cells.find((one) => one.id === id && one.from <= index && index <= one.to)?.cell ?? null,
     ),
-    servers: discs.map(({ id, description }) => sentenceOf([description, ...notesOn(id)])),
-    logs: (cells.length === 0 ? [] : discs).map(({ id, name }) => ({
-      name,
-      cells: columns.map((index) => cells.find((one) => one.id === id && one.index === index)?.cell ?? null),
-    })),
-    firstIndex: indexes[0] ?? 1,
-    rest: [
-      ...sentencesOf(marks, /^(?:client|client name|request|result) (\d+)/),
-      ...flights.flatMap(
-        ([, parts]) =>
-          sentenceOf([parts.find(({ message }) => message)?.message?.description ?? '', ...parts.flatMap(wordsOn)]) ||
-          [],
-      ),
-    ],
-  };
+  }));
+  return { logs, indexes };
+}
+
+/** For a page, where the logs are a table. */
+export function describeMarks(moment: StageMoment, options: SpokenOptions): SpokenPicture {
+  const marks = marksOf(moment, options);
+  const servers = discsOf(marks).map((disc) => serverOf(marks, disc, disc.says ?? ''));
+  return { subject: subjectOf(marks), servers, ...tableOf(marks), rest: restOf(marks) };
+}
+
+/** For plain text, where each log follows its server. */
+export function describeInLines(moment: StageMoment, options: SpokenOptions): string[] {
+  const marks = marksOf(moment, options);
+  const servers = discsOf(marks).map((disc) => serverOf(marks, disc, disc.description));
+  return [...subjectOf(marks), ...servers, ...restOf(marks)];
 }

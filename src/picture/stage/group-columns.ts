@@ -30,8 +30,8 @@ export function groupsLedBy({ groups, time, texts }: StageScene, id: ServerId): 
 /** Each group has keys of its own, as if they began with its letter. */
 export const keyPrefixOf = (group: number): string => `${'abcdefghi'.charAt(group - 1)}/`;
 
-export const hasGroupColumns = ({ groups = [], view }: StageMoment, { size }: StageOptions): boolean =>
-  view.arrangement === 'rows' && groups.length > 1 && size.width / groups.length >= MIN_WIDTH;
+export const hasGroupColumns = ({ groups = [], view }: StageMoment, { size, isSpoken }: StageOptions): boolean =>
+  !isSpoken && view.arrangement === 'rows' && groups.length > 1 && size.width / groups.length >= MIN_WIDTH;
 
 /** The reader acts on the group of `moment.trace`; the others are there to be seen. */
 export function groupColumns(

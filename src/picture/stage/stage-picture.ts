@@ -11,8 +11,8 @@ import { boxAround, overlapDepth } from '../primitives/geometry';
 import { deletedMarks } from '../table/deleted-marks';
 import { logMarks } from '../table/log-marks';
 import { claimKey } from './counts/claim-marks';
-import { fitsHub, hubCountMarks, talliesAtEnd } from './counts/hub-count';
-import { stripsBesideRows } from './counts/strip-marks';
+import { largeCountMarks, placeOfCounts, rivalCountMarks, talliesAtEnd } from './counts/ring-count';
+import { stripsBesideRows } from './counts/row-counts';
 import { talliesOf } from './counts/tallies';
 import { groupColumns, hasGroupColumns } from './group-columns';
 import { blendBoxes } from './layout/framing';
@@ -21,7 +21,7 @@ import { clientMarks } from './network/client-marks';
 import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
 import { beatMarks } from './notes/beat-marks';
-import { noteMarks } from './notes/note-marks';
+import { endsWithNote, noteMarks } from './notes/note-marks';
 import { atRest, type SceneProgress } from './scene/effects';
 import { remember } from './scene/remember';
 import { type StageOptions, sceneId } from './scene/stage-instant';
@@ -120,9 +120,12 @@ function marksOf(scene: StageScene): Mark[] {
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const tallies = talliesOf(scene);
   const last = talliesAtEnd(scene);
-  const inHub = fitsHub(scene, last) ? tallies.find(({ owner }) => owner === last[0].owner) : undefined;
+  const fitting = placeOfCounts(scene, last);
+  const place = fitting === 'below' && endsWithNote(scene) ? null : fitting;
+  const large = place === null ? [] : tallies.filter(({ owner }) => last.some((one) => one.owner === owner));
   const deleted = deletedMarks(scene);
   const bodies = bodyMarks(scene);
+  const isHarmMarked = [...bodies, ...deleted].some((mark) => mark.type === 'text' && mark.look === 'fault');
   const standing = [
     ...bodies,
     ...deleted,
@@ -130,15 +133,16 @@ function marksOf(scene: StageScene): Mark[] {
     ...captionMarks(
       scene,
       clocks,
-      tallies.filter((tally) => tally !== inHub),
+      tallies.filter((tally) => !large.includes(tally)),
     ),
-    ...(inHub === undefined ? [] : hubCountMarks(scene, inHub)),
+    ...large.flatMap((tally) =>
+      last.length > 1
+        ? rivalCountMarks(scene, tally, tally.owner === last[0].owner)
+        : largeCountMarks(scene, tally, place ?? 'hub'),
+    ),
     ...beatMarks(scene),
     ...stripsBesideRows(scene, tallies),
-    ...noteMarks(
-      scene,
-      [...bodies, ...deleted].some((mark) => mark.type === 'text' && mark.look === 'fault'),
-    ),
+    ...(place === 'below' ? [] : noteMarks(scene, isHarmMarked)),
   ];
   const messages = messageMarks(scene);
   if (scene.options.isSpoken) return [...standing, ...messages];

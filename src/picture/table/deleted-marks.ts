@@ -85,12 +85,18 @@ function marksOf(
   const named = verdicts.withReason((lost ? [lost] : gone).map((entry) => scene.labelOf(entry)).join(', '), word);
   const all = verdicts.withReason(gone.map((entry) => scene.labelOf(entry)).join(', '), verdicts.beats.deleted);
   const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
+  // A new leader's repair of logs is an aside to its win.
+  const isAside = lost === undefined && scene.beats.some(({ kind }) => kind === 'leads');
   const words = {
     key: `deleted ${id}`,
     says,
-    look: lost === undefined ? 'strong' : 'fault',
+    look: isAside ? 'quiet' : lost === undefined ? 'strong' : 'fault',
   } as const;
-  const place = hasRoom ? wordBeside(scene, cells, word, y) : wordAfterLog(scene, id, [named, word]);
+  const fallen = cells.map(({ x }, i) => ({
+    x,
+    width: scene.columns.width(scene.columnOf(gone[i]) ?? 0) * FALLEN.width,
+  }));
+  const place = hasRoom ? wordBeside(scene, fallen, word, y) : wordAfterLog(scene, id, [named, word]);
   const said = textMark({ ...words, text: place.text }, place.x, place.y, place.font);
   return faded(
     [...cells, ...(place.text === '' ? [] : [{ ...said, layer: LAYER.messages, opacity: pushed }])],
@@ -133,7 +139,7 @@ function placeBesideRow(
 /** Right of the deleted entries, or else left of them, in the largest size that has room. */
 function wordBeside(
   { layout, viewBox, view, slack }: StageScene,
-  cells: readonly EntryMark[],
+  cells: readonly Pick<EntryMark, 'x' | 'width'>[],
   text: string,
   y: number,
 ) {

@@ -1,5 +1,4 @@
 /** The page's texts for a non-Raft protocol: its own wording replaces what is specific to Raft. */
-import type { FrameDescriptionTexts } from '../../engine/trace/explain/describe-frame';
 import {
   CLIENT_TEXTS,
   DIALOG_TEXTS,
@@ -9,14 +8,13 @@ import {
   type ProtocolTexts,
   SCENARIO_CLIMAX_TEXTS,
   SCENARIO_TEXTS,
-  SCREEN_READER_TEXTS,
   type Texts,
 } from '../../i18n';
 import { legendMessageExamples, messageSentence } from './protocol-sentences';
 import { protocolStageTexts } from './protocol-stage-texts';
 
 /** A protocol's overrides for the text bundles that panels load. */
-function insteadOf(words: ProtocolTexts, protocol: string, describe: object): ReadonlyMap<unknown, object> {
+function insteadOf(words: ProtocolTexts, protocol: string): ReadonlyMap<unknown, object> {
   const scenes = Object.entries(words.scenes).map(([id, scene]) => [`${protocol}/${id}`, scene] as const);
   const of = <Said>(say: (scene: (typeof scenes)[number][1]) => Said) =>
     Object.fromEntries(scenes.map(([id, scene]) => [id, say(scene)]));
@@ -54,7 +52,6 @@ function insteadOf(words: ProtocolTexts, protocol: string, describe: object): Re
       },
     ],
     [SCENARIO_TEXTS, of(({ title }) => title)],
-    [SCREEN_READER_TEXTS, { describe }],
     [PLAYBACK_TOOL_TEXTS, { beside: { facets: { ...words.facets, term: words.numberNames[protocol] ?? '' } } }],
   ]);
 }
@@ -64,22 +61,12 @@ export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: 
     messageSentence(words, protocol, message);
   const first = protocolStageTexts(texts, words, protocol, describeMessage);
   const { app, common, tables } = texts;
-  const describe: Partial<FrameDescriptionTexts> = {
-    leaders: () => '',
-    server: ({ server, status, stateLabel: state }) =>
-      common.labelled(
-        common.server(server),
-        status === 'up' ? first.stage.says(state) || words.roles.follower : words.status[status],
-      ),
-    options: ({ broken }) => app.header.rulesOffHint(broken.map((rule) => words.switches[rule].name)),
-    messages: (_, messages) => messages.map(({ message }) => describeMessage(message)),
-  };
   return {
     ...first,
     protocolOverrides: {
       ...first.protocolOverrides,
       examples: (kit) => legendMessageExamples(words, kit),
-      bundles: insteadOf(words, protocol, describe),
+      bundles: insteadOf(words, protocol),
     },
     actions: { ...texts.actions, compose: { label: words.writing.open } },
     app: {

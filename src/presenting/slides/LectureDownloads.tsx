@@ -2,7 +2,7 @@
 
 import { useRef, useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { stagePicture } from '../../picture/stage/stage-picture';
+import { describeInLines } from '../../picture/stage/describe-marks';
 import { showsStage } from '../../steps/step';
 import { importLinkCodec } from '../../store';
 import { slidesAddress } from '../../store/route';
@@ -91,8 +91,7 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
   };
   const descriptionOf = (step: SlideStep, still: StepStill) => {
     if (!showsStage(step)) return step.name;
-    const { marks } = stagePicture(still, null, { size: FILM, texts: all.stage });
-    return marks.flatMap((mark) => (mark.type === 'server' ? mark.description : [])).join('; ');
+    return describeInLines(still, { texts: all.stage }).join('; ');
   };
   const powerPoint = async ({ title, steps }: LecturePlan) => {
     const { powerPointOf } = await import('./powerpoint');

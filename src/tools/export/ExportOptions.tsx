@@ -3,7 +3,6 @@ import { useMemo, useState } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
 import { findProtocolViolations } from '../../engine/protocols/find-violations';
 import { formatLinkTime } from '../../engine/share/link-time-format';
-import { describeFrameForScreenReader } from '../../engine/trace/explain/describe-frame';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -15,7 +14,6 @@ import {
   formatPercent,
   NOTICE_TEXTS,
   PLAYBACK_TOOL_TEXTS,
-  SCREEN_READER_TEXTS,
   useScenarioName,
   useTexts,
 } from '../../i18n';
@@ -26,6 +24,7 @@ import { scenarioAddress } from '../../store/route';
 import { violationSentence } from '../../store/texts/violation-text';
 import { Button, Checkbox, Icon, SelectField } from '../../ui';
 import { useNarrator } from '../../views/explain/load-narrator';
+import { describeStage } from '../../views/screen-reader/describe-stage';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
 import {
   CLIPBOARD_FORMATS,
@@ -81,8 +80,8 @@ function useSentence(): (trace: Trace, time: number) => string {
 function TextCopies({ address }: ExportOptionsProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
-  const { header } = useTexts().app;
-  const words = useTexts(SCREEN_READER_TEXTS);
+  const { stage, app } = useTexts();
+  const { header } = app;
   const title = useTitle();
   const sentence = useSentence();
   const [kind, setKind] = useState<ClipboardFormat>('markdown');
@@ -95,7 +94,7 @@ function TextCopies({ address }: ExportOptionsProps) {
       address,
       title: title(time),
       sentence: sentence(trace, time),
-      description: describeFrameForScreenReader(store.frame(), words.describe),
+      description: describeStage(store, stage),
     }),
     [store, address, trace, time],
   );

@@ -25,5 +25,5 @@ export function drawCaptioned(still: Still, { title, sentence, off, broken, foot
     lineAt(width - SIDE, height - 12, off, { font: 13, look: 'fault', anchor: 'end' }),
     lineAt(SIDE, height - 12, foot, { font: 12, look: 'quiet' }),
   ]);
-  return fileOf([stage, words], { width, height, marks, view: still.view }, { ...options, title });
+  return fileOf([stage, words], { width, height, still }, { ...options, title });
 }

@@ -1,15 +1,13 @@
 import { SECOND } from '../../engine/sim';
-import { describeFrameForScreenReader, describeNetwork } from '../../engine/trace/explain/describe-frame';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
 import { describeMarks } from '../../picture/stage/describe-marks';
-import type { StagePart } from '../../picture/stage/stage-view';
 import { useAnnouncement, useAppState, useAppStore, useLatestViolation } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
 import { EventSounds } from './EventSounds';
-import { Sentences, SpokenStage } from './SpokenStage';
-import { useShownView } from './shown-view';
+import { SpokenStage } from './SpokenStage';
+import { momentOf, useShownView } from './shown-view';
 
 const SpokenRounds = lazyComponent(
   async () => (await import('../explain/ProtocolRoundAnnouncer')).ProtocolRoundAnnouncer,
@@ -35,35 +33,23 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   );
 }
 
-/** The description of free play mentions these. If a picture hides one of them, it is described from its marks. */
-const JARGON: readonly StagePart[] = ['roles', 'terms', 'indexes'];
-
 /** The description of the cluster, updated once a second while playing. */
 function Description() {
   const store = useAppStore();
   const texts = useTexts();
-  const words = useTexts(SCREEN_READER_TEXTS);
   useAppState(({ playback }) =>
     playback.playing ? Math.floor(playback.time / (playback.rate * SECOND)) : playback.time,
   );
   useAppState((state) => state.session.revision);
   const view = useShownView();
   const broken = useLatestViolation();
-  const moment = {
-    trace: store.getState().session.trace,
-    time: store.time(),
-    view: { ...view, arrangement: 'rows' },
-  } as const;
-  const isTold = view.subject !== undefined || view.without?.some((part) => JARGON.includes(part));
+  const moment = momentOf(store, view);
   return (
     <section className="unseen" aria-label={texts.app.regions.describe}>
-      {isTold && (
-        <SpokenStage
-          picture={describeMarks(moment, { texts: texts.stage, broken })}
-          hasIndexes={!view.without?.includes('indexes')}
-        />
-      )}
-      <Sentences sentences={(isTold ? describeNetwork : describeFrameForScreenReader)(store.frame(), words.describe)} />
+      <SpokenStage
+        picture={describeMarks(moment, { texts: texts.stage, broken })}
+        hasIndexes={!view.without?.includes('indexes')}
+      />
     </section>
   );
 }

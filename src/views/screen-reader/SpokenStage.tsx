@@ -1,7 +1,7 @@
 import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
 import type { SpokenPicture } from '../../picture/stage/describe-marks';
 
-export const Sentences = ({ sentences }: { readonly sentences: readonly string[] }) =>
+const Sentences = ({ sentences }: { readonly sentences: readonly string[] }) =>
   // biome-ignore lint/suspicious/noArrayIndexKey: sentences have no other identity.
   sentences.map((sentence, i) => <p key={i}>{sentence}</p>);
 
@@ -11,11 +11,10 @@ interface SpokenStageProps {
   readonly hasIndexes: boolean;
 }
 
-/** A step's picture for screen readers: its subject first, then the servers, their logs as a table, and the rest. */
-export function SpokenStage({ picture: { subject, servers, logs, firstIndex, rest }, hasIndexes }: SpokenStageProps) {
+/** The picture for screen readers: its subject first, then the servers, their logs as a table, and the rest. */
+export function SpokenStage({ picture: { subject, servers, logs, indexes, rest }, hasIndexes }: SpokenStageProps) {
   const { verdicts } = useTexts().stage;
   const words = useTexts(SCREEN_READER_TEXTS).logs;
-  const indexes = logs[0]?.cells.map((_, i) => firstIndex + i) ?? [];
   return (
     <>
       <Sentences sentences={[...subject, ...servers]} />

@@ -1,7 +1,7 @@
 /** What the stage of a page shows, so that the cluster in words says the same. */
 import { useEffect } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { StageView } from '../../picture/stage/stage-view';
+import type { StageMoment, StageView } from '../../picture/stage/stage-view';
 import { type AppStore, useAppStore } from '../../store';
 import { useStoreSelector } from '../../ui/useStoreSelector';
 
@@ -26,3 +26,11 @@ export function useShareView(view: StageView): void {
 }
 
 export const useShownView = (): ShownView => useStoreSelector(viewOf(useAppStore()));
+
+/** What is on stage now. */
+export const momentOf = (store: AppStore, view: ShownView = viewOf(store).getState()): StageMoment => ({
+  trace: store.getState().session.trace,
+  groups: store.groupTraces(),
+  time: store.time(),
+  view: { arrangement: 'rows', ...view },
+});

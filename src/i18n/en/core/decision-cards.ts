@@ -205,8 +205,24 @@ export const decisionCardTexts = {
   lost: 'committed, yet lost',
   /** After a wrong turn. */
   stalls: { noLeader: 'Nobody leads', clientWaits: 'The client waits, and waits', noCommit: 'Nothing commits' },
-  /** The one word at a decisive change. */
-  beats: { leads: 'leads', committed: 'committed', deleted: 'deleted', refuses: 'refuses', stepsDown: 'steps down' },
+  /** The one word at what has just changed. */
+  beats: {
+    leads: 'elected',
+    committed: 'committed',
+    deleted: 'deleted',
+    refuses: 'refuses',
+    stepsDown: 'steps down',
+    compacted: 'new snapshot',
+    copied: 'copied',
+    appended: 'new entry',
+    learned: 'committed',
+    applied: 'applied',
+    crashes: 'crashes',
+    restarts: 'restarts',
+    timesOut: 'times out',
+  },
+  network: { splits: 'The network splits', heals: 'The network heals' },
+  stateMachine: 'state machine',
   /** What a leader notes about a follower. */
   progress: (leader: number, next: number, match: number): string =>
     `${server(leader)}’s nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
@@ -278,6 +294,11 @@ export const decisionCardTexts = {
   hold: (entry: string): string => `copies of ${entry}`,
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')}: in both`,
+  /** Of two majorities that share as few servers as possible. */
+  atLeastInBoth: (ids: readonly number[]): string =>
+    ids.length === 0
+      ? 'These majorities share no server'
+      : `Even the most distant majorities share ${ids.map(server).join(', ')}`,
   /** The end of a server's log against that of another: "S5 against S2: last term 3 > 2". */
   comparison: (id: number, other: number, unit: 'term' | 'entry', relation: string): string =>
     `${server(id)} against ${server(other)}: last ${unit} ${relation}`,

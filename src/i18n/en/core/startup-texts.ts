@@ -70,6 +70,11 @@ const stage = {
   describe: (id: number, state: string, term: number | null, rest: readonly string[]): string =>
     [server(id), state.toLowerCase(), term !== null && `term ${term}`, ...rest].filter(Boolean).join(', '),
   holds: (values: readonly string[]): string => `holds ${values.join(' and ') || 'nothing'}`,
+  partition: (sides: readonly (readonly number[])[]): string =>
+    `The network is partitioned: ${sides.map(commonPhrases.servers).join('; ')}.`,
+  /** A link that is cut in one direction or in both, or whose messages are held. */
+  link: (fault: 'one' | 'both' | 'held', from: number, to: number): string =>
+    `${{ one: 'Cut in one direction', both: 'Cut in both directions', held: 'Held' }[fault]}: ${server(from)} to ${server(to)}.`,
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
   labels: lessonLabels,

@@ -35,10 +35,10 @@ const valueChanged = (change: OptionChange): string[] => {
   ];
 };
 
-export const snapshotIntervalPhrase = (every: number): string =>
+const snapshotIntervalPhrase = (every: number): string =>
   every === 0
     ? 'Snapshots are taken only by hand'
     : `A snapshot is taken after every ${every === 1 ? 'applied entry' : `${every} applied entries`}`;
 
-export const prioritiesPhrase = (values: readonly number[]): string =>
+const prioritiesPhrase = (values: readonly number[]): string =>
   values.length === 0 ? 'all equal' : values.map((value, i) => `${server(i + 1)} ${value}`).join(', ');

@@ -1,14 +1,13 @@
 /** Texts for screen readers: the cluster in words, and announcements. */
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
-import { announcementSentence, clusterDescriptionTexts } from './cluster-description';
+import { announcementSentence } from './announcements';
 
 const { server } = commonPhrases;
 
 export const screenReaderTexts = {
-  describe: clusterDescriptionTexts,
   announce: announcementSentence,
-  /** The logs of a step's picture, as a table. */
+  /** The logs of the picture, as a table. */
   logs: {
     name: 'What each server stores',
     states: {

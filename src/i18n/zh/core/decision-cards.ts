@@ -197,7 +197,23 @@ export const decisionCardTexts: DecisionCardTexts = {
   notices: { newExample: '新的例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
   stalls: { noLeader: '没有领导者', clientWaits: '客户端一直在等', noCommit: '什么也提交不了' },
-  beats: { leads: '当选', committed: '已提交', deleted: '已删除', refuses: '拒绝', stepsDown: '退位' },
+  beats: {
+    leads: '当选',
+    committed: '已提交',
+    deleted: '已删除',
+    refuses: '拒绝',
+    stepsDown: '退位',
+    compacted: '新快照',
+    copied: '已复制',
+    appended: '新条目',
+    learned: '已提交',
+    applied: '已应用',
+    crashes: '宕机',
+    restarts: '重启',
+    timesOut: '超时',
+  },
+  network: { splits: '网络断成两边', heals: '网络恢复了' },
+  stateMachine: '状态机',
   progress: (leader, next, match) =>
     `${server(leader)} 记的 nextIndex ${next}${match > 0 ? `，matchIndex ${match}` : ''}`,
   counts: {
@@ -257,6 +273,8 @@ export const decisionCardTexts: DecisionCardTexts = {
   hold: (entry) => `存有${/^\w/.test(entry) ? ' ' : ''}${entry}`,
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
+  atLeastInBoth: (ids) =>
+    ids.length === 0 ? '这两个多数派没有共同的节点' : `两个多数派再怎么错开，也都有 ${ids.map(server).join('、')}`,
   comparison: (id, other, unit, relation) =>
     `${server(id)} 比 ${server(other)}：最后的${unit === 'term' ? '任期' : '条目'} ${relation}`,
   clientReads: '读取',

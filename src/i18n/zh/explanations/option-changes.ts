@@ -33,8 +33,8 @@ const valueChanged = (change: OptionChange): string[] => {
   ];
 };
 
-export const snapshotIntervalPhrase = (every: number): string =>
+const snapshotIntervalPhrase = (every: number): string =>
   every === 0 ? '只手动生成快照' : `每应用 ${every} 个条目生成一次快照`;
 
-export const prioritiesPhrase = (values: readonly number[]): string =>
+const prioritiesPhrase = (values: readonly number[]): string =>
   values.length === 0 ? '所有节点相同' : values.map((value, i) => `${server(i + 1)} 为 ${value}`).join('，');

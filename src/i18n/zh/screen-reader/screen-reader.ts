@@ -1,12 +1,11 @@
 import type { screenReaderTexts as en } from '../../en/screen-reader/screen-reader';
 import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
-import { announcementSentence, clusterDescriptionTexts } from './cluster-description';
+import { announcementSentence } from './announcements';
 
 const { server } = commonPhrases;
 
 export const screenReaderTexts: typeof en = {
-  describe: clusterDescriptionTexts,
   announce: announcementSentence,
   logs: {
     name: '各节点存下的内容',

@@ -1,5 +1,6 @@
 /** What a step claims, worked out from the cluster's state: who holds an entry, who voted, who the members are. */
 
+import { sort } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import {
   grantedVotersIn,
@@ -13,8 +14,9 @@ import { type LabelPlace, labelMarks, type Statement } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
 import { outlineMarks } from '../../table/log-marks';
 import type { StageScene } from '../scene/stage-scene';
-import { fitsHub, hubCountMarks } from './hub-count';
-import { type Count, countStatements, stripsBesideRows } from './strip-marks';
+import { largeCountMarks, placeOfCounts } from './ring-count';
+import { stripsBesideRows } from './row-counts';
+import { type Count, countStatements } from './strip-marks';
 
 type Counted = Omit<Count, 'key' | 'opacity'>;
 
@@ -58,14 +60,31 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
     title: rows.length > 1 ? words.halves[half] : words.membersOf(of.length > 1 ? id : null),
     term: scene.hueOf(term),
     rows: [row],
-    ...(count === undefined && { share: words.needs(row.majority, row.voters.length), remark: '' }),
+    ...(count === undefined && { share: words.needs(row.majority, row.voters.length), remark: '', isByName: true }),
   }));
+}
+
+/** Fills a majority of each of two lists, so that they share as few servers as possible. */
+function apart([one, other]: readonly Counted[]): Counted[] {
+  const filled = (count: Counted, shunned: readonly ServerId[]): Counted => {
+    const [row] = count.rows;
+    const chosen = sort(row.voters, (id) => Number(shunned.includes(id))).slice(0, row.majority);
+    return {
+      ...count,
+      rows: [{ ...row, votes: row.voters.map((id) => (chosen.includes(id) ? 'granted' : 'unknown')) }],
+    };
+  };
+  const first = filled(one, other.rows[0].voters);
+  return [first, filled(other, grantedVotersIn(first.rows[0]))];
 }
 
 /** The strips of a claim, and the sentence below the picture. */
 function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; notes: string[] } {
   const { verdicts } = scene.texts;
   const agreedIn = ({ rows }: Counted) => rows.flatMap(grantedVotersIn);
+  const inBoth = ([one, other]: readonly Counted[]) =>
+    agreedIn(one).filter((id) => other && agreedIn(other).includes(id));
+  const byName = (counted: readonly Counted[]) => counted.map((one) => ({ ...one, isByName: true }));
   switch (claim.type) {
     case 'copies':
       return { counted: [holdersOf(scene, claim)], notes: [] };
@@ -73,17 +92,18 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
       const counted = claim.of.map((side) =>
         'index' in side ? holdersOf(scene, side) : votersOf(scene, side.candidate),
       );
-      const both = agreedIn(counted[0]).filter((id) => counted.length > 1 && agreedIn(counted[1]).includes(id));
-      return { counted, notes: both.length === 0 ? [] : [verdicts.inBoth(both)] };
+      const both = inBoth(counted);
+      return { counted: byName(counted), notes: both.length === 0 ? [] : [verdicts.inBoth(both)] };
     }
     case 'members': {
       const counted = claim.of.flatMap((id) => membersOf(scene, id, claim));
-      const agreed = [...new Set(counted.flatMap(agreedIn))].sort();
+      if (claim.count === undefined && claim.of.length === 2 && counted.length === 2) {
+        const majorities = apart(counted);
+        return { counted: majorities, notes: [verdicts.atLeastInBoth(inBoth(majorities))] };
+      }
       // Two servers count different things, so their counts are not added up.
-      return {
-        counted,
-        notes: claim.count === undefined || claim.of.length > 1 ? [] : [verdicts.counted(claim.count, agreed)],
-      };
+      if (claim.count === undefined || claim.of.length > 1) return { counted: byName(counted), notes: [] };
+      return { counted, notes: [verdicts.counted(claim.count, [...new Set(counted.flatMap(agreedIn))].sort())] };
     }
     case 'lastEntries': {
       // Which log is more up to date (§5.4.1).
@@ -111,15 +131,21 @@ export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   if (claim === undefined || opacity === 0) return [];
   const { counted, notes } = contentOf(scene, claim);
   const counts = counted.map((one, i): Count => ({ ...one, key: `claim ${i}`, opacity: 1 }));
+  const isByName = counts.some((count) => count.isByName);
   const said = notes.map(
-    (text, i): Statement => ({ parts: [{ key: `claim note ${i}`, text, look: 'strong' }], rank: -1 }),
+    (text, i): Statement => ({
+      parts: [{ key: `claim note ${i}`, text, look: 'strong', font: isByName ? layout.sizes.word : undefined }],
+      rank: -1,
+    }),
   );
-  const isInHub = fitsHub(scene, counts);
-  const inLine = isInHub || layout.logs?.table?.strips ? [] : counts.flatMap((count) => countStatements(scene, count));
+  const fitting = placeOfCounts(scene, counts);
+  const place = fitting === 'below' && note === null ? null : fitting;
+  const inLine =
+    place !== null || layout.logs?.table?.strips ? [] : counts.flatMap((count) => countStatements(scene, count));
   const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];
   return [
-    ...(isInHub ? hubCountMarks(scene, counts[0]) : stripsBesideRows(scene, counts)),
-    ...labelMarks(note, [...inLine, ...said], layout.sizes),
+    ...(place === null ? stripsBesideRows(scene, counts) : largeCountMarks(scene, counts[0], place)),
+    ...labelMarks(place === 'below' ? null : note, [...inLine, ...said], layout.sizes),
     ...compared.flatMap((server) =>
       outlineMarks(scene, 'claim outline', { server, index: frame.servers[server - 1].log.index }, 'named'),
     ),

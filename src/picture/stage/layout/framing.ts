@@ -32,11 +32,11 @@ export function framingOf(
   const boxes = layout.roomOf(servers, {
     clients: hasClients,
     counts: scene.shows('tallies'),
-    labels: scene.shows('roles'),
+    labels: scene.shows('roles') || !view.focus,
   });
   const [left = 0, right = 0] = extent(boxes.flatMap(({ x, width }) => [x, x + width]));
   const [top = 0, bottom = 0] = extent(boxes.flatMap(({ y, height }) => [y, y + height]));
-  const below = note === null ? 0 : note.lines * sizes.line + 4;
+  const below = note === null ? 0 : 2 * (size.height - note.y);
   const verdict = scene.shows('verdicts') || subject.claim !== undefined ? WIDTH_OF_VERDICT * sizes.note : 0;
   const fit = Math.min(
     size.width / Math.max(verdict, right - left + 2 * PADDING),

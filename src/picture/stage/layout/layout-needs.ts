@@ -26,6 +26,9 @@ interface Cast {
 /** On a narrower stage, or beside longer logs, the strips of two candidates or leaders share the room of one. */
 const RIVALS = { width: 600, entries: 5 };
 
+/** Between more servers, messages cross the hub. */
+export const MAX_SERVERS_AROUND_COUNT = 3;
+
 const actionsOf = ({ trace }: StageInstant) => trace.run.actions.map(({ action }) => action);
 const requestsOf = (scene: StageInstant) => actionsOf(scene).filter((action) => action.type === 'clientRequest');
 
@@ -103,6 +106,7 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
   const seating = seatingOf(ids, sides, view.arrangement);
 
   const changesMembers = actions.some(({ type }) => type === 'changeMembers');
+  const isHubCrossed = seating.length > MAX_SERVERS_AROUND_COUNT || actions.some(({ type }) => type === 'partition');
   const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
   const strips = Math.max(
     stripsOfClaim(scene),
@@ -124,6 +128,7 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
     hasIndexes: scene.shows('indexes') && scene.shows('logs'),
     hasMessages: scene.shows('messages'),
     hasNote: view.subject !== undefined || (scene.shows('verdicts') && !view.isQuestion),
+    hasCountBelow: view.arrangement === 'ring' && view.subject !== undefined && isHubCrossed,
     strips,
     command: widest([
       ...given.map((one) => scene.labelOf(one)),
@@ -131,12 +136,18 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
       hasLoad ? 'x←99' : '',
     ]),
     caption: widest(captionsOf(scene, changesMembers)),
-    value:
-      values === 0 || isOneWord
-        ? 0
-        : widest([...labels, hasLoad || !scene.shows('keys') ? 'x = 99' : `${view.keyPrefix ?? ''}x = 9`]),
+    value: values === 0 || isOneWord ? 0 : widthOfValues(scene, labels, hasLoad),
     values,
   };
+}
+
+/** A word without a key is written larger in rows, below a heading. In a ring it gets a verb. */
+function widthOfValues(scene: StageInstant, labels: readonly string[], hasLoad: boolean): number {
+  const { view, texts } = scene;
+  if (scene.shows('keys')) return widest([...labels, hasLoad ? 'x = 99' : `${view.keyPrefix ?? ''}x = 9`]);
+  return view.arrangement === 'rows'
+    ? widest([...labels.map((label) => `${label}00`), ...texts.verdicts.stateMachine.split(' '), 'x = 99'])
+    : widest([...labels, '99'].map((label) => texts.holds([label])));
 }
 
 function stripsOfClaim({ subject: { claim }, frame }: StageInstant): number {

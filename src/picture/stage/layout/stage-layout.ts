@@ -22,6 +22,8 @@ export interface LayoutNeeds extends Size {
   readonly hasMessages: boolean;
   /** For a verdict, a claim or a notice. */
   readonly hasNote: boolean;
+  /** The line of the note is high enough for a large count. */
+  readonly hasCountBelow?: boolean;
   /** How many strips stand beside the rows at once. */
   readonly strips: number;
   /** The widest command. */
@@ -111,14 +113,20 @@ export interface StageLayout {
 export const WIDTH_OF_VERDICT = 44;
 /** A stage with fewer lines than this shows no note, since the servers need its whole height. */
 const MIN_LINES_FOR_NOTE = 10;
+const MIN_LINES_FOR_COUNT = 20;
 
 /** The lines at the bottom of the stage, and the height that they leave. */
-export function noteAndHeight({ width, height, hasNote }: LayoutNeeds, { note: font, line }: Sizes) {
+export function noteAndHeight(
+  { width, height, hasNote, hasCountBelow }: LayoutNeeds,
+  { note: font, line, largeSeat }: Sizes,
+) {
   if (!hasNote || height < MIN_LINES_FOR_NOTE * line) return { note: null, height };
   const lines = width >= WIDTH_OF_VERDICT * font ? 1 : 2;
-  const y = height - (lines * line) / 2 - 2;
+  const hasRoomForCount = hasCountBelow && height >= MIN_LINES_FOR_COUNT * line;
+  const band = Math.max(lines * line, hasRoomForCount ? 2.4 * largeSeat : 0) + 4;
+  const y = height - band / 2;
   const note: LabelPlace = { left: 2, right: width - 2, x: width / 2, y, lines, grows: 'both' };
-  return { note, height: height - lines * line - 4 };
+  return { note, height: height - band };
 }
 
 export const roomOfClient = (client: ClientPlace, sizes: Sizes): Box[] => [

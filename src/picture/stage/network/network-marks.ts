@@ -24,10 +24,11 @@ export function shareAtCut(way: QuadraticCurve, cuts: readonly QuadraticCurve[])
   return step < 0 ? null : step / SAMPLES;
 }
 
-export function networkMarks({ layout, network, cuts, servers }: StageScene): Mark[] {
-  const line = (key: string, look: 'cut' | 'broken-link' | 'fault', d: string): Mark => ({
+export function networkMarks({ layout, network, cuts, servers, texts }: StageScene): Mark[] {
+  const line = (key: string, look: 'cut' | 'broken-link' | 'fault', d: string, says?: string): Mark => ({
     type: 'path',
     key,
+    says,
     layer: LAYER.ways,
     look,
     d,
@@ -36,7 +37,7 @@ export function networkMarks({ layout, network, cuts, servers }: StageScene): Ma
     opacity: 1,
   });
   const ids = servers.map(({ id }) => id);
-  const sides = sidesAmong(ids, network).join('|');
+  const sides = sidesAmong(ids, network);
   const links = cross(ids, ids).flatMap(([from, to]): Mark[] => {
     const [isBroken, isHeld] = [network.cuts, network.holds].map(
       (flags) => from !== to && flags[directedLinkIndex(from, to)],
@@ -48,7 +49,12 @@ export function networkMarks({ layout, network, cuts, servers }: StageScene): Ma
     const heads = [way, ...(isMutual ? [{ ...way, a: way.b, b: way.a }] : [])].map((one) => arrowHeadPath(one));
     const bars = isBroken ? [BLOCKED_AT.broken] : [BLOCKED_AT.held + 0.02, BLOCKED_AT.held + 0.06];
     return [
-      line(`link ${from} ${to}`, 'broken-link', curvePath(way)),
+      line(
+        `link ${from} ${to}`,
+        'broken-link',
+        curvePath(way),
+        texts.link(isMutual ? 'both' : isBroken ? 'one' : 'held', from, to),
+      ),
       line(
         `link ${from} ${to} bar`,
         'fault',
@@ -56,5 +62,8 @@ export function networkMarks({ layout, network, cuts, servers }: StageScene): Ma
       ),
     ];
   });
-  return [...cuts.map((cut, i) => line(`cut ${i} of ${sides}`, 'cut', curvePath(cut))), ...links];
+  return [
+    ...cuts.map((cut, i) => line(`cut ${i} of ${sides.join('|')}`, 'cut', curvePath(cut), texts.partition(sides))),
+    ...links,
+  ];
 }

@@ -8,40 +8,46 @@ import { type Statement, textMark } from '../../marks/label';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { estimateTextWidth, type Point } from '../../primitives/geometry';
 import { outlineMarks } from '../../table/log-marks';
-import { type Beat, SAME_BEAT } from '../scene/beats';
+import { type Beat, isDecisive, isInLog, SAME_BEAT } from '../scene/beats';
 import type { StageScene } from '../scene/stage-scene';
 
 /** A refusal leaves no trace in the picture, so its word would soon be a riddle. */
 const REFUSAL_STAYS: Microseconds = 60 * MILLISECOND;
 /** Between a word and its cell. */
-const MARGIN = 8;
+const MARGIN = 11;
 
-/** A word stays until the next beat, or until its server has moved on. */
+/** A word stays until its server has moved on, or until the next decisive change. A win outlasts those. */
 function opacityOf(scene: StageScene, beat: Beat): number {
   const { kind, server, at } = beat;
   const { role, status } = scene.frame.servers[server - 1];
   const changes = [
     ...scene.events('status', server),
-    ...(kind === 'committed' ? [] : scene.events('role', server)),
+    ...(isInLog(beat) ? [] : scene.events('role', server)),
     ...(kind === 'refuses' ? scene.events('append', server) : []),
   ].filter((change) => change.at > at + SAME_BEAT);
-  const isTrue = status !== 'crashed' && (kind !== 'leads' || role === 'leader');
+  const isTrue = (status === 'crashed') === (kind === 'crashes') && (kind !== 'leads' || role === 'leader');
   if (!isTrue && changes.length === 0) return 0;
   const replacing = scene.beats.filter(
-    (other) => other.at > at + SAME_BEAT || (other.at > at && other.server === server && other.kind === kind),
+    (other) =>
+      (other.at > at + SAME_BEAT &&
+        isDecisive(beat) &&
+        isDecisive(other) &&
+        (kind !== 'leads' || other.kind === kind)) ||
+      (other.at > at && other.server === server && other.kind === kind),
   );
   const end = min([...changes, ...replacing], (one) => one.at) ?? Infinity;
   return scene.during(at, Math.min(end, kind === 'refuses' ? at + REFUSAL_STAYS : Infinity));
 }
 
-const isAtServer = ({ kind }: Beat) => kind !== 'committed' && kind !== 'deleted';
+const wordOf = (scene: StageScene, { kind }: Beat): string =>
+  scene.texts.verdicts.beats[kind === 'learned' && scene.shows('values') ? 'applied' : kind];
 
 /** What has just happened to a server. It takes the place of its role. */
 export function beatStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
-  const beat = scene.beats.findLast((one) => one.server === id && isAtServer(one) && one.at <= scene.time);
+  const beat = scene.beats.findLast((one) => one.server === id && !isInLog(one) && one.at <= scene.time);
   const opacity = beat === undefined ? 0 : opacityOf(scene, beat);
   if (beat === undefined || opacity < 0.01) return null;
-  const text = scene.texts.verdicts.beats[beat.kind];
+  const text = wordOf(scene, beat);
   return {
     parts: [
       {
@@ -62,18 +68,24 @@ export function beatMarks(scene: StageScene): Mark[] {
   const { layout, texts } = scene;
   return scene.beats.flatMap((beat): readonly Mark[] => {
     const { kind, server, index } = beat;
-    const hasOwnMark = kind === 'committed' || (isAtServer(beat) && layout.seats[server - 1].label === null);
+    const hasOwnMark = isInLog(beat) ? kind !== 'deleted' : layout.seats[server - 1].label === null;
     const opacity = hasOwnMark && scene.isSeated(server) ? opacityOf(scene, beat) : 0;
     if (opacity === 0) return [];
     const key = `beat ${kind} ${server} ${beat.at}`;
-    const text = texts.verdicts.beats[kind];
+    const text = wordOf(scene, beat);
     const place = placeOf(scene, beat, estimateTextWidth(text, layout.sizes.word) / 2);
     const entry = index === undefined || !scene.shows('indexes') ? '' : ` ${texts.verdicts.entries(index, index)}`;
     const says = `${scene.nameOf(server)} ${text}${entry}`;
     const word = place && textMark({ key, text, says, look: 'strong' }, place.x, place.y, layout.sizes.word);
     const isNamed = scene.subject.cells?.some(({ servers }) => servers.includes(server));
-    const outline = index === undefined || isNamed ? [] : outlineMarks(scene, 'outline', { server, index }, 'named');
-    return faded([...outline, ...(word ? [{ ...word, layer: LAYER.messages }] : [])], opacity);
+    const outline =
+      index === undefined || isNamed || !isDecisive(beat)
+        ? []
+        : outlineMarks(scene, 'outline', { server, index }, 'named');
+    return faded(
+      [...outline, ...(word ? [{ ...word, layer: isDecisive(beat) ? LAYER.messages : LAYER.notes }] : [])],
+      opacity,
+    );
   });
 }
 
@@ -83,6 +95,8 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   const { logs, sizes } = layout;
   // Where refusals have their crosses after the logs, those say it.
   if (logs === null || (kind === 'refuses' && (scene.view.showsNext || scene.shows('verdicts')))) return null;
+  // The word that counts for a repeated command is "skipped".
+  if (kind === 'committed' && scene.subject.serials) return null;
   const end = scene.atEnd();
   const { log } = end.frame.servers[server - 1];
   const seat = layout.seats[server - 1];
@@ -91,8 +105,10 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   const isLast = index === undefined || index === log.index;
   const hasRoomAfter = after.x + MARGIN + 2 * half <= Math.min(right + half, end.limitOfRow(server));
   if (isLast && hasRoomAfter && seat.log.align === 0) return { x: after.x + MARGIN + half, y: after.y };
+  // Only a decisive word may hide the terms of the next row.
+  const lines = logs.table?.hasTermsAbove && !isDecisive({ kind }) ? 2.4 : 1;
   const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
-  if (index === undefined || hasPointers || (logs.table !== null && logs.table.gap < sizes.line)) return null;
+  if (index === undefined || hasPointers || (logs.table !== null && logs.table.gap < lines * sizes.line)) return null;
   const { x, y } = scene.slotOfIndex(server, index);
   const line = y + (seat.log.free ?? 1) * (logs.cellHeight / 2 + sizes.line * 0.8);
   const isOnCut = layout.arrangement === 'rows' && scene.cuts.some(({ a }) => Math.abs(a.y - line) < sizes.line * 0.7);

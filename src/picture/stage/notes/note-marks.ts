@@ -7,6 +7,7 @@ import { labelMarks, type Words } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
 import { outlineMarks } from '../../table/log-marks';
 import { claimMarks } from '../counts/claim-marks';
+import { sidesAmong } from '../layout/sides';
 import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } from '../scene/decision-to-show';
 import { LINGER } from '../scene/effects';
 import type { StageScene } from '../scene/stage-scene';
@@ -48,7 +49,7 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
  *
  * @param isHarmMarked red words already stand in the picture
  */
-export function noteMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
+export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Mark[] {
   const { frame, options, view, texts, time } = scene;
   const hasVerdicts = scene.shows('verdicts') && !view.isQuestion && scene.detail === 'all';
   const owesHarm = view.isHarm === true && !isHarmMarked && time === scene.progress.until;
@@ -58,8 +59,30 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
   const stall = owesHarm ? stallMarks(scene) : [];
   if (stall.length > 0) return [...claimMarks(scene, null), ...stall];
   const said = [...claimMarks(scene, scene.note), ...(hasVerdicts ? verdictMarks(scene) : [])];
-  if (said.length > 0 || !view.notice) return said;
+  if (said.length > 0) return said;
+  if (!view.notice) return networkNote(scene);
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
+}
+
+/** Whether a step needs the line for harm or for a verdict when it has come to rest. */
+export function endsWithNote(scene: StageScene): boolean {
+  const { view, options } = scene;
+  const hasVerdicts = scene.shows('verdicts') && !view.isQuestion;
+  return view.isHarm === true || (hasVerdicts && (Boolean(options.broken) || verdictMarks(scene.atEnd()).length > 0));
+}
+
+/** Says that a move has cut or healed the network, unless it has a more important change. */
+function networkNote(scene: StageScene): readonly Mark[] {
+  const { view, history, frame, beats, texts, layout } = scene;
+  const change = history.networkChange;
+  if (view.subject === undefined || change === undefined || change.at <= (view.playedFrom ?? Infinity)) return [];
+  const [before, after] = [change.before(), frame.network].map((network) => sidesAmong(layout.seating, network).length);
+  if (before === after || view.isQuestion || beats.length > 0) return [];
+  const text = after > before ? texts.verdicts.network.splits : texts.verdicts.network.heals;
+  return faded(
+    lineMarks(scene, { key: 'beat network 0', text, look: 'strong', font: layout.sizes.word }),
+    scene.effect(change.at),
+  );
 }
 
 function verdictMarks(scene: StageScene): Mark[] {

@@ -1,9 +1,15 @@
-/** The decisive changes of a move. Each gets a moment in which nothing else moves, and one word. */
+/**
+ * The changes of a move, each of which gets one word. A decisive one also gets a moment in which nothing else moves.
+ * Lesser ones are named where nothing more important is, so that every move ends with what has just happened.
+ */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { type AnyTransition, MILLISECOND, type Microseconds } from '../../../engine/sim';
 import {
+  appendedIndexRange,
   commitIndexAdvance,
+  hasNewSnapshot,
   leaderSteppedDown,
+  startedElection,
   truncatedEntriesOf,
   wonElection,
 } from '../../../engine/trace/explain/detect-server-changes';
@@ -15,13 +21,22 @@ import { entryAtIndex } from '../../logs/log-lookup';
 import type { StagePart, StageView } from '../stage-view';
 import { remember } from './remember';
 
-export type BeatKind = 'leads' | 'committed' | 'deleted' | 'refuses' | 'stepsDown';
+const DECISIVE = ['leads', 'committed', 'deleted', 'refuses', 'stepsDown'] as const;
+/** Of the lesser changes of logs, a move names only the first of these kinds that it has. */
+const LESSER_IN_LOG = ['compacted', 'copied', 'appended', 'learned'] as const;
+
+export type BeatKind = (typeof DECISIVE | typeof LESSER_IN_LOG)[number] | 'crashes' | 'restarts' | 'timesOut';
+
+const isAmong = (kinds: readonly BeatKind[]) => (beat: Pick<Beat, 'kind'>) => kinds.includes(beat.kind);
+
+export const isDecisive = isAmong(DECISIVE);
+export const isInLog = isAmong(['committed', 'deleted', ...LESSER_IN_LOG]);
 
 export interface Beat {
   readonly kind: BeatKind;
   readonly server: ServerId;
   readonly at: Microseconds;
-  /** The last entry that was committed. */
+  /** The last entry that it concerns. */
   readonly index?: LogIndex;
 }
 
@@ -35,6 +50,13 @@ const NEEDS: Readonly<Record<BeatKind, readonly StagePart[]>> = {
   deleted: ['logs'],
   refuses: ['messages'],
   stepsDown: ['roles'],
+  compacted: ['logs'],
+  copied: ['logs'],
+  appended: ['logs'],
+  learned: ['logs', 'commit'],
+  crashes: [],
+  restarts: [],
+  timesOut: ['roles'],
 };
 
 /** The beats after one instant and up to another that a view shows, oldest first. */
@@ -42,7 +64,7 @@ export function beatsBetween(
   trace: Trace,
   after: Microseconds,
   until: Microseconds,
-  { without = [], focus, isQuestion }: Pick<StageView, 'without' | 'focus' | 'isQuestion'>,
+  { without = [], focus, isQuestion, subject = {} }: Pick<StageView, 'without' | 'focus' | 'isQuestion' | 'subject'>,
 ): readonly Beat[] {
   if (isQuestion || !trace.kit.hasRoles || after >= until) return [];
   const all = remember(trace, `beats ${after} ${until}`, () => {
@@ -56,18 +78,51 @@ export function beatsBetween(
   });
   // The refusals that follow a win are late votes, or the usual repair of logs.
   const won = all.findLast(({ kind }) => kind === 'leads')?.at ?? Infinity;
-  return all.filter(
+  const seen = all.filter(
     ({ kind, server, at, isEmpty }) =>
       !(kind === 'refuses' && at > won) &&
+      !(kind === 'timesOut' && won < Infinity) &&
       NEEDS[kind].every((part) => !without.includes(part)) &&
       focus?.servers.includes(server) !== false &&
+      // Without roles, a focus leaves no room for a server's label.
+      (!focus || isInLog({ kind }) || !without.includes('roles')) &&
       !(isEmpty && without.includes('indexes')),
   );
+  const about = [...(subject.servers ?? []), ...(subject.cells ?? []).flatMap(({ servers }) => servers)];
+  const told = seen.filter(
+    (beat) => isDecisive(beat) || !isInLog(beat) || about.length === 0 || about.includes(beat.server),
+  );
+  const named = told.some((beat) => isDecisive(beat) && isInLog(beat))
+    ? undefined
+    : LESSER_IN_LOG.find((kind) => told.some((beat) => beat.kind === kind));
+  const isLatest = (beat: Beat) =>
+    told.findLast((one) => one.server === beat.server && (isInLog(beat) ? one.kind === beat.kind : !isInLog(one))) ===
+    beat;
+  return told.filter((beat) => isDecisive(beat) || ((!isInLog(beat) || beat.kind === named) && isLatest(beat)));
 }
 
 type Change = Pick<Beat, 'kind' | 'index'> & { readonly isEmpty?: boolean };
 
-function changesIn({ kit }: Trace, transition: AnyTransition, view: ServerView): Change[] {
+function changesIn(trace: Trace, transition: AnyTransition, view: ServerView): Change[] {
+  const decisive = decisiveChangesIn(trace, transition, view);
+  return decisive.length > 0 ? decisive : lesserChangesIn(transition);
+}
+
+function lesserChangesIn(transition: AnyTransition): Change[] {
+  const { before, after } = transition;
+  if (before === null || after === null) return [];
+  const isDown = after.status === 'crashed';
+  if (isDown !== (before.status === 'crashed')) return [{ kind: isDown ? 'crashes' : 'restarts' }];
+  if (startedElection(transition)) return transition.kind === 'deliver' ? [] : [{ kind: 'timesOut' }];
+  if (hasNewSnapshot(transition)) return [{ kind: 'compacted', index: after.snapshot?.last.index }];
+  const index = appendedIndexRange(transition)?.to;
+  const isEmpty = after.log?.command.type === 'noop';
+  if (index !== undefined) return [{ kind: after.role === 'leader' ? 'appended' : 'copied', index, isEmpty }];
+  const learned = commitIndexAdvance(transition);
+  return learned === null ? [] : [{ kind: 'learned', index: learned.to }];
+}
+
+function decisiveChangesIn({ kit }: Trace, transition: AnyTransition, view: ServerView): Change[] {
   const { kind, after, recorded } = transition;
   if (wonElection(transition)) return [{ kind: 'leads' }];
   const changes: Change[] = [];

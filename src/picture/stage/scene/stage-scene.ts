@@ -64,7 +64,6 @@ export class StageScene extends StageInstant {
     this.layout = layout;
     this.viewBox = viewBox;
     this.note = note;
-    this.cuts = cuts;
     this.beats =
       view.subject === undefined || view.playedFrom === undefined
         ? []
@@ -80,6 +79,9 @@ export class StageScene extends StageInstant {
     // Room for the entries of a move is made before it begins, so that nothing shifts when they come.
     const end = this.atEnd();
     this.slack = end === this ? slack : Math.min(slack, end.slack);
+    // In a step, the seats of a count are not on their rows, so no cut runs between them.
+    const strips = view.subject === undefined ? null : layout.logs?.table?.strips;
+    this.cuts = strips?.width ? cuts.map((cut) => endingAt(cut, strips.left - this.slack)) : cuts;
     this.emphasis = emphasisOf(this);
   }
 
@@ -131,6 +133,12 @@ export class StageScene extends StageInstant {
   }
 }
 
+const endingAt = ({ a, b }: QuadraticCurve, x: number): QuadraticCurve => ({
+  a,
+  control: { x: (a.x + x) / 2, y: a.y },
+  b: { x, y: b.y },
+});
+
 function arrange(instant: StageInstant) {
   const cast = castOf(instant);
   const needs = layoutNeedsOf(instant, cast);
@@ -141,7 +149,8 @@ function arrange(instant: StageInstant) {
   const clients = cast.areClientsDrawn ? cast.clients : [];
   const isCutSeen = !instant.view.focus || sidesAmong(drawn, instant.network).length > 1;
   return {
-    ...framingOf(instant, layout, drawn, clients.length > 0),
+    // The frame includes the servers that a story will add, or it would jump when they come.
+    ...framingOf(instant, layout, instant.view.focus ? drawn : layout.seating, clients.length > 0),
     servers: cast.servers,
     clients,
     needs,

@@ -1,25 +1,24 @@
 /** The words at a server: its caption, in a ring its strip, and its stored values. */
 
-import { entriesBetween, type ServerId } from '../../../engine/cluster-model';
+import type { ServerId } from '../../../engine/cluster-model';
 import { MILLISECOND } from '../../../engine/sim';
 import type { ServerClocks } from '../../../engine/trace/frame-at';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { type LabelPlace, labelMarks, type Statement, type Words } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
 import { crownHeight } from '../../marks/sizes';
-import { MAX_VALUES } from '../../table/table-layout';
 import { serverStateText, specialStandingText } from '../../texts/server-labels';
-import { talliesAtEnd } from '../counts/hub-count';
+import { talliesAtEnd } from '../counts/ring-count';
 import { type Count, countStatements } from '../counts/strip-marks';
 import { groupsLedBy } from '../group-columns';
 import { beatStatement } from '../notes/beat-marks';
-import { CHANGE_STAYS } from '../scene/effects';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { countsDown, gaugeOf } from './gauges';
 import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
 import { hasElectionTimer } from './timer-marks';
+import { hasStateMachines, stateMachineMarks, valueStatements } from './value-marks';
 
 /** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
 const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, beat: 5 };
@@ -27,7 +26,7 @@ const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, beat: 5 };
 export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
   const { layout, frame } = scene;
   const first = Math.min(...clocks.filter(hasElectionTimer).map(({ timer }) => timer?.remaining ?? 0));
-  return clocks.flatMap((clock) => {
+  const captions = clocks.flatMap((clock) => {
     const { server } = clock;
     const seat = layout.seats[server.id - 1];
     const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
@@ -37,11 +36,13 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
       ...waitingStatements(scene, clock, first),
       ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
     ];
-    const values = valueStatements(scene, server);
+    const values = hasStateMachines(scene) ? [] : valueStatements(scene, server, RANK.value);
     const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
+    // Its new role is news, too.
+    const isNewCandidate = server.role === 'candidate' && server.status === 'up' && layout.arrangement === 'ring';
     const draw = () => {
-      const standing = standingStatements(scene, server, beat !== null);
+      const standing = standingStatements(scene, server, beat !== null && !isNewCandidate);
       const statements = [...(beat === null ? [] : [beat]), ...standing, ...moving];
       const label = place && moved(place, place.grows === 'both' ? -scene.slack : 0, drop);
       const end = seat.values && moved(seat.values, -scene.slack, 0);
@@ -55,6 +56,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
       draw,
     );
   });
+  return hasStateMachines(scene) ? [...captions, ...stateMachineMarks(scene)] : captions;
 }
 
 /** How much larger the label of a server is drawn if its count is the subject, and the lines that it must keep. */
@@ -145,39 +147,4 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
     parts: [{ ...one, font: isLoud ? scene.layout.sizes.word : undefined, key: `waits ${server.id} ${i}` }],
     rank: RANK.count - i / 10,
   }));
-}
-
-/** Of many values, those that were written last. One that has just changed stands out. */
-function valueStatements(scene: StageScene, server: ServerView): Statement[] {
-  const { id, values, status, log, base, lastApplied } = server;
-  if (!scene.shows('values') || scene.hasOneValue || status === 'crashed' || values.size === 0) return [];
-  const applied = scene.events('commit', id).at(-1);
-  const isNew = applied !== undefined && scene.during(applied.at, applied.at + CHANGE_STAYS) > 0;
-  const entries = isNew ? entriesBetween(log, Math.max(applied.from + 1, applied.to - 8), applied.to) : [];
-  // After a snapshot is installed, all values count as changed.
-  const isRestored = isNew && applied.to === base && applied.to - applied.from > 1;
-  const isStressed = (key: string) =>
-    scene.subject.key !== undefined
-      ? key === scene.subject.key
-      : isRestored || entries.some(({ command }) => command.type === 'client' && command.operation.key === key);
-  const written =
-    values.size > 1 ? entriesBetween(log, Math.max(base + 1, lastApplied - 8), Math.min(lastApplied, log.index)) : [];
-  const recent = [
-    ...written.map(({ command }) => command.type === 'client' && command.operation.key),
-    scene.subject.key,
-  ];
-  const kept = [...values.keys()].sort((a, b) => recent.lastIndexOf(a) - recent.lastIndexOf(b)).slice(-MAX_VALUES);
-  return [...values]
-    .filter(([key]) => kept.includes(key))
-    .map(([key, value]) => ({
-      // The key changes when another value is added, which moves this one. One part, so that it is never wrapped.
-      parts: [
-        {
-          key: `value ${id} ${key} among ${[...kept].sort()}`,
-          text: scene.valueLabel(key, value).replace(' = ', '\u00a0=\u00a0'),
-          look: isStressed(key) ? 'strong' : scene.view.subject === undefined ? 'quiet' : 'plain',
-        },
-      ],
-      rank: RANK.value + kept.indexOf(key) / 10,
-    }));
 }

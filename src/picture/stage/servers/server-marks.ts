@@ -5,6 +5,7 @@ import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
 import { describeServer, serverHint } from '../../texts/server-labels';
 import { groupsLedBy } from '../group-columns';
 import { isTerse } from '../layout/layout-needs';
+import { isDecisive } from '../scene/beats';
 import type { StageScene } from '../scene/stage-scene';
 import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
@@ -12,7 +13,7 @@ import { stageServerStateOf } from './server-state';
 export function serverMarks(scene: StageScene): Mark[] {
   const { layout, subject, servers, view } = scene;
   // Where an entry is outlined or a change is named, that has the emphasis.
-  const hasOtherEmphasis = scene.beats.length > 0 || (subject.cells !== undefined && scene.shows('logs'));
+  const hasOtherEmphasis = scene.beats.some(isDecisive) || (subject.cells !== undefined && scene.shows('logs'));
   const named = view.you !== undefined ? [view.you] : hasOtherEmphasis ? [] : (subject.servers ?? []);
   // Halos single servers out, so there are none if the sentence names all servers.
   const lit = servers.every(({ id }) => named.includes(id)) ? [] : servers.filter(({ id }) => named.includes(id));
@@ -47,7 +48,15 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     : role === 'precandidate';
   const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
   const termText = scene.shows('terms') ? texts.chip(term) : '';
-  const details = [valueDescription(scene, server), view.notes?.[id - 1] ?? logDescription(scene, server)];
+  const hasHint = view.subject === undefined && scene.shows('terms');
+  const vote = hasHint && scene.options.isSpoken && server.votedFor !== null ? texts.voted(server.votedFor) : '';
+  const describe = (log: string) =>
+    describeServer(
+      state,
+      texts,
+      [vote, valueDescription(scene, server), view.notes?.[id - 1] ?? log, groupsLedBy(scene, id)],
+      view.without,
+    );
   return {
     type: 'server',
     key: `server ${id}`,
@@ -61,8 +70,9 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     look: !scene.shows('roles') || status === 'crashed' ? 'follower' : isOutsider ? 'outsider' : role,
     status,
     name: scene.nameOf(id),
-    description: describeServer(state, texts, [...details, groupsLedBy(scene, id)], view.without),
-    hint: view.subject === undefined && scene.shows('terms') ? serverHint(server, texts) : '',
+    description: describe(logDescription(scene, server)),
+    says: scene.options.isSpoken ? describe('') : undefined,
+    hint: hasHint ? serverHint(server, texts) : '',
     termText: isTerse(scene) && role !== 'leader' ? '' : termText,
     termNumber: termText === '' ? '' : String(term),
     value: held && scene.valueLabel(...held),

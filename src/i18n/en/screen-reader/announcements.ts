@@ -1,0 +1,64 @@
+/** What has just happened, for screen readers. */
+import { commonPhrases } from '../core/common-phrases';
+
+const { server, servers, capital } = commonPhrases;
+
+/** Who votes; `next`: the new half of a joint configuration, otherwise empty. */
+interface ConfigurationVoters {
+  readonly voters: readonly number[];
+  readonly next: readonly number[];
+}
+
+interface AnnouncementFacts {
+  readonly leader: { readonly server: number; readonly term: number } | null;
+  readonly candidates: readonly number[];
+  readonly preCandidates: readonly number[];
+  readonly steppedDown: readonly number[];
+  readonly lostQuorum: readonly number[];
+  readonly left: readonly number[];
+  readonly handover: { readonly from: number; readonly to: number; readonly failed: boolean } | null;
+  readonly learners: readonly number[];
+  readonly gaveUp: boolean;
+  readonly configuration: ConfigurationVoters | null;
+  readonly rolledBack: readonly number[];
+  readonly installed: readonly number[];
+  readonly crashed: readonly number[];
+  readonly restarted: readonly number[];
+  readonly paused: readonly number[];
+  readonly resumed: readonly number[];
+  readonly network: 'cut' | 'healed' | null;
+}
+
+const members = ({ voters, next }: ConfigurationVoters): string =>
+  next.length === 0
+    ? `${servers(voters)} ${voters.length === 1 ? 'votes' : 'vote'}`
+    : `Joint configuration: decisions need a majority of ${servers(voters)} and one of ${servers(next)}`;
+
+export const announcementSentence = (facts: AnnouncementFacts): string => {
+  const sentences: string[] = [];
+  const say = (ids: readonly number[], verb: string) => {
+    if (ids.length > 0) sentences.push(`${servers(ids)} ${verb}.`);
+  };
+  say(facts.crashed, 'crashed');
+  say(facts.restarted, 'restarted');
+  say(facts.paused, 'paused');
+  say(facts.resumed, 'resumed');
+  if (facts.network !== null)
+    sentences.push(facts.network === 'cut' ? 'The network is cut.' : 'The network is healed.');
+  say(facts.lostQuorum, 'lost the majority and stepped down');
+  say(facts.left, 'left the cluster');
+  say(facts.steppedDown, 'stepped down');
+  if (facts.handover !== null) {
+    const { from, to, failed } = facts.handover;
+    sentences.push(failed ? `${server(from)} gave up handing over.` : `${server(from)} hands over to ${server(to)}.`);
+  }
+  say(facts.preCandidates, facts.preCandidates.length === 1 ? 'asks for pre-votes' : 'ask for pre-votes');
+  say(facts.candidates, facts.candidates.length === 1 ? 'starts an election' : 'start elections');
+  if (facts.leader !== null) sentences.push(`${server(facts.leader.server)} is leader of term ${facts.leader.term}.`);
+  say(facts.learners, facts.learners.length === 1 ? 'catches up without a vote' : 'catch up without a vote');
+  if (facts.gaveUp) sentences.push('The new servers were too slow and were not added.');
+  if (facts.configuration !== null) sentences.push(`${members(facts.configuration)}.`);
+  say(facts.rolledBack, 'went back to the previous configuration');
+  say(facts.installed, 'installed a snapshot');
+  return capital(sentences.join(' '));
+};

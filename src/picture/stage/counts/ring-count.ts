@@ -1,0 +1,131 @@
+/** Where a step is about one majority, its count is drawn large: in the hub of the ring, or else below the ring. */
+
+import { max } from 'd3';
+import { clamp } from '../../../engine/utils';
+import { faded } from '../../marks/blend-marks';
+import { textMark } from '../../marks/label';
+import { LAYER, type Mark } from '../../marks/mark-types';
+import { MAX_SERVERS_AROUND_COUNT } from '../layout/layout-needs';
+import { isRoutine } from '../scene/emphasis';
+import { remember } from '../scene/remember';
+import type { StageScene } from '../scene/stage-scene';
+import { type Count, isMajority, lengthOfStrip, shareOf, stripInLine } from './strip-marks';
+import { talliesOf } from './tallies';
+
+/** The most that a seat's radius takes of a server's radius and of the hub's, and all seats of the hub's width. Those of two rivals are smaller. */
+const SHARE = { server: 0.4, hub: 0.26, width: 0.42, rival: 0.85 };
+
+/** A count leaves its server's label, or the hub, only if its seats grow by this much. */
+const LEAST_GAIN = 1.3;
+/** Below the ring, the seats leave this share of the width to their words. */
+const SHARE_OF_WORDS = 0.48;
+/** The usual width of those words, in ems. */
+const WIDTH_OF_WORDS = 10;
+
+const seatRadiusBelow = ({ layout: { sizes, size, note }, viewBox }: StageScene, seats: number): number =>
+  Math.min(
+    sizes.largeSeat,
+    (size.height - (note?.y ?? size.height) - 2) / 1.2,
+    (viewBox.width * (1 - SHARE_OF_WORDS)) / lengthOfStrip(seats),
+  );
+
+const seatRadius = ({ layout: { r, hub } }: StageScene, seats: number): number =>
+  hub === null ? 0 : Math.min(r * SHARE.server, hub.r * SHARE.hub, (2 * hub.r * SHARE.width) / seats);
+
+export type CountPlace = 'hub' | 'below';
+
+/** Whether no cut and no message crosses the hub when the step has come to rest. */
+function isHubFree(scene: StageScene): boolean {
+  const { layout, cuts, history, emphasis } = scene.atEnd();
+  const isCrossed =
+    layout.seating.length > MAX_SERVERS_AROUND_COUNT &&
+    scene.shows('messages') &&
+    history.journeys.some(
+      (one) => one.end === undefined && emphasis.atRest(one) * emphasis.message(one) > 0 && !isRoutine(scene, one),
+    );
+  return cuts.length === 0 && !isCrossed;
+}
+
+/** Null unless these counts are a single one or those of two rivals, in a step. */
+export function placeOfCounts(scene: StageScene, counts: readonly Count[]): CountPlace | null {
+  const { view, layout, note } = scene;
+  const areRivals = counts.length === 2 && counts.every(({ isElection, owner }) => isElection && owner !== undefined);
+  if (view.subject === undefined || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
+  if (counts.some(({ rows }) => rows.length > 1)) return null;
+  const isLarge = (r: number) => r > layout.sizes.seat * LEAST_GAIN;
+  const seats = counts[0].rows[0].voters.length;
+  const inHub = isHubFree(scene) ? seatRadius(scene, seats) * (areRivals ? SHARE.rival : 1) : 0;
+  const below = areRivals || note === null ? 0 : seatRadiusBelow(scene, seats);
+  if (isLarge(inHub) && inHub * LEAST_GAIN >= below) return 'hub';
+  return isLarge(below) ? 'below' : null;
+}
+
+/** The tallies with which a step ends. Of several, it is about those of its servers, and of these the latest term's. */
+export function talliesAtEnd(scene: StageScene): readonly Count[] {
+  const end = scene.atEnd();
+  const read = () => {
+    const all = talliesOf(end);
+    const named = all.filter(({ owner = 0 }) => end.subject.servers?.includes(owner));
+    const termOf = ({ owner = 0 }: Count) => end.frame.servers[owner - 1].term;
+    const told = named.length > 0 ? named : all;
+    return told.filter((one) => termOf(one) === max(told, termOf));
+  };
+  return scene.view.subject === undefined ? [] : remember(end, 'tallies', read);
+}
+
+/** The votes of one of two candidates, in the upper or lower half of the hub. */
+export function rivalCountMarks(scene: StageScene, count: Count, isUpper: boolean): readonly Mark[] {
+  const { hub, sizes } = scene.layout;
+  const { verdicts } = scene.texts;
+  const [row] = count.rows;
+  if (hub === null) return [];
+  const key = `${count.key} @rival`;
+  const strip = stripInLine(scene, { ...count, key }, 0, seatRadius(scene, row.voters.length) * SHARE.rival);
+  const side = isUpper ? -1 : 1;
+  const y = hub.y + side * strip.height * 0.62;
+  const text = verdicts.withReason(count.longTitle ?? count.title, shareOf(scene, count, row));
+  const words = textMark(
+    { key: `${key} words`, text, look: 'strong' },
+    hub.x,
+    y + side * (strip.height / 2 + sizes.line * 0.7),
+    sizes.note,
+  );
+  return faded([{ ...strip, x: hub.x, y, layer: LAYER.bodies }, words], count.opacity);
+}
+
+/** Its title, its seats, and whether they are a majority. */
+export function largeCountMarks(scene: StageScene, count: Count, place: CountPlace): readonly Mark[] {
+  const { layout, note, texts } = scene;
+  const { hub, sizes } = layout;
+  const { verdicts } = texts;
+  const [row] = count.rows;
+  const r = (place === 'hub' ? seatRadius : seatRadiusBelow)(scene, row.voters.length);
+  const strip = { ...stripInLine(scene, { ...count, key: `${count.key} @${place}` }, 0, r), layer: LAYER.bodies };
+  const isJudged = isMajority(row) || count.owner === undefined || place === 'below';
+  const remark = count.remark ?? (isJudged ? verdicts.majority(isMajority(row)) : '');
+  const share = shareOf(scene, count, row);
+  const text = remark === '' ? share : verdicts.withReason(share, remark);
+  const title = { key: `${strip.key} title`, text: count.longTitle ?? count.title, look: 'quiet' } as const;
+  const result = { key: `${strip.key} words`, text, look: isMajority(row) ? 'strong' : 'plain' } as const;
+  if (place === 'hub' && hub !== null) {
+    const { x, y } = hub;
+    const reach = strip.height / 2 + sizes.line * 0.8;
+    const marks = [
+      textMark(title, x, y - reach, sizes.note),
+      { ...strip, x, y },
+      textMark(result, x, y + reach, sizes.word),
+    ];
+    return faded(marks, count.opacity);
+  }
+  if (note === null) return [];
+  // The words change as the seats fill, so their room is fixed.
+  const width = strip.width + Math.min(scene.viewBox.width * SHARE_OF_WORDS, WIDTH_OF_WORDS * sizes.word);
+  const left = clamp((hub ?? note).x - width / 2, note.left, Math.max(note.left, note.right - width));
+  const [x, { y }] = [left + strip.width + sizes.note, note];
+  const marks = [
+    textMark(title, x, y - sizes.line * 0.55, sizes.note, 'start'),
+    { ...strip, x: left + strip.width / 2, y },
+    textMark(result, x, y + sizes.line * 0.5, sizes.word, 'start'),
+  ];
+  return faded(marks, count.opacity);
+}

@@ -1,0 +1,136 @@
+/** The counts beside rows. They stand side by side, and share their room. */
+import { extent, sum } from 'd3';
+import type { ServerId } from '../../../engine/cluster-model';
+import { grantedVotersIn } from '../../../engine/trace/decision-evidence';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import { faded } from '../../marks/blend-marks';
+import { labelMarks, type Statement, type Words } from '../../marks/label';
+import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
+import type { StageScene } from '../scene/stage-scene';
+import { type Count, isMajority, lengthOfStrip, seatOf, shareOf, stripInLine, stripOf } from './strip-marks';
+
+/** The most that a seat's radius takes of its strip's width, and of a server's radius if it stands on its row. */
+const SHARE = { width: 0.35, server: 0.5, named: 0.8 };
+/** Around the seats on rows, and between a strip and its words. */
+const MARGIN = 4;
+
+/** The room of one strip: its middle, its width, and the middles of the first and the last row. */
+type Column = Readonly<Record<'x' | 'width' | 'top' | 'bottom', number>>;
+
+/** A strip, and where its words begin above and below. */
+interface Placed {
+  readonly strip: StripMark;
+  readonly above: number;
+  readonly below: number;
+}
+
+/** A candidate that gives up has no votes to show, but the room of its strip closes gradually. */
+function roomLeftBy(scene: StageScene, { id, role }: ServerView): number {
+  const change = role === 'follower' ? scene.events('role', id).at(-1) : undefined;
+  return change === undefined || change.from === 'leader' || change.from === role ? 0 : 1 - scene.effect(change.at);
+}
+
+/** In a step, the seats fill from the bottom towards their line. Null if they would be too small for that. */
+function uprightStrip(scene: StageScene, count: Count, half: number, { x, width, top, bottom }: Column): Placed | null {
+  const { sizes, seating } = scene.layout;
+  const length = lengthOfStrip(seating.length);
+  const r = Math.min(sizes.largeSeat, width * SHARE.width, (bottom - top + 2 * sizes.rowSeat) / length);
+  if (scene.view.subject === undefined || count.isByName || r < sizes.seat) return null;
+  const { width: height, height: across, seats, line = 0, ...lying } = stripInLine(scene, count, half, r);
+  const below = (top + bottom + length * r) / 2;
+  const upright = { width: across, height, line: -line, seats: seats.map((seat) => ({ ...seat, x: 0, y: -seat.x })) };
+  return { strip: { ...lying, ...upright, isUpright: true, x, y: below - height / 2 }, above: below - height, below };
+}
+
+function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, top, bottom }: Column): Placed {
+  const { layout, view } = scene;
+  const { sizes } = layout;
+  const row = count.rows[half];
+  const r = Math.min(
+    view.subject ? sizes.rowSeat : sizes.seat + 2,
+    layout.r * (count.isByName ? SHARE.named : SHARE.server),
+    width * SHARE.width,
+  );
+  const y = (top + bottom) / 2;
+  const seats = row.voters
+    .filter((id) => scene.isSeated(id))
+    .map((id) => ({ ...seatOf(scene, count, row, id, count.isByName ? r : 0), x: 0, y: layout.seats[id - 1].y - y }));
+  const size = { width: Math.min(2 * (r + MARGIN), width - 1), height: bottom - top + 2 * (r + MARGIN) };
+  return { strip: { ...stripOf(count, half), ...size, x, y, r, seats }, above: top - r, below: bottom + r };
+}
+
+/** @param owner names the server that counts, if there are several */
+function marksOfHalf(
+  scene: StageScene,
+  count: Count,
+  half: number,
+  column: Column,
+  owner: string,
+  isFirst: boolean,
+): Mark[] {
+  const { sizes, logs } = scene.layout;
+  const { verdicts } = scene.texts;
+  const { x, width } = column;
+  const row = count.rows[half];
+  const { strip, above, below } = uprightStrip(scene, count, half, column) ?? stripOnRows(scene, count, half, column);
+  const isBesideCut = strip.isUpright && scene.cuts.length > 0;
+  const agreed = grantedVotersIn(row).map((voter) => scene.nameOf(voter));
+  const say = (name: string, text: string, look: Words['look'], rank: number, font?: number): Statement => ({
+    parts: [{ key: `${strip.key} ${name}`, text, look, font, says: name === 'title' ? '' : undefined }],
+    rank,
+  });
+  const words = (grows: 'up' | 'down', statements: readonly Statement[]) => {
+    const reach = MARGIN + 1 + sizes.line / 2;
+    // The remark on why a majority is not enough is wider than a small strip. The first has spare room at its left.
+    const extra = grows === 'down' && count.remark && isFirst && !isBesideCut ? sizes.strip / 2 : 0;
+    const [left, right, lines] = [x - width / 2 - extra, x + width / 2, logs?.table?.strips?.lines ?? 1];
+    return labelMarks(
+      { left, right, x, y: grows === 'up' ? above - reach : below + reach, lines, grows },
+      statements,
+      sizes,
+    );
+  };
+  const remark = count.remark ?? (scene.kit.hasRoles ? verdicts.majority(isMajority(row)) : '');
+  const isNarrow = width < sizes.note * 4;
+  const isLarge = strip.isUpright || count.isByName;
+  const font = isLarge && count.share === undefined && width >= sizes.word * 5 ? sizes.word : undefined;
+  const isReached = isLarge && isMajority(row) && count.remark === undefined;
+  return [
+    { ...strip, layer: LAYER.ground, says: verdicts.withReason(count.longTitle ?? count.title, agreed.join(' ')) },
+    ...words('up', [
+      say('half', count.rows.length > 1 ? verdicts.halves[half] : '', 'plain', 2),
+      say('title', isNarrow && owner !== '' ? '' : count.title, 'plain', 1),
+      say('owner', owner, 'strong', isNarrow ? 3 : 0),
+    ]),
+    ...words('down', [
+      say('words', isNarrow ? `${agreed.length}/${row.voters.length}` : shareOf(scene, count, row), 'strong', 1, font),
+      say('remark', isNarrow ? '' : remark, isReached ? 'strong' : 'quiet', 0, isReached ? font : undefined),
+    ]),
+  ];
+}
+
+export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): Mark[] {
+  const { sizes, seats, logs } = scene.layout;
+  const place = logs?.table?.strips;
+  if (!place) return [];
+  const [top = 0, bottom = 0] = extent(scene.servers, ({ id }) => seats[id - 1].y);
+  // Claims and tallies are never shown together, so each kind is laid out from the left on its own.
+  const kin = (count: Count) => counts.filter(({ owner }) => (owner === undefined) === (count.owner === undefined));
+  const presence = ({ opacity, rows }: Count) => Math.min(1, opacity * 3) * rows.length;
+  const vacated = (last: ServerId) => sum(scene.servers, (one) => (one.id <= last ? roomLeftBy(scene, one) : 0));
+  return counts.flatMap((count) => {
+    const others = kin(count);
+    const { owner: id = 0 } = count;
+    const taken = sum(others, presence) + (id === 0 ? 0 : vacated(Infinity));
+    const width = Math.min(sizes.strip, place.width / Math.max(1, taken));
+    const before = sum(others.slice(0, others.indexOf(count)), presence) + vacated(id);
+    const hasRivals = others.length > 1 && id > 0;
+    // The key changes with the number of tallies, so that a tally fades to its new place and does not jump.
+    const keyed = { ...count, key: hasRivals ? `${count.key} @${others.length}` : count.key };
+    const marks = count.rows.flatMap((_, half) => {
+      const column = { x: place.left - scene.slack + width * (before + half + 0.5), width, top, bottom };
+      return marksOfHalf(scene, keyed, half, column, hasRivals ? scene.nameOf(id) : '', before + half === 0);
+    });
+    return faded(marks, count.opacity);
+  });
+}
