@@ -82,6 +82,8 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     entries: (from, to) => `${entry} ${range(from, to)}`,
     you: '☞',
     notices: { newExample: '* * *', byTheRules: '↻' },
+    veil: { note: () => '', unknown: '?', restUnknown: '?' },
+    doneYetLost: '✓ → ✕',
     lost: `${committed} ✕`,
     stalls: { noLeader: `${leader} ✕`, clientWaits: `${client} …`, noCommit: `${committed} ✕` },
     beats: {

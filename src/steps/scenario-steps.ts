@@ -176,6 +176,7 @@ function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture
     ...plain,
     ...(about.nextIndex && { showsNext: true }),
     ...(step.invites === 'write' && { expectsClient: true }),
+    ...(step.turn && plain.without?.includes('unknown') && { isVeiled: true }),
   };
   if (told === step) return { about, picture };
   return {

@@ -16,6 +16,7 @@ export const STAGE_PARTS = [
   'indexes',
   'keys',
   'clock',
+  'unknown',
 ] as const;
 
 export type StagePart = (typeof STAGE_PARTS)[number];

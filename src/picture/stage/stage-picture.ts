@@ -22,6 +22,7 @@ import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
 import { beatMarks } from './notes/beat-marks';
 import { endsWithNote, noteMarks } from './notes/note-marks';
+import { withVeil } from './notes/veil-marks';
 import { atRest, type SceneProgress } from './scene/effects';
 import { remember } from './scene/remember';
 import { type StageOptions, sceneId } from './scene/stage-instant';
@@ -111,7 +112,7 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
   // A new network cut fades in, while the servers glide to their new seats.
   const marks =
     change === undefined || changed === 1
-      ? marksOf(scene)
+      ? withVeil(scene, marksOf(scene))
       : blendMarks(marksOf(new StageScene(moment, progress, options, change.before())), marksOf(scene), changed);
   return { marks: stacked(marks), layout, viewBox, columns, cuts, sides: partitionGroups(frame.network) };
 }

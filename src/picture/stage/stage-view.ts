@@ -43,6 +43,8 @@ export interface StageView {
   readonly isHarm?: boolean;
   /** The server whose decision the reader makes. */
   readonly you?: ServerId;
+  /** Shows only what that server knows or, if there is none, what the first client knows. */
+  readonly isVeiled?: boolean;
   /** Says that the cluster is another than that of the step before. */
   readonly notice?: 'newExample' | 'byTheRules';
   /** Draws a client although the run has no request yet. */

@@ -147,23 +147,29 @@ function commitMarks(scene: StageScene, { id, commitIndex, status, stored }: Ser
   ];
 }
 
-/** Says below an applied entry whose command its client had sent before that it was skipped, or else applied twice. */
+/**
+ * Says below an applied entry whose command its client had sent before that it was skipped, or else applied twice.
+ * After a wrong choice, that includes the same write under a new number.
+ */
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
   if (!scene.subject.serials) return [];
   const { skipped, appliedTwice } = scene.texts.verdicts;
-  const isHarm = scene.frame.options.off.includes('noDedup');
-  const seen = new Set<string>();
-  return entriesBetween(log, scene.columns.shown[0], lastApplied).flatMap(({ command, index }): Mark | [] => {
-    if (command.type !== 'client') return [];
-    const name = `${command.client} ${command.serial}`;
-    const isRepeat = seen.has(name);
-    seen.add(name);
+  const applied = entriesBetween(log, scene.columns.shown[0], lastApplied).flatMap(({ command, index }) =>
+    command.type === 'client' ? { ...command, index, write: JSON.stringify(command.operation) } : [],
+  );
+  return applied.flatMap(({ client, serial, write, index }, i): Mark | [] => {
+    const earlier = applied.slice(0, i).filter((one) => one.client === client);
+    const isRetry = earlier.some((one) => one.serial === serial);
+    const isTwice = isRetry
+      ? scene.frame.options.off.includes('noDedup')
+      : scene.view.isHarm && earlier.some((one) => one.write === write);
+    if (!isRetry && !isTwice) return [];
     const { x, y } = below(scene, id, index);
     const words = {
       key: `skipped ${id} ${index}`,
-      text: isHarm ? appliedTwice : skipped,
-      look: isHarm ? 'fault' : 'strong',
+      text: isTwice ? appliedTwice : skipped,
+      look: isTwice ? 'fault' : 'strong',
     } as const;
-    return isRepeat ? textMark(words, x, y, scene.layout.sizes.note) : [];
+    return textMark(words, x, y, scene.layout.sizes.note);
   });
 }

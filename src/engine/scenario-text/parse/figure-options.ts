@@ -20,7 +20,7 @@ export const FIGURE_MARKS = [
 ] as const;
 
 /** What `show`, `hide` and `without` take. */
-export const VIEW_MARKS = [...FIGURE_MARKS, 'indexes', 'keys', 'clock'] as const;
+export const VIEW_MARKS = [...FIGURE_MARKS, 'indexes', 'keys', 'clock', 'unknown'] as const;
 export type ViewMark = (typeof VIEW_MARKS)[number];
 
 export interface FigureOptions {

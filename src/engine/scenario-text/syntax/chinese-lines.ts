@@ -160,6 +160,7 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   索引: 'indexes',
   键: 'keys',
   时钟: 'clock',
+  未知: 'unknown',
   和: 'and',
 };
 

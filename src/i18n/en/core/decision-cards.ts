@@ -201,6 +201,14 @@ export const decisionCardTexts = {
   you: 'You',
   /** Shown while the stage fades from one cluster to another. */
   notices: { newExample: 'A new example', byTheRules: 'Once more, by Raft’s rules' },
+  /** While the reader decides: the line below the picture, and the words for what she cannot know. */
+  veil: {
+    note: (id?: number): string => `You see only what ${id === undefined ? 'the client' : server(id)} knows`,
+    unknown: 'unknown',
+    restUnknown: 'the rest is unknown',
+  },
+  /** At a client whose write was overwritten. */
+  doneYetLost: '✕ done, yet lost',
   /** At an entry that was overwritten. */
   lost: 'committed, yet lost',
   /** After a wrong turn. */

@@ -196,6 +196,12 @@ export const decisionCardTexts: DecisionCardTexts = {
   you: '你',
   notices: { newExample: '新的例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
+  veil: {
+    note: (id) => (id === undefined ? '只画出客户端知道的' : `只画出 ${server(id)} 知道的`),
+    unknown: '不知道',
+    restUnknown: '其余不知道',
+  },
+  doneYetLost: '✕ 完成了却丢了',
   stalls: { noLeader: '没有领导者', clientWaits: '客户端一直在等', noCommit: '什么也提交不了' },
   beats: {
     leads: '当选',

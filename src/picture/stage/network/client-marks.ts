@@ -1,5 +1,5 @@
 /** The clients, each with its latest request and what came of it. */
-import type { Operation } from '../../../engine/cluster-model';
+import { entriesBetween, type Operation } from '../../../engine/cluster-model';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
 import { LAYER, type Mark } from '../../marks/mark-types';
@@ -26,6 +26,15 @@ function missedValue({ clients }: Frame, read: Finished): string | null {
   );
   const written = last?.operation as Operation | undefined;
   return isClear && written?.type === 'put' && written.value !== read.value ? written.value : null;
+}
+
+/** Whether the leader of the latest term lacks a write that a client was told is done. */
+function isLost({ servers }: Frame, client: number, { serial }: Finished): boolean {
+  const leader = servers.find(({ role, term }) => role === 'leader' && servers.every((one) => one.term <= term));
+  if (leader === undefined || leader.base > 0) return false;
+  return !entriesBetween(leader.log, 1, leader.log.index).some(
+    ({ command }) => command.type === 'client' && command.client === client && command.serial === serial,
+  );
 }
 
 export function clientMarks(scene: StageScene): Mark[] {
@@ -60,11 +69,15 @@ export function clientMarks(scene: StageScene): Mark[] {
     const earlier = (scene.view.expectsClient ? pending : [])
       .filter((one) => one !== latest)
       .map(({ operation, serial }) => scene.requestLabel(operation as Operation, serial));
+    const outcome =
+      scene.view.isHarm && isAnswered && !isRead && isLost(frame, id, done)
+        ? say('result', words.doneYetLost, 'fault', 2)
+        : say('result', status, isAnswered ? 'strong' : 'quiet', 2);
     const statements = [
       say('client name', name, 'quiet', 0),
       say('open requests', earlier.length === 0 ? '' : `${earlier.join(' ')} ${words.clientWaits}`, 'plain', 1.5),
       right ? say('request', `✕ ${result}`, 'fault', 2) : say('request', request, 'plain', 1),
-      right ? say('result', right, 'fault', 1) : say('result', status, isAnswered ? 'strong' : 'quiet', 2),
+      right ? say('result', right, 'fault', 1) : outcome,
     ];
     return [
       {

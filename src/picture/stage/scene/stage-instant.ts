@@ -17,6 +17,7 @@ import type { StageSelectionTarget } from './decision-to-show';
 import { CHANGE_STAYS, type Detail, effectAt, type SceneProgress } from './effects';
 import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
 import { remember } from './remember';
+import { historyKnownTo } from './veil';
 
 export interface StageOptions {
   readonly size: Size;
@@ -74,7 +75,8 @@ export class StageInstant {
     this.groups = groups;
     this.time = time;
     this.kit = trace.kit;
-    this.history = recentHistory(trace, time);
+    const history = recentHistory(trace, time);
+    this.history = view.isVeiled ? historyKnownTo(history, view.you) : history;
     this.frame = this.history.frame;
     this.network = network ?? this.frame.network;
     this.view = view;

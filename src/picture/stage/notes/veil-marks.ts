@@ -1,0 +1,44 @@
+/** While the reader decides for a server: what that server cannot know. */
+import { range } from 'd3';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import { firstThatFits } from '../../marks/fit-text';
+import { textMark } from '../../marks/label';
+import { LAYER, type Mark } from '../../marks/mark-types';
+import type { StageScene } from '../scene/stage-scene';
+import { UNKNOWN_TERM } from '../scene/veil';
+
+/** The marks of a veiled scene, in which an unknown server would look like a follower with an empty log. */
+export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Mark[] {
+  if (!scene.view.isVeiled) return marks;
+  const { unknown, restUnknown } = scene.texts.verdicts.veil;
+  const others = scene.servers.filter(({ id }) => id !== scene.view.you);
+  const kept = marks.flatMap((mark): Mark | [] => {
+    const server = others.find(({ id }) => new RegExp(`^(server|state|row) ${id}\\b`).test(mark.key));
+    if (server === undefined) return mark;
+    const isUnknown = server.term === UNKNOWN_TERM;
+    if (mark.type !== 'server') return isUnknown || mark.type === 'box' ? [] : mark;
+    const said = (known = '') => (isUnknown ? `${mark.name}, ${unknown}` : `${known}, ${restUnknown}`);
+    const spoken = { ...mark, description: said(mark.description), says: said(mark.says) };
+    return isUnknown ? { ...spoken, term: UNKNOWN_TERM, termText: '?', termNumber: '?' } : spoken;
+  });
+  return [...kept, ...others.flatMap((server) => veilOfLog(scene, server))];
+}
+
+/** A band from the end of what is known of a log to the last column that the scene will have, as far as there is room. */
+function veilOfLog(scene: StageScene, { id, log }: ServerView): Mark[] {
+  const { layout, view, frame, columns, texts } = scene;
+  if (layout.logs === null || !scene.shows('logs')) return [];
+  const from = Math.max(frame.firstIndex, scene.columnAt(log, log.index) + 1);
+  const to = range(from, (view.entries ?? scene.longestLog) + 1).findLast(
+    (column) => column <= scene.longestLog || scene.endOf(id, column).x <= scene.limitOfRow(id),
+  );
+  if (to === undefined) return [];
+  const { x, y } = scene.slot(id, from, to);
+  const size = { width: columns.width(from, to), height: layout.logs.cellHeight };
+  const font = layout.sizes.note;
+  const text = firstThatFits([texts.verdicts.veil.unknown, '?'], size.width - font, font);
+  return [
+    { ...size, type: 'box', key: `veil ${id}`, layer: LAYER.ground, look: 'halo', x, y, r: 6, opacity: 1 },
+    textMark({ key: `veil ${id} words`, text, look: 'quiet' }, x, y, font),
+  ];
+}
