@@ -3,6 +3,7 @@ import { type FigureWords, figureTextsIn } from '../i18n/figure-texts';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { Arrangement } from '../picture/stage/stage-view';
 import { voiceOf } from '../steps/lesson-voice';
+import { withOpenings } from '../steps/parts';
 import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
 import { SILENCE, type StepPicture } from '../steps/step';
 import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
@@ -18,13 +19,13 @@ function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: 
 
 /** The page around a figure has its title. */
 export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
-  stepsOfLesson(lesson, { usual: usualPictureOf }).map((step) =>
+  withOpenings(stepsOfLesson(lesson, { usual: usualPictureOf })).map((step) =>
     step.id === '0' ? { ...step, sentence: SILENCE } : step,
   );
 
 /** The index of the step with this name or number; 0 is the start. */
 export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
-  name === '0' ? 0 : steps.findIndex(({ id, number }) => id === name || `${number}` === name);
+  name === '0' ? 0 : steps.findIndex(({ id, number, standsAt }) => id === name || (`${number}` === name && !standsAt));
 
 /** In pixels. It depends on neither the width nor the step, so the page around a figure stays put. */
 export function stageHeightOf(servers: number, arrangement: Arrangement): number {

@@ -36,7 +36,6 @@ import type { tourTexts } from './en/site/tour';
 import type { classPollTexts } from './en/teaching/class-poll';
 import type { lectureTexts } from './en/teaching/lecture';
 import type { lectureEditorTexts } from './en/teaching/lecture-editor';
-import type { partTexts } from './en/teaching/parts';
 import type { teachPageTexts } from './en/teaching/teach';
 import type { worksheetTexts } from './en/teaching/worksheet';
 import type { userFunctionTexts } from './en/user-code/user-function';
@@ -201,11 +200,6 @@ export const SCENARIO_CLIMAX_TEXTS = lazyTextBundle(
 export type InspectorTexts = typeof inspectorTexts;
 export const INSPECTOR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof inspectorTexts>('./*/sandbox/inspector.ts', { import: 'inspectorTexts' }),
-);
-
-/** The opening and the rule of each part of the tours. */
-export const PART_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof partTexts>('./*/teaching/parts.ts', { import: 'partTexts' }),
 );
 
 /** Class polls. */

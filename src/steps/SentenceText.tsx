@@ -18,6 +18,7 @@ function marked(
   { text, bold, italic, code, href }: SentenceSpan,
   { target, Term }: Omit<SentenceTextProps, 'sentence'>,
 ): ReactNode {
+  if (text === '\n') return <br />;
   let node: ReactNode = code ? <code translate="no">{text}</code> : text;
   if (bold && Term && !code && href === undefined) node = <Term>{text}</Term>;
   if (italic) node = <em>{node}</em>;

@@ -15,7 +15,7 @@ export const KEY_STEPS: Readonly<Record<string, string>> = {
   'tour-2/completeness': 'completeness overlap leader-completeness',
   'tour-2/disk': 'forgets voted-for disk-first',
   'tour-3/no-answer': 'retry serial once',
-  'tour-3/read': 'deposed written asks-first',
+  'tour-3/read': 'deposed written asks-first linearizable',
   'tour-3/timeouts': 'broadcast world timing',
   'tour-3/grows': 'grows snapshot behind',
   'tour-3/swap': 'at-once joint both',

@@ -13,7 +13,7 @@ export function lessonAddressOf({ state, isUntouched }: EmbedModel): string | nu
   const { challenge, story, what } = content;
   if (challenge !== null) return challenge.address;
   if (story === null || player === null || !isUntouched()) return null;
-  const { id: stepId } = player.steps[toldStepIndex(player.position())];
+  const { id, standsAt: stepId = id } = player.steps[toldStepIndex(player.position())];
   return chapterAddress(
     story.id === null ? { chapter: 'own', run: what.run ?? '', stepId } : { chapter: story.id, stepId },
   );

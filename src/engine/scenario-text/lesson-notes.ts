@@ -1,5 +1,6 @@
 /** Finds likely mistakes in a lesson. The lesson still plays, so they are reported as notes, not as errors. */
 import { closestSpelling } from '../spelling-suggestions';
+import { harmlessOptionsIn } from './compile/harmless-options';
 import { excerpt, type ScenarioError, type ScenarioProblem } from './scenario-errors';
 import type { Lesson, ReadingNote } from './scenario-types';
 import { WORD_PLACEHOLDER } from './syntax/lesson-words';
@@ -8,7 +9,7 @@ import { optionOf } from './syntax/typography';
 
 const isComment = (line: string) => /^(?:\/\/|```|~~~)/.test(line);
 
-const PROSE_KEYWORDS = ['note', 'predict', 'turn', 'exercise', 'marking'];
+const PROSE_KEYWORDS = ['note', 'predict', 'turn', 'opening', 'rule', 'exercise', 'marking'];
 
 const isProse = (line: string) =>
   /^(?:[>?]|(?:if |如果).*[:：])/i.test(line) ||
@@ -98,5 +99,7 @@ export function notesOfLesson({ scenes }: Lesson, chapters: StepIds): ReadingNot
       const note = chapter === undefined ? null : unknownPlace(chapter, chapters);
       return note === null ? [] : [{ ...note, line: detailLines.chapter ?? line }];
     });
-  return [...scenes.flatMap(({ notes }) => notes), ...unknown].sort((a, b) => a.line - b.line);
+  return [...scenes.flatMap(({ notes }) => notes), ...unknown, ...scenes.flatMap(harmlessOptionsIn)].sort(
+    (a, b) => a.line - b.line,
+  );
 }

@@ -53,6 +53,7 @@ export interface ReadingNote {
     | 'cross'
     | 'wrapped'
     | 'placeholder'
+    | 'harmless'
     | 'unknownEntry'
     | 'unknownChapter'
     | 'unknownStep';
@@ -199,6 +200,9 @@ export interface PartTeaching {
   readonly section?: string;
   /** How long the part takes in a lecture. */
   readonly minutes?: number;
+  /** Sentences for where the part stands alone: one that needs nothing before it, and what the part has shown. */
+  readonly opening?: string;
+  readonly rule?: string;
   /** A question to answer in writing, and the points that an answer should make. */
   readonly exercise?: string;
   readonly marking?: readonly string[];

@@ -55,7 +55,7 @@ export async function loadLinkedLecturePlan(link: string, context: PlanContext):
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
   const load = createLectureStepLoader(context);
   const all = await Promise.all(steps.map(load));
-  const groups = all.map((slides, i) => ({ slides, isPart: steps[i].type === 'part' }));
+  const groups = all.map((slides, i) => ({ slides, isWhole: ['part', 'scenario'].includes(steps[i].type) }));
   const framed = await withOpeningsAndRules(name, groups, context.texts.language);
   return { title: name, steps: framed.map(withoutLonePrediction) };
 }

@@ -14,6 +14,7 @@ import {
   lecturePlanOfBookmarks,
   lecturePlanOfKeyMoments,
 } from './lecture-plan';
+import { withOpeningsAndRules } from './part-slides';
 import { loadStoryPlan, planOfStory } from './story-plan';
 
 interface LoadedPlan {
@@ -36,6 +37,11 @@ export async function loadLecturePlan(
   return found;
 }
 
+async function framed(plan: LecturePlan, { language }: Texts): Promise<LoadedPlan> {
+  const steps = await withOpeningsAndRules(plan.title, [{ slides: plan.steps, isWhole: true }], language);
+  return { plan: { ...plan, steps }, until: null };
+}
+
 async function findPlan(
   { source, stepId, time, until }: Place,
   texts: Texts,
@@ -43,7 +49,7 @@ async function findPlan(
 ): Promise<LoadedPlan | null> {
   if (source.type === 'chapter') {
     const plan = await loadStoryPlan(source.id, texts.language, stepId);
-    return plan === null ? null : { plan, until: null };
+    return plan === null ? null : framed(plan, texts);
   }
   const words = await LECTURE_TEXTS.load(texts.language);
   if (source.type === 'named') {
@@ -56,8 +62,8 @@ async function findPlan(
   if (run.value.text !== undefined) {
     const typed = (await import('../../activities/chapter/load-lesson')).storyOfRun(run.value);
     if (typed !== null) {
-      const { steps } = await planOfStory(typed, texts.language);
-      return { plan: { title: typed.title || words.own, steps, home: `#example&run=${source.run}` }, until: null };
+      const { plan } = await framed(await planOfStory(typed, texts.language), texts);
+      return { plan: { ...plan, title: plan.title || words.own, home: `#example&run=${source.run}` }, until: null };
     }
   }
   const { name } = await BOOKMARK_TEXTS.load(texts.language);

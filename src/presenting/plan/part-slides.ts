@@ -1,6 +1,6 @@
 /** What makes a part a unit in a lecture: its name on each slide, its key steps, its opening and its rule. */
 import { KEY_STEPS } from '../../content/tours/key-steps';
-import { type Language, PART_TEXTS } from '../../i18n';
+import { type Language, LECTURE_TEXTS } from '../../i18n';
 import { partsOf } from '../../steps/parts';
 import { plainSentence } from '../../steps/step';
 import { type SlideStep, textSlideOf } from './lecture-plan';
@@ -33,42 +33,41 @@ export function withParts(slides: readonly SlideStep[], story: string | null): r
 const RULES_ON_A_SLIDE = 5;
 
 /**
- * Puts each part of a tour between its opening and its rule. Several parts get a title slide, and end with their rules.
+ * Puts each part between its opening and its rule. Several parts get a title slide, and end with their rules.
  *
- * @param groups the slides of each step of a lecture; `isPart` if that step is a whole part
+ * @param groups the slides of each step of a lecture; `isWhole` if they are whole parts, and not a single step of one
  */
 export async function withOpeningsAndRules(
   title: string,
-  groups: readonly { readonly slides: readonly SlideStep[]; readonly isPart: boolean }[],
+  groups: readonly { readonly slides: readonly SlideStep[]; readonly isWhole: boolean }[],
   language: Language,
 ): Promise<readonly SlideStep[]> {
-  if (!groups.some(({ isPart }) => isPart)) return groups.flatMap(({ slides }) => slides);
-  const words = await PART_TEXTS.load(language);
-  const known: Readonly<Record<string, { opening: string; rule: string } | undefined>> = words.parts;
-  const slide = (id: string, heading: string, text: string, inPart?: SlideStep['inPart']): SlideStep => ({
-    ...textSlideOf(id, heading),
-    sentence: plainSentence(text),
-    inPart,
-  });
-  const parts: { title: string; rule: string }[] = [];
-  const body = groups.flatMap(({ slides, isPart }) => {
-    const { id, inPart } = slides.at(0) ?? {};
-    const said = isPart ? known[inPart?.key ?? ''] : undefined;
-    if (said === undefined || inPart === undefined) return slides;
-    parts.push({ title: inPart.title, rule: said.rule });
-    return [
-      slide(`${id}-opening`, inPart.title, said.opening, inPart),
-      ...slides,
-      slide(`${id}-rule`, words.rule, said.rule, inPart),
-    ];
-  });
-  if (parts.length < 2) return body;
-  const pages = Math.ceil(parts.length / RULES_ON_A_SLIDE);
-  const rules = Array.from({ length: pages }, (_, page): SlideStep => {
-    const some = parts.filter((_, i) => Math.floor((i * pages) / parts.length) === page);
-    return { ...slide(`rules-${page + 1}`, words.rules, some.map(({ rule }) => rule).join('\n')), isList: true };
+  const words = await LECTURE_TEXTS.load(language);
+  const slide = (id: string, heading: string, text?: string, inPart?: SlideStep['inPart']): SlideStep[] =>
+    text === undefined ? [] : [{ ...textSlideOf(id, heading), sentence: plainSentence(text), inPart }];
+  const parts = groups.flatMap(({ slides, isWhole }) => (isWhole ? partsOf(slides) : []));
+  const isForeign = parts.some(({ steps }) => steps[0].voice?.isForeign);
+  const body = groups.flatMap(({ slides }) =>
+    slides.flatMap((step) => {
+      const part = parts.find(({ steps }) => steps.includes(step));
+      if (part === undefined) return step;
+      const [{ teaching, inPart }] = part.steps;
+      const rule = step === part.steps.at(-1) ? teaching?.rule : undefined;
+      return [
+        ...slide(`${part.id}-opening`, part.title, step === part.steps[0] ? teaching?.opening : undefined, inPart),
+        step,
+        ...slide(`${part.id}-closing`, isForeign ? part.title : words.rule, rule, inPart),
+      ];
+    }),
+  );
+  const rules = parts.flatMap(({ steps }) => steps[0].teaching?.rule ?? []);
+  if (rules.length < 2) return body;
+  const pages = Math.ceil(rules.length / RULES_ON_A_SLIDE);
+  const summary = Array.from({ length: pages }, (_, page): SlideStep => {
+    const some = rules.filter((_, i) => Math.floor((i * pages) / rules.length) === page);
+    return { ...slide(`rules-${page + 1}`, isForeign ? title : words.rules, some.join('\n'))[0], isList: true };
   });
   const hasOwnTitle = title === '' || groups[0].slides[0]?.heading !== undefined;
-  const first = hasOwnTitle ? [] : [slide('title', title, parts.map((part) => part.title).join(' · '))];
-  return [...first, ...body, ...rules];
+  const first = hasOwnTitle ? [] : slide('title', title, parts.map((part) => part.title).join(' · '));
+  return [...first, ...body, ...summary];
 }

@@ -11,6 +11,7 @@ import type { SideBySideRun } from '../../content/chapters';
 import { isTour, TOURS } from '../../content/tours/catalogue';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
+import { withOpenings } from '../../steps/parts';
 import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';
 import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -53,7 +54,11 @@ export function StoryReader(props: StoryReaderProps) {
   const { story, link } = props;
   const store = useAppStore();
   const [word, setWord] = useState(storedWord);
-  const steps = useMemo(() => stepsWithWord(story, word), [story, word]);
+  const steps = useMemo(() => {
+    const all = stepsWithWord(story, word);
+    // In a tour, each part follows from the one before it.
+    return story.id === null ? withOpenings(all) : all;
+  }, [story, word]);
   const wanted = link.stepId === null ? 0 : steps.findIndex(({ id }) => id === link.stepId);
   const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, { first: Math.max(0, wanted) }));
   useLayoutEffect(() => player?.retell(steps), [player, steps]);

@@ -65,7 +65,8 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
   const options = {
     notes,
     slides,
-    isWhole: fields.get('all') === '1',
+    // We chose the key steps of our tours. Those of a lecturer's own lesson are a guess, so she has to ask for them.
+    isWhole: (fields.get('all') ?? (fields.get('lecture') === 'own' ? '1' : '0')) === '1',
     solutions: fields.get('solutions') !== '0',
     isSmall: fields.get('small') === '1',
   };
@@ -153,7 +154,13 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWho
             {slides ? null : (
               <>
                 {all.some(({ isMinor }) => isMinor) && (
-                  <Checkbox label={lecture.allSteps} checked={isWhole} onChange={(shown) => setField('all=1', shown)} />
+                  <Checkbox
+                    label={lecture.allSteps}
+                    checked={isWhole}
+                    onChange={(shown) =>
+                      source?.type === 'own' ? setField('all=0', !shown) : setField('all=1', shown)
+                    }
+                  />
                 )}
                 <Checkbox label={texts.withNotes} checked={notes} onChange={(shown) => setField('notes=1', shown)} />
                 <Checkbox

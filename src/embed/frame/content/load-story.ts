@@ -7,7 +7,7 @@ import { type Story, stepsWithWord } from '../../../steps/step';
 import { createStepPlayer, pressNext } from '../../../steps/step-player';
 import { storePlayback } from '../../../store/playback/store-playback';
 import type { EmbedContent, EmbedStoryContent } from './embed-content-types';
-import { stepsInRange } from './step-range';
+import { embeddedSteps } from './step-range';
 
 export async function fetchEmbedStory(plain: EmbedContent, id: string, language: Language): Promise<EmbedContent> {
   const { t } = plain.what;
@@ -23,9 +23,11 @@ export async function fetchEmbedStory(plain: EmbedContent, id: string, language:
 export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0): EmbedContent {
   const { t, word } = plain.what;
   const all = stepsWithWord(story, word ?? '');
-  const range = stepsInRange(all, plain.what);
+  const range = embeddedSteps(story, all, plain.what);
   const steps = range ?? all;
-  const named = t.type === 'cue' ? steps.findIndex(({ id }) => id === t.id) : Math.max(0, steps.indexOf(all[usual]));
+  const wanted = t.type === 'cue' ? t.id : all[usual].id;
+  // An embed that begins with a part begins with its opening.
+  const named = steps[0].standsAt === wanted ? 0 : steps.findIndex(({ id }) => id === wanted);
   const first = Math.max(0, named);
   const { run, time, scenario = null } = steps[first];
   const createPlayer: EmbedStoryContent['createPlayer'] = (store, drivesPlayback) =>
@@ -38,6 +40,6 @@ export function withStory(plain: EmbedContent, story: Story, key = '', usual = 0
     time: plain.time || time,
     until: steps.findLast((step) => step.run === run)?.time ?? null,
     story: { ...story, key, createPlayer, pressNext },
-    fault: named < 0 || range === null ? 'step' : null,
+    fault: (named < 0 && t.type === 'cue') || range === null ? 'step' : null,
   };
 }

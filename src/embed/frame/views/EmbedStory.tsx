@@ -21,7 +21,7 @@ import { useAppState } from '../../../store';
 import { Button } from '../../../ui';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import type { EmbedStoryContent } from '../content/embed-content-types';
-import { stepsInRange } from '../content/step-range';
+import { embeddedSteps } from '../content/step-range';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
 import { useEmbedView } from './EmbedCluster';
 import { FullPageLink } from './EmbedControlBar';
@@ -51,7 +51,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
   const what = useEmbedState((state) => state.content.what);
   const steps = useMemo(() => {
     const all = stepsWithWord(told, word);
-    return stepsInRange(all, what) ?? all;
+    return embeddedSteps(told, all, what) ?? all;
   }, [told, word, what]);
   useLayoutEffect(() => player.retell(steps), [player, steps]);
   const position = useChapterPosition();

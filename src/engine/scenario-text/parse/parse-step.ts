@@ -89,6 +89,9 @@ export function teachingWith(known: PartTeaching | undefined, { keyword, rest }:
       const minutes = /^([1-9]\d{0,2})\s?(?:min(?:utes?)?|分钟)$/i.exec(rest)?.[1] ?? refuseLine(`takes ${rest}`);
       return { ...known, minutes: Number(minutes) };
     }
+    case 'opening':
+    case 'rule':
+      return { ...known, [keyword]: rest };
     case 'exercise':
       return { ...known, exercise: known?.exercise === undefined ? rest : `${known.exercise}\n${rest}` };
     case 'marking':

@@ -102,6 +102,8 @@ export const LESSON_EXAMPLES = examples([
   ['hint Who may vote twice?', '提示 谁能投两次票？'],
   ['paper §5.3', '论文 §5.3'],
   ['takes 5 minutes', '用时 5 分钟'],
+  ['opening Three servers have a leader.', '开场 三个节点已经有了领导者。'],
+  ['rule A majority commits.', '结论 多数派存下才能提交。'],
   ['exercise Why is a majority enough?', '习题 为什么多数派就够了？'],
   ['marking Any two majorities overlap.', '评分 任意两个多数派必有交集。'],
 ]);

@@ -47,6 +47,8 @@ const KEYWORDS = {
   turn: '轮到',
   paper: '论文',
   takes: '用时',
+  opening: '开场',
+  rule: '结论',
   exercise: '习题',
   marking: '评分',
   goal: '目标',

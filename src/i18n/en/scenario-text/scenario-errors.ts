@@ -264,6 +264,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
     `“${text}” is not read as a part of the sentence above it. Write a sentence on one line, or put an empty line between the two.`,
   placeholder: (text) =>
     `“${text}” is shown as it is. Only {word} is replaced, in sentences and commands below a line such as “word tea”.`,
+  harmless: (text) => `The wrong option “${text}” ends just like the right one. Play on until its harm shows.`,
   unknownEntry: (text) => `No server has entry ${text} in this step.`,
   unknownChapter: (text, hint) => `There is no chapter “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
 };

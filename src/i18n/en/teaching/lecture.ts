@@ -36,6 +36,8 @@ export const lectureTexts = {
   failed: 'The lecture could not be loaded.',
   again: 'Try again',
   /** Of a handout. */
+  rule: 'The rule',
+  rules: 'The rules',
   allSteps: 'All steps, not only the key steps',
   notFound: 'There is no such lecture.',
   damaged: 'The run in this link cannot be read.',

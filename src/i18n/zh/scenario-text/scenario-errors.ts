@@ -252,6 +252,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   cross: (text) => `打了“${text}”的选项被当作正确答案。错误选项的方框请留空。`,
   wrapped: (text) => `“${text}”不会接在上一行的句子后面。一句话请写在同一行；如果是两回事，中间空一行。`,
   placeholder: (text) => `“${text}”会原样显示。只有句子和命令里的 {word} 会被替换，而且前面要有“读者的词 茶”这样一行。`,
+  harmless: (text) => `错误选项“${text}”的结局和正确选项一模一样。请接着往下演，直到看得出它的害处。`,
   unknownEntry: (text) => `到这一步，还没有哪个节点有条目 ${text}。`,
   unknownChapter: (text, hint) => `没有“${text}”这一章。${hint === undefined ? '' : `是不是 ${hint}？`}`,
 };

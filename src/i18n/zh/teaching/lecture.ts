@@ -35,6 +35,8 @@ export const lectureTexts: typeof en = {
   failed: '讲稿无法加载。',
   again: '重试',
   /** Of a handout. */
+  rule: '规则',
+  rules: '规则一览',
   allSteps: '全部步骤（默认只印关键步骤）',
   notFound: '没有这份讲稿。',
   damaged: '无法读取这个链接中的集群。',
