@@ -9,6 +9,7 @@ import type { StageContextMenuState } from './StageContextMenu';
 const COMMANDS: Partial<Record<PointedMark['type'], readonly UiCommandId[]>> = {
   server: ['crash', 'expireTimer', 'isolate', 'readHere'],
   timer: ['expireTimer'],
+  entries: ['compact', 'inspector'],
   values: ['readHere'],
   message: ['drop', 'duplicate', 'deliver'],
   cut: ['heal'],

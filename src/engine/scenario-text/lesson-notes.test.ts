@@ -4,6 +4,19 @@ import { notesOfLesson } from '.';
 
 const TABLE = 'S1: 1 |, leader / S2: 1 / S3: 1\n';
 
+/** S1 does not commit at the first reply, but the second makes up for it. */
+const TURN = `scene
+S1: 1 |, leader / S2: 1 / S3: 1
+write x←2 at S1, until S1 hears
+> You are S1.
+turn S1: Do you commit?
+- [x] Yes
+- [ ] No
+if No: Harm.
+S1 commits up to entry 1
+`;
+const ANSWER = '> Right.\ngo on';
+
 test.each([
   ['> Yours.\nwrite x←{word}', 'placeholder 3'],
   ['word Tee\n> Schick {Wort}.', 'placeholder 3'],
@@ -25,6 +38,8 @@ test.each([
   ['> 大家都有了，请在\n备注里写下原因。', 'wrapped 3'],
   ['> S1 has it\nnote Ask the hall.\n\n> S2 too.\nnote ask again.', ''],
   ['? Who?\n- [×] S1\n- [√] S2', 'cross 3'],
+  [`${TURN}go on\n${ANSWER}`, 'harmless 9'],
+  [`${TURN}go on\ncrash S1\n${ANSWER}`, ''],
   ['scene\nservers 3\n> {word}', 'placeholder 4'],
 ])('%j gets the notes "%s"', (lines, expected) => {
   const notes = notesOfLesson(lessonOrThrow(TABLE + lines), { reads: 'stale fresh' });

@@ -1,22 +1,21 @@
 import { useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useScenarioName, useTexts } from '../../i18n';
-import { SERVER_COUNT_RANGE, useAppState, useAppStore, useFrameSelector } from '../../store';
-import { uiCommandContextOf, useIsViewingRecording } from '../../store/commands/command-hooks';
-import { commandMenuItems } from '../../store/commands/command-menu-items';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { exampleAddress, type SandboxOrigin } from '../../store/route';
-import { Icon, MenuButton, type MenuItem } from '../../ui';
+import type { SandboxOrigin } from '../../store/route';
+import { Icon, MenuButton } from '../../ui';
 import { useRuleNames } from '../../views/DisabledRulesNote';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
 import { HeaderFrame, PageLinks } from '../shell/PageHeader';
 import { LanguageButton } from '../shell/PreferenceButtons';
 import { SearchButton } from '../shell/search/Search';
-import { protocolMenuItems } from './protocol-menu-items';
 import { SandboxBackLink } from './SandboxBackLink';
 import { SandboxOverflowMenu } from './SandboxOverflowMenu';
 import { useViewItems } from './tools';
+import { useIsProtocolInMenu, useProtocolItems } from './useProtocolItems';
 
 /** One row: the site, what is on stage, and the menus. */
 export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null }) {
@@ -87,28 +86,18 @@ function RunName() {
 
 /** The menu of what to play with, and the name of the run. */
 function ProtocolButton() {
-  const store = useAppStore();
-  const { app, common, pages, protocolOverrides } = useTexts();
+  const { app, common, protocolOverrides } = useTexts();
   const { id } = useAppState(({ session }) => session.trace.kit);
   const names: Readonly<Record<string, string | undefined>> = app.header.protocols;
   const recorded = useIsViewingRecording();
   const hasCode = useAppState(({ session }) => session.run.config.code !== undefined);
   const isOwn = recorded || hasCode;
   const isTight = usePageLayout().form === 'narrow';
-  const serversItem = useServersItem();
+  const items = useProtocolItems(isOwn ? '' : id);
+  const isListed = useIsProtocolInMenu();
+  if (isListed) return null;
   if (isOwn && isTight) return <RunName />;
   const name = isOwn ? app.header.protocol : (names[id] ?? protocolOverrides?.name ?? '');
-  const openExample = () => {
-    const { text } = store.getState().session.run;
-    window.location.hash = text === undefined ? '#example' : exampleAddress(text);
-  };
-  const items = (): MenuItem[] => [
-    ...protocolMenuItems(app.header.protocols, isOwn ? '' : id),
-    { type: 'rule' },
-    serversItem(),
-    { type: 'item', id: 'example', label: pages.example, onSelect: openExample },
-    { type: 'item', id: 'logs', label: app.header.ownLogs, onSelect: () => store.showPanel('open') },
-  ];
   const label = isOwn ? name : common.labelled(app.header.protocol, name);
   if (!isTight) {
     return (
@@ -124,31 +113,6 @@ function ProtocolButton() {
       <RunName />
     </MenuButton>
   );
-}
-
-const ON_SERVERS = ['addServer', 'members', 'restartAll', 'alignTimers', 'spreadTimers', 'newCluster'] as const;
-
-/** The submenu for the size and the members of the cluster. */
-function useServersItem(): () => MenuItem {
-  const store = useAppStore();
-  const texts = useTexts();
-  const { header } = texts.app;
-  const count = useFrameSelector(useCallback((frame: Frame) => frame.servers.length, []));
-  const items = (): MenuItem[] => [
-    ...Array.from({ length: SERVER_COUNT_RANGE.max - SERVER_COUNT_RANGE.min + 1 }, (_, i): MenuItem => {
-      const servers = SERVER_COUNT_RANGE.min + i;
-      return {
-        type: 'item',
-        id: String(servers),
-        label: header.newOf(servers),
-        checked: servers === count,
-        onSelect: () => store.newCluster(servers),
-      };
-    }),
-    { type: 'rule' },
-    ...commandMenuItems(ON_SERVERS, uiCommandContextOf(store), texts),
-  ];
-  return () => ({ type: 'group', id: 'servers', label: header.servers(count), items: items() });
 }
 
 /** Shows that this is a recording, with its file name. */

@@ -7,6 +7,7 @@ import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { useSiteMenuItems } from '../shell/site-menu';
 import { useViewItems } from './tools';
+import { useIsProtocolInMenu, useProtocolItems } from './useProtocolItems';
 
 const FIRST: readonly UiCommandId[] = ['scenarios', 'newCluster', 'undo', 'share'];
 
@@ -24,6 +25,8 @@ export function SandboxOverflowMenu() {
   const { header, tools } = texts.app;
   const isNarrow = usePageLayout().form === 'narrow';
   const views = useViewItems();
+  const protocols = useProtocolItems('raft');
+  const listsProtocols = useIsProtocolInMenu();
   const site = useSiteMenuItems();
   const items = (): MenuItem[] => {
     const context = uiCommandContextOf(store);
@@ -34,6 +37,9 @@ export function SandboxOverflowMenu() {
     );
     return [
       ...(isNarrow ? [{ type: 'group', id: 'views', label: tools.label, items: views() } as const] : []),
+      ...(listsProtocols
+        ? [{ type: 'group', id: 'protocol', label: header.protocol, items: protocols() } as const]
+        : []),
       ...commands(FIRST),
       { type: 'rule' },
       ...groups,

@@ -2,14 +2,17 @@ import { expect, test } from 'vitest';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { KEY_STEPS } from '../../content/tours/key-steps';
+import { embeddedSteps } from '../../embed/frame/content/step-range';
 import { compileLesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
+import { stepsOfFigure } from '../../figure/figure-content';
 import { loadTexts } from '../../i18n';
 import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
 import { plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { importLinkCodec } from '../../store';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { embedAddressOfParts, lectureOfParts } from './chosen-parts';
 
@@ -73,4 +76,17 @@ test('neighbours are embedded as a range of their tour, others as a lesson', asy
   const [first, second, third] = await TOUR_PARTS.load('en');
   expect(embedAddressOfParts('', [first, second])).toBe(`#embed&story=tour&cue=server&to=${second.steps.at(-1)?.id}`);
   expect(embedAddressOfParts('Mine', [first, third])).toMatch(/^#embed&story=own&run=/);
+});
+
+test('a part opens with its title and closes with its rule, in an embed and in a figure', async () => {
+  const parts = await TOUR_PARTS.load('en');
+  const part = parts.filter(({ id }) => id === 'on-majority')[0];
+  const { opening, rule } = part.steps[0].teaching ?? {};
+  const range = { t: { type: 'cue', id: part.id }, from: null, to: `cue:${part.steps.at(-1)?.id}` } as const;
+  const figure = stepsOfFigure(lessonOrThrow(textOfParts(part.title, [part])));
+  for (const steps of [embeddedSteps(part.tour, part.tour.steps, range) ?? [], figure]) {
+    expect(steps).toHaveLength(part.steps.length + 2);
+    expect([steps[0].sentence.text, steps.at(-1)?.sentence.text]).toEqual([`${part.title}\n${opening}`, rule]);
+  }
+  expect(embeddedSteps(part.tour, part.tour.steps, { ...range, to: null })).toEqual(part.tour.steps);
 });

@@ -21,6 +21,7 @@ import { situationTexts as en } from '../../i18n/en/explanations/situations';
 import { type Situation, situationText } from '../../i18n/situation-text-params';
 import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
 import { runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { type HeldSentence, holdSentence } from '../why/hold-sentence';
 import { isTrueOf } from './conditions';
@@ -72,7 +73,7 @@ test('an election, a write and a crash are told as they go on', () => {
   expect(typesOf(trace, 0, 1500).join(' ')).toBe(
     'leaderless election elected heartbeats sending copying committed heartbeats leaderless election elected away',
   );
-  expect(said(trace, 250)).toBe('S1 leads. The dots are its heartbeats, which refill the others’ timers.');
+  expect(said(trace, 250)).toBe('S1 leads. Its heartbeats travel as dots, and refill the others’ timers.');
   expect(said(trace, 650)).toMatch(/^S1 is down\. Without its heartbeats/);
 });
 
@@ -221,6 +222,15 @@ test('an earlier write that arrives later is named', () => {
   expect(typesOf(trace, 400, 1200)).toContain('lateWrite');
 });
 
+test('an entry on a majority that was never committed is named when a leader without it is elected', () => {
+  const [{ run, end }] = lessonOrThrow(
+    'S1: 1 | 2, down / S2: 1 | 2 / S3: 1 | 2 / S4: 1 | / S5: 1 | 3\nelect S5',
+  ).scenes;
+  expect(said(createTrace(run), end / MILLISECOND)).toMatch(
+    /was on a majority, but never committed. So S5 may overwrite/,
+  );
+});
+
 /** The sentences that stand while false, if a run plays at a twenty-fifth of its speed. */
 function falseSentences(trace: Trace, hold: typeof holdSentence): string[] {
   const found = new Set<string>();
@@ -240,7 +250,7 @@ test('no sentence stands while it is false', () => {
   const holds = fc.property(runArbitrary, (run) => {
     expect(falseSentences(createTrace(run), holdSentence)).toEqual([]);
   });
-  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 10 });
+  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 4 });
 });
 
 test('a sentence that is held for its reading time alone is caught', () => {
@@ -327,6 +337,6 @@ test('what a sentence says cannot happen does not', () => {
   const examples = [CUT, [crash(200, 1), crash(201, 2), crash(202, 3)]].map((steps): [Run] => [
     traceOf(...steps).run as Run,
   ]);
-  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 14, examples });
+  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 7, examples });
   expect([...seen]).toEqual(expect.arrayContaining(['tooFewUp', 'leaderCutOff', 'twoLeaders']));
 });

@@ -114,7 +114,7 @@ export const situationTexts: SituationTexts = {
   }),
   deposed: ({ server: id, term }) => ({ says: `${server(id)} hears of term ${term}, and gives up its crown.` }),
   heartbeats: ({ leader }) => ({
-    says: `${server(leader)} leads. The dots are its heartbeats, which refill the others’ timers.`,
+    says: `${server(leader)} leads. Its heartbeats travel as dots, and refill the others’ timers.`,
   }),
   stream: ({ leader }) => ({ says: `${server(leader)} leads, and copies each request to the others.` }),
   away: ({ servers: ids, how, leader }) => ({

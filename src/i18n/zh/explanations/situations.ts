@@ -86,7 +86,7 @@ export const situationTexts: SituationTexts = {
       : `${server(id)} 赢得任期 ${term}，戴上了王冠。`,
   }),
   deposed: ({ server: id, term }) => ({ says: `${server(id)} 得知已是任期 ${term}，摘下了王冠。` }),
-  heartbeats: ({ leader }) => ({ says: `${server(leader)} 是领导者。小圆点是它的心跳，会把别人的定时器续满。` }),
+  heartbeats: ({ leader }) => ({ says: `${server(leader)} 是领导者。它不时发出小圆点似的心跳，把别人的定时器续满。` }),
   stream: ({ leader }) => ({ says: `${server(leader)} 是领导者，把每个请求复制给其他节点。` }),
   away: ({ servers: ids, how, leader }) => ({
     says: `${few(ids)}${AWAY[how]}，不过 ${server(leader)} 仍有多数派。`,
