@@ -69,6 +69,7 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: 'Learn' }).click();
+  await page.getByRole('heading', { name: 'Majorities and elections' }).click();
   await page.getByRole('link', { name: /Leader election/ }).click();
   await expect(page.locator('.tour__sentence')).toBeVisible();
   await page.keyboard.press('ArrowRight');

@@ -104,6 +104,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await emulateReducedMotion(page);
     await page.goto('./');
     await page.getByRole('link', { name: 'Learn', exact: true }).click();
+    await page.getByRole('heading', { name: 'Majorities and elections' }).click();
     await page.getByRole('link', { name: /Leader election/ }).click();
     const next = page.getByRole('button', { name: 'Next', exact: true });
     await expectStep(page, said[0], 0);

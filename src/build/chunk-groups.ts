@@ -81,6 +81,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     name: 'player',
     test: modules(
       'step-player',
+      'steps/parts',
       'store-playback',
       'SentenceText',
       'StepQuestion',

@@ -30,7 +30,7 @@ export function ProgressFileButtons() {
           target.value = '';
         }}
       />
-      <span role="status">{result && texts[result]}</span>
+      <span aria-live="polite">{result && texts[result]}</span>
     </>
   );
 }

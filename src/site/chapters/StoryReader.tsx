@@ -2,8 +2,9 @@
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { LAZY_COMPARISONS } from '../../activities/chapter/lazy-pictures';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
-import { saveTurn } from '../../activities/progress/missed-turns';
+import { saveAttempt, saveTourStep } from '../../activities/progress/practice-record';
 import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../activities/progress/reading-progress';
+import { useFirstChoice } from '../../activities/progress/useFirstChoice';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
 import { runToTakeOver } from '../../activities/reader/take-over';
@@ -35,8 +36,7 @@ import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
-import { LazyMissedTurns } from './LazyMissedTurns';
-import { PuzzleOffer } from './PuzzleOffer';
+import { PartOffers } from './PartOffers';
 import { StoryHeader } from './StoryHeader';
 
 interface StoryReaderProps {
@@ -98,7 +98,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   );
   const swipes = useCallback((element: HTMLElement) => listenToSwipes(element, keys), [keys]);
   useChapterKeys(keys);
-  useSavedTurns(story, player);
+  useFirstChoice(player, (stepId, result) => isTour(story.id) && saveAttempt(`turn/${story.id}/${stepId}`, result));
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
   const tour = TOURS.find(({ id }) => id === story.id);
@@ -147,16 +147,11 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
             </a>
           )}
           {isLookedUp && !wayBack && <LazyNextStepLink className="button" />}
-          {tour && <PuzzleOffer tour={tour.id} steps={player.steps} index={index} />}
-          {tour !== undefined && isLast && (
-            <>
-              <LazyMissedTurns tour={tour.id} />
-              {tour.offersSummary && (
-                <a className="button" href={summaryAddress()}>
-                  {pages.summary}
-                </a>
-              )}
-            </>
+          {tour && <PartOffers tour={tour.id} player={player} />}
+          {tour?.offersSummary && isLast && (
+            <a className="button" href={summaryAddress()}>
+              {pages.summary}
+            </a>
           )}
         </LessonScene>
       </main>
@@ -175,14 +170,6 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
 const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
   steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
 
-/** Only the first choice of a turn counts. */
-function useSavedTurns({ id }: Story, player: StepPlayer): void {
-  const { turn } = useSyncExternalStore(player.subscribe, player.position);
-  useEffect(() => {
-    if (id !== null && turn?.stage === 'first') saveTurn(id, player.steps[turn.index].id, turn.isMissed);
-  }, [id, player, turn]);
-}
-
 function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: number) {
   const { chapter, run, from } = link;
   const position = useSyncExternalStore(player.subscribe, player.position);
@@ -193,7 +180,10 @@ function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: num
   useEffect(() => {
     const { id: stepId } = player.steps[position.index];
     // Progress is not saved if the reader came by a link from a tour, only to look something up.
-    if (run === undefined && from === undefined) saveReadingStep(chapter, { cue: stepId, step: position.index + 1 });
+    if (run === undefined && from === undefined) {
+      if (isTour(chapter)) saveTourStep(chapter, stepId);
+      saveReadingStep(chapter, { cue: stepId, step: position.index + 1 });
+    }
     replaceAddressUnlessNavigated(chapterAddress({ chapter, run, stepId, from }));
   }, [chapter, run, from, player, position.index]);
   return position;

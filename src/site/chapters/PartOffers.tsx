@@ -1,25 +1,24 @@
-import { useEffect } from 'react';
-import { saveTourStep } from '../../activities/progress/practice-record';
+import { useSyncExternalStore } from 'react';
 import { solvedPuzzles } from '../../activities/progress/solved-puzzles';
 import { PUZZLES, puzzlesTaughtIn } from '../../content/puzzles';
 import { TOURS } from '../../content/tours/catalogue';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import type { Step } from '../../steps/step';
+import { toldStepIndex } from '../../steps/step';
+import type { StepPlayer } from '../../steps/step-player';
+import { sequelOf } from '../../steps/turns';
 import { explainAddress, puzzleAddress } from '../../store/route';
 
-interface PuzzleOfferProps {
-  readonly tour: string;
-  readonly steps: readonly Step[];
-  readonly index: number;
-}
-
-/** At the end of a part, the puzzle about its rule. The first tour ends in the first puzzle, and the last in the dare. */
-export function PuzzleOffer({ tour, steps, index }: PuzzleOfferProps) {
+/**
+ * At the end of a part, the puzzle about its rule, and its written question. The first tour ends in the first puzzle, and
+ * the last in the dare.
+ */
+export function PartOffers({ tour, player }: { readonly tour: string; readonly player: StepPlayer }) {
   const texts = useTexts(TOUR_TEXTS);
-  const stepId = steps[index].id;
-  useEffect(() => saveTourStep(tour, stepId), [tour, stepId]);
+  const position = useSyncExternalStore(player.subscribe, player.position);
+  const { steps } = player;
+  const index = toldStepIndex(position);
   const next = steps.at(index + 1);
-  if (next !== undefined && next.part === undefined) return null;
+  if ((next !== undefined && next.part === undefined) || sequelOf(steps, position) !== null) return null;
   const part = steps.slice(0, index + 1).findLastIndex((step) => step.part !== undefined);
   const ids = steps.slice(part, index + 1).map(({ id }) => id);
   const closing = tour === TOURS[0].id ? PUZZLES : PUZZLES.slice(-1);

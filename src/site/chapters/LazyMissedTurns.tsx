@@ -1,1 +1,0 @@
-export const LazyMissedTurns = (_: { readonly tour: string }) => null;
