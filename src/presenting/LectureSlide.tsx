@@ -125,7 +125,7 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
             <SlideStage />
           ) : (
             <div className="slide__figure">
-              <ChapterFigures step={step} singleRow />
+              <ChapterFigures step={step} />
             </div>
           )}
           <Caption quiet={quiet} />

@@ -45,7 +45,7 @@ function Picture({ step, still, width = WIDTH }: PrintedStepPictureProps) {
   if (!showsStage(step)) {
     return (
       <div className="handout__figure" inert={step.together !== undefined}>
-        <ChapterFigures step={step} comparisons={{ Runs, Results }} singleRow at={step.time} />
+        <ChapterFigures step={step} comparisons={{ Runs, Results }} at={step.time} />
       </div>
     );
   }

@@ -69,8 +69,16 @@ function environmentOf(id: StoreId, mounted: Promise<void>): StoreEnvironment {
   const browser = browserEnvironment(loadedScenario, loadedLinkCodec());
   const base = { ...browser, loadMonitor: (kit: ProtocolKit) => mounted.then(() => browser.loadMonitor(kit)) };
   if (id.startsWith('play')) return withAddress(base, id);
-  return withoutAddress({ ...base, loadLinks: () => mounted.then(browser.loadLinks) });
+  // Most readers of the first page never make a link there.
+  const isNeeded = id === 'home' ? firstInput() : mounted;
+  return withoutAddress({ ...base, loadLinks: () => isNeeded.then(browser.loadLinks) });
 }
+
+const firstInput = () =>
+  new Promise<unknown>((resolve) => {
+    for (const type of ['pointerdown', 'keydown', 'click'])
+      window.addEventListener(type, resolve, { capture: true, once: true });
+  });
 
 /** The address of an untouched, paused cluster. */
 const PAUSED_CLUSTER_HASH = '#seed=0&t=0.001';

@@ -161,7 +161,7 @@ function pictureIn(
     ...(hidden.length > 0 && { isChosen: true }),
     ...(isTimed && { isTimed }),
     arrangement: arrangement ?? usual.arrangement,
-    without: [...(usual.without ?? []).filter((part) => !shown.includes(part)), ...hidden],
+    without: [...(usual.without ?? []).filter((part) => !shown.some((one) => one === part)), ...hidden],
   };
 }
 

@@ -6,6 +6,7 @@ export const STAGE_PARTS = [
   'logs',
   'terms',
   'roles',
+  'captions',
   'messages',
   'tallies',
   'timers',

@@ -1,5 +1,4 @@
 /** Several Raft groups at once: a column for each group, and in it the same servers in the same rows. */
-import { scaleBand } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { textMark } from '../marks/label';
 import { LAYER, type Mark } from '../marks/mark-types';
@@ -11,6 +10,7 @@ import type { StageMoment, StageMove, StageView } from './stage-view';
 type Draw = (moment: StageMoment, move: StageMove | null, options: StageOptions) => StagePicture;
 
 const HEAD = 42;
+const GUTTER = 8;
 const MIN_WIDTH = 110;
 /** A narrower column has room only for the commands. */
 const MIN_WIDTH_FOR_VALUES = 200;
@@ -42,8 +42,8 @@ export function groupColumns(
 ): StagePicture {
   const { groups = [], trace: own } = moment;
   const { size, texts } = options;
-  const band = scaleBand(groups.keys(), [0, size.width]).paddingInner(0.04);
-  const room = { width: Math.floor(band.bandwidth()), height: size.height - HEAD };
+  const pitch = (size.width + GUTTER) / groups.length;
+  const room = { width: Math.floor(pitch - GUTTER), height: size.height - HEAD };
   const columns = groups.map((trace, i) => {
     const isOwn = trace === own;
     const viewOf = ({ subject, without = [], ...view }: StageView): StageView => ({
@@ -57,7 +57,8 @@ export function groupColumns(
         ...without,
         'client',
         'verdicts',
-        ...(isOwn ? [] : (['tallies'] as const)),
+        // A step with several groups is about their leaders.
+        ...(isOwn && subject === undefined ? [] : (['tallies'] as const)),
         ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes', 'tallies'] as const) : []),
       ],
     });
@@ -69,7 +70,7 @@ export function groupColumns(
       ...chosen,
       size: room,
     });
-    const left = band(i) ?? 0;
+    const left = i * pitch;
     const x = left + room.width / 2;
     const marks: Mark[] = [
       textMark(

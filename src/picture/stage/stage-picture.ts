@@ -121,8 +121,7 @@ function marksOf(scene: StageScene): Mark[] {
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const tallies = talliesOf(scene);
   const last = talliesAtEnd(scene);
-  const fitting = placeOfCounts(scene, last);
-  const place = fitting === 'below' && endsWithNote(scene) ? null : fitting;
+  const place = last.length === 0 ? null : placeOfCounts(scene, last, endsWithNote(scene));
   const large = place === null ? [] : tallies.filter(({ owner }) => last.some((one) => one.owner === owner));
   const deleted = deletedMarks(scene);
   const bodies = bodyMarks(scene);

@@ -11,7 +11,7 @@ import { firstThatFits } from '../marks/fit-text';
 import { textMark } from '../marks/label';
 import { type EntryMark, LAYER, type Mark } from '../marks/mark-types';
 import { MIN_FONT } from '../marks/sizes';
-import { estimateTextWidth, mix } from '../primitives/geometry';
+import { boxAround, boxesOverlap, estimateTextWidth, mix } from '../primitives/geometry';
 import type { LogsLayout } from '../stage/layout/stage-layout';
 import type { Deletion } from '../stage/scene/stage-instant';
 import type { StageScene } from '../stage/scene/stage-scene';
@@ -92,11 +92,12 @@ function marksOf(
     says,
     look: isAside ? 'quiet' : lost === undefined ? 'strong' : 'fault',
   } as const;
+  const outward = Math.sign(y - scene.slot(id, 1).y) * (height / 2 + scene.layout.sizes.line);
   const fallen = cells.map(({ x }, i) => ({
     x,
     width: scene.columns.width(scene.columnOf(gone[i]) ?? 0) * FALLEN.width,
   }));
-  const place = hasRoom ? wordBeside(scene, fallen, word, y) : wordAfterLog(scene, id, [named, word]);
+  const place = hasRoom ? wordBeside(scene, fallen, word, y, outward) : wordAfterLog(scene, id, [named, word]);
   const said = textMark({ ...words, text: place.text }, place.x, place.y, place.font);
   return faded(
     [...cells, ...(place.text === '' ? [] : [{ ...said, layer: LAYER.messages, opacity: pushed }])],
@@ -138,10 +139,11 @@ function placeBesideRow(
 
 /** Right of the deleted entries, or else left of them, in the largest size that has room. */
 function wordBeside(
-  { layout, viewBox, view, slack }: StageScene,
+  { layout, viewBox, view, slack, servers }: StageScene,
   cells: readonly Pick<EntryMark, 'x' | 'width'>[],
   text: string,
   y: number,
+  outward: number,
 ) {
   const { sizes, logs } = layout;
   const strips = logs?.table?.strips;
@@ -150,7 +152,16 @@ function wordBeside(
   const places = (view.subject === undefined ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
     const half = estimateTextWidth(text, font) / 2;
     const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2 * MARGIN - half];
-    return xs.flatMap((x) => (x - half >= viewBox.x && x + half <= limit ? { text, font, x, y } : []));
+    const isFree = (x: number) =>
+      servers.every(
+        ({ id }) => !boxesOverlap(boxAround({ x, y }, 2 * half, font), boxAround(layout.seats[id - 1], 1.8 * layout.r)),
+      );
+    const beside = xs.flatMap((x) =>
+      x - half >= viewBox.x && x + half <= limit && isFree(x) ? { text, font, x, y } : [],
+    );
+    // A log at its server has room beyond the entries, too.
+    const beyond = { text, font, x: clamp(last.x, viewBox.x + half, limit - half), y: y + outward };
+    return logs?.table === null ? [...beside, beyond] : beside;
   });
   return places[0] ?? { text: '', font: sizes.note, x: 0, y };
 }

@@ -20,17 +20,15 @@ export interface ProtocolComparisonProps {
   readonly each: Readonly<Record<string, string>>;
   /** The instant to show; by default the play head's. */
   readonly at?: Microseconds;
-  /** Puts all runs in one row. */
-  readonly singleRow?: boolean;
   /** Opens a run in the sandbox. Without it, the names are plain text. */
   readonly onOpen?: (run: SideBySideRun) => void;
 }
 
 /** Several protocols under the same fault, each with the reply that its client got. */
-export function ProtocolComparison({ runs, each, at, singleRow = false, onOpen }: ProtocolComparisonProps) {
+export function ProtocolComparison({ runs, each, at, onOpen }: ProtocolComparisonProps) {
   const words = useTexts(PROTOCOL_TEXTS);
   return (
-    <div className={`together${singleRow ? ' together--abreast' : ''}`}>
+    <div className="together">
       {runs.map((run) => {
         const protocol = protocolIdOf(run.run);
         const name = words.names[protocol as keyof typeof words.names];
@@ -74,7 +72,8 @@ export function comparedViewOf({ actions }: SideBySideRun['run']): StageView {
   const slow = actions.flatMap(({ action }) => (action.type === 'setDisk' ? action.server : []));
   return {
     arrangement: 'ring',
-    without: ['logs', 'values', 'client', 'tallies', 'verdicts'],
+    without: ['logs', 'values', 'client', 'tallies', 'verdicts', 'terms', 'captions'],
+    keepsHues: true,
     subject: { since: 0, messages: false, ...(slow.length > 0 && { servers: slow, disk: true }) },
   };
 }

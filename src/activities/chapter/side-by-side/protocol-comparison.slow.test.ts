@@ -15,7 +15,7 @@ const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load('en');
 const RATE = 50;
 
 test.each([
-  { width: 365, height: 215 },
+  { width: 290, height: 250 },
   { width: 171, height: 135 },
 ])('at $width × $height, each protocol can be read at each step, and followed between', (size) => {
   const positions = locateSteps(chapter);

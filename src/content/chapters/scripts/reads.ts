@@ -38,6 +38,9 @@ const isCut = on.condition(({ network: { groups } }) => groups[0] !== groups[2])
 const isTwoSided = (at: ClusterAtStep) =>
   at.leaders.join() === '3,1' && at.isPartitioned(1, 3) && !at.isPartitioned(1, 2);
 
+/** A lease is about time, so no log is shown. */
+const ABOUT_LEASE = { stage: 'ring', without: ['logs', 'values'] } as const;
+
 export const chapter: Chapter = {
   id: 'reads',
   logs: true,
@@ -178,18 +181,22 @@ export const chapter: Chapter = {
       steps: [
         defineStep('leased', on.allOf(on.rule('readByLease', 1), isCut), 'D§6.4.1', {
           part: 'leased',
+          ...ABOUT_LEASE,
+          without: [...ABOUT_LEASE.without, 'tallies'],
           facts: (at) => ({ value: x(at, 1) }),
           about: { client: true, servers: [1] },
           holds: (at) => isLeased(at, 1) && at.isPartitioned(1, 3) && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(1),
         }),
         defineStep('lease-over', on.elected(3), 'D§6.4.1', {
+          ...ABOUT_LEASE,
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [3, 1] },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(3).options.stickyLeader,
           point: serverHighlightTarget(3),
         }),
         defineStep('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
+          ...ABOUT_LEASE,
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [1], client: true },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,

@@ -12,7 +12,7 @@ import { ruleSwitchTexts } from './rule-switches';
 export const legendTexts = {
   title: 'What the marks mean',
   servers: 'Servers: the hue is the term',
-  follower: 'Follower: pale. Its rim is its election timer, and a whole rim is the longest timeout',
+  follower: 'Follower: faint. Its rim is its election timer, and a whole rim is the longest timeout',
   precandidate: 'Pre-candidate: it asks first, so its crown is dashed',
   candidate: 'Candidate: a hollow crown. It asks the others for their votes',
   leader: 'Leader: deep, with a crown. It has no election timer',

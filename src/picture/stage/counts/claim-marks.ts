@@ -138,8 +138,7 @@ export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
       rank: -1,
     }),
   );
-  const fitting = placeOfCounts(scene, counts);
-  const place = fitting === 'below' && note === null ? null : fitting;
+  const place = placeOfCounts(scene, counts, note === null);
   const inLine =
     place !== null || layout.logs?.table?.strips ? [] : counts.flatMap((count) => countStatements(scene, count));
   const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];

@@ -47,7 +47,7 @@ function isHubFree(scene: StageScene): boolean {
 }
 
 /** Null unless these counts are a single one or those of two rivals, in a step. */
-export function placeOfCounts(scene: StageScene, counts: readonly Count[]): CountPlace | null {
+export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNoteTaken: boolean): CountPlace | null {
   const { view, layout, note } = scene;
   const areRivals = counts.length === 2 && counts.every(({ isElection, owner }) => isElection && owner !== undefined);
   if (view.subject === undefined || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
@@ -55,7 +55,7 @@ export function placeOfCounts(scene: StageScene, counts: readonly Count[]): Coun
   const isLarge = (r: number) => r > layout.sizes.seat * LEAST_GAIN;
   const seats = counts[0].rows[0].voters.length;
   const inHub = isHubFree(scene) ? seatRadius(scene, seats) * (areRivals ? SHARE.rival : 1) : 0;
-  const below = areRivals || note === null ? 0 : seatRadiusBelow(scene, seats);
+  const below = areRivals || note === null || isNoteTaken ? 0 : seatRadiusBelow(scene, seats);
   if (isLarge(inHub) && inHub * LEAST_GAIN >= below) return 'hub';
   return isLarge(below) ? 'below' : null;
 }

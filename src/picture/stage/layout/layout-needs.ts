@@ -127,7 +127,7 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
         : Math.max(1, view.entries + 1 - frame.firstIndex),
     hasIndexes: scene.shows('indexes') && scene.shows('logs'),
     hasMessages: scene.shows('messages'),
-    hasNote: view.subject !== undefined || (scene.shows('verdicts') && !view.isQuestion),
+    hasNote: scene.shows('captions') && (view.subject !== undefined || (scene.shows('verdicts') && !view.isQuestion)),
     hasCountBelow: view.arrangement === 'ring' && view.subject !== undefined && isHubCrossed,
     strips,
     command: widest([
@@ -135,7 +135,7 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
       ...sent.map((one) => scene.requestLabel(one)),
       hasLoad ? 'x←99' : '',
     ]),
-    caption: widest(captionsOf(scene, changesMembers)),
+    caption: scene.shows('captions') ? widest(captionsOf(scene, changesMembers)) : 0,
     value: values === 0 || isOneWord ? 0 : widthOfValues(scene, labels, hasLoad),
     values,
   };

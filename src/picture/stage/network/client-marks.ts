@@ -53,8 +53,10 @@ export function clientMarks(scene: StageScene): Mark[] {
     const status = crashed ? texts.crashed : isWaiting ? words.clientWaits : result;
     const isAnswered = !isWaiting && done?.status === 'ok';
     const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
+    const { subject, playedFrom = Infinity } = scene.view;
+    const isNews = subject?.client === true && isAnswered && done.finishedAt > playedFrom;
     const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
-      parts: [{ key: `${name} ${id}`, text, look }],
+      parts: [{ key: `${name} ${id}`, text, look, font: isNews && name === 'result' ? layout.sizes.word : undefined }],
       rank,
     });
     // Where keys are hidden, an answered read shows only its result, such as "reads milk".

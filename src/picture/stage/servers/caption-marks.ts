@@ -24,6 +24,7 @@ import { hasStateMachines, stateMachineMarks, valueStatements } from './value-ma
 const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, beat: 5 };
 
 export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
+  if (!scene.shows('captions')) return [];
   const { layout, frame } = scene;
   const first = Math.min(...clocks.filter(hasElectionTimer).map(({ timer }) => timer?.remaining ?? 0));
   const captions = clocks.flatMap((clock) => {
