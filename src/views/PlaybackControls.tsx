@@ -64,7 +64,7 @@ export function BriefPlaybackControls() {
   );
 }
 
-function PlayButton() {
+export function PlayButton() {
   const store = useAppStore();
   const texts = useTexts();
   const playing = useAppState((state) => state.playback.playing);

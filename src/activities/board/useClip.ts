@@ -2,11 +2,12 @@
 import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
 import { clamp } from '../../engine/utils';
 import { type Move, planMove } from '../../steps/move';
-import type { Step, StepPlayback } from '../../steps/step';
+import type { Step } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { useAppStore } from '../../store';
 import { storePlayback } from '../../store/playback/store-playback';
 import { subscribeToNothing } from '../../ui/useStoreSelector';
+import { hurried } from '../reader/hurried';
 
 export interface Clip<S extends Step> {
   readonly steps: readonly S[];
@@ -23,12 +24,6 @@ const BEAT_MS = 350;
 
 const speedOf = ({ duration, holds }: Move): number =>
   clamp(duration / (MOVE_MS + holds.length * BEAT_MS), 1, MOST_SPEED);
-
-const hurried = (playback: StepPlayback, speed: () => number): StepPlayback => ({
-  ...playback,
-  animate: (step) => playback.animate((passed) => step(passed * speed())),
-  playTo: ({ pace, ...request }) => playback.playTo({ ...request, pace: pace && ((passed) => pace(passed * speed())) }),
-});
 
 /** `index` is the step that was reached last. The player is null in the first render. */
 export function useClip<S extends Step>(clip: Clip<S>) {

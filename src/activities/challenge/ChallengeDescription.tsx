@@ -1,18 +1,20 @@
-import { useMemo } from 'react';
 import type { ChallengeInstance } from '../../content/challenges';
 import { entriesBetween } from '../../engine/raft/log';
-import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { logCommandLabel } from '../../picture/logs/entry-labels';
-import { useAppStore } from '../../store';
-import { serverNotesAt } from './stage-overlay';
+import { serverNotesAt } from './server-notes';
 
 /** For screen readers, what the answer depends on and the description of a cluster leaves out: whole logs, and times. */
-export function ChallengeDescription({ situation }: { readonly situation: ChallengeInstance }) {
+export function ChallengeDescription({
+  situation,
+  frame,
+}: {
+  readonly situation: ChallengeInstance;
+  readonly frame: Frame;
+}) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { common } = useTexts();
-  const { trace } = useAppStore().getState().session;
-  const frame = useMemo(() => frameAt(trace, situation.instant), [trace, situation]);
   const notes = serverNotesAt(situation.notes, frame, contents);
   return (
     <ul className="unseen">

@@ -13,6 +13,11 @@ import { type ChallengeListTexts, type ChallengeTexts, fillCaptionPlaceholders, 
 export interface ChallengeTextFormatter {
   /** Begins with the protocol unless that is Raft: the answer depends on it. Ends with what differs from the chapters. */
   readonly question: string;
+  /** The two parts of the question: how things stand, and what else is assumed. */
+  readonly situation: string;
+  readonly conditions: readonly string[];
+  /** What a part asks. */
+  part(part: ChallengeQuestionPart): string;
   /** A text of the challenge with its values filled in. */
   fill(template: string): string;
   choice(choice: AnswerChoice): string;
@@ -52,14 +57,15 @@ export function createChallengeTextFormatter(
   };
   const { noop }: Partial<AnyProtocolOptions> = puzzle.run.config.options;
   const { conditions } = contents;
-  const asked = [
-    fill(words.ask[puzzle.ask ?? 'ask']),
-    ...(noop === false ? [conditions.noNoop] : []),
-    ...(puzzle.needsLuck ? [conditions.luck] : []),
-  ].reduce((text, sentence) => (/[。？]$/.test(text) ? text + sentence : `${text} ${sentence}`));
+  const told = fill(words.ask[puzzle.ask ?? 'ask']);
+  const added = [...(noop === false ? [conditions.noNoop] : []), ...(puzzle.needsLuck ? [conditions.luck] : [])];
   const protocol = puzzle.run.protocol as keyof ChallengeListTexts['topics'] | undefined;
+  const situation = protocol === undefined ? told : common.labelled(contents.topics[protocol], told);
   return {
-    question: protocol === undefined ? asked : common.labelled(contents.topics[protocol], asked),
+    situation,
+    conditions: added,
+    question: added.reduce((text, next) => (/[。？]$/.test(text) ? text + next : `${text} ${next}`), situation),
+    part: ({ id }) => common.asked(fill(words.parts[id]), []).trim(),
     fill,
     choice,
     answer: ({ choices }, answer) => {

@@ -1,4 +1,5 @@
 import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
+import { isFollowUpWithoutEffect } from '../../content/challenges/follow-up-effect';
 import { CHALLENGE_LIST_TEXTS, type Texts } from '../../i18n';
 import type { SandboxTaskPrompt } from '../../views/sandbox-task-prompt';
 import { challengeFollowUpText, createChallengeTextFormatter } from './challenge-text-formatter';
@@ -17,9 +18,10 @@ export async function challengeFollowUpTask(
     CHALLENGE_LIST_TEXTS.load(texts.language),
   ]);
   const situation = challengeInstanceOf(challenge, variant);
-  const text = createChallengeTextFormatter(situation, words, contents, texts).fill(
+  const task = createChallengeTextFormatter(situation, words, contents, texts).fill(
     challengeFollowUpText(words, situation),
   );
+  const text = isFollowUpWithoutEffect(situation) ? contents.noEffect(task) : task;
   return { text, playsFrom: isLeftToReader(situation) ? null : situation.change.time };
 }
 

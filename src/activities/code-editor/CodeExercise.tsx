@@ -18,13 +18,10 @@ interface TaskProps {
   /** Trusted code runs at once; code from a link waits for a click. */
   readonly isTrusted: boolean;
   readonly head: ReactNode;
-  /** Beside the buttons. */
-  readonly tools?: ReactNode;
   /** After a right answer. */
   readonly next: ReactNode;
   /** A panel with the proof of the violation is available. */
   readonly hasProof?: boolean;
-  readonly foot?: ReactNode;
 }
 
 export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isTrusted, ...parts }: TaskProps) {
@@ -62,6 +59,7 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
           {isBusy ? texts.stop : texts.hunt}
         </Button>
         <Button
+          variant="plain"
           onClick={() => {
             showStage();
             play();
@@ -69,7 +67,6 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
         >
           {texts.play}
         </Button>
-        {parts.tools}
       </div>
       <UserCodeConsole label={texts.console} lines={printed} />
       <UserFunctionOutcomeMessage
@@ -84,7 +81,6 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
         }}
       />
       <ExerciseReference exercise={exercise} texts={texts} />
-      {parts.foot}
     </>
   );
 }
@@ -103,13 +99,7 @@ function ExerciseReference({
   const fields = texts.fields as Readonly<Record<string, string>>;
   return (
     <>
-      <details className="write__more">
-        <summary>{texts.paper}</summary>
-        <p>
-          {texts.exercises[exercise.id].paper} <small>{exercise.section}</small>
-        </p>
-      </details>
-      <h2>{texts.given}</h2>
+      <h2 className="write__more">{texts.given}</h2>
       <dl className="write__given">
         {exercise.given.map((name) => (
           <div key={name}>
@@ -120,6 +110,12 @@ function ExerciseReference({
           </div>
         ))}
       </dl>
+      <details className="write__more">
+        <summary>{texts.paper}</summary>
+        <p>
+          {texts.exercises[exercise.id].paper} <small>{exercise.section}</small>
+        </p>
+      </details>
     </>
   );
 }

@@ -68,16 +68,15 @@ export function decisionPromptContent(
       };
     }
     case 'commitEntries': {
-      const { matchIndex, commitIndex, configuration } = server;
+      const { commitIndex, configuration } = server;
       const open = Array.from({ length: log.index - commitIndex }, (_, i) => commitIndex + 1 + i);
-      const confirming = (index: LogIndex) => matchIndex.flatMap((match, id) => (id > 0 && match >= index ? [id] : []));
       return {
         question: ask.commitEntries(disk.currentTerm),
         head: [facts.entries, facts.term, facts.confirmed],
         rows: open.map((index) => [
           String(index),
           String(entryAt(log, index)?.term),
-          common.servers(confirming(index)),
+          common.servers(confirming(due, index)),
         ]),
         note: facts.voters(configuration.voters, configuration.next),
       };
@@ -168,3 +167,26 @@ export function mistakeConsequenceText(harm: MistakeConsequence, made: JudgedLev
       return words.harm[harm.type](because, harm.index, harm);
   }
 }
+
+/** What the reader's server knows, and the picture does not show. */
+export function undrawnFactsOf(due: PendingLevelDecision, { facts, known }: LevelTexts): readonly string[] {
+  const { disk, server } = due;
+  const { voters, next } = server.configuration;
+  switch (due.decision) {
+    case 'grantVote':
+      return disk.votedFor === null ? [] : [known.vote(disk.votedFor, disk.currentTerm)];
+    case 'acceptEntries':
+    case 'keepEntries':
+      return due.message.term < disk.currentTerm ? [known.message(due.message.term)] : [];
+    case 'commitEntries': {
+      const open = Array.from({ length: disk.log.index - server.commitIndex }, (_, i) => server.commitIndex + 1 + i);
+      const confirmed = open.map((index) => known.confirmed(index, confirming(due, index)));
+      return next === null ? confirmed : [...confirmed, facts.voters(voters, next)];
+    }
+    default:
+      return [];
+  }
+}
+
+const confirming = ({ server }: PendingLevelDecision, index: LogIndex): number[] =>
+  server.matchIndex.flatMap((match, id) => (id > 0 && match >= index ? [id] : []));

@@ -17,7 +17,6 @@ async function begin(reduced = false): Promise<void> {
   ({ page, store } = createFakeEnvironment({ hash: '#servers=3&seed=1&t=1', reduced }));
   // The monitor loads asynchronously.
   await new Promise((done) => setTimeout(done));
-  store.setRate(1 / 50);
   const level = findLevel('second-candidate');
   if (level === null) throw new Error('the level has gone');
   player = createLevelPlayer(store, level);
@@ -27,33 +26,32 @@ const leaders = () => store.getState().session.trace.marks.filter(({ type }) => 
 
 test('the play stops at each decision, and after a mistake where the harm is', async () => {
   await begin();
-  expect(player.turn().phase).toBe('watching');
-  pass(3000);
-  const { phase, due } = player.turn();
-  expect([phase, due?.decision, store.time()]).toEqual(['asked', 'grantVote', (due?.at ?? 0) - 1]);
+  expect(player.state().phase).toBe('running');
+  pass(7500);
+  const { phase, due } = player.state();
+  expect([phase, due?.decision, store.time()]).toEqual(['predict', 'grantVote', (due?.at ?? 0) - 1]);
   // Seeking stops before the open decision, since the picture would give the answer away.
-  player.look(due?.at ?? 0);
-  expect(store.time()).toBe((due?.at ?? 0) - 1);
+  expect(player.seenUntil()).toBe((due?.at ?? 0) - 1);
   player.decide(true);
-  pass(3000);
-  expect(player.turn()).toMatchObject({ phase: 'asked', made: [{ isRight: true }] });
+  pass(7500);
+  expect(player.state()).toMatchObject({ phase: 'predict', made: [{ isRight: true }] });
   player.decide(true);
-  pass(3000);
-  expect(player.turn()).toMatchObject({ phase: 'over', consequence: { type: 'broken' } });
+  pass(7500);
+  expect(player.state()).toMatchObject({ phase: 'revealed', consequence: { type: 'broken' } });
   expect([leaders(), store.getState().playback.playing]).toEqual([2, false]);
 });
 
 test('a decision taken back is due again, and the run is the one from before', async () => {
   await begin(true);
-  const { run } = player.turn().stretch;
+  const { run } = player.state();
   player.decide(true);
   player.decide(true);
   player.takeBack();
-  expect(player.turn()).toMatchObject({ phase: 'asked', due: { decision: 'grantVote' }, made: [{ answer: true }] });
+  expect(player.state()).toMatchObject({ phase: 'predict', due: { decision: 'grantVote' }, made: [{ answer: true }] });
   player.decide(false);
-  expect(player.turn()).toMatchObject({ phase: 'over', consequence: null });
+  expect(player.state()).toMatchObject({ phase: 'revealed', consequence: null });
   expect(leaders()).toBe(1);
   player.takeBack();
   player.takeBack();
-  expect(player.turn().stretch.run).toEqual(run);
+  expect(player.state().run).toEqual(run);
 });

@@ -1,5 +1,4 @@
 /** Runs a level: plays to the next decision that is up to the reader, and goes on with the answer. */
-import type { RunSegment } from '../../content/challenges/challenge-builders';
 import {
   type JudgedLevelDecision,
   judgedLevelDecisions,
@@ -11,12 +10,14 @@ import {
 } from '../../content/levels/judge-decisions';
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { consequenceOfMistake, type MistakeConsequence } from '../../content/levels/mistake-consequences';
+import type { Run } from '../../engine/sim';
 import type { AppStore } from '../../store';
-import type { ExercisePlayer } from '../challenge/challenge-player';
+import { createExerciseStage, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
+import { clusterStep, decisionStep } from './level-steps';
 
-export interface LevelPlayerState {
-  /** The run plays; a decision is due; or the level is over. */
-  readonly phase: 'watching' | 'asked' | 'over';
+interface LevelState {
+  readonly phase: ExercisePhase;
+  readonly run: Run;
   readonly answers: LevelAnswers;
   /** What the reader has decided so far. */
   readonly made: readonly JudgedLevelDecision[];
@@ -24,85 +25,46 @@ export interface LevelPlayerState {
   readonly due: PendingLevelDecision | null;
   /** The consequence of the last decision, if it was wrong. */
   readonly consequence: MistakeConsequence | null;
-  /** The part of the run on stage. */
-  readonly stretch: RunSegment;
 }
 
-export interface LevelPlayer extends ExercisePlayer {
-  turn(): LevelPlayerState;
-  subscribe(listener: () => void): () => void;
+export interface LevelPlayer extends ExercisePlayer<LevelState> {
   decide(answer: PendingLevelDecision['choices'][number]): void;
   /** Takes back the last decision, which is due again. */
   takeBack(): void;
 }
 
-/** The matching phases of a challenge. */
-const PHASES = { watching: 'running', asked: 'predict', over: 'revealed' } as const;
-
 /** Playback goes this many virtual microseconds past a consequence, so that it is visible. */
 const CONSEQUENCE_MARGIN = 3000;
 
 export function createLevelPlayer(store: AppStore, level: BeAServerLevel): LevelPlayer {
-  const listeners = new Set<() => void>();
-  let turn: LevelPlayerState;
-  const set = (next: LevelPlayerState) => {
-    turn = next;
-    for (const listener of listeners) listener();
-  };
-  const onArrive = () => set({ ...turn, phase: turn.due === null ? 'over' : 'asked' });
-  let withdraw = () => {};
-
-  const turnOf = (answers: LevelAnswers, from: number): LevelPlayerState => {
+  const { player, play } = createExerciseStage<LevelState>(store);
+  /** Plays from the last of these answers to what follows it. */
+  const playOn = (answers: LevelAnswers) => {
+    const run = levelRunWithAnswers(level, answers);
     const made = judgedLevelDecisions(level, answers);
-    const isWrong = made.at(-1)?.isRight === false;
-    const due = isWrong ? null : nextPendingLevelDecision(level, answers);
-    const consequence = isWrong ? consequenceOfMistake(level, answers) : null;
-    const until =
-      consequence === null ? (due === null ? level.until : due.at - 1) : consequence.at + CONSEQUENCE_MARGIN;
-    return {
-      phase: 'watching',
-      answers,
-      made,
-      due,
-      consequence,
-      stretch: { run: levelRunWithAnswers(level, answers), from, until },
-    };
+    const last = made.at(-1);
+    const consequence = last?.isRight === false ? consequenceOfMistake(level, answers) : null;
+    const due = consequence === null ? nextPendingLevelDecision(level, answers) : null;
+    const end = consequence === null ? level.until : consequence.at + CONSEQUENCE_MARGIN;
+    const state = { run, answers, made, due, consequence };
+    play(
+      last ? decisionStep(level, run, last.due) : clusterStep(level, run, level.from),
+      due ? decisionStep(level, run, due) : clusterStep(level, run, end, consequence),
+      { ...state, phase: 'running' },
+      { ...state, phase: due ? 'predict' : 'revealed' },
+    );
   };
-  const play = (next: LevelPlayerState) => {
-    const { run, from, until } = next.stretch;
-    store.show(run, from);
-    set(next);
-    withdraw = store.playTo({ until, hurries: true, passesViolations: true, endsOnPause: true, onArrive });
-  };
-
-  play(turnOf([], level.from));
+  playOn([]);
   return {
-    turn: () => turn,
-    subscribe: (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    ...player,
     decide: (answer) => {
-      const { phase, due, answers } = turn;
-      if (phase === 'asked' && due !== null) play(turnOf(withLevelAnswer(answers, due, answer), due.at - 1));
+      const { phase, due, answers } = player.state();
+      if (phase === 'predict' && due !== null) playOn(withLevelAnswer(answers, due, answer));
     },
     takeBack: () => {
-      const next = turnOf(turn.answers.slice(0, -1), level.from);
-      store.show(next.stretch.run, next.stretch.until);
-      set({ ...next, phase: 'asked' });
+      playOn(player.state().answers.slice(0, -1));
+      player.skip();
     },
-    phase: () => PHASES[turn.phase],
-    stretch: () => turn.stretch,
-    run: store.finishPlayRequest,
-    watch: () => {
-      if (turn.phase === 'over') play({ ...turn, phase: 'watching' });
-    },
-    look: (time) => {
-      if (turn.phase !== 'watching') store.seek(Math.min(time, turn.stretch.until));
-    },
-    dispose: () => {
-      withdraw();
-      store.pause();
-    },
+    watch: () => playOn(player.state().answers),
   };
 }

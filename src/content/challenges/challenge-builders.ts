@@ -74,14 +74,6 @@ export interface ChallengeQuestionPart {
   readonly choices: readonly AnswerChoice[];
   /** Indexes of the right choices, in ascending order. */
   readonly answer: ChosenAnswerIndexes;
-  /** The log along which something is dragged; the choices are its positions, in ascending order. */
-  readonly log?: DraggedLog;
-}
-
-/** A log as the terms of its entries, 0 for an empty slot. The user drags its end or its commit line. */
-interface DraggedLog {
-  readonly terms: readonly Term[];
-  readonly mark: 'end' | 'commit';
 }
 
 /** Indexes in a question's list of choices, in ascending order. */
@@ -99,7 +91,13 @@ export type AnswerChoice =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'entry'; readonly index: LogIndex; readonly term: Term }
   /** A log as the terms of its entries (0: a hole), and the run that produces it, if there is one. */
-  | { readonly type: 'log'; readonly terms: readonly Term[]; readonly made: RunSegment | null };
+  | {
+      readonly type: 'log';
+      readonly terms: readonly Term[];
+      readonly made: RunSegment | null;
+      /** Of each entry; null for an empty one. */
+      readonly commands?: readonly (string | null)[];
+    };
 
 export type ChallengeServerAnnotation =
   /** The time left on each election timer. */
@@ -158,18 +156,6 @@ export const whichServerQuestion = (
 
 export const howManyQuestion = (id: string, from: number, to: number, right: number): ChallengeQuestionPart | null =>
   singleChoiceQuestion(id, integersBetween(from, to).map(numberAnswerChoice), matchesNumberChoice(right));
-
-/** Asks for a position along a log. */
-export function logPositionQuestion(
-  id: string,
-  terms: readonly Term[],
-  mark: DraggedLog['mark'],
-  from: number,
-  right: number,
-): ChallengeQuestionPart | null {
-  const part = howManyQuestion(id, from, terms.length, right);
-  return part === null ? null : { ...part, log: { terms, mark } };
-}
 
 export const yesOrNoQuestion = (id: string, right: boolean): ChallengeQuestionPart | null =>
   singleChoiceQuestion(id, [wordAnswerChoice('yes'), wordAnswerChoice('no')], matchesWordChoice(right ? 'yes' : 'no'));

@@ -1,7 +1,7 @@
 /** The state of an embed beside its run: current options, opened content, and playback. */
 
 import { createStore } from 'zustand/vanilla';
-import type { ExercisePlayer } from '../../activities/challenge/challenge-player';
+import type { ExercisePlayer } from '../../activities/exercise/exercise-player';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
@@ -93,7 +93,7 @@ export function createEmbedModel(
     play: () => {
       const { exercisePlayer, player, content } = state();
       if (exercisePlayer !== null) {
-        goOn(exercisePlayer);
+        if (exercisePlayer.state().phase === 'revealed') exercisePlayer.watch();
         return;
       }
       set({ resting: false });
@@ -133,14 +133,8 @@ function ask(store: AppStore, { challenge }: EmbedContent): ExercisePlayer | nul
   if ('level' in challenge) {
     const player = challenge.createPlayer(store, challenge.level);
     // A level plays up to its first decision; a challenge stays paused.
-    player.run();
+    player.skip();
     return player;
   }
-  return challenge.createPlayer(store, challenge.situation);
-}
-
-/** Plays the run after the prediction, or replays it. Before the prediction it does nothing. */
-function goOn(exercisePlayer: ExercisePlayer): void {
-  if (exercisePlayer.phase() === 'locked') exercisePlayer.run();
-  else if (exercisePlayer.phase() === 'revealed') exercisePlayer.watch();
+  return challenge.createPlayer(store, challenge);
 }

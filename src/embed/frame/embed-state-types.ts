@@ -1,6 +1,6 @@
 /** The state of an embed beside its run, and what can be done with it. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { ExercisePlayer } from '../../activities/challenge/challenge-player';
+import type { ExercisePlayer } from '../../activities/exercise/exercise-player';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';

@@ -1,7 +1,7 @@
 /** Turns a saved lecture into the plan that the lecture view plays. */
 
 import { loadChallenge } from '../../activities/challenge/load-challenge';
-import { serverNoteValues } from '../../activities/challenge/stage-overlay';
+import { serverNoteValues } from '../../activities/challenge/server-notes';
 import { storyKeyOf } from '../../activities/chapter/load-story';
 import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
 import { loadLevel } from '../../content/levels/catalogue';

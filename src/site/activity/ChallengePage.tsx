@@ -1,295 +1,164 @@
-import { type ReactNode, useEffect, useMemo, useRef } from 'react';
-import { ChallengeTimeline } from '../../activities/challenge/ChallengeTimeline';
+/** A challenge on a page of its own, or within another page. */
+import { useEffect, useMemo } from 'react';
+import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
+import { type ChallengePlayer, createChallengePlayer } from '../../activities/challenge/challenge-player';
+import type { PosedChallenge } from '../../activities/challenge/challenge-steps';
+import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
 import {
-  type ChallengePhase,
-  type ChallengePlayer,
-  createChallengePlayer,
-} from '../../activities/challenge/challenge-player';
-import { choicesMarkedYes, predictionOf } from '../../activities/challenge/prediction';
-import { type ChallengeStageProps, useChallengeStageProps } from '../../activities/challenge/stage-overlay';
-import { useChallengeFrame } from '../../activities/challenge/useChallengeFrame';
+  type ChallengeAnswers,
+  type ChallengePoll,
+  type Prediction,
+  useChallenge,
+} from '../../activities/challenge/useChallenge';
+import {
+  type Action,
+  ExerciseControls,
+  ExerciseMenu,
+  ExerciseScene,
+  linkTo,
+} from '../../activities/exercise/ExerciseFrame';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
-import { NextExerciseLink } from '../../activities/progress/NextExerciseLink';
 import {
   type Challenge,
-  type ChallengeInstance,
-  type ChosenAnswerIndexes,
   challengeInstanceOf,
+  MAX_CHALLENGE_VARIANTS,
+  progressWithAnswer,
 } from '../../content/challenges';
-import { coreTopicOf } from '../../content/core-topics';
-import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, languageInfo, useTexts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, useTexts } from '../../i18n';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
+import { challengeAddress, replaceAddressUnlessNavigated } from '../../store/route';
 import { hasReadChapters } from '../../store/stored-keys';
-import { RecentOperations } from '../../views/client/RecentOperations';
-import { DisabledRulesNote } from '../../views/DisabledRulesNote';
-import { LiveStage } from '../../views/LiveStage';
 import { usePageTitle } from '../../views/layout/document-hooks';
-import { usePageLayout } from '../../views/layout/layout-hooks';
-import { PageHeading } from '../../views/layout/PageHeading';
-import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
-import { useRaftGroups } from '../../views/raft/useRaftGroups';
-import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { ActivityLayout } from './ActivityLayout';
-import { AddQuestionToLecture, usePresentAsLectureShortcut } from './AddQuestionToLecture';
-import { ChallengeBreadcrumb, useSaveAnswerWhenRevealed, useSyncChallengeAddress } from './challenge-parts';
+import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
+import { ExercisePage } from './ExercisePage';
+import { usePresentAsLectureShortcut } from './useLectureItems';
+import { useTourExercise } from './useTourExercise';
 
-export interface ChallengePageProps {
-  readonly className: string;
+interface ChallengeProps {
   readonly challenge: Challenge;
   readonly words: ChallengeTexts;
   readonly variant: number;
+}
+
+interface Played {
+  readonly posed: PosedChallenge;
+  readonly player: ChallengePlayer;
+}
+
+/** Opens the paused run; null until it is on stage. */
+function usePlayed({ challenge, variant }: ChallengeProps): Played | null {
+  const store = useAppStore();
+  const posed = useMemo(
+    () => ({ ...challenge, situation: challengeInstanceOf(challenge, variant) }),
+    [challenge, variant],
+  );
+  const player = usePlayer(() => createChallengePlayer(store, posed));
+  return player && { posed, player };
+}
+
+function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidence }: Prediction): void {
+  getChallengeProgressStore().change((progress) =>
+    progressWithAnswer(progress, `${challenge.id}.${variant}`, isRight, confidence),
+  );
+}
+
+/** The title of a challenge, and the usual buttons after its result. */
+function useSurroundings({ challenge: { id }, variant }: ChallengeProps, tour?: string) {
+  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const following = CHALLENGE_IDS.at(CHALLENGE_IDS.indexOf(id) + 1);
+  const other = (variant % MAX_CHALLENGE_VARIANTS) + 1;
+  return {
+    title: contents.titles[id as keyof typeof contents.titles],
+    another: linkTo(contents.another, challengeAddress({ challenge: id, variant: other, tour })),
+    end: following
+      ? linkTo(contents.next, challengeAddress({ challenge: following, variant }))
+      : linkTo(contents.all, '#challenges'),
+  };
+}
+
+export interface ChallengePageProps extends ChallengeProps {
   /** The address names an unknown variant. */
   readonly lost: boolean;
   /** The tour among whose exercises it was opened. */
   readonly tour?: string | undefined;
 }
 
-/** How long the answer is shown on the stage before the explanation, in real milliseconds. */
-const RESULT_DELAY_MS = 1000;
-
-interface PlayedChallenge {
-  readonly situation: ChallengeInstance;
-  readonly player: ChallengePlayer;
-}
-
-/** Opens the frozen run; null until it is on stage. */
-function usePlayedChallenge({ challenge, variant }: InlineChallengeProps): PlayedChallenge | null {
-  const store = useAppStore();
-  const situation = useMemo(() => challengeInstanceOf(challenge, variant), [challenge, variant]);
-  const player = usePlayer(() => createChallengePlayer(store, situation, RESULT_DELAY_MS));
-  return player === null ? null : { situation, player };
-}
-
-/** A challenge on a page of its own. */
 export function ChallengePage(props: ChallengePageProps) {
-  const played = usePlayedChallenge(props);
-  return played === null ? null : <ChallengeActivity {...props} {...played} />;
+  const played = usePlayed(props);
+  return played && <PlayedPage {...props} {...played} />;
 }
 
-function ChallengeActivity(props: ChallengePageProps & PlayedChallenge) {
-  const { className, challenge, variant, lost, tour } = props;
-  const texts = useTexts();
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+function PlayedPage(props: ChallengePageProps & Played) {
+  const { challenge, variant, lost, tour, player } = props;
   const { id } = challenge;
-  const title = contents.titles[id as keyof typeof contents.titles];
-  usePageTitle(texts.pages.titles.story(title));
-  useSyncChallengeAddress(id, variant, tour);
-  const head = (asked: string) => (
-    <>
-      <ChallengeBreadcrumb id={id} variant={variant} lost={lost} tour={tour} />
-      <PageHeading className="unseen">{title}</PageHeading>
-      <p className="challenge__ask">{asked}</p>
-    </>
+  const { pages } = useTexts();
+  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const { title, end, another } = useSurroundings(props, tour);
+  const inTour = useTourExercise(tour, id);
+  const exercise = useChallenge({
+    ...props,
+    end: inTour?.end ?? end,
+    another,
+    onResult: (prediction) => saveAnswer(props, prediction),
+  });
+  usePageTitle(pages.titles.story(title));
+  useEffect(
+    () => replaceAddressUnlessNavigated(challengeAddress({ challenge: id, variant, tour })),
+    [id, variant, tour],
   );
-  const foot = (phase: ChallengePhase) => (
-    <>
-      {phase === 'revealed' && tour === undefined && hasReadChapters() ? (
-        <LazyNextStepLink className="button challenge__go-on" />
-      ) : null}
-      <AddQuestionToLecture challenge={id} variant={variant} />
-    </>
-  );
-  const { phase, question, pictures, line } = useChallenge(props, { head, foot });
+  const label = contents.number(CHALLENGE_IDS.indexOf(id) + 1, CHALLENGE_IDS.length);
+  const isWide = usePageLayout().form === 'wide';
+  const offersPath = isWide && tour === undefined && player.state().phase === 'revealed' && hasReadChapters();
   return (
-    <ActivityLayout
-      className={`${className} challenge challenge--${phase}${challenge.logs ? ' learn--logs' : ''}`}
+    <ExercisePage
       page="challenge"
       title={title}
-      question={question}
-      pictures={pictures}
-      line={line}
+      list={inTour?.list ?? { label, address: '#challenges' }}
+      place={{ challenge: id, variant }}
+      exercise={exercise}
+      fault={lost ? contents.noVariant : null}
     >
-      <ScreenReaderText announces={phase === 'running'} />
-    </ActivityLayout>
+      {offersPath && <LazyNextStepLink className="button button--plain" />}
+    </ExercisePage>
   );
 }
 
-export interface InlineChallengeProps extends Pick<ChallengePageProps, 'challenge' | 'words' | 'variant'> {
-  readonly tour?: string | undefined;
-  /** After the result; by default the links of the challenge's own page. */
-  readonly nextSteps?: ReactNode;
-  /** Set in a class poll: the answer is sent, and the run waits for the lecturer. */
-  readonly asked?: AskedByLecturer;
+export interface InlineChallengeProps extends ChallengeProps {
+  /** The button after the result; by default those of the challenge's own page. */
+  readonly end?: Action;
+  /** Called once, when the outcome is known and the answer is saved. */
+  readonly onAnswered?: (isRight: boolean) => void;
+  /** Set in a class poll, to which the answer is sent. */
+  readonly asked?: ChallengePoll & { readonly onAnswer: (answers: ChallengeAnswers) => void };
 }
 
-interface AskedByLecturer {
-  readonly isOpen: boolean;
-  readonly isShown: boolean;
-  readonly round: number;
-  /** The text shown once the answer has been sent. */
-  readonly message: string;
-  /** What this phone answered before a reload. */
-  readonly given: readonly ChosenAnswerIndexes[] | null;
-  /** Receives the indexes of the chosen options of each part. */
-  readonly onAnswer: (picks: readonly ChosenAnswerIndexes[]) => void;
-}
-
-/** A challenge within another page. */
 export function InlineChallenge(props: InlineChallengeProps) {
-  const played = usePlayedChallenge(props);
-  return played === null ? null : <ChallengeBlock {...props} {...played} />;
+  const played = usePlayed(props);
+  return played && <PlayedBlock {...props} {...played} />;
 }
 
-function ChallengeBlock(props: InlineChallengeProps & PlayedChallenge) {
-  const { challenge, variant } = props;
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const narrow = usePageLayout().form === 'narrow';
-  usePresentAsLectureShortcut({ challenge: challenge.id, variant });
-  const head = (asked: string) => (
-    <>
-      <h2 className="unseen">{contents.titles[challenge.id as keyof typeof contents.titles]}</h2>
-      <p className="challenge__ask">{asked}</p>
-    </>
-  );
-  const { phase, question, pictures } = useChallenge(props, { head });
-  return (
-    <div className={`story challenge challenge--${phase} challenges__live${narrow ? ' learn--narrow' : ''}`}>
-      {question}
-      <div className="story__pictures">{pictures}</div>
-      <ScreenReaderText announces={phase === 'running'} />
-    </div>
-  );
-}
-
-interface ChallengeSurroundings {
-  readonly head: (asked: string) => ReactNode;
-  readonly foot?: (phase: ChallengePhase) => ReactNode;
-}
-
-/** A frozen run and a question, then the outcome with its explanation. */
-function useChallenge(
-  {
-    challenge,
-    words,
-    variant,
-    nextSteps,
-    tour,
-    asked: byLecturer,
-    situation,
-    player,
-  }: InlineChallengeProps & PlayedChallenge,
-  { head, foot }: ChallengeSurroundings,
-) {
-  const texts = useTexts();
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const narrow = usePageLayout().form === 'narrow';
-  const { id, logs: hasLogs } = challenge;
-  // The tours do not introduce the diagram, the list of operations, or keys, so their challenges leave these out.
-  const followsTours = coreTopicOf(id) !== undefined;
-  const { phase, prediction, setPrediction, wording, stage, panel } = useChallengeFrame({
-    id,
-    variant,
-    situation,
-    words,
-    player,
-    hasLogs,
-    nextSteps,
-    tour: tour === undefined ? undefined : { id: tour, next: <NextExerciseLink tour={tour} after={id} /> },
-    vote: byLecturer,
-    onLock: (made) =>
-      byLecturer === undefined
-        ? player.run()
-        : byLecturer.onAnswer(situation.parts.map((part) => choicesMarkedYes(made, part))),
+function PlayedBlock({ end, asked, onAnswered, ...props }: InlineChallengeProps & Played) {
+  const { title, ...usual } = useSurroundings(props);
+  const exercise = useChallenge({
+    ...props,
+    ...(end || asked ? { end } : usual),
+    poll: asked,
+    onPredict: ({ answers }) => asked?.onAnswer(answers),
+    onResult: (prediction) => {
+      // The answers of a class are the lecturer's poll, not the reader's practice.
+      if (asked === undefined) saveAnswer(props, prediction);
+      onAnswered?.(prediction.isRight);
+    },
   });
-  const given = byLecturer?.given ?? null;
-  // Follows an answer that was given before a reload, or in another tab of the phone.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the answer is another.
-  useEffect(() => {
-    if (given === null) return;
-    setPrediction(predictionOf(situation.parts, given));
-    player.lock();
-  }, [player, JSON.stringify(given)]);
-  useSaveAnswerWhenRevealed(id, variant, phase, situation, prediction);
-  useFollowedLecturer(player, byLecturer);
-  const asked = wording.question;
-  const brief = isBrief(asked, situation, texts.language) ? ' is-brief' : '';
-  const question = (
-    <section
-      id="question"
-      className={`narration challenge__column${brief}`}
-      aria-label={contents.question}
-      tabIndex={-1}
-    >
-      {head(asked)}
-      {panel}
-      {foot?.(phase)}
-    </section>
-  );
-  const pictures = (
-    <>
-      <DisabledRulesNote className="narration__modified challenge__off" />
-      <ChallengeStage {...stage} isInWords={followsTours && !asksAboutValues(situation)} />
-      {narrow ? question : null}
-      {challenge.client && !followsTours ? <Clients /> : null}
-    </>
-  );
-  const line = (
-    <ChallengeTimeline player={player} situation={situation} phase={phase} compact={narrow || followsTours} />
-  );
-  return { phase, question: narrow ? null : question, pictures, line };
-}
-
-/** The lecturer decides when to vote again, and when the run goes on. */
-function useFollowedLecturer(player: ChallengePlayer, asked: AskedByLecturer | undefined): void {
-  const { isShown = false, round = 1, given = null } = asked ?? {};
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once a round.
-  useEffect(() => {
-    if (given === null && round > 1) player.unlock();
-  }, [player, round]);
-  useEffect(() => {
-    if (!isShown) return;
-    player.lock();
-    player.run();
-  }, [player, isShown]);
-}
-
-function isBrief(asked: string, { parts }: ChallengeInstance, language: Language): boolean {
+  usePresentAsLectureShortcut({ challenge: props.challenge.id, variant: props.variant });
   return (
-    asked.length <= languageInfo(language).briefQuestion &&
-    parts.length < 3 &&
-    parts.every(({ form }) => form !== 'each')
-  );
-}
-
-/** Whether the question depends on the values in the entries. */
-const asksAboutValues = ({ parts, run }: ChallengeInstance): boolean =>
-  parts.some(({ choices }) => choices.some(({ type }) => type === 'text')) ||
-  run.actions.some(({ action }) => action.type === 'clientRequest' && action.operation.type !== 'put');
-
-function Clients() {
-  const { app } = useTexts();
-  return (
-    <section className="story__client" aria-label={app.regions.client}>
-      <h2>{app.client.title}</h2>
-      <RecentOperations count={2} />
-    </section>
-  );
-}
-
-/** The frozen cluster, with notes next to the servers and the user's choice marked. */
-function ChallengeStage({ isInWords, ...props }: ChallengeStageProps & { readonly isInWords: boolean }) {
-  const texts = useTexts();
-  const { values } = useTexts(CHALLENGE_LIST_TEXTS);
-  const states = useRaftGroups();
-  const { view, ...own } = useChallengeStageProps(props, useAppStore().select);
-  const words = useMemo(() => Object.fromEntries(values.map((word, i) => [i + 1, word])), [values]);
-  const box = useRef<HTMLElement>(null);
-  // On phones the button that starts the run is below the stage, so the stage is scrolled back into view.
-  useEffect(() => {
-    if (props.phase === 'running') box.current?.scrollIntoView({ block: 'nearest' });
-  }, [props.phase]);
-  return (
-    <section
-      ref={box}
-      className={`story__stage challenge__stage${states.length === 0 ? '' : ' has-groups'}`}
-      aria-label={texts.app.regions.stage}
-    >
-      <RaftGroupChooser groups={states} />
-      <LiveStage
-        {...own}
-        view={isInWords ? { ...view, words, without: [...(view.without ?? []), 'keys', 'values'] } : view}
-      />
-    </section>
+    <div className={`${layoutClassNames(usePageLayout(), 'reader')} exercise-inline`}>
+      <h2 className="unseen">{title}</h2>
+      <ExerciseScene exercise={exercise} />
+      <ExerciseControls exercise={exercise}>
+        <ExerciseMenu items={exercise.items} />
+      </ExerciseControls>
+    </div>
   );
 }

@@ -1,18 +1,26 @@
 import '../../views/layout/panes.css';
 import '../../activities/code-editor/code-editor.css';
-import { type ComponentProps, type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
+import type { StageView } from '../../picture/stage/stage-view';
 import { useAppStore } from '../../store';
 import { TimelinePane } from '../../tools/TimelinePane';
-import { usePageLayout } from '../../views/layout/layout-hooks';
+import { useFooterHeightCssVariable, usePageLayout } from '../../views/layout/layout-hooks';
+import { PlayButton } from '../../views/PlaybackControls';
 import { QuickActions } from '../../views/QuickActions';
 import type { StageContextMenuState } from '../../views/StageContextMenu';
 import { StagePane } from '../../views/StagePane';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 import { PlayerOverlays } from '../overlays/PlayerOverlays';
-import { ActivityLayout } from './ActivityLayout';
+import { PageHeader } from '../shell/PageHeader';
 
-interface EditorAndClusterLayoutProps extends Pick<ComponentProps<typeof ActivityLayout>, 'className' | 'title'> {
+interface EditorAndClusterLayoutProps {
+  readonly className: string;
+  readonly title: string;
+  /** A class has the tools of free play. Whoever writes code acts on the picture itself. */
   readonly page?: 'write' | 'class';
+  /** In place of the site's. */
+  readonly header?: ReactNode;
+  readonly view?: Partial<StageView>;
   /** The reader has a question to answer, which the explanation of the last event could give away. */
   readonly isAsking?: boolean;
   /** What to read and to do. */
@@ -20,42 +28,42 @@ interface EditorAndClusterLayoutProps extends Pick<ComponentProps<typeof Activit
 }
 
 /** A two-pane layout: the editor or task on one side, the cluster that runs it on the other. */
-export function EditorAndClusterLayout({
-  className,
-  page = 'write',
-  title,
-  isAsking = false,
-  children,
-}: EditorAndClusterLayoutProps) {
+export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
+  const { className, page = 'write', title, header, view, isAsking = false, children } = props;
   const [cutting, setCutting] = useState(false);
   const [menu, setMenu] = useState<StageContextMenuState | null>(null);
   const store = useAppStore();
   // A panel would stay open over the next editor.
   useEffect(() => () => store.showPanel(null), [store]);
   const narrow = usePageLayout().form === 'narrow';
-  // A class makes the servers' decisions itself, so the picture must not show them.
-  const isQuestion = page === 'class';
+  const foot = useFooterHeightCssVariable();
+  const isClass = page === 'class';
   return (
-    <ActivityLayout
-      className={`${className} learn--logs write`}
-      page={page}
-      title={title}
-      sandbox
-      question={
+    <div className={`${className} learn--story learn--logs write${isClass ? '' : ' write--quiet'}`}>
+      {header ?? <PageHeader page={page} content="question" title={title} sandbox />}
+      <main className="story">
         <section id="question" className="narration write__column" aria-label={title} tabIndex={-1}>
           {children}
         </section>
-      }
-      pictures={
-        <>
-          <StagePane cutting={cutting} onCutting={setCutting} onMenu={setMenu} view={{ isQuestion }} />
+        <div className="story__pictures">
+          <StagePane
+            cutting={cutting}
+            onCutting={setCutting}
+            onMenu={setMenu}
+            onPoint={isClass ? undefined : () => undefined}
+            // A class makes the servers' decisions itself, so the picture must not show them.
+            view={{ ...view, isQuestion: isClass }}
+          />
           {isAsking ? <div className="why" /> : <LazyExplanationPane brief />}
-          <QuickActions cutting={cutting} onCutting={setCutting} />
-        </>
-      }
-      line={<TimelinePane low={!narrow} />}
-    >
+          {isClass ? <QuickActions cutting={cutting} onCutting={setCutting} /> : <PlayButton />}
+        </div>
+      </main>
+      {isClass && (
+        <footer ref={foot} className="story__foot">
+          <TimelinePane low={!narrow} />
+        </footer>
+      )}
       <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
-    </ActivityLayout>
+    </div>
   );
 }

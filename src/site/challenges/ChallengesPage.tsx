@@ -15,7 +15,7 @@ import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adap
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import type { ChallengeLink } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
-import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
+import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
 import { PageShell } from '../shell/PageShell';
@@ -36,9 +36,8 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
   const { data: book, failed, retry } = useLocalizedResource(loadContent, id);
   const { challenges } = useTexts().pages.titles;
   usePageTitle(book !== undefined && 'List' in book ? challenges : null);
-  const className = layoutClassNames(layout, 'learn');
   const variant = place === null || Number.isNaN(place.variant) ? 1 : Math.min(place.variant, MAX_CHALLENGE_VARIANTS);
-  const shown = { className, variant, tour: place?.tour, lost: place !== null && Number.isNaN(place.variant) };
+  const shown = { variant, tour: place?.tour, lost: place !== null && Number.isNaN(place.variant) };
   if (book !== undefined && 'Page' in book) {
     return (
       <PageLayoutProvider value={layout}>

@@ -160,7 +160,7 @@ function PollQuestionForm({ question, look, words, undelivered, given, onAnswer 
     );
   }
   if (!asked) return failed ? <LoadErrorFallback onRetry={() => window.location.reload()} /> : null;
-  return <InlineChallenge {...asked} nextSteps={null} asked={{ isOpen, isShown, round, message, given, onAnswer }} />;
+  return <InlineChallenge {...asked} asked={{ isOpen, isShown, round, message, given, onAnswer }} />;
 }
 
 interface LookProps {

@@ -1,8 +1,8 @@
 /** A phone whose group is a server of the cluster on the projector. */
 import '../../activities/level/level.css';
 import { useMemo, useState } from 'react';
+import { LastLevelDecision, LevelDecisionPrompt } from '../../activities/level/ClassDecision';
 import { decisionPromptContent } from '../../activities/level/decision-texts';
-import { LastLevelDecision, LevelDecisionPrompt } from '../../activities/level/LevelDecisionPanel';
 import type { JudgedLevelDecision } from '../../content/levels/judge-decisions';
 import type { Run } from '../../engine/sim';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';

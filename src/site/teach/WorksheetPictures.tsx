@@ -1,6 +1,6 @@
 /** What an exercise shows of the instant at which it is asked. */
 import { type ReactNode, useMemo } from 'react';
-import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../activities/challenge/stage-overlay';
+import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../activities/challenge/server-notes';
 import type { ChallengeInstance } from '../../content/challenges';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { runOfRaftGroup } from '../../engine/sim';

@@ -11,7 +11,6 @@ import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../
 import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { SELF_TEST_ADDRESS } from '../../store/route';
-import { Button } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
@@ -99,13 +98,7 @@ function Quiz({ questions }: QuizProps) {
         <InlineChallenge
           key={question.id}
           {...question}
-          nextSteps={
-            <div className="verdict__buttons wrap">
-              <Button variant="primary" onClick={goOn}>
-                {place + 1 < count ? texts.next : texts.end}
-              </Button>
-            </div>
-          }
+          end={{ label: place + 1 < count ? texts.next : texts.end, go: goOn }}
         />
       </main>
     );

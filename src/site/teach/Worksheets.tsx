@@ -1,10 +1,10 @@
 /** Exercises on paper: the questions with room to write, and the solutions on pages of their own. */
 import { useMemo } from 'react';
+import { AnswerChoiceContent } from '../../activities/challenge/AnswerChoiceContent';
 import {
   type ChallengeTextFormatter,
   createChallengeTextFormatter,
 } from '../../activities/challenge/challenge-text-formatter';
-import { AnswerChoiceContent } from '../../activities/challenge/QuestionPartField';
 import type { ChallengeQuestionPart } from '../../content/challenges';
 import { RAFT_RULES } from '../../engine/raft';
 import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
@@ -82,13 +82,13 @@ interface ExerciseProps {
 }
 
 function Exercise({ texts, question, sheet, number }: ExerciseProps) {
-  const { challenge, words } = question;
+  const { challenge } = question;
   const { situation, wording } = usePosed(question, sheet);
   const name = useTexts().common.parts([texts.sheets[sheet], String(number)]);
   const answers = (
     <>
       {situation.parts.map((part) => (
-        <Part key={part.id} part={part} label={wording.fill(words.parts[part.id])} wording={wording} texts={texts} />
+        <Part key={part.id} part={part} label={wording.part(part)} wording={wording} texts={texts} />
       ))}
       <div className="exercise__lines">
         <span>{texts.because}</span>
@@ -212,7 +212,7 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
         <dl>
           {parts.map((part) => (
             <div key={part.id}>
-              <dt>{wording.fill(words.parts[part.id])}</dt>
+              <dt>{wording.part(part)}</dt>
               <dd>
                 <Answer part={part} wording={wording} />
               </dd>

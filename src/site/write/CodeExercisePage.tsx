@@ -1,16 +1,16 @@
 import { useMemo, useState } from 'react';
 import { CodeExercise } from '../../activities/code-editor/CodeExercise';
 import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user-function-link';
-import { USER_FUNCTION_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';
-import { Button } from '../../ui';
+import { menuItem } from '../../activities/exercise/ExerciseFrame';
+import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
 import { downloadBlob } from '../../ui/download';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-code/rules';
 import { UserFunctionDecidesContext } from '../../views/explain/load-narrator';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { AddQuestionToLecture } from '../activity/AddQuestionToLecture';
+
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
-import { BackToListLink } from '../shell/BackToListLink';
+import { ExerciseHeader } from '../activity/ExercisePage';
 import { loadCodeDrafts, saveCodeDraft } from './code-drafts';
 import { LazyCodeEditor } from './LazyCodeEditor';
 
@@ -19,6 +19,9 @@ export interface CodeExercisePageProps {
   readonly exercise: UserFunctionExercise;
   readonly code: string | null;
 }
+
+/** The sentence below the picture gives the reasons, and no function looks at the state machine. */
+const VIEW = { without: ['verdicts', 'values'] } as const;
 
 /** One function: what it gets, an editor, and a cluster that decides by it. */
 export function CodeExercisePage({ className, exercise, code }: CodeExercisePageProps) {
@@ -33,9 +36,26 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
     saveCodeDraft(id, { source: next, isRight: false });
   };
   const next = USER_FUNCTION_EXERCISES[USER_FUNCTION_EXERCISES.indexOf(exercise) + 1];
+  const [shared, setShared] = useState<string | null>(null);
+  const items = [
+    { label: texts.share, go: () => copyAddress(userFunctionAddress(id, source), () => setShared(source)) },
+    { label: texts.save, go: () => downloadBlob(new Blob([source], { type: 'text/javascript' }), `${id}.js`) },
+    { label: texts.reset, go: () => change(exercise.start) },
+  ];
+  const header = (
+    <ExerciseHeader
+      page="write"
+      content="question"
+      sandbox
+      title={words.title}
+      list={{ label: texts.all, address: '#write' }}
+      place={{ challenge: exerciseChallengeId(id), variant: 1 }}
+      items={items.map(menuItem)}
+    />
+  );
   return (
     <UserFunctionDecidesContext.Provider value={true}>
-      <EditorAndClusterLayout className={className} title={words.title}>
+      <EditorAndClusterLayout className={className} title={words.title} header={header} view={VIEW}>
         <CodeExercise
           exercise={exercise}
           source={source}
@@ -45,18 +65,13 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
           isTrusted={sent === null}
           head={
             <>
-              <p className="challenge__number">
-                <BackToListLink href="#write">{texts.all}</BackToListLink>
-              </p>
               <PageHeading className="write__ask">
                 <span className="unseen">{words.title} </span>
                 {words.ask}
               </PageHeading>
               {code !== null ? <p role="status">{sent === null ? texts.badCode : texts.fromLink}</p> : null}
+              {shared === source ? <p role="status">{texts.shared}</p> : null}
             </>
-          }
-          tools={
-            <ExerciseMenu exercise={exercise} source={source} texts={texts} onReset={() => change(exercise.start)} />
           }
           next={
             next === undefined ? null : (
@@ -66,39 +81,14 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
             )
           }
           hasProof
-          foot={<AddQuestionToLecture challenge={exerciseChallengeId(id)} variant={1} />}
         />
       </EditorAndClusterLayout>
     </UserFunctionDecidesContext.Provider>
   );
 }
 
-interface MoreProps {
-  readonly exercise: UserFunctionExercise;
-  readonly source: string;
-  readonly texts: UserFunctionTexts;
-  readonly onReset: () => void;
-}
-
-/** Copy link, download and reset. */
-function ExerciseMenu({ exercise: { id }, source, texts, onReset }: MoreProps) {
-  const [isShared, setShared] = useState(false);
-  const share = () => {
-    const address = new URL(userFunctionAddress(id, source), window.location.href).href;
-    // In a network without https there is no clipboard: then the address bar has the link.
-    const copying = navigator.clipboard?.writeText(address) ?? Promise.reject();
-    copying.then(
-      () => setShared(true),
-      () => window.location.assign(address),
-    );
-  };
-  return (
-    <>
-      <Button onClick={share}>{isShared ? texts.shared : texts.share}</Button>
-      <Button onClick={() => downloadBlob(new Blob([source], { type: 'text/javascript' }), `${id}.js`)}>
-        {texts.save}
-      </Button>
-      <Button onClick={onReset}>{texts.reset}</Button>
-    </>
-  );
+/** In a network without https there is no clipboard: then the address bar has the link. */
+function copyAddress(address: string, onCopied: () => void): void {
+  const url = new URL(address, window.location.href).href;
+  (navigator.clipboard?.writeText(url) ?? Promise.reject()).then(onCopied, () => window.location.assign(url));
 }

@@ -10,8 +10,8 @@ import {
 import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
+  howManyQuestion,
   integersBetween,
-  logPositionQuestion,
   matchesWordChoice,
   multipleChoiceQuestion,
   questionPartsIfNoneMissing,
@@ -269,10 +269,9 @@ export const stuckCommitIndexChallenge: Challenge = {
     const until = instant + ms(480);
     const quiet = runStateAt(run, instant + ms(299)).server(next).commitIndex;
     const after = runStateAt(run, until).server(next).commitIndex;
-    const range = [...start.log(next), ...integersBetween(start.log(next).length + 1, last + 2).map(() => 0)];
     const parts = questionPartsIfNoneMissing(
-      logPositionQuestion('quiet', range, 'commit', own, quiet),
-      logPositionQuestion('after', range, 'commit', own, after),
+      howManyQuestion('quiet', own, last + 2, quiet),
+      howManyQuestion('after', own, last + 2, after),
     );
     if (parts === null) return null;
     return {
@@ -393,9 +392,6 @@ export const fullClusterRestartChallenge: Challenge = {
     const apply = firstMatchingTransition(run, ms(431), ms(2500), ({ events }) =>
       events.some(({ type }) => type === 'apply'),
     );
-    // Entries in the snapshot are no longer in the log.
-    const terms = start.log(leader);
-    const inSnapshot = integersBetween(terms.length + 1, before.log.index).map(() => before.snapshot?.last.term ?? 0);
     if (apply === null || before.role !== 'leader' || before.commitIndex !== writes + (noop ? 1 : 0)) return null;
     if (hasSnapshot === (back.snapshot === null) || (back.snapshot?.last.index ?? 0) >= before.commitIndex) return null;
     const isKept = {
@@ -413,7 +409,7 @@ export const fullClusterRestartChallenge: Challenge = {
         : 'ownEntry';
     const parts = questionPartsIfNoneMissing(
       multipleChoiceQuestion('kept', STATE_FIELDS.map(wordAnswerChoice), (_, i) => isKept[STATE_FIELDS[i]]),
-      logPositionQuestion('commit', [...inSnapshot, ...terms], 'commit', 0, back.commitIndex),
+      howManyQuestion('commit', 0, before.log.index, back.commitIndex),
       singleChoiceQuestion(
         'apply',
         ['restart', 'election', 'ownEntry'].map(wordAnswerChoice),

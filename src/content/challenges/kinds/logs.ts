@@ -7,7 +7,6 @@ import {
   type Challenge,
   type ChallengeInstance,
   howManyQuestion,
-  logPositionQuestion,
   matchesWordChoice,
   multipleChoiceQuestion,
   questionPartsIfNoneMissing,
@@ -257,7 +256,7 @@ function repairSituation(
     facts: {
       leader: fact.servers(leader),
       follower: fact.servers(follower),
-      next: fact.number(next),
+      nextIndex: fact.number(next),
       last: fact.number(own),
       refusals: fact.number(refusals),
     },
@@ -306,7 +305,7 @@ export const reorderedAppendEntriesChallenge: Challenge = {
     const upTo = prevLogIndex + entries.length;
     const length = runStateAt(run, late.at).server(follower).log.index;
     if (start.leaders[0] !== leader || entries.length === 0 || own <= upTo || own !== 2 + more) return null;
-    const parts = questionPartsIfNoneMissing(logPositionQuestion('length', start.log(follower), 'end', 0, length));
+    const parts = questionPartsIfNoneMissing(howManyQuestion('length', 0, own, length));
     if (parts === null) return null;
     return {
       run,

@@ -1,8 +1,10 @@
 /** Challenges about partitions, crashes and what clients see (§5.3, §8, D§6). */
+import { entriesBetween } from '../../../engine/raft/log';
 import { createRaftRun, type Microseconds, type Run, SECOND } from '../../../engine/sim';
 import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
+  type AnswerChoice,
   type Challenge,
   type ChallengeInstance,
   howManyQuestion,
@@ -125,8 +127,17 @@ export const partitionHealingChallenge: Challenge = {
     const theirs = start.log(next);
     const isSet = start.leaders.length === 2 && start.leaders[0] === next && start.client.pending.length === 0;
     if (!isSet || end.leaders.length !== 1 || end.leaders[0] !== next) return null;
-    const merged = [...own, ...theirs.slice(2)];
-    const logs = random.shuffle([own, theirs, merged]).map((terms) => ({ type: 'log', terms, made: null }) as const);
+    const [ownWrites, theirWrites] = [commandsOf(start, leader), commandsOf(start, next)];
+    const logs = random.shuffle<AnswerChoice>([
+      { type: 'log', terms: own, commands: ownWrites, made: null },
+      { type: 'log', terms: theirs, commands: theirWrites, made: null },
+      {
+        type: 'log',
+        terms: [...own, ...theirs.slice(2)],
+        commands: [...ownWrites, ...theirWrites.slice(2)],
+        made: null,
+      },
+    ]);
     const commands = [...lost.map((value) => `x←${value}`), ...kept.map((value) => `y←${value}`), 'x←1'];
     const shuffled = random.shuffle(commands).map(valueAnswerChoice);
     const isGone = (text: string) => !commandsOf(end, leader).includes(text) && !commandsOf(end, next).includes(text);
@@ -163,18 +174,14 @@ export const partitionHealingChallenge: Challenge = {
   },
 };
 
-/** The client commands in a server's log, in readable form. */
-function commandsOf(end: ReturnType<typeof runStateAt>, id: number): string[] {
-  const texts: string[] = [];
-  for (let entry = end.server(id).log; entry.index > 0; ) {
-    const { command } = entry;
-    if (command.type === 'client' && command.operation.type === 'put') {
-      texts.push(`${command.operation.key}←${command.operation.value}`);
-    }
-    if (entry.previous === null) break;
-    entry = entry.previous;
-  }
-  return texts;
+/** The writes in a server's log, in readable form; null for other entries. */
+function commandsOf(state: ReturnType<typeof runStateAt>, id: number): (string | null)[] {
+  const { log } = state.server(id);
+  return entriesBetween(log, 1, log.index).map(({ command }) =>
+    command.type === 'client' && command.operation.type === 'put'
+      ? `${command.operation.key}←${command.operation.value}`
+      : null,
+  );
 }
 
 /** Time allowed to recover from one crash. */

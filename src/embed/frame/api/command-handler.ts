@@ -143,7 +143,7 @@ async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPage
 
 /** A challenge refuses commands that would reveal the answer or change the question. */
 function refusalOf(embed: EmbedModel, { type }: EmbedCommand): string | null {
-  const phase = embed.state().exercisePlayer?.phase();
+  const phase = embed.state().exercisePlayer?.state().phase;
   if (['act', 'branch', 'step'].includes(type)) return `A challenge does not accept ${type}.`;
   const isWaiting = phase === 'predict' && type === 'play';
   return isWaiting ? 'The challenge is paused until the reader has predicted.' : null;
@@ -178,9 +178,8 @@ async function embedCode(embed: EmbedModel): Promise<string> {
 async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { type: 'seek' }>): Promise<void> {
   const { exercisePlayer } = embed.state();
   if (exercisePlayer !== null && to.type === 'time') {
-    if (to.at > exercisePlayer.stretch().until)
-      throw new Error('This instant is hidden until the reader has predicted.');
-    exercisePlayer.look(to.at);
+    if (to.at > exercisePlayer.seenUntil()) throw new Error('This instant is hidden until the reader has predicted.');
+    if (exercisePlayer.state().phase !== 'running') embed.store.seek(to.at);
     return;
   }
   if (to.type === 'time') return void embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
@@ -253,7 +252,7 @@ function stateOf(embed: EmbedModel): unknown {
     story: content.story?.id ?? null,
     challenge: content.challenge?.id ?? null,
     variant: content.challenge?.variant ?? null,
-    phase: exercisePlayer?.phase() ?? null,
+    phase: exercisePlayer?.state().phase ?? null,
     cue: stepIdOf(embed),
     seed: session.run.seed,
     views: options.views,

@@ -1,18 +1,11 @@
-import './challenge.css';
-import '../../../activities/chapter/chapter.css';
-import '../../../activities/challenge/challenges.css';
 import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
-import { ChallengeTimeline } from '../../../activities/challenge/ChallengeTimeline';
-import type { ChallengePhase, ChallengePlayer, ExercisePlayer } from '../../../activities/challenge/challenge-player';
-import type { ChallengeTextFormatter } from '../../../activities/challenge/challenge-text-formatter';
-import {
-  type ChallengePrediction,
-  choicesMarkedYes,
-  isPredictionCorrect,
-} from '../../../activities/challenge/prediction';
-import { useChallengeFrame } from '../../../activities/challenge/useChallengeFrame';
+import type { ChallengePlayer } from '../../../activities/challenge/challenge-player';
+import { createChallengeTextFormatter } from '../../../activities/challenge/challenge-text-formatter';
+import { type Prediction, useChallenge } from '../../../activities/challenge/useChallenge';
+import type { ExercisePlayer } from '../../../activities/exercise/exercise-player';
 import type { LevelPlayer } from '../../../activities/level/level-player';
 import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../../content/challenges';
+import { isSameAnswer } from '../../../content/challenges/challenge-builders';
 import { levelIdOfChallenge } from '../../../content/levels/catalogue';
 import {
   CHALLENGE_LIST_TEXTS,
@@ -23,15 +16,11 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../../i18n';
-import { Button } from '../../../ui';
-import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
 import type { EmbedChallengeContent, EmbedLevelContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl } from '../full-page-url';
-import { FullPageLink } from '../views/EmbedControlBar';
 import { EmbedFailure } from '../views/EmbedErrorBoundary';
-import { ChallengePictures } from './ChallengePictures';
-import { ChallengeStage } from './ChallengeStage';
+import { EmbedExercise } from './EmbedExercise';
 import { challengeAnswerEventPayload, challengePredictEventPayload, type ReportedPrediction } from './xapi-statements';
 
 const Level = lazy(async () => ({ default: (await import('./EmbedLevel')).EmbedLevel }));
@@ -60,6 +49,9 @@ export interface EmbedChallengeProps {
 /** A challenge: the run is paused, the reader predicts, then the run plays and the prediction is compared with it. */
 export function EmbedChallenge(props: EmbedChallengeProps) {
   const { embed, challenge, fallback } = props;
+  // The host may load the same challenge again, which starts without answers.
+  const [loads, setLoads] = useState({ challenge, count: 0 });
+  if (loads.challenge !== challenge) setLoads({ challenge, count: loads.count + 1 });
   const { data: words, failed, retry } = useLocalizedResource(loadTextsOfChallenge, challenge.id);
   useEffect(() => {
     if (failed) embed.fail('The texts of the challenge could not be loaded.');
@@ -77,157 +69,69 @@ export function EmbedChallenge(props: EmbedChallengeProps) {
     return <Level embed={embed} level={challenge.level} player={props.exercisePlayer as LevelPlayer} />;
   }
   return words === null ? null : (
-    <ChallengeLayout
+    <AskedChallenge
+      key={loads.count}
       embed={embed}
       challenge={challenge}
-      exercisePlayer={props.exercisePlayer as ChallengePlayer}
+      player={props.exercisePlayer as ChallengePlayer}
       words={words}
     />
   );
 }
 
-interface AskingProps {
+interface AskedChallengeProps {
   readonly embed: EmbedModel;
   readonly challenge: EmbedChallengeContent;
-  readonly exercisePlayer: ChallengePlayer;
+  readonly player: ChallengePlayer;
   readonly words: ChallengeTexts;
 }
 
-/** The pictures, the question or its result, and the part of the run seen so far. */
-function ChallengeLayout({ embed, challenge, exercisePlayer, words }: AskingProps) {
+/** Reports the prediction and its result to the host page. */
+function AskedChallenge({ embed, challenge, player, words }: AskedChallengeProps) {
   const { id, variant, situation } = challenge;
+  const texts = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const { controls } = embed.state().options;
-  const { title, phase, prediction, wording, stage, panel } = useChallengeFrame({
-    id,
+  const title = contents.titles[id as keyof typeof contents.titles];
+  const times = useRef({ shown: performance.now(), thought: 0 });
+  const reported = ({ answers, confidence }: Prediction): ReportedPrediction => {
+    const wording = createChallengeTextFormatter(situation, words, contents, texts);
+    const parts = situation.parts.map((part, i) => ({
+      part,
+      question: wording.part(part),
+      yours: wording.answer(part, answers[i]),
+      truth: wording.answer(part, part.answer),
+      isRight: isSameAnswer(answers[i], part.answer),
+    }));
+    return {
+      id,
+      variant,
+      title,
+      question: wording.question,
+      confidence,
+      parts,
+      base: fullPageUrl(''),
+      language: texts.language,
+      responseTimeMs: times.current.thought,
+      now: Date.now(),
+      // Available in secure contexts only.
+      uuid: globalThis.crypto?.randomUUID?.(),
+    };
+  };
+  const exercise = useChallenge({
+    posed: challenge,
     variant,
-    situation,
     words,
-    player: exercisePlayer,
-    hasLogs: challenge.logs,
-    embedded: { urlOf: fullPageUrl, another: <AnotherVariant embed={embed} challenge={challenge} /> },
-    onLock: () => report(),
+    player,
+    end: {
+      label: contents.another,
+      go: () => void embed.loadChallenge(id, (variant % MAX_CHALLENGE_VARIANTS) + 1).catch(embed.fail),
+    },
+    open: (address) => window.open(fullPageUrl(address), '_blank', 'noopener'),
+    onPredict: (prediction) => {
+      times.current.thought = performance.now() - times.current.shown;
+      embed.emit('challenge:predict', challengePredictEventPayload(reported(prediction)));
+    },
+    onResult: (prediction) => embed.emit('challenge:answer', challengeAnswerEventPayload(reported(prediction))),
   });
-  const { question } = wording;
-  const report = useReport(embed, fullPageUrl(''), {
-    challenge,
-    exercisePlayer,
-    phase,
-    prediction,
-    words,
-    wording,
-    title,
-    question,
-  });
-  useEffect(() => {
-    document.title = title;
-  }, [title]);
-  const column = useRef<HTMLElement>(null);
-  // Scrolls the result to its start without scrolling the host page.
-  useEffect(() => {
-    const { current } = column;
-    const verdict = phase === 'revealed' ? current?.querySelector<HTMLElement>('.verdict') : null;
-    if (current && verdict)
-      current.scrollTop += verdict.getBoundingClientRect().top - current.getBoundingClientRect().top - 6;
-    // On phones, everything scrolls together: first what happens, then the result.
-    if (phase === 'running') window.scrollTo(0, 0);
-    if (verdict) window.scrollBy(0, verdict.getBoundingClientRect().top - 6);
-  }, [phase]);
-  return (
-    <>
-      <div className="embed__top">
-        <ChallengePictures key={`${id}.${variant}`} client={challenge.client} stage={<ChallengeStage {...stage} />} />
-        <section ref={column} className="embed__question" aria-label={contents.question} tabIndex={-1}>
-          <div className={`challenge challenge--${phase}`}>
-            <p className="challenge__number">
-              <span>{title}</span> <span>{contents.variant(variant)}</span>
-            </p>
-            <h1 className="challenge__ask">{question}</h1>
-            {panel}
-          </div>
-        </section>
-      </div>
-      {controls === 'none' ? null : (
-        <div className="embed__controls">
-          <ChallengeTimeline player={exercisePlayer} situation={situation} phase={phase} compact />
-          <FullPageLink />
-        </div>
-      )}
-      <ScreenReaderText announces={false} />
-    </>
-  );
-}
-
-function AnotherVariant({ embed, challenge: { id, variant } }: Pick<AskingProps, 'embed' | 'challenge'>) {
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const [isComing, setComing] = useState(false);
-  const bringAnother = () => {
-    setComing(true);
-    const seed = variant < MAX_CHALLENGE_VARIANTS ? variant + 1 : 1;
-    embed
-      .loadChallenge(id, seed)
-      .catch(embed.fail)
-      .finally(() => setComing(false));
-  };
-  return (
-    <Button disabled={isComing} onClick={bringAnother}>
-      {contents.another}
-    </Button>
-  );
-}
-
-// Reports the prediction and its result to the host page.
-
-interface ReportedChallengeState {
-  readonly challenge: EmbedChallengeContent;
-  readonly exercisePlayer: ChallengePlayer;
-  readonly phase: ChallengePhase;
-  readonly prediction: ChallengePrediction;
-  readonly words: ChallengeTexts;
-  readonly wording: ChallengeTextFormatter;
-  readonly title: string;
-  readonly question: string;
-}
-
-/**
- * Returns a function that reports the prediction. The result is reported once, when it is known.
- *
- * @param base the folder of the page, with a trailing slash
- */
-function useReport(embed: EmbedModel, base: string, reported: ReportedChallengeState): () => void {
-  const { language } = useTexts();
-  const { exercisePlayer, phase } = reported;
-  const shown = useRef({ exercisePlayer, at: performance.now(), thought: 0, isReported: false });
-  if (shown.current.exercisePlayer !== exercisePlayer)
-    shown.current = { exercisePlayer, at: performance.now(), thought: 0, isReported: false };
-  const predicted = (): ReportedPrediction => ({
-    ...answersOf(reported),
-    base,
-    language,
-    responseTimeMs: shown.current.thought,
-    now: Date.now(),
-    // Available in secure contexts only.
-    uuid: globalThis.crypto?.randomUUID?.(),
-  });
-  useEffect(() => {
-    if (phase !== 'revealed' || shown.current.isReported) return;
-    shown.current.isReported = true;
-    embed.emit('challenge:answer', challengeAnswerEventPayload(predicted()));
-  });
-  return () => {
-    shown.current.thought = performance.now() - shown.current.at;
-    embed.emit('challenge:predict', challengePredictEventPayload(predicted()));
-  };
-}
-
-function answersOf({ challenge, prediction, words, wording, title, question }: ReportedChallengeState) {
-  const { id, variant, situation } = challenge;
-  const parts = situation.parts.map((part) => ({
-    part,
-    question: wording.fill(words.parts[part.id]),
-    yours: wording.answer(part, choicesMarkedYes(prediction, part)),
-    truth: wording.answer(part, part.answer),
-    isRight: isPredictionCorrect(prediction, part),
-  }));
-  return { id, variant, title, question, confidence: prediction.confidence ?? 'guess', parts };
+  return <EmbedExercise title={title} exercise={exercise} />;
 }

@@ -35,7 +35,7 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
     embed.set({ content: { ...content, challenge: { ...challenge, address } } });
   };
   return (
-    <>
+    <main className={`embed embed--asked embed--${embed.state().options.controls}`}>
       <div className="embed__top">
         <ChallengePictures stage={<InteractiveEmbedCluster />} />
         <section className="embed__question" aria-label={title} tabIndex={-1}>
@@ -69,6 +69,6 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
       </div>
       <EmbedControlBar />
       <ScreenReaderText announces />
-    </>
+    </main>
   );
 }

@@ -1,4 +1,4 @@
-import { type CSSProperties, type ReactNode, Suspense } from 'react';
+import { type CSSProperties, Suspense } from 'react';
 import { BOARD_TEXTS, EMBED_TEXTS, PUZZLE_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
 import { useToldStep } from '../../../steps/usePlayer';
 import { useAppState, useLatestViolation } from '../../../store';
@@ -61,7 +61,6 @@ export function EmbedPlayer() {
   const embed = useEmbedModel();
   const challenge = useEmbedState((state) => state.content.challenge);
   const exercisePlayer = useEmbedState((state) => state.exercisePlayer);
-  const { controls } = useEmbedState((state) => state.options);
   const story = useEmbedState((state) => state.content.story);
   const player = useEmbedState((state) => state.player);
   useDocumentSettings(language, story?.title || (protocolOverrides?.name ?? texts.title), scale);
@@ -70,18 +69,22 @@ export function EmbedPlayer() {
   if (challenge === null) return <RunView scale={scale} />;
   if ('puzzle' in challenge)
     return <Puzzle key={challenge.id + challenge.puzzle.run} embed={embed} challenge={challenge} />;
+  const fallback = <PausedCluster />;
   return (
-    <ChallengeView controls={controls}>
-      {(fallback) =>
-        'exercise' in challenge ? (
-          <Exercise key={challenge.id} embed={embed} challenge={challenge} fallback={fallback} />
-        ) : exercisePlayer === null ? (
-          fallback
-        ) : (
-          <Challenge embed={embed} challenge={challenge} exercisePlayer={exercisePlayer} fallback={fallback} />
-        )
-      }
-    </ChallengeView>
+    <>
+      <EmbedErrorBoundary>
+        <Suspense fallback={fallback}>
+          {'exercise' in challenge ? (
+            <Exercise key={challenge.id} embed={embed} challenge={challenge} fallback={fallback} />
+          ) : exercisePlayer === null ? (
+            fallback
+          ) : (
+            <Challenge embed={embed} challenge={challenge} exercisePlayer={exercisePlayer} fallback={fallback} />
+          )}
+        </Suspense>
+      </EmbedErrorBoundary>
+      <LectureButton />
+    </>
   );
 }
 
@@ -134,29 +137,14 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
   );
 }
 
-interface ChallengeViewProps {
-  readonly controls: string;
-  readonly children: (still: ReactNode) => ReactNode;
-}
-
-/** A challenge. Shows the paused cluster until the question is loaded. */
-function ChallengeView({ controls, children }: ChallengeViewProps) {
-  const fallback = (
-    <>
-      <div className="embed__top">
-        <section className="embed__stage">
-          <LiveStage view={{ isQuestion: true }} />
-        </section>
-      </div>
-      <div className="embed__controls" />
-    </>
-  );
+/** Stands in for an exercise until its question is loaded. */
+function PausedCluster() {
+  const player = useEmbedState((state) => state.exercisePlayer);
   return (
-    <main className={`embed embed--asked embed--${controls}`}>
-      <EmbedErrorBoundary>
-        <Suspense fallback={fallback}>{children(fallback)}</Suspense>
-      </EmbedErrorBoundary>
-      <LectureButton />
+    <main className="embed embed--asked">
+      <section className="embed__stage">
+        <LiveStage player={player?.state().steps} />
+      </section>
     </main>
   );
 }

@@ -1,11 +1,10 @@
 export const challengeTexts = {
   'whose-answer': {
     ask: {
-      all: '{leader} has just appended an entry. Next to each server you see how long a request and its reply take. Whose reply commits the entry?',
-      crashed:
-        '{leader} has just appended an entry, and {down} is down. Next to each server you see how long a request and its reply take. Whose reply commits the entry?',
+      all: '{leader} has a new entry. Each server shows how long a message and its reply take.',
+      crashed: '{leader} has a new entry, and {down} is down. Each server shows how long a message and its reply take.',
     },
-    parts: { server: 'The reply that commits it' },
+    parts: { server: 'Whose reply commits the entry' },
     why: {
       all: '{leader} counts itself, and needs {others} more for a majority of {all}. {server}’s reply, after about {trip}\u00a0ms, was the last one needed. Slower servers hold nobody up.',
       crashed:
@@ -14,10 +13,8 @@ export const challengeTexts = {
     change: { all: 'Crash {server} at this moment', crashed: 'Crash {server} too, at this moment' },
   },
   'safe-to-apply': {
-    ask: {
-      ask: 'All servers have just restarted with these logs, and nobody leads yet. Which entries of {owner} can no election ever take away?',
-    },
-    parts: { safe: 'Entries of {owner} that are safe' },
+    ask: { ask: 'All servers have just restarted with these logs, and nobody leads yet.' },
+    parts: { safe: 'Which entries of {owner} survive every election' },
     why: {
       some: 'Whoever can win has the entries up to {safe}. But {server} can win with the votes of {voters}, and lacks entry {lost}. This is how it gets lost.',
       none: '{server} can win with the votes of {voters}, and has none of these entries. This is how all of them get lost.',
@@ -27,12 +24,15 @@ export const challengeTexts = {
   'figure-8': {
     ask: {
       overwritten:
-        'Entry {entry} of term {old} is on {holders} of {all} servers; {leader} leads term {term}. Now {leader} is cut off and crashes. {last} comes back, and is the first candidate.',
+        'Entry {entry}, of term {old}, is on {holders} servers. Now the leader, {leader}, is cut off and crashes, and {last} runs first.',
       committed:
-        'Entry {entry} of term {old} is on {holders} of {all} servers; {leader} leads term {term}. Next it copies an entry of its own to a majority, then crashes. {last} comes back and is the first candidate.',
-      off: 'A rule is off, so leaders count copies of old entries, too. Entry {entry} of term {old} is on {holders} of {all} servers. Now the leader {leader} is cut off and crashes. {last} comes back and is the first candidate.',
+        'Entry {entry}, of term {old}, is on {holders} servers. Next, {leader} copies a new entry to a majority and crashes, and {last} runs first.',
+      off: 'A rule is off: copies of old entries count. Entry {entry} is on {holders} servers. Now {leader} is cut off and crashes, and {last} runs first.',
     },
-    parts: { committed: '{leader} takes entry {entry} for committed now', survives: 'It is on a majority in the end' },
+    parts: {
+      committed: 'Does {leader} take entry {entry} for committed right now',
+      survives: 'Is it on a majority in the end',
+    },
     why: {
       overwritten:
         'Copies of an old term’s entry don’t count. {last}’s log ends in term {between}, which is newer, so it can win and overwrite the entry. Nobody had been promised anything.',
@@ -49,10 +49,10 @@ export const challengeTexts = {
   'silent-leader': {
     ask: {
       plain:
-        '{next} has just won term {term}. Its log ends at {last}, and its commitIndex is {own}. For {wait}\u00a0ms no client writes, then one does. What happens to commitIndex?',
-      noop: '{next} has just won term {term} and appended an empty entry. Its log had ended at {last}; its commitIndex is {own}. For {wait}\u00a0ms no client writes, then one does.',
+        '{next} has just won term {term}, with commitIndex {own}. For {wait}\u00a0ms no client writes, then one does.',
+      noop: '{next} has just won, with commitIndex {own}, and appended an empty entry. For {wait}\u00a0ms no client writes, then one does.',
     },
-    parts: { quiet: 'Its commitIndex before the write', after: 'Its commitIndex after the write' },
+    parts: { quiet: 'What is its commitIndex just before the write', after: 'What is its commitIndex after the write' },
     why: {
       plain:
         '{next} may not count copies of older terms. The write gives it an entry of term {term} to count. Once that is on a majority, everything up to {after} is committed.',
@@ -62,9 +62,12 @@ export const challengeTexts = {
   },
   'deposed-leader': {
     ask: {
-      ask: '{next} leads term {newTerm}. {leader} still thinks that it leads term {old}. Before it hears the news, {replies} of the others will have confirmed entry {entry} to it.',
+      ask: '{next} leads term {newTerm}. Before {leader} hears of that, {replies} of the others will have confirmed entry {entry} to it.',
     },
-    parts: { commits: '{leader} commits entry {entry} before it steps down', holds: '{next} has entry {entry}' },
+    parts: {
+      commits: 'Does {leader} commit entry {entry} before it steps down',
+      holds: 'Does {next} have entry {entry}',
+    },
     why: {
       late: 'The replies came before the news, so {leader} did commit it. That does no harm: what is committed is on every later leader.',
       overtaken:
@@ -76,10 +79,10 @@ export const challengeTexts = {
   },
   'lost-tail': {
     ask: {
-      off: 'A rule is off, so {slow} said yes before entry {entry} was on disk. The entry was committed. Then {leader} crashed, and {two} restarted. Who leads next?',
-      on: '{two} had entry {entry} on disk before they said yes. The entry was committed. Then {leader} crashed, and {two} restarted. Who leads next?',
+      off: 'A rule is off: {slow} confirmed entry {entry} before saving it. It was committed, {leader} crashed, and {two} restarted.',
+      on: '{two} saved entry {entry} and confirmed it. It was committed, {leader} crashed, and {two} restarted.',
     },
-    parts: { leader: 'Next leader', survives: 'It has entry {entry}' },
+    parts: { leader: 'Who leads next', survives: 'Does the next leader have entry {entry}' },
     why: {
       gone: 'The restart wiped out what {slow} had promised to keep. So {winner} could win without entry {entry}: a committed entry has vanished.',
       luck: 'The restart wiped out what {slow} had promised to keep. {winner} has the entry by luck: another server could have won without it.',
@@ -92,15 +95,14 @@ export const challengeTexts = {
   },
   'everybody-off': {
     ask: {
-      plain:
-        'In a moment all servers crash, and a little later they restart. {leader}’s commitIndex is {commit} now. What does {leader} still know after the restart?',
+      plain: '{leader}’s commitIndex is {commit}. In a moment all servers crash, and then restart.',
       snapshot:
-        'Every server has a snapshot. In a moment all of them crash, and a little later they restart. {leader}’s commitIndex is {commit} now. What does {leader} still know after that?',
+        '{leader}’s commitIndex is {commit}, and every server has a snapshot. In a moment all crash, and then restart.',
     },
     parts: {
-      kept: 'The same as before, right after the restart',
-      commit: 'Its commitIndex right after the restart',
-      apply: 'When entries get applied again',
+      kept: 'What does {leader} keep through the restart',
+      commit: 'What is its commitIndex right after the restart',
+      apply: 'When are entries applied again',
     },
     words: {
       term: 'currentTerm',

@@ -1,9 +1,7 @@
 export const challengeTexts = {
   'first-candidate': {
-    ask: {
-      ask: '{leader} led term {term} and has just crashed. Who becomes a candidate first, and does it win?',
-    },
-    parts: { first: 'First candidate', wins: 'Wins that election' },
+    ask: { ask: 'The leader, {leader}, has just crashed. The others’ timers are running.' },
+    parts: { first: 'Who becomes a candidate first', wins: 'Does it win that election' },
     why: {
       wins: '{first}’s timer ran out first, and its log is as good as anybody’s. A majority had voted for it before anybody else’s timer ran out.',
       behind:
@@ -13,9 +11,9 @@ export const challengeTexts = {
   },
   'near-tie': {
     ask: {
-      ask: '{leader} has crashed. The timers of {both} run out only {gap}\u00a0ms apart, less than a message takes. Which term gets the next leader?',
+      ask: '{leader} has crashed. The timers of {both} run out only {gap}\u00a0ms apart, less than a message takes.',
     },
-    parts: { term: 'Term of the next leader' },
+    parts: { term: 'Which term gets the next leader' },
     why: {
       won: 'Both became candidates, but {winner}’s requests reached enough servers first. It got {votes} votes, and {majority} are enough.',
       split:
@@ -24,10 +22,8 @@ export const challengeTexts = {
     change: { ask: 'Let {second}’s timer run out right now' },
   },
   'short-log': {
-    ask: {
-      ask: '{leader} has crashed. {stale} missed entry {entry}, and is now made to time out before all others. How many votes does it get, and who leads in the end?',
-    },
-    parts: { votes: 'Votes for {stale}, its own included', leader: 'Next leader' },
+    ask: { ask: '{leader} has crashed. {stale} missed entry {entry}, and times out first.' },
+    parts: { votes: 'How many votes does {stale} get, with its own', leader: 'Who leads in the end' },
     why: {
       refused:
         'Servers that have entry {entry} refuse a shorter log. {stale} got {votes} of the {majority} votes it needed, and {winner} won term {newTerm}.',
@@ -37,8 +33,8 @@ export const challengeTexts = {
     change: { ask: 'Let {holder}, which has the entry, time out first' },
   },
   'long-log': {
-    ask: { ask: '{leader} has crashed, and the logs differ. {candidate} times out first. How many votes does it get?' },
-    parts: { votes: 'Votes for {candidate}, its own included', wins: 'It wins that election' },
+    ask: { ask: '{leader} has crashed, and the logs differ. {candidate} times out first.' },
+    parts: { votes: 'How many votes does {candidate} get, with its own', wins: 'Does it win that election' },
     why: {
       longer:
         'Voters compare last terms first. {candidate}’s log is long, but ends in an earlier term than {rival}’s. Length counts only when the last terms are equal.',
@@ -49,10 +45,10 @@ export const challengeTexts = {
   },
   'forgotten-vote': {
     ask: {
-      off: 'A rule is off, so votes are not kept on disk. {leader} leads term {term}, and {forget} restarted after voting. Now {second} becomes a candidate in the same term.',
-      on: 'Votes are on disk, as they should be. {leader} leads term {term}, and {forget} restarted after voting. Now {second} becomes a candidate in the same term.',
+      off: 'A rule is off: votes are not saved. {forget} voted for {leader} and restarted. Now {second} runs in the same term.',
+      on: '{forget} voted for {leader} and restarted. Now {second} runs in the same term.',
     },
-    parts: { votes: 'Votes for {second}, its own included', leaders: 'Servers that win term {term}' },
+    parts: { votes: 'How many votes does {second} get, with its own', leaders: 'How many servers win term {term}' },
     why: {
       two: '{forget} had forgotten the first vote and voted again. With {votes} votes, {second} is a second leader of term {term}. That must never happen.',
       enough:

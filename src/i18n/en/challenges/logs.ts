@@ -1,7 +1,7 @@
 export const challengeTexts = {
   'legal-logs': {
-    ask: { ask: 'Which of these logs could a Raft server have? Each cell shows the term of an entry.' },
-    parts: { logs: 'Possible?' },
+    ask: { ask: 'Each cell shows the term of an entry. Which of these logs could a Raft server have?' },
+    parts: { logs: 'Is it possible' },
     why: {
       logs: 'Terms in a log never go down: a leader only appends in its own term, and that is the newest. And a log has no holes: an entry only fits right after the one before it.',
     },
@@ -9,9 +9,9 @@ export const challengeTexts = {
   },
   'possible-followers': {
     ask: {
-      ask: '{leader} has just won term {term} with the log shown, and has sent nothing yet. {follower} is drawn empty. Which of these logs could it have instead?',
+      ask: '{leader} has just won term {term}, and has sent nothing yet. Which of these logs could {follower} have?',
     },
-    parts: { followers: 'Could {follower} have it?' },
+    parts: { followers: 'Could {follower} have it' },
     why: {
       followers:
         'All entries of a term come from one leader. So if two logs share a term, its entries begin at the same place, after the same entries. And term {term} has no entries yet.',
@@ -19,15 +19,16 @@ export const challengeTexts = {
     change: { ask: 'See how the first possible log comes about' },
   },
   'wrong-next-index': {
-    ask: {
-      ask: '{leader} leads. Its nextIndex for {follower} is {next}, and {follower}’s log ends at {last}. What happens until the two logs agree?',
+    ask: { ask: '{leader}’s nextIndex for {follower} is {nextIndex}, and {follower}’s log ends at {last}.' },
+    parts: {
+      refusals: 'How often does {follower} refuse until the logs agree',
+      deletes: 'Does {follower} delete entries of its own',
     },
-    parts: { refusals: 'How often {follower} refuses', deletes: '{follower} deletes entries of its own' },
     why: {
       small:
-        'nextIndex {next} is too small, and that does no harm. {follower} gets entries that it already has, keeps them, and says yes.',
+        'nextIndex {nextIndex} is too small, and that does no harm. {follower} gets entries that it already has, keeps them, and says yes.',
       large:
-        'nextIndex {next} is too large, and that only costs time. With each refusal ({refusals} here), {leader} goes back by one, until the logs meet.',
+        'nextIndex {nextIndex} is too large, and that only costs time. With each refusal ({refusals} here), {leader} goes back by one, until the logs meet.',
       diverged:
         'With each refusal ({refusals} here), {leader} goes back by one. Where the logs meet, {follower} deletes what differs and takes {leader}’s entries.',
     },
@@ -35,10 +36,10 @@ export const challengeTexts = {
   },
   'repeated-network': {
     ask: {
-      on: '{follower} has entries up to {last}. Now an old AppendEntries turns up late, with entries up to {upTo} only. Where does {follower}’s log end after that?',
-      off: 'A rule is off, so AppendEntries deletes everything after its own entries. {follower} has entries up to {last}. An old request turns up late, with entries up to {upTo} only.',
+      on: '{follower} has entries up to {last}. An old request turns up late, with entries up to {upTo} only.',
+      off: 'A rule is off: a request deletes all after its own entries. An old one reaches {follower}, with entries up to {upTo}.',
     },
-    parts: { length: 'Last entry of {follower}’s log' },
+    parts: { length: 'At which entry does {follower}’s log end then' },
     why: {
       kept: 'Only entries that conflict are deleted. What the late request doesn’t mention stays, up to entry {length}. So messages may come late, twice, or out of order.',
       cut: 'The log ends at entry {length}. The late request took away entries that {follower} had promised to keep, and the leader may have committed them because of that.',
@@ -47,9 +48,9 @@ export const challengeTexts = {
   },
   'snapshot-gap': {
     ask: {
-      ask: '{follower} is back, with entries up to {last}. {leader} has replaced its entries up to {base} with a snapshot. How does {follower} catch up?',
+      ask: '{follower} is back, with entries up to {last}. {leader} has replaced its entries up to {base} with a snapshot.',
     },
-    parts: { rpc: 'What changes {follower}’s log first', first: 'First entry of its log, once it has caught up' },
+    parts: { rpc: 'What changes {follower}’s log first', first: 'With which entry does its log begin in the end' },
     words: { AppendEntries: 'AppendEntries', InstallSnapshot: 'InstallSnapshot', RequestVote: 'RequestVote' },
     why: {
       gap: '{leader} no longer has entry {needed}: a snapshot has taken its place. So it sends that, and {follower}’s log begins after entry {base}.',

@@ -1,13 +1,11 @@
 export const challengeTexts = {
   'joint-majority': {
     ask: {
-      joint:
-        'The members change from {oldOnes} to all five, by joint consensus. {informed} have the entry so far. Now the network is cut: {sideA} here, {sideB} there.',
-      single:
-        '{newOnes} is joining {oldOnes}. {informed} have the entry so far. Now the network is cut: {sideA} here, {sideB} there.',
-      jump: 'A rule is off, so the members change from {oldOnes} to all five in one step. {informed} have the entry so far. Now the network is cut: {sideA} here, {sideB} there.',
+      joint: '{oldOnes} are growing to five, by joint consensus. {informed} have that entry when the network is cut.',
+      single: '{newOnes} is joining {oldOnes}. {informed} have that entry when the network is cut.',
+      jump: 'A rule is off: {oldOnes} grow to five in one step. {informed} have that entry when the network is cut.',
     },
-    parts: { commit: 'Can elect a leader and commit writes' },
+    parts: { commit: 'Which sides can elect a leader and commit' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
@@ -24,14 +22,13 @@ export const challengeTexts = {
   },
   'leaving-early': {
     ask: {
-      off: 'A rule is off, so a leader that removes itself leaves as soon as it has stored that entry. {leader}, one of {all}, does so, and its first messages about it get lost. Who leads {seconds}\u00a0s later?',
+      off: 'A rule is off: {leader} removes itself, and leaves before that is committed. Its first messages about it get lost.',
       offCrashed:
-        'A rule is off, so a leader that removes itself leaves once it has stored that entry. {leader}, one of {all}, does so; its first messages get lost, and {down} is down. Who leads {seconds}\u00a0s later?',
-      on: '{leader} leads {all} servers, and removes itself. Its first messages about it get lost. Who leads {seconds}\u00a0s later?',
-      onCrashed:
-        '{leader} leads {all} servers, and removes itself. Its first messages about it get lost, and {down} is down. Who leads {seconds}\u00a0s later?',
+        'A rule is off: {leader} removes itself, and leaves before that is committed. Its first messages get lost, and {down} is down.',
+      on: 'The leader, {leader}, removes itself. Its first messages about it get lost.',
+      onCrashed: 'The leader, {leader}, removes itself. Its first messages about it get lost, and {down} is down.',
     },
-    parts: { leader: 'Leader {seconds}\u00a0s later' },
+    parts: { leader: 'Who leads {seconds}\u00a0s later' },
     why: {
       stuck:
         '{leader}’s log is the newest, so it votes for nobody, and it starts no more elections itself. {alive} are fewer than {majority} of {all}. There will never be a leader again.',
@@ -48,13 +45,13 @@ export const challengeTexts = {
   },
   'many-groups': {
     ask: {
-      one: '{alpha} leads α, {beta} leads β and {gamma} leads γ, all on the same {all} servers. In a moment {down} crashes. Then a client writes to each group.',
+      one: '{alpha} leads α, {beta} leads β and {gamma} leads γ. Now {down} crashes, and a client writes to each group.',
       follower:
-        '{alpha} leads α, {beta} leads β and {gamma} leads γ, all on the same {all} servers. In a moment {down} crashes. Then a client writes to each group.',
+        '{alpha} leads α, {beta} leads β and {gamma} leads γ. Now {down} crashes, and a client writes to each group.',
       majority:
-        '{alpha} leads α, {beta} leads β and {gamma} leads γ, all on the same {all} servers. In a moment {down} crash. Then a client writes to each group.',
+        '{alpha} leads α, {beta} leads β and {gamma} leads γ. Now {down} crash, and a client writes to each group.',
     },
-    parts: { elect: 'Groups that hold an election', answer: 'Groups whose write is answered' },
+    parts: { elect: 'Which groups hold an election', answer: 'Which groups answer their write' },
     why: {
       one: 'A crash takes a server out of every group, but only what {down} led needs a new leader. {up} of {all} are left, so every group goes on.',
       follower:

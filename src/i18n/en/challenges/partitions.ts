@@ -1,9 +1,7 @@
 export const challengeTexts = {
   'four-or-five': {
-    ask: {
-      ask: 'A cluster of {all} servers. They crash one by one, and after each crash a client writes. How many crashes can the cluster take?',
-    },
-    parts: { crashes: 'Crashes after which a write is still answered' },
+    ask: { ask: 'These {all} servers crash one by one, and after each crash a client writes.' },
+    parts: { crashes: 'How many crashes can the cluster take' },
     why: {
       odd: 'A majority of {all} is {majority}, and crashed servers still count among the {all}. So the cluster can lose {survived}; one more is too many.',
       even: 'A majority of {all} is {majority}, so the cluster can lose {survived}: no more than a cluster of {fewer}. The extra server only raises the majority.',
@@ -13,11 +11,11 @@ export const challengeTexts = {
   'minority-leader': {
     ask: {
       plain:
-        'The network has just been cut: {own} on one side, {others} on the other. A client writes to {leader}, the old leader; later, another writes to {other}. Where do things stand after a second?',
+        'The network has just been cut. A client writes to the old leader, {leader}; later, another writes to {other}.',
       quorum:
-        'CheckQuorum is on, and the network was just cut: {own} here, {others} there. A client writes to {leader}, the old leader; later, another to {other}. Where do things stand after a second?',
+        'CheckQuorum is on, and the network was just cut. A client writes to the old leader, {leader}; later, another to {other}.',
     },
-    parts: { leaders: 'Leaders on screen in the end', answered: 'Writes that succeed' },
+    parts: { leaders: 'How many think they lead, a second later', answered: 'Which writes succeed' },
     words: { client1: 'the one to {leader}', client2: 'the one to {other}' },
     why: {
       both: '{others} elected a leader of their own. {leader} still thinks that it leads, but without {majority} servers it can’t commit. {leaders} leaders, and only one decides.',
@@ -30,29 +28,28 @@ export const challengeTexts = {
   },
   healing: {
     ask: {
-      ask: '{leader}, leader of term {old}, is cut off together with {near}; {next} leads the others in term {term}. Both took writes, and {leader}’s client has given up. Now the network heals.',
+      ask: '{leader} led term {old}, and was cut off. {next} leads term {term}. Both took writes, and now the network heals.',
     },
-    parts: { log: '{leader}’s log afterwards', gone: 'Writes that are gone' },
+    parts: { log: 'What will {leader}’s log be', gone: 'Which writes are gone, if nobody sends them again' },
     why: {
       overwritten:
-        '{leader} heard of term {term} and follows {next} now. Its conflicting entries are deleted, and {next}’s take their place. None of the deleted ones had ever been committed.',
+        '{leader} heard of term {term} and follows {next} now. The entries that {next} lacks are deleted, and {next}’s take their place. None of them had been committed.',
     },
     change: { ask: 'Crash {next} instead of healing the network' },
   },
   'stale-read': {
     ask: {
       stale:
-        'A rule is off, so a leader answers reads without asking anybody. {leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}.',
+        'A rule is off: leaders answer reads at once. {next} has committed {fresh}. A client reads x from {leader}.',
       staleEarly:
-        'A rule is off, so a leader answers reads without asking anybody. {leader} and {near} have only just been cut off, and nobody else leads yet. A client reads x from {leader}.',
-      readIndex:
-        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, which follows Raft’s rules.',
+        'A rule is off: leaders answer reads at once. {leader} has only just been cut off. A client reads x from it.',
+      readIndex: '{leader} is cut off, and {next} has committed {fresh}. A client reads x from {leader}.',
       lease:
-        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, by its lease. Whoever hears a leader ignores candidates.',
+        '{next} has committed {fresh}. A client reads x from {leader}, by its lease. Whoever hears a leader ignores candidates.',
       leaseEarly:
-        '{leader} and {near} have only just been cut off, and nobody else leads yet. A client reads x from {leader}, by its lease. Whoever hears a leader ignores candidates.',
+        '{leader} has only just been cut off. A client reads x from it, by its lease. Whoever hears a leader ignores candidates.',
     },
-    parts: { answer: 'What the client hears' },
+    parts: { answer: 'What does the client hear' },
     words: { none: 'nothing, for now' },
     why: {
       stale:
@@ -73,10 +70,8 @@ export const challengeTexts = {
     },
   },
   'safe-read': {
-    ask: {
-      ask: '{leader} leads, and its side of the cut has {side} of the {all} servers. A client asks it for x. What does {leader} do, by Raft’s rules?',
-    },
-    parts: { read: 'After a round of heartbeats, {leader}' },
+    ask: { ask: '{leader} leads, and its side of the cut has {side} of the {all} servers. A client asks it for x.' },
+    parts: { read: 'What does {leader} do after a round of heartbeats' },
     words: { answers: 'answers', majority: 'waits for a majority', ownTerm: 'waits for a commit in its own term' },
     why: {
       answers:
@@ -90,9 +85,9 @@ export const challengeTexts = {
   },
   'same-number': {
     ask: {
-      ask: 'A client sent {own} to {old}, and got no answer. Since then, another has written {other} at the new leader, {leader}. Now the first sends its write again, with the same serial number.',
+      ask: '{old} never answered {own}. Since then, {leader} has written {other}. Now {own} is sent again, with the same serial number.',
     },
-    parts: { value: 'The value in the end' },
+    parts: { value: 'What is the value in the end' },
     why: {
       skipped:
         'The first try is in the log of {leader}, and was applied. The state machine knows its serial number and skips the retry, so {other} stays.',
@@ -103,10 +98,10 @@ export const challengeTexts = {
   },
   twice: {
     ask: {
-      on: 'x is {before}. {leader} committed “x++”, which adds one to x, as entry {entry}, and crashed before the client heard of it. So the client will ask again.',
-      off: 'A rule is off, so nobody recognises a repeated request. x was {before}. A client sent “x++”, which adds one to x, and got no answer: {leader} has crashed. So it will ask again.',
+      on: 'x was {before}. {leader} committed “x++”, which adds one, and crashed before it answered. The client asks again.',
+      off: 'A rule is off: repeats go unnoticed. x was {before}. A client sent “x++” (add one), {leader} crashed, and the client asks again.',
     },
-    parts: { value: 'x, once the client has its answer' },
+    parts: { value: 'What is x, once the client has its answer' },
     why: {
       once: '{winner} already has this request in its log: same client, same serial number. It doesn’t carry it out again, so x is {value}.',
       twice:

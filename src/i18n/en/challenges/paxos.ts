@@ -3,9 +3,9 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'who-promises': {
     ask: {
-      ask: '{early} has reached some of them with number {before}. Now {late} asks everybody to ignore all numbers below {number}. Who promises?',
+      ask: '{early} has reached some of them with number {before}. Now {late} asks everybody to ignore all numbers below {number}.',
     },
-    parts: { promise: 'They promise' },
+    parts: { promise: 'Who promises' },
     why: {
       low: '{number} is below {before}. Whoever has promised {before}, {early} included, says no. The others have no reason to.',
       high: '{number} is the highest number so far. So everybody promises, also those who had promised {before}.',
@@ -15,9 +15,9 @@ export const challengeTexts = {
   },
   'which-value': {
     ask: {
-      ask: '{first} wanted {old}. By now {dead} are down, and {late} has a client who wants {wanted}. Which value will be chosen? The disks know.',
+      ask: '{first} wanted {old}. By now {dead} are down, and {late} has a client who wants {wanted}. Look at the disks.',
     },
-    parts: { chosen: 'Chosen' },
+    parts: { chosen: 'Which value will be chosen' },
     why: {
       seen: '{holder} has accepted {old}, and {late} can’t do without its promise. So {late} has to finish {old}, whatever its client wants.',
       unseen:
@@ -29,9 +29,9 @@ export const challengeTexts = {
   },
   'close-race': {
     ask: {
-      ask: '{early} has just proposed {one}. {late} wants {other}, and is asking for promises with a higher number, but no longer hears {early}. All messages are equally fast. Which value will be chosen?',
+      ask: '{early} has just proposed {one}. {late} asks with a higher number for {other}, and cannot hear {early}. All messages are equally fast.',
     },
-    parts: { chosen: 'Chosen' },
+    parts: { chosen: 'Which value will be chosen' },
     why: {
       overtaken:
         'The higher number arrived first, so the others turned {one} away. Only {early} had accepted it, and {late} can’t hear {early}. So it was free to propose {other}.',
@@ -43,9 +43,9 @@ export const challengeTexts = {
   },
   'what-is-kept': {
     ask: {
-      ask: '{leader} led, and has just crashed. The disks show how far its writes had come. Which of them will the next leader keep?',
+      ask: '{leader} led, and has just crashed. The disks show how far its writes had come.',
     },
-    parts: { kept: 'These stay' },
+    parts: { kept: 'Which writes will the next leader keep' },
     why: {
       reached:
         'The next leader asks a majority what they have accepted. One of them is bound to have {second}, so it finishes that write.',

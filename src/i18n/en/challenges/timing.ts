@@ -1,9 +1,9 @@
 export const challengeTexts = {
   'slow-votes': {
     ask: {
-      ask: 'A message and its answer take {broadcast}\u00a0ms: the broadcast time. Election timeouts are {min} to {max}\u00a0ms. Now {candidate} times out, and asks for votes.',
+      ask: 'A message and its answer take {broadcast}\u00a0ms. Election timeouts are {min} to {max}\u00a0ms. Now {candidate} times out.',
     },
-    parts: { wins: 'It wins this election', timeout: 'Shortest timeouts that let it win, in ms' },
+    parts: { wins: 'Does it win this election', timeout: 'Which are the shortest timeouts that let it win, in ms' },
     why: {
       wins: 'The votes are back after {broadcast}\u00a0ms, before {candidate} times out again. Timeouts from {enough}\u00a0ms are just enough; in practice, take ten times the broadcast time.',
       late: '{candidate} times out again while its votes are on their way. Timeouts from {enough}\u00a0ms are just enough; in practice, take ten times the broadcast time.',
@@ -12,9 +12,12 @@ export const challengeTexts = {
   },
   'slow-heartbeats': {
     ask: {
-      ask: 'Election timeouts are {min} to {max}\u00a0ms. From now on, leaders send a heartbeat every {heartbeat}\u00a0ms. What happens in the next {seconds}\u00a0s?',
+      ask: 'Election timeouts are {min} to {max}\u00a0ms. From now on, heartbeats come every {heartbeat}\u00a0ms.',
     },
-    parts: { elections: 'Elections', reign: 'Longest time that one server leads, in ms' },
+    parts: {
+      elections: 'How many elections do the next {seconds}\u00a0s bring',
+      reign: 'How long does one server lead at most, in ms',
+    },
     why: {
       calm: 'With a heartbeat every {heartbeat}\u00a0ms, no timer of {min}\u00a0ms or more runs out. {leader} leads all the time.',
       restless:
@@ -24,9 +27,12 @@ export const challengeTexts = {
   },
   'go-worldwide': {
     ask: {
-      ask: '{leader} leads. So far a message took {near}\u00a0ms; from now on it takes {latency}\u00a0ms. Election timeouts stay at {min} to {max}\u00a0ms. What happens in the next {seconds}\u00a0s?',
+      ask: 'From now on a message takes {latency}\u00a0ms, not {near}. Election timeouts stay at {min} to {max}\u00a0ms.',
     },
-    parts: { elections: 'Elections', timeout: 'Smallest minimum timeout that would be stable, in ms' },
+    parts: {
+      elections: 'How many elections do the next {seconds}\u00a0s bring',
+      timeout: 'Which is the smallest stable minimum timeout, in ms',
+    },
     why: {
       calm: 'Votes are back after {trip}\u00a0ms, before a candidate gives up. And heartbeats arrive later, but just as often as before.',
       fragile:
@@ -41,12 +47,10 @@ export const challengeTexts = {
   },
   'rocket-term': {
     ask: {
-      plain:
-        '{away} was cut off for {seconds}\u00a0s and has got to term {far}; {leader} leads term {near}. Now {away} comes back. Where do things stand a second later?',
-      preVote:
-        'PreVote is on. {away} was cut off for {seconds}\u00a0s and is in term {far}; {leader} leads term {near}. Now {away} comes back. Where do things stand a second later?',
+      plain: '{away} was cut off for {seconds}\u00a0s, and has got to term {far}. Now it comes back.',
+      preVote: 'PreVote is on. {away} was cut off for {seconds}\u00a0s, and is in term {far}. Now it comes back.',
     },
-    parts: { leader: 'Leader', term: 'Highest term' },
+    parts: { leader: 'Who leads a second later', term: 'What is the highest term then' },
     why: {
       deposed:
         'A newer term makes every leader step down, even a perfectly good one like {leader}. {winner} won term {newTerm}.',
@@ -60,15 +64,12 @@ export const challengeTexts = {
   },
   'half-deaf': {
     ask: {
-      all: '{leader} leads term {term}. From now on, {deaf} can send to everybody, but hears nobody. Where do things stand {seconds}\u00a0s later?',
-      leader:
-        '{leader} leads term {term}. From now on, {deaf} hears everybody except {leader}. Where do things stand {seconds}\u00a0s later?',
-      allPreVote:
-        'PreVote is on, and {leader} leads term {term}. From now on, {deaf} can send to everybody, but hears nobody. Where do things stand {seconds}\u00a0s later?',
-      leaderPreVote:
-        'PreVote is on, and {leader} leads term {term}. From now on, {deaf} hears everybody except {leader}. Where do things stand {seconds}\u00a0s later?',
+      all: 'From now on, {deaf} can send to everybody, but hears nobody.',
+      leader: 'From now on, {deaf} hears everybody except the leader, {leader}.',
+      allPreVote: 'PreVote is on. From now on, {deaf} can send to everybody, but hears nobody.',
+      leaderPreVote: 'PreVote is on. From now on, {deaf} hears everybody except the leader, {leader}.',
     },
-    parts: { growth: 'The term has grown by', leader: 'Leader' },
+    parts: { growth: 'By how much does the term grow in {seconds}\u00a0s', leader: 'Who leads then' },
     why: {
       calm: 'With PreVote, {deaf} first asks whether it could win. No majority says yes, so its term stays the same, and {leader} is left in peace.',
       restless:

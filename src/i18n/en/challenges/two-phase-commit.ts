@@ -3,10 +3,10 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'all-or-none': {
     ask: {
-      fine: '{first} asks everybody to store {value}. Nothing is wrong with anybody. How does it end?',
-      no: '{first} asks everybody to store {value}. {who} is going to say no. How does it end?',
-      down: '{first} asks everybody to store {value}, but {who} is down. How does it end?',
-      after: '{who} has promised to store {value}, and crashes before it hears the decision. How does it end?',
+      fine: '{first} asks everybody to store {value}. Nothing is wrong with anybody.',
+      no: '{first} asks everybody to store {value}. {who} is going to say no.',
+      down: '{first} asks everybody to store {value}, but {who} is down.',
+      after: '{who} has promised to store {value}, and crashes before it hears the decision.',
     },
     parts: { end: 'What becomes of {value}' },
     words: { stored: 'Everybody stores it', dropped: 'It’s called off', open: 'Nobody decides' },
@@ -22,12 +22,12 @@ export const challengeTexts = {
   },
   'who-waits': {
     ask: {
-      some: '{first} commits {value}, can’t reach {apart}, and crashes. How many are still waiting a second from now?',
-      none: 'Everybody has promised to store {value}. {first} crashes before it can decide. How many are still waiting a second from now?',
-      refused: '{who} has just said no to {value}. Then {first} crashes. How many are still waiting a second from now?',
-      both: '{first} commits {value}, and tells only {who}. Then both crash. How many are still waiting a second from now?',
+      some: '{first} commits {value}, can’t reach {apart}, and crashes.',
+      none: 'Everybody has promised to store {value}. {first} crashes before it can decide.',
+      refused: '{who} has just said no to {value}. Then {first} crashes.',
+      both: '{first} commits {value}, and tells only {who}. Then both crash.',
     },
-    parts: { waiting: 'Still waiting' },
+    parts: { waiting: 'How many are still waiting a second from now' },
     why: {
       some: 'Nobody. {first} is down, and {apart} heard no more from it. But whoever waits asks the others, and somebody knows.',
       none: 'Whoever has said yes can’t go back on it. They ask each other, but only {first} could say how it ends. So all wait for it.',
@@ -40,11 +40,10 @@ export const challengeTexts = {
   },
   'back-again': {
     ask: {
-      early:
-        '{first} was cut off and crashed while the votes on {value} were coming in. Now it returns. What does it tell the others?',
-      late: '{first} had all the votes for {value} when it was cut off and crashed. Now it returns. What does it tell the others? Its disk knows: a full cell means “commit”, a dashed one means no decision yet.',
+      early: '{first} was cut off and crashed while the votes on {value} were coming in. Now it returns.',
+      late: '{first} had all the votes for {value}, crashed, and returns. On its disk, a full cell means “commit”, a dashed one no decision.',
     },
-    parts: { says: '{first} says' },
+    parts: { says: 'What does {first} tell the others' },
     words: { stored: 'Store it', dropped: 'Drop it', again: 'Vote again' },
     why: {
       early: 'There is no decision on its disk. So nobody can have been told to commit, and it’s safe to call it off.',
@@ -58,9 +57,9 @@ export const challengeTexts = {
   },
   'three-writes': {
     ask: {
-      ask: 'Three clients write in quick succession: {one}, {two} and {three}. {first} asks about all three. Which go through?',
+      ask: 'Three clients write in quick succession: {one}, {two} and {three}. {first} asks about all three.',
     },
-    parts: { through: 'These go through' },
+    parts: { through: 'Which writes go through' },
     why: {
       locked:
         'Whoever promises {locked} locks that key until the decision. Another write to it gets a no in the meantime.',

@@ -3,11 +3,11 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'next-in-line': {
     ask: {
-      next: '{old} led, and has just crashed. Who will lead next?',
-      behind: '{old} led, and has just crashed. {next} never got {value}. Who will lead next?',
-      skipped: '{old} led. Now it has crashed, and {next} with it. Who will lead next?',
+      next: '{old} led, and has just crashed.',
+      behind: '{old} led, and has just crashed. {next} never got {value}.',
+      skipped: '{old} led. Now it has crashed, and {next} with it.',
     },
-    parts: { leader: 'Leads next' },
+    parts: { leader: 'Who will lead next' },
     why: {
       next: 'They take turns. After {old} comes {best}, whoever calls for the next view.',
       behind: 'It’s the turn of {best}, whatever it has missed. The others send it their logs, and {value} with them.',
@@ -18,10 +18,10 @@ export const challengeTexts = {
   },
   'half-sent': {
     ask: {
-      kept: '{old} led, and sent {value} to {holder} only. Then {old} and {other} crashed. Will {value} survive?',
-      lost: '{old} led, and sent {value} to {holder} only. Then both crashed. Will {value} survive?',
+      kept: '{old} led, and sent {value} to {holder} only. Then {old} and {other} crashed.',
+      lost: '{old} led, and sent {value} to {holder} only. Then both crashed.',
     },
-    parts: { survives: '{value} survives' },
+    parts: { survives: 'Will {value} survive' },
     why: {
       kept: '{next} leads now, and needs the logs of a majority. {holder} is in it, and has the longest log. So {value} stays, though nobody had confirmed it to a client.',
       lost: 'Nobody alive has ever seen {value}, and {holder} will return with an empty memory. But no client was told that {value} is done.',
@@ -31,11 +31,11 @@ export const challengeTexts = {
   },
   'all-at-once': {
     ask: {
-      three: 'All have {value}. Now {who} crash at the same time, and restart at once. Will the cluster go on?',
-      two: 'All have {value}. Now {who} crash at the same time, and restart at once. Will the cluster go on?',
-      turn: 'All have {value}. Now {who} crash and restart, one after the other. Each recovers first. Will the cluster go on?',
+      three: 'All have {value}. Now {who} crash at the same time, and restart at once.',
+      two: 'All have {value}. Now {who} crash at the same time, and restart at once.',
+      turn: 'All have {value}. Now {who} crash and restart, one after the other. Each recovers first.',
     },
-    parts: { on: 'It goes on' },
+    parts: { on: 'Will the cluster go on' },
     why: {
       three:
         'Each of them has to ask a majority of servers that remember. There is none any more, so they ask for ever. {value} is still in the memory of the others, but they can’t decide anything alone.',

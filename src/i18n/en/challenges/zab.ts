@@ -3,9 +3,9 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'who-leads': {
     ask: {
-      ask: '{old} led, and has crashed. {away} had been down and missed {value}, but can vote again. Who will lead next?',
+      ask: '{old} led, and has crashed. {away} had been down and missed {value}, but can vote again.',
     },
-    parts: { leader: 'Leads next' },
+    parts: { leader: 'Who will lead next' },
     why: {
       history: 'The latest history wins. Among those who have {value}, {best} has the greatest server number.',
       number: 'Several servers have {value}. Between them the greatest server number decides, and that’s {best}.',
@@ -15,11 +15,11 @@ export const challengeTexts = {
   },
   'last-words': {
     ask: {
-      heard: '{old} led. It crashed while it was sending {value}, and only {holder} got it. What happens next?',
-      unheard: '{old} led. It was cut off, wrote {value} to its own disk, and crashed. What happens next?',
-      gone: '{old} led. Only {holder} got {value} from it, and now both have crashed. What happens next?',
+      heard: '{old} led. It crashed while it was sending {value}, and only {holder} got it.',
+      unheard: '{old} led. It was cut off, wrote {value} to its own disk, and crashed.',
+      gone: '{old} led. Only {holder} got {value} from it, and now both have crashed.',
     },
-    parts: { survives: 'Does {value} survive?', leader: 'Leads next' },
+    parts: { survives: 'Does {value} survive', leader: 'Who will lead next' },
     why: {
       heard:
         '{best} has the latest history, so it’s elected, and everybody copies {value} from it. A write may survive even if nobody had confirmed it.',
@@ -30,10 +30,8 @@ export const challengeTexts = {
     change: { ask: 'The same, but only their numbers count' },
   },
   'what-is-cut': {
-    ask: {
-      ask: '{old} led, was cut off, and kept writing. By now the others follow {leader}. {old} comes back. What does it have to forget?',
-    },
-    parts: { gone: '{old} forgets' },
+    ask: { ask: '{old} led, was cut off, and kept writing. By now the others follow {leader}. {old} comes back.' },
+    parts: { gone: 'What does {old} have to forget' },
     why: {
       cut: 'What {old} wrote alone, nobody else has. {leader} sends its own history, and the rest is cut. {common} was everywhere before, so it stays.',
     },
@@ -42,14 +40,12 @@ export const challengeTexts = {
   },
   'which-number': {
     ask: {
-      leader:
-        'The last write was number {last}. Now the leader, {leader}, crashes. Later a client writes {value}. Which number will it get?',
-      follower:
-        'The last write was number {last}. Now a follower, {who}, crashes. Later a client writes {value}. Which number will it get?',
+      leader: 'The last write was number {last}. Now the leader, {leader}, crashes. Later a client writes {value}.',
+      follower: 'The last write was number {last}. Now a follower, {who}, crashes. Later a client writes {value}.',
       twice:
-        'The last write was number {last}. Now {leader} crashes, and after it the next leader, {next}. Then a client writes {value}. Which number will it get?',
+        'The last write was number {last}. Now {leader} crashes, and after it the next leader, {next}. Then a client writes {value}.',
     },
-    parts: { number: 'Its number' },
+    parts: { number: 'Which number will that write get' },
     why: {
       leader: 'A new leader opens a new epoch, and counts from the beginning.',
       follower: '{leader} still leads, so the epoch stays the same, and it goes on counting.',

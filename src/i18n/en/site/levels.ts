@@ -57,8 +57,6 @@ export const levelTexts = {
   watching: 'The others act. You are asked when it is up to you.',
   harming: 'The run goes on. See what comes of it.',
   skip: 'Skip',
-  pace: 'Pace of the others',
-  question: 'Your decision',
   ask: {
     grantVote: (from: number, term: number) => `${server(from)} wants your vote in term ${term}.`,
     standForElection: 'Your election timer has run out.',
@@ -68,6 +66,12 @@ export const levelTexts = {
     keepEntries: (from: number, first: number, last: number) =>
       `${sends(from, first, last)} How much of your log stays?`,
     commitEntries: (term: number) => `You lead term ${term}, and a follower has answered. What is committed now?`,
+  },
+  /** What the reader's server knows, and the picture does not show. */
+  known: {
+    vote: (who: number, term: number) => `You voted for ${server(who)} in term ${term}.`,
+    message: (term: number) => `The message is of term ${term}.`,
+    confirmed: (index: number, by: readonly number[]) => `Entry ${index} is confirmed by ${servers(by)}.`,
   },
   answers: {
     grantVote: ['Vote for it', 'Refuse'],
@@ -110,8 +114,6 @@ export const levelTexts = {
     commitEntries: (index: number, more: boolean) =>
       more ? `You committed up to entry ${index}.` : 'You committed nothing new.',
   },
-  /** Above the next question. */
-  earlier: (done: string): string => `Last step: ${done}`,
   right: 'Right.',
   wrong: 'Raft decides otherwise.',
   /** The reader's mistake, by the rule that was broken. It ends a sentence. */

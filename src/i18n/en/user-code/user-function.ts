@@ -196,7 +196,7 @@ export const userFunctionTexts = {
   editor: 'Your function',
   leave: 'Press Esc, then Tab, to leave the editor.',
   play: 'Play it',
-  playing: 'The servers decide by your function. Crash one, or cut the network.',
+  playing: 'The servers decide by your function. Click one to crash it.',
   hunt: 'Find my mistake',
   stop: 'Stop',
   reset: 'Start over',

@@ -3,11 +3,10 @@ import type { challengeTexts as en } from '../../en/challenges/commits';
 export const challengeTexts: typeof en = {
   'whose-answer': {
     ask: {
-      all: '{leader} 刚追加了一个条目。每个节点旁边写着一次请求加回复要多久。谁的回复使这个条目提交？',
-      crashed:
-        '{leader} 刚追加了一个条目，{down} 已宕机。每个节点旁边写着一次请求加回复要多久。谁的回复使这个条目提交？',
+      all: '{leader} 有了一个新条目。每个节点旁写着消息一来一回要多久。',
+      crashed: '{leader} 有了一个新条目，{down} 已宕机。每个节点旁写着消息一来一回要多久。',
     },
-    parts: { server: '使条目提交的回复' },
+    parts: { server: '谁的回复使这个条目提交' },
     why: {
       all: '{leader} 算上自己，还差{others}个才达到{all}个节点的多数派。约 {trip} 毫秒后，{server} 的回复凑齐了多数派，不必等更慢的。',
       crashed:
@@ -16,8 +15,8 @@ export const challengeTexts: typeof en = {
     change: { all: '此刻让 {server} 宕机', crashed: '此刻让 {server} 也宕机' },
   },
   'safe-to-apply': {
-    ask: { ask: '所有节点刚带着图中的日志重启，还没有领导者。{owner} 的哪些条目，无论谁当选都不会丢？' },
-    parts: { safe: '{owner} 的安全条目' },
+    ask: { ask: '所有节点刚带着这些日志重启，还没有领导者。' },
+    parts: { safe: '{owner} 的哪些条目，无论谁当选都不会丢' },
     why: {
       some: '能当选的节点，都有条目 {safe} 及之前的条目。但 {server} 凭 {voters} 的票就能当选，却没有条目 {lost}：它就这样丢了。',
       none: '{server} 凭 {voters} 的票就能当选，却一个也没有：这些条目就这样全部丢失。',
@@ -26,13 +25,12 @@ export const challengeTexts: typeof en = {
   },
   'figure-8': {
     ask: {
-      overwritten:
-        '任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上，任期 {term} 的领导者是 {leader}。接着 {leader} 被隔离，随后宕机；{last} 重启，并最先参选。',
+      overwritten: '任期 {old} 的条目 {entry} 在{holders}个节点上。接着领导者 {leader} 被隔离并宕机，{last} 最先参选。',
       committed:
-        '任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上。任期 {term} 的领导者 {leader} 接着把自己的条目复制到多数派，随后宕机；{last} 重启，并最先参选。',
-      off: '有一条规则被关闭，所以领导者也会数旧条目的副本。任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上。领导者 {leader} 被隔离后宕机；{last} 重启，并最先参选。',
+        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着 {leader} 把新条目复制到多数派后宕机，{last} 最先参选。',
+      off: '有一条规则被关闭：旧条目也数副本。条目 {entry} 在{holders}个节点上。接着 {leader} 被隔离并宕机，{last} 最先参选。',
     },
-    parts: { committed: '{leader} 此刻认为条目 {entry} 已提交', survives: '它最终仍在多数派上' },
+    parts: { committed: '{leader} 此刻认为条目 {entry} 已提交吗', survives: '它最终还在多数派上吗' },
     why: {
       overwritten:
         '旧任期的条目，副本再多也不算提交。{last} 最后的任期 {between} 更大，所以仍能当选并覆盖它。好在从没有向谁承诺过。',
@@ -48,11 +46,10 @@ export const challengeTexts: typeof en = {
   },
   'silent-leader': {
     ask: {
-      plain:
-        '{next} 刚在任期 {term} 当选，日志到条目 {last}，commitIndex 是 {own}。{wait} 毫秒内没有写入，之后有一次。commitIndex 会怎样变化？',
-      noop: '{next} 刚在任期 {term} 当选，并追加了一个空条目。此前日志到条目 {last}，commitIndex 是 {own}。{wait} 毫秒内没有写入，之后有一次。',
+      plain: '{next} 刚在任期 {term} 当选，commitIndex 是 {own}。{wait} 毫秒内没有写入，之后有一次。',
+      noop: '{next} 刚当选并追加了空条目，commitIndex 是 {own}。{wait} 毫秒内没有写入，之后有一次。',
     },
-    parts: { quiet: '写入之前它的 commitIndex', after: '写入之后它的 commitIndex' },
+    parts: { quiet: '写入之前，它的 commitIndex 是多少', after: '写入之后，它的 commitIndex 是多少' },
     why: {
       plain:
         '{next} 不能靠数旧任期的副本来提交。有了这次写入，才有任期 {term} 的条目可数：它到达多数派后，直到条目 {after} 都已提交。',
@@ -62,9 +59,9 @@ export const challengeTexts: typeof en = {
   },
   'deposed-leader': {
     ask: {
-      ask: '任期 {newTerm} 的领导者是 {next}。{leader} 还以为自己是任期 {old} 的领导者。得知新任期之前，它总共会收到 {replies} 个节点对条目 {entry} 的确认。',
+      ask: '任期 {newTerm} 的领导者是 {next}。{leader} 得知之前，总共会收到 {replies} 个节点对条目 {entry} 的确认。',
     },
-    parts: { commits: '{leader} 退位前提交条目 {entry}', holds: '{next} 有条目 {entry}' },
+    parts: { commits: '{leader} 退位前会提交条目 {entry} 吗', holds: '{next} 有条目 {entry} 吗' },
     why: {
       late: '回复先到，新任期的消息后到，所以 {leader} 提交了它。这没有坏处：已提交的条目，后来的领导者都有。',
       overtaken: '{leader} 先得知任期 {newTerm}，于是退位。什么也没丢：{next} 有条目 {entry}，会随自己的条目一起提交。',
@@ -74,10 +71,10 @@ export const challengeTexts: typeof en = {
   },
   'lost-tail': {
     ask: {
-      off: '有一条规则被关闭，所以条目 {entry} 还没写入磁盘，{slow} 就回复了成功。条目提交后，{leader} 宕机，{two} 重启。下一任领导者是谁？',
-      on: '{two} 把条目 {entry} 写入磁盘之后才回复成功。条目提交后，{leader} 宕机，{two} 重启。下一任领导者是谁？',
+      off: '有一条规则被关闭：{slow} 没存盘就确认了条目 {entry}。提交后，{leader} 宕机，{two} 重启。',
+      on: '{two} 存盘之后才确认条目 {entry}。提交后，{leader} 宕机，{two} 重启。',
     },
-    parts: { leader: '下一任领导者', survives: '它有条目 {entry}' },
+    parts: { leader: '下一任领导者是谁', survives: '下一任领导者有条目 {entry} 吗' },
     why: {
       gone: '{slow} 承诺保留的条目，一重启就没了。所以 {winner} 没有条目 {entry} 也能当选：已提交的条目丢了。',
       luck: '{slow} 承诺保留的条目，一重启就没了。{winner} 恰好有它，只是运气：没有它的节点也可能当选。',
@@ -87,11 +84,14 @@ export const challengeTexts: typeof en = {
   },
   'everybody-off': {
     ask: {
-      plain: '所有节点即将宕机，稍后重启。{leader} 的 commitIndex 现在是 {commit}。重启之后，它还记得什么？',
-      snapshot:
-        '每个节点都有快照。所有节点即将宕机，稍后重启。{leader} 的 commitIndex 现在是 {commit}。重启之后，它还记得什么？',
+      plain: '{leader} 的 commitIndex 是 {commit}。所有节点即将宕机，稍后重启。',
+      snapshot: '{leader} 的 commitIndex 是 {commit}，每个节点都有快照。它们即将全部宕机，稍后重启。',
     },
-    parts: { kept: '刚重启时和之前一样的', commit: '刚重启时的 commitIndex', apply: '何时再次应用条目' },
+    parts: {
+      kept: '重启之后，{leader} 的哪些东西不变',
+      commit: '刚重启时，它的 commitIndex 是多少',
+      apply: '何时再次应用条目',
+    },
     words: {
       term: 'currentTerm',
       vote: 'votedFor',

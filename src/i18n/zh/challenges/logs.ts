@@ -2,18 +2,16 @@ import type { challengeTexts as en } from '../../en/challenges/logs';
 
 export const challengeTexts: typeof en = {
   'legal-logs': {
-    ask: { ask: '在 Raft 中，一个节点可能有下面哪些日志？每格写的是一个条目的任期。' },
-    parts: { logs: '可能吗？' },
+    ask: { ask: '每格是一个条目的任期。Raft 节点可能有其中哪些日志？' },
+    parts: { logs: '可能吗' },
     why: {
       logs: '日志里的任期从不减小，因为领导者只追加自己任期的条目，而它的任期最新。日志也没有空洞：条目只能紧接在前一个之后。',
     },
     change: { ask: '看第一份可能的日志如何产生' },
   },
   'possible-followers': {
-    ask: {
-      ask: '{leader} 刚以图中的日志在任期 {term} 当选，还没有发出任何消息。图中 {follower} 的日志是空的，但它其实可能有下面哪些日志？',
-    },
-    parts: { followers: '{follower} 可能有吗？' },
+    ask: { ask: '{leader} 刚在任期 {term} 当选，还没发出消息。{follower} 可能有其中哪些日志？' },
+    parts: { followers: '{follower} 可能有吗' },
     why: {
       followers:
         '一个任期的条目都来自同一个领导者。所以两份日志都有某个任期时，它从同一位置开始，前面的条目也相同。而任期 {term} 还没有条目。',
@@ -21,14 +19,12 @@ export const challengeTexts: typeof en = {
     change: { ask: '看第一份可能的日志如何产生' },
   },
   'wrong-next-index': {
-    ask: {
-      ask: '{leader} 是领导者，它为 {follower} 记录的 nextIndex 是 {next}，而 {follower} 的日志到条目 {last}。两份日志一致之前，会发生什么？',
-    },
-    parts: { refusals: '{follower} 拒绝几次', deletes: '{follower} 删除自己的条目' },
+    ask: { ask: '{leader} 为 {follower} 记的 nextIndex 是 {nextIndex}，而 {follower} 的日志到条目 {last}。' },
+    parts: { refusals: '日志一致之前，{follower} 拒绝几次', deletes: '{follower} 会删除自己的条目吗' },
     why: {
-      small: 'nextIndex 为 {next}，偏小，但没有坏处：{follower} 收到的是已有的条目，原样保留，并回复成功。',
+      small: 'nextIndex 为 {nextIndex}，偏小，但没有坏处：{follower} 收到的是已有的条目，原样保留，并回复成功。',
       large:
-        'nextIndex 为 {next}，偏大，只是多花时间：每被拒绝一次（这里 {refusals} 次），{leader} 后退一步，直到两份日志对上。',
+        'nextIndex 为 {nextIndex}，偏大，只是多花时间：每被拒绝一次（这里 {refusals} 次），{leader} 后退一步，直到两份日志对上。',
       diverged:
         '每被拒绝一次（这里 {refusals} 次），{leader} 后退一步。从对上的地方起，{follower} 删除不同的条目，换成 {leader} 的。',
     },
@@ -36,10 +32,10 @@ export const challengeTexts: typeof en = {
   },
   'repeated-network': {
     ask: {
-      on: '{follower} 的日志到条目 {last}。这时才收到领导者的一条旧 AppendEntries，里面的条目只到 {upTo}。之后日志到哪里为止？',
-      off: '有一条规则被关闭，所以 AppendEntries 会删除其后的所有条目。{follower} 的日志到条目 {last}；一条旧请求迟到，条目只到 {upTo}。',
+      on: '{follower} 的日志到条目 {last}。一条旧请求迟到了，里面的条目只到 {upTo}。',
+      off: '有一条规则被关闭：请求会删除其后的所有条目。{follower} 收到一条旧请求，条目只到 {upTo}。',
     },
-    parts: { length: '{follower} 日志的最后一个条目' },
+    parts: { length: '之后 {follower} 的日志到哪个条目' },
     why: {
       kept: '只有冲突的条目才会删除。迟到的请求没有提到的都保留，直到条目 {length}。所以消息迟到、重复、乱序都不要紧。',
       cut: '日志到条目 {length} 为止：迟到的请求删掉了 {follower} 承诺保留的条目，而领导者可能正是凭这个承诺提交了它们。',
@@ -47,10 +43,8 @@ export const challengeTexts: typeof en = {
     change: { on: '同样的情形，但关闭规则', off: '同样的情形，但启用规则' },
   },
   'snapshot-gap': {
-    ask: {
-      ask: '{follower} 重启了，日志到条目 {last}。{leader} 已用快照取代条目 {base} 及之前的条目。{follower} 怎样追上？',
-    },
-    parts: { rpc: '最先改变 {follower} 日志的消息', first: '追上之后日志的第一个条目' },
+    ask: { ask: '{follower} 重启了，日志到条目 {last}。{leader} 已用快照取代条目 {base} 及之前的条目。' },
+    parts: { rpc: '哪种消息最先改变 {follower} 的日志', first: '追上之后，它的日志从哪个条目开始' },
     words: { AppendEntries: 'AppendEntries', InstallSnapshot: 'InstallSnapshot', RequestVote: 'RequestVote' },
     why: {
       gap: '{leader} 已经没有条目 {needed}：它在快照里了。所以只能发送快照，{follower} 的日志从条目 {base} 之后开始。',

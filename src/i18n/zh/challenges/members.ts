@@ -3,12 +3,11 @@ import type { challengeTexts as en } from '../../en/challenges/members';
 export const challengeTexts: typeof en = {
   'joint-majority': {
     ask: {
-      joint:
-        '集群正用联合共识从 {oldOnes} 变更为全部五个节点，目前 {informed} 有这个条目。现在网络分区：{sideA} 一侧，{sideB} 一侧。',
-      single: '{newOnes} 正在加入 {oldOnes}，目前 {informed} 有这个条目。现在网络分区：{sideA} 一侧，{sideB} 一侧。',
-      jump: '有一条规则被关闭，所以集群一步从 {oldOnes} 变更为全部五个节点，目前 {informed} 有这个条目。现在网络分区：{sideA} 一侧，{sideB} 一侧。',
+      joint: '集群正用联合共识从 {oldOnes} 扩到五个节点。网络分区时，{informed} 有这个条目。',
+      single: '{newOnes} 正在加入 {oldOnes}。网络分区时，{informed} 有这个条目。',
+      jump: '有一条规则被关闭：集群一步从 {oldOnes} 扩到五个节点。网络分区时，{informed} 有这个条目。',
     },
-    parts: { commit: '能选出领导者并提交写入的一侧' },
+    parts: { commit: '哪一侧能选出领导者并提交写入' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
@@ -20,14 +19,12 @@ export const challengeTexts: typeof en = {
   },
   'leaving-early': {
     ask: {
-      off: '有一条规则被关闭，所以移除自己的领导者，一存下这个条目就离开。{all}个节点中的 {leader} 正是如此，它最初的相关消息都丢了。{seconds} 秒后谁是领导者？',
-      offCrashed:
-        '有一条规则被关闭，所以移除自己的领导者，一存下这个条目就离开。{all}个节点中的 {leader} 正是如此，最初的相关消息丢了，{down} 已宕机。{seconds} 秒后谁是领导者？',
-      on: '{leader} 领导{all}个节点，现在要移除自己，最初的相关消息都丢了。{seconds} 秒后谁是领导者？',
-      onCrashed:
-        '{leader} 领导{all}个节点，现在要移除自己，最初的相关消息都丢了，{down} 已宕机。{seconds} 秒后谁是领导者？',
+      off: '有一条规则被关闭：{leader} 移除自己，不等提交就离开。它最初的相关消息都丢了。',
+      offCrashed: '有一条规则被关闭：{leader} 移除自己，不等提交就离开。它最初的消息丢了，{down} 已宕机。',
+      on: '领导者 {leader} 要移除自己，最初的相关消息都丢了。',
+      onCrashed: '领导者 {leader} 要移除自己，最初的相关消息都丢了，{down} 已宕机。',
     },
-    parts: { leader: '{seconds} 秒后的领导者' },
+    parts: { leader: '{seconds} 秒后谁是领导者' },
     why: {
       stuck:
         '{leader} 的日志最新，所以不投给任何节点，自己又不再参选。{alive} 凑不齐{all}个节点中的{majority}个：集群再也选不出领导者。',
@@ -43,13 +40,11 @@ export const challengeTexts: typeof en = {
   },
   'many-groups': {
     ask: {
-      one: 'α 由 {alpha} 领导，β 由 {beta} 领导，γ 由 {gamma} 领导，三个组共用这{all}个节点。{down} 即将宕机，之后客户端向每个组写入。',
-      follower:
-        'α 由 {alpha} 领导，β 由 {beta} 领导，γ 由 {gamma} 领导，三个组共用这{all}个节点。{down} 即将宕机，之后客户端向每个组写入。',
-      majority:
-        'α 由 {alpha} 领导，β 由 {beta} 领导，γ 由 {gamma} 领导，三个组共用这{all}个节点。{down} 即将宕机，之后客户端向每个组写入。',
+      one: 'α 由 {alpha} 领导，β 由 {beta} 领导，γ 由 {gamma} 领导。{down} 即将宕机，之后客户端向每个组写入。',
+      follower: 'α 由 {alpha} 领导，β 由 {beta} 领导，γ 由 {gamma} 领导。{down} 即将宕机，之后客户端向每个组写入。',
+      majority: 'α 由 {alpha} 领导，β 由 {beta} 领导，γ 由 {gamma} 领导。{down} 即将宕机，之后客户端向每个组写入。',
     },
-    parts: { elect: '需要选举的组', answer: '写入得到回复的组' },
+    parts: { elect: '哪些组要选举', answer: '哪些组的写入得到回复' },
     why: {
       one: '一次宕机，每个组都少一个节点，但只有 {down} 领导的组需要新领导者。{all}个节点还剩{up}个，每个组都能继续。',
       follower: '{down} 不是任何组的领导者，所以没有定时器到期。每个组少一个跟随者，{all}个节点中的{up}个仍是多数派。',

@@ -2,8 +2,8 @@ import type { challengeTexts as en } from '../../en/challenges/partitions';
 
 export const challengeTexts: typeof en = {
   'four-or-five': {
-    ask: { ask: '{all}个节点的集群，节点一个接一个地宕机，每次宕机后客户端写入一次。集群能承受几次宕机？' },
-    parts: { crashes: '宕机几次，写入仍能得到回复' },
+    ask: { ask: '这{all}个节点一个接一个地宕机，每次宕机后客户端写入一次。' },
+    parts: { crashes: '集群能承受几次宕机' },
     why: {
       odd: '{all}个节点的多数派是{majority}个，宕机的也计入总数。所以能承受{survived}个节点宕机，再多一个就不行了。',
       even: '{all}个节点的多数派是{majority}个，只能承受{survived}个宕机，和{fewer}个节点一样。多出来的节点只是抬高了多数派。',
@@ -12,12 +12,10 @@ export const challengeTexts: typeof en = {
   },
   'minority-leader': {
     ask: {
-      plain:
-        '网络刚刚分区：一边是 {own}，另一边是 {others}。一个客户端向旧领导者 {leader} 写入，稍后另一个向 {other} 写入。一秒之后会怎样？',
-      quorum:
-        '启用了 CheckQuorum，网络刚刚分区：一边是 {own}，另一边是 {others}。一个客户端向旧领导者 {leader} 写入，稍后另一个向 {other} 写入。一秒后会怎样？',
+      plain: '网络刚刚分区。一个客户端向旧领导者 {leader} 写入，稍后另一个向 {other} 写入。',
+      quorum: '启用了 CheckQuorum，网络刚刚分区。一个客户端向旧领导者 {leader} 写入，稍后另一个向 {other} 写入。',
     },
-    parts: { leaders: '最后画面上的领导者数', answered: '成功的写入' },
+    parts: { leaders: '一秒之后，有几个节点自认是领导者', answered: '哪些写入成功' },
     words: { client1: '向 {leader} 的', client2: '向 {other} 的' },
     why: {
       both: '{others} 选出了自己的领导者。{leader} 还以为自己是领导者，但凑不齐{majority}个节点，什么也提交不了：领导者有{leaders}个，说了算的只有一个。',
@@ -27,30 +25,23 @@ export const challengeTexts: typeof en = {
     change: { plain: '同样的情形，启用 CheckQuorum', quorum: '同样的情形，不用 CheckQuorum' },
   },
   healing: {
-    ask: {
-      ask: '任期 {old} 的领导者 {leader} 和 {near} 一起被隔在一侧；另一侧由 {next} 领导，任期 {term}。两侧都接受过写入，{leader} 的客户端已放弃。现在网络恢复。',
-    },
-    parts: { log: '之后 {leader} 的日志', gone: '丢失的写入' },
+    ask: { ask: '{leader} 领导任期 {old} 时被隔开，{next} 领导任期 {term}。两边都接受过写入，现在网络恢复。' },
+    parts: { log: '之后 {leader} 的日志是哪一个', gone: '如果没人重发，哪些写入会丢失' },
     why: {
       overwritten:
-        '{leader} 得知任期 {term}，改为跟随 {next}。冲突的条目被删除，换成 {next} 的。被删除的条目，从来没有提交过。',
+        '{leader} 得知任期 {term}，改为跟随 {next}。{next} 没有的条目被删除，换成 {next} 的。被删除的条目，从来没有提交过。',
     },
     change: { ask: '不恢复网络，而让 {next} 宕机' },
   },
   'stale-read': {
     ask: {
-      stale:
-        '有一条规则被关闭，所以领导者谁也不问就回答读请求。{leader} 和 {near} 被隔在一侧。另一侧由 {next} 领导，已提交 {fresh}。客户端向 {leader} 读 x。',
-      staleEarly:
-        '有一条规则被关闭，所以领导者谁也不问就回答读请求。{leader} 和 {near} 刚被隔在一侧，还没有别的领导者。客户端向 {leader} 读 x。',
-      readIndex:
-        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端向 {leader} 读 x，它按 Raft 的规则处理。',
-      lease:
-        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端用租约读向 {leader} 读 x。能收到领导者消息的节点不理会候选人。',
-      leaseEarly:
-        '{leader} 和 {near} 刚刚一起与其他节点断开，还没有别的领导者。客户端用租约读向 {leader} 读 x。能收到领导者消息的节点不理会候选人。',
+      stale: '有一条规则被关闭：领导者直接回答读请求。{next} 已提交 {fresh}，客户端向 {leader} 读 x。',
+      staleEarly: '有一条规则被关闭：领导者直接回答读请求。{leader} 刚被隔开，客户端向它读 x。',
+      readIndex: '{leader} 被隔在一侧，{next} 已提交 {fresh}。客户端向 {leader} 读 x。',
+      lease: '{next} 已提交 {fresh}。客户端用租约读向 {leader} 读 x。能收到领导者消息的节点不理会候选人。',
+      leaseEarly: '{leader} 刚被隔开，客户端用租约读向它读 x。能收到领导者消息的节点不理会候选人。',
     },
-    parts: { answer: '客户端收到的回复' },
+    parts: { answer: '客户端收到什么回复' },
     words: { none: '暂时没有回复' },
     why: {
       stale:
@@ -68,10 +59,8 @@ export const challengeTexts: typeof en = {
     },
   },
   'safe-read': {
-    ask: {
-      ask: '{leader} 是领导者，分区后它这一侧有{all}个节点中的{side}个。客户端向它读 x。按 Raft 的规则，它会怎么做？',
-    },
-    parts: { read: '发完一轮心跳后，{leader}' },
+    ask: { ask: '{leader} 是领导者，它这一侧有{all}个节点中的{side}个。客户端向它读 x。' },
+    parts: { read: '发完一轮心跳后，{leader} 会怎样' },
     words: { answers: '回答', majority: '还在等多数派', ownTerm: '还在等当前任期的条目提交' },
     why: {
       answers: '{leader} 提交过当前任期的条目，知道哪些已经提交；{all}个节点中又有{side}个确认它仍在任。所以可以回答。',
@@ -81,10 +70,8 @@ export const challengeTexts: typeof en = {
     change: { ask: '同样的情形，但领导者谁也不问' },
   },
   'same-number': {
-    ask: {
-      ask: '一个客户端向 {old} 写入 {own}，没等到回复。后来，另一个客户端向新领导者 {leader} 写入了 {other}。现在前一个用同一个序列号重试。',
-    },
-    parts: { value: '最后的值' },
+    ask: { ask: '{old} 没有回复 {own}。后来 {leader} 写入了 {other}。现在 {own} 用同一个序列号重试。' },
+    parts: { value: '最后的值是什么' },
     why: {
       skipped: '第一次的写入就在 {leader} 的日志里，已经应用过。状态机认得这个序列号，跳过重试，{other} 得以保留。',
       applied: '第一次的写入没能离开 {old}，状态机没见过这个序列号。重试排在另一次写入之后生效：{own}。',
@@ -93,10 +80,10 @@ export const challengeTexts: typeof en = {
   },
   twice: {
     ask: {
-      on: 'x 是 {before}。{leader} 把“x++”（x 加一）作为条目 {entry} 提交了，但客户端还没收到回复，它就宕机了。客户端会重试。',
-      off: '有一条规则被关闭，所以不识别重复的请求。x 原来是 {before}。客户端发出“x++”（x 加一），没等到回复，{leader} 就宕机了。客户端会重试。',
+      on: 'x 原来是 {before}。{leader} 提交了“x++”（x 加一），没回复就宕机了。客户端重试。',
+      off: '有一条规则被关闭：不识别重复的请求。x 原来是 {before}。客户端发出“x++”（x 加一），{leader} 宕机，客户端重试。',
     },
-    parts: { value: '客户端收到回复时的 x' },
+    parts: { value: '客户端收到回复时，x 是多少' },
     why: {
       once: '{winner} 的日志里已有这个请求：客户端相同，序列号相同。它不会再执行一次，所以 x 是 {value}。',
       twice: '条目 {entry} 已经提交，{winner} 也有它，却把重试当成了新请求：x 是 {value}，多加了一次。',

@@ -3,9 +3,9 @@ import type { challengeTexts as en } from '../../en/challenges/paxos';
 export const challengeTexts: typeof en = {
   'who-promises': {
     ask: {
-      ask: '{early} 已经用编号 {before} 问过几个节点。现在 {late} 请大家忽略编号小于 {number} 的提议。谁会答应？',
+      ask: '{early} 已经用编号 {before} 问过几个节点。现在 {late} 请大家忽略编号小于 {number} 的提议。',
     },
-    parts: { promise: '答应的节点' },
+    parts: { promise: '谁会答应' },
     why: {
       low: '{number} 小于 {before}。答应过 {before} 的节点（包括 {early} 自己）都会拒绝，其他节点没有理由拒绝。',
       high: '{number} 是目前最大的编号，所以谁都会答应，答应过 {before} 的也一样。',
@@ -14,10 +14,8 @@ export const challengeTexts: typeof en = {
     change: { ask: '同样的情形，但承诺不算数' },
   },
   'which-value': {
-    ask: {
-      ask: '{first} 原想选定 {old}。现在 {dead} 都宕机了，{late} 的客户端想要 {wanted}。最后选定哪个值？看看磁盘。',
-    },
-    parts: { chosen: '选定的值' },
+    ask: { ask: '{first} 原想选定 {old}。现在 {dead} 都宕机了，{late} 的客户端想要 {wanted}。看看磁盘。' },
+    parts: { chosen: '最后选定哪个值' },
     why: {
       seen: '{holder} 接受过 {old}，而 {late} 少不了它的承诺。所以 {late} 只能提议 {old}，客户端想要什么都不算。',
       unseen: '接受过 {old} 的只有 {first} 和 {holder}，不到多数派，而且都宕机了。其他节点不知道，于是选定 {wanted}。',
@@ -28,9 +26,9 @@ export const challengeTexts: typeof en = {
   },
   'close-race': {
     ask: {
-      ask: '{early} 刚刚提议 {one}。{late} 想要 {other}，正用更大的编号请大家承诺，但已经收不到 {early} 的消息。所有消息一样快。最后选定哪个值？',
+      ask: '{early} 刚提议 {one}。{late} 想要 {other}，正用更大的编号请大家承诺，但收不到 {early} 的消息。所有消息一样快。',
     },
-    parts: { chosen: '选定的值' },
+    parts: { chosen: '最后选定哪个值' },
     why: {
       overtaken:
         '更大的编号先到，所以其他节点拒绝了 {one}。只有 {early} 自己接受过它，而 {late} 收不到 {early} 的消息，于是可以提议 {other}。',
@@ -40,8 +38,8 @@ export const challengeTexts: typeof en = {
     change: { ask: '现在就让 {early} 宕机' },
   },
   'what-is-kept': {
-    ask: { ask: '领导者 {leader} 刚刚宕机。从磁盘上能看出它的写入到了哪里。哪些会被下一个领导者保留？' },
-    parts: { kept: '保留的写入' },
+    ask: { ask: '领导者 {leader} 刚刚宕机。从磁盘上能看出它的写入到了哪里。' },
+    parts: { kept: '下一个领导者保留哪些写入' },
     why: {
       reached: '下一个领导者会问多数派接受过什么，其中必定有节点存着 {second}，所以会把它办完。',
       alone: '{second} 只有 {leader} 自己存过，下一个领导者无从知道。好在客户端也没有得到回复。',

@@ -2,10 +2,8 @@ import type { challengeTexts as en } from '../../en/challenges/timing';
 
 export const challengeTexts: typeof en = {
   'slow-votes': {
-    ask: {
-      ask: '消息一来一回要 {broadcast} 毫秒，这就是广播时间。选举超时是 {min} 至 {max} 毫秒。现在 {candidate} 超时，开始拉票。',
-    },
-    parts: { wins: '它赢得这次选举', timeout: '能让它当选的最短超时（毫秒）' },
+    ask: { ask: '消息一来一回要 {broadcast} 毫秒，选举超时是 {min} 至 {max} 毫秒。现在 {candidate} 超时。' },
+    parts: { wins: '它这次能当选吗', timeout: '能让它当选的最短超时是多少毫秒' },
     why: {
       wins: '选票 {broadcast} 毫秒就回来了，{candidate} 还没再次超时。超时从 {enough} 毫秒起刚好够用；实际中要取广播时间的十倍。',
       late: '选票还在路上，{candidate} 就又超时了。超时从 {enough} 毫秒起刚好够用；实际中要取广播时间的十倍。',
@@ -13,10 +11,8 @@ export const challengeTexts: typeof en = {
     change: { wins: '同样的情形，用最短的超时', late: '同样的情形，用最长的超时' },
   },
   'slow-heartbeats': {
-    ask: {
-      ask: '选举超时是 {min} 至 {max} 毫秒。从现在起，领导者每 {heartbeat} 毫秒发一次心跳。接下来的 {seconds} 秒会怎样？',
-    },
-    parts: { elections: '选举次数', reign: '单个节点最长领导多久（毫秒）' },
+    ask: { ask: '选举超时是 {min} 至 {max} 毫秒。从现在起，每 {heartbeat} 毫秒才有一次心跳。' },
+    parts: { elections: '接下来的 {seconds} 秒有几次选举', reign: '单个节点最长领导多少毫秒' },
     why: {
       calm: '每 {heartbeat} 毫秒就有一次心跳，{min} 毫秒以上的定时器都不会到期：{leader} 一直是领导者。',
       restless:
@@ -25,10 +21,8 @@ export const challengeTexts: typeof en = {
     change: { ask: '把选举超时调到够长' },
   },
   'go-worldwide': {
-    ask: {
-      ask: '{leader} 是领导者。消息延迟从 {near} 毫秒变成 {latency} 毫秒，选举超时仍是 {min} 至 {max} 毫秒。接下来的 {seconds} 秒会怎样？',
-    },
-    parts: { elections: '选举次数', timeout: '能稳定运行的最小超时下限（毫秒）' },
+    ask: { ask: '消息延迟从 {near} 毫秒变成 {latency} 毫秒，选举超时仍是 {min} 至 {max} 毫秒。' },
+    parts: { elections: '接下来的 {seconds} 秒有几次选举', timeout: '超时下限至少要多少毫秒才稳定' },
     why: {
       calm: '选票 {trip} 毫秒就能回来，候选人还没放弃。心跳来得晚一些，但间隔不变。',
       fragile:
@@ -40,12 +34,10 @@ export const challengeTexts: typeof en = {
   },
   'rocket-term': {
     ask: {
-      plain:
-        '{away} 被隔离了 {seconds} 秒，任期已涨到 {far}；{leader} 是任期 {near} 的领导者。现在 {away} 回来了。一秒之后会怎样？',
-      preVote:
-        '启用了 PreVote。{away} 被隔离了 {seconds} 秒，任期是 {far}；{leader} 是任期 {near} 的领导者。现在 {away} 回来了。一秒之后会怎样？',
+      plain: '{away} 被隔离了 {seconds} 秒，任期已涨到 {far}。现在它回来了。',
+      preVote: '启用了 PreVote。{away} 被隔离了 {seconds} 秒，任期是 {far}。现在它回来了。',
     },
-    parts: { leader: '领导者', term: '最大的任期' },
+    parts: { leader: '一秒之后谁是领导者', term: '那时最大的任期是多少' },
     why: {
       deposed: '得知更高的任期，领导者就得退位，{leader} 本来没有问题也不例外。{winner} 在任期 {newTerm} 当选。',
       takesOver:
@@ -57,14 +49,12 @@ export const challengeTexts: typeof en = {
   },
   'half-deaf': {
     ask: {
-      all: '{leader} 是任期 {term} 的领导者。从现在起，{deaf} 能发消息给所有节点，却谁的也收不到。{seconds} 秒之后会怎样？',
-      leader: '{leader} 是任期 {term} 的领导者。从现在起，{deaf} 唯独收不到 {leader} 的消息。{seconds} 秒之后会怎样？',
-      allPreVote:
-        '启用了 PreVote，{leader} 是任期 {term} 的领导者。从现在起，{deaf} 能发消息给所有节点，却谁的也收不到。{seconds} 秒之后会怎样？',
-      leaderPreVote:
-        '启用了 PreVote，{leader} 是任期 {term} 的领导者。从现在起，{deaf} 唯独收不到 {leader} 的消息。{seconds} 秒之后会怎样？',
+      all: '从现在起，{deaf} 能发消息给所有节点，却谁的也收不到。',
+      leader: '从现在起，{deaf} 唯独收不到领导者 {leader} 的消息。',
+      allPreVote: '启用了 PreVote。从现在起，{deaf} 能发消息给所有节点，却谁的也收不到。',
+      leaderPreVote: '启用了 PreVote。从现在起，{deaf} 唯独收不到领导者 {leader} 的消息。',
     },
-    parts: { growth: '任期增加了', leader: '领导者' },
+    parts: { growth: '{seconds} 秒内任期增加多少', leader: '那时谁是领导者' },
     why: {
       calm: '有了 PreVote，{deaf} 参选前先问能否选上。没有多数派答应，它的任期就不变，也不会打扰 {leader}。',
       restless: '{deaf} 收不到心跳，就一再参选。每个请求都带着更高的任期，每次都让领导者退位：现在已是任期 {newTerm}。',

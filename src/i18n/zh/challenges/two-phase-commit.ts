@@ -3,12 +3,12 @@ import type { challengeTexts as en } from '../../en/challenges/two-phase-commit'
 export const challengeTexts: typeof en = {
   'all-or-none': {
     ask: {
-      fine: '{first} 请所有节点写入 {value}，谁都没有故障。结果会怎样？',
-      no: '{first} 请所有节点写入 {value}，但 {who} 会投反对票。结果会怎样？',
-      down: '{first} 请所有节点写入 {value}，但 {who} 已经宕机。结果会怎样？',
-      after: '{who} 承诺写入 {value}，还没听到决定就宕机了。结果会怎样？',
+      fine: '{first} 请所有节点写入 {value}，谁都没有故障。',
+      no: '{first} 请所有节点写入 {value}，但 {who} 会投反对票。',
+      down: '{first} 请所有节点写入 {value}，但 {who} 已经宕机。',
+      after: '{who} 承诺写入 {value}，还没听到决定就宕机了。',
     },
-    parts: { end: '{value} 的结局' },
+    parts: { end: '{value} 的结局是什么' },
     words: { stored: '都写入', dropped: '取消', open: '没有决定' },
     why: {
       fine: '全票赞成，{first} 记下“提交”，再通知大家。来回两轮，每个节点都有了 {value}。',
@@ -21,12 +21,12 @@ export const challengeTexts: typeof en = {
   },
   'who-waits': {
     ask: {
-      some: '{first} 决定提交 {value}，却联系不上 {apart}，随后宕机。一秒以后，还有几个节点在等？',
-      none: '所有节点都承诺写入 {value}。{first} 还没决定就宕机了。一秒以后，还有几个节点在等？',
-      refused: '{who} 刚刚反对写入 {value}，{first} 就宕机了。一秒以后，还有几个节点在等？',
-      both: '{first} 决定提交 {value}，只告诉了 {who}，随后两个都宕机。一秒以后，还有几个节点在等？',
+      some: '{first} 决定提交 {value}，却联系不上 {apart}，随后宕机。',
+      none: '所有节点都承诺写入 {value}。{first} 还没决定就宕机了。',
+      refused: '{who} 刚刚反对写入 {value}，{first} 就宕机了。',
+      both: '{first} 决定提交 {value}，只告诉了 {who}，随后两个都宕机。',
     },
-    parts: { waiting: '还在等的节点' },
+    parts: { waiting: '一秒以后，还有几个节点在等' },
     why: {
       some: '一个都没有。{first} 宕机了，{apart} 没收到决定，但会去问其他节点，总有一个知道。',
       none: '投了赞成票就不能反悔。互相打听也没用：结局只有 {first} 知道，所以都得等它回来。',
@@ -38,10 +38,10 @@ export const challengeTexts: typeof en = {
   },
   'back-again': {
     ask: {
-      early: '{first} 正在收集对 {value} 的投票，却断了网，然后宕机。现在它回来了，会对大家说什么？',
-      late: '{first} 收齐了 {value} 的赞成票，却断了网，然后宕机。现在它回来了，会对大家说什么？看看它的磁盘：填满的格子表示“提交”，虚线框表示还没有决定。',
+      early: '{first} 正在收集对 {value} 的投票，却断网并宕机。现在它回来了。',
+      late: '{first} 收齐了 {value} 的赞成票，宕机后又回来了。它的磁盘上，填满的格子表示“提交”，虚线框表示还没决定。',
     },
-    parts: { says: '{first} 说' },
+    parts: { says: '{first} 会对大家说什么' },
     words: { stored: '写入', dropped: '取消', again: '重新投票' },
     why: {
       early: '磁盘上没有决定，说明谁都没收到过“提交”。所以取消是安全的。',
@@ -52,8 +52,8 @@ export const challengeTexts: typeof en = {
     change: { ask: '让 {first} 继续宕机' },
   },
   'three-writes': {
-    ask: { ask: '三个客户端紧接着依次写入：{one}、{two} 和 {three}。{first} 就每个写入去问所有节点。哪些能成功？' },
-    parts: { through: '成功的写入' },
+    ask: { ask: '三个客户端紧接着依次写入：{one}、{two} 和 {three}。{first} 就每个写入去问所有节点。' },
+    parts: { through: '哪些写入能成功' },
     why: {
       locked: '承诺了 {locked}，这个键就一直锁着，直到有了决定。这期间再写同一个键，只会得到反对票。',
       free: '每个键各有一把锁，三个写入互不妨碍。',

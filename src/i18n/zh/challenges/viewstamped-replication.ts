@@ -3,11 +3,11 @@ import type { challengeTexts as en } from '../../en/challenges/viewstamped-repli
 export const challengeTexts: typeof en = {
   'next-in-line': {
     ask: {
-      next: '主节点 {old} 刚刚宕机。下一个主节点是谁？',
-      behind: '主节点 {old} 刚刚宕机。{next} 一直没收到 {value}。下一个主节点是谁？',
-      skipped: '主节点 {old} 宕机了，{next} 也一起宕机。下一个主节点是谁？',
+      next: '主节点 {old} 刚刚宕机。',
+      behind: '主节点 {old} 刚刚宕机。{next} 一直没收到 {value}。',
+      skipped: '主节点 {old} 宕机了，{next} 也一起宕机。',
     },
-    parts: { leader: '下一个主节点' },
+    parts: { leader: '下一个主节点是谁' },
     why: {
       next: '大家轮流做主。不管谁提出换视图，{old} 之后都是 {best}。',
       behind: '不管漏了什么，都轮到 {best}。其他节点把日志发给它，{value} 也在里面。',
@@ -18,10 +18,10 @@ export const challengeTexts: typeof en = {
   },
   'half-sent': {
     ask: {
-      kept: '主节点 {old} 发出的 {value} 只有 {holder} 收到。接着 {old} 和 {other} 宕机。{value} 会保留吗？',
-      lost: '主节点 {old} 发出的 {value} 只有 {holder} 收到，接着两个都宕机了。{value} 会保留吗？',
+      kept: '主节点 {old} 发出的 {value} 只有 {holder} 收到。接着 {old} 和 {other} 宕机。',
+      lost: '主节点 {old} 发出的 {value} 只有 {holder} 收到，接着两个都宕机了。',
     },
-    parts: { survives: '{value} 会保留' },
+    parts: { survives: '{value} 会保留吗' },
     why: {
       kept: '现在轮到 {next}，它要集齐多数派的日志。其中 {holder} 的最长，所以 {value} 留了下来，虽然还没有人回复过客户端。',
       lost: '活着的节点都没见过 {value}，而 {holder} 回来时什么都不记得。不过也从没有人回复过客户端“写好了”。',
@@ -31,11 +31,11 @@ export const challengeTexts: typeof en = {
   },
   'all-at-once': {
     ask: {
-      three: '所有节点都有 {value}。现在 {who} 同时宕机，又马上重启。集群还能继续工作吗？',
-      two: '所有节点都有 {value}。现在 {who} 同时宕机，又马上重启。集群还能继续工作吗？',
-      turn: '所有节点都有 {value}。现在 {who} 轮流宕机再重启，等一个恢复了才轮到下一个。集群还能继续工作吗？',
+      three: '所有节点都有 {value}。现在 {who} 同时宕机，又马上重启。',
+      two: '所有节点都有 {value}。现在 {who} 同时宕机，又马上重启。',
+      turn: '所有节点都有 {value}。现在 {who} 轮流宕机再重启，等一个恢复了才轮到下一个。',
     },
-    parts: { on: '能继续工作' },
+    parts: { on: '集群还能继续工作吗' },
     why: {
       three:
         '它们都得去问记得往事的多数派，可是这样的多数派已经没有了，只能一直问下去。其余节点还记得 {value}，却不能自己做决定。',

@@ -2,8 +2,8 @@ import type { challengeTexts as en } from '../../en/challenges/zab';
 
 export const challengeTexts: typeof en = {
   'who-leads': {
-    ask: { ask: '领导者 {old} 宕机了。{away} 刚恢复，漏掉了 {value}。下一个领导者是谁？' },
-    parts: { leader: '下一个领导者' },
+    ask: { ask: '领导者 {old} 宕机了。{away} 刚恢复，漏掉了 {value}。' },
+    parts: { leader: '下一个领导者是谁' },
     why: {
       history: '历史最新的当选。存有 {value} 的节点里，{best} 的编号最大。',
       number: '好几个节点都有 {value}，这时编号最大的当选，也就是 {best}。',
@@ -13,11 +13,11 @@ export const challengeTexts: typeof en = {
   },
   'last-words': {
     ask: {
-      heard: '领导者 {old} 正在发送 {value} 时宕机，只有 {holder} 收到了。接下来会怎样？',
-      unheard: '领导者 {old} 断了网，独自把 {value} 写进磁盘，然后宕机。接下来会怎样？',
-      gone: '领导者 {old} 发出的 {value} 只有 {holder} 收到，现在两个都宕机了。接下来会怎样？',
+      heard: '领导者 {old} 正在发送 {value} 时宕机，只有 {holder} 收到了。',
+      unheard: '领导者 {old} 断了网，独自把 {value} 写进磁盘，然后宕机。',
+      gone: '领导者 {old} 发出的 {value} 只有 {holder} 收到，现在两个都宕机了。',
     },
-    parts: { survives: '{value} 会保留吗？', leader: '下一个领导者' },
+    parts: { survives: '{value} 会保留吗', leader: '下一个领导者是谁' },
     why: {
       heard: '{best} 的历史最新，所以当选，其他节点从它那里得到 {value}。没有确认过的写入，也可能留下来。',
       unheard: '活着的节点都没见过 {value}，会接着往下写。{old} 恢复以后，只能把它删掉。',
@@ -27,8 +27,8 @@ export const challengeTexts: typeof en = {
     change: { ask: '同样的情形，但只比编号' },
   },
   'what-is-cut': {
-    ask: { ask: '领导者 {old} 断了网，还在继续写。其他节点已经跟随 {leader}。现在 {old} 回来了，它得删掉什么？' },
-    parts: { gone: '{old} 删掉' },
+    ask: { ask: '领导者 {old} 断了网，还在继续写。其他节点已经跟随 {leader}。现在 {old} 回来了。' },
+    parts: { gone: '{old} 得删掉什么' },
     why: {
       cut: '{old} 独自写下的，别人都没有。它得跟 {leader} 对齐历史，多出来的就删掉。{common} 早就人人都有，所以留下。',
     },
@@ -37,12 +37,11 @@ export const challengeTexts: typeof en = {
   },
   'which-number': {
     ask: {
-      leader: '上一次写入的编号是 {last}。现在领导者 {leader} 宕机，之后客户端写入 {value}。它的编号是什么？',
-      follower: '上一次写入的编号是 {last}。现在跟随者 {who} 宕机，之后客户端写入 {value}。它的编号是什么？',
-      twice:
-        '上一次写入的编号是 {last}。现在领导者 {leader} 宕机，接替它的 {next} 也宕机，之后客户端写入 {value}。它的编号是什么？',
+      leader: '上一次写入的编号是 {last}。现在领导者 {leader} 宕机，之后客户端写入 {value}。',
+      follower: '上一次写入的编号是 {last}。现在跟随者 {who} 宕机，之后客户端写入 {value}。',
+      twice: '上一次写入的编号是 {last}。现在领导者 {leader} 宕机，接替它的 {next} 也宕机，之后客户端写入 {value}。',
     },
-    parts: { number: '它的编号' },
+    parts: { number: '这次写入的编号是什么' },
     why: {
       leader: '新的领导者开启新的纪元，从头开始编号。',
       follower: '{leader} 还是领导者，纪元不变，编号接着往下数。',

@@ -42,8 +42,6 @@ export const levelTexts: typeof en = {
   watching: '其他节点在行动。轮到你时会问你。',
   harming: '运行继续，看看后果。',
   skip: '跳过',
-  pace: '其他节点的速度',
-  question: '由你决定',
   ask: {
     grantVote: (from, term) => `${server(from)} 请你在任期 ${term} 投票给它。`,
     standForElection: '你的选举定时器到期了。',
@@ -51,6 +49,11 @@ export const levelTexts: typeof en = {
     acceptEntries: (from, first, last) => (first > last ? `${server(from)} 发来心跳。` : sends(from, first, last)),
     keepEntries: (from, first, last) => `${sends(from, first, last)}你的日志留下多少？`,
     commitEntries: (term) => `你领导任期 ${term}，有跟随者回复了。现在哪些条目已提交？`,
+  },
+  known: {
+    vote: (who, term) => `你在任期 ${term} 投给了 ${server(who)}。`,
+    message: (term) => `这条消息发自任期 ${term}。`,
+    confirmed: (index, by) => `条目 ${index} 已由 ${servers(by)} 确认。`,
   },
   answers: {
     grantVote: ['投给它', '拒绝'],
@@ -86,7 +89,6 @@ export const levelTexts: typeof en = {
     keepEntries: (index) => (index === 0 ? '你什么都没留下。' : `你保留了${entries(1, index)}。`),
     commitEntries: (index, more) => (more ? `你提交到了条目 ${index}。` : '你没有提交新的条目。'),
   },
-  earlier: (done) => `上一步：${done}`,
   right: '正确。',
   wrong: 'Raft 不会这样决定。',
   because: {

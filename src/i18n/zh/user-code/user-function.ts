@@ -167,7 +167,7 @@ export const userFunctionTexts: typeof en = {
   editor: '你的函数',
   leave: '先按 Esc 再按 Tab 键，就离开编辑器。',
   play: '运行',
-  playing: '节点都按你的函数做决定。试试让一个宕机，或者切断网络。',
+  playing: '节点都按你的函数做决定。点一个节点，可以让它宕机。',
   hunt: '找出我的错误',
   stop: '停止',
   reset: '重新开始',

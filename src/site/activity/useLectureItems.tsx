@@ -1,10 +1,12 @@
 import { useState } from 'react';
-import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { menuItem } from '../../activities/exercise/ExerciseFrame';
+import { useTexts } from '../../i18n';
 import { LazyAddChallengeToLecture } from '../../presenting/lazy-lecture-components';
 import { hasLecture } from '../../store/stored-keys';
+import type { MenuItem } from '../../ui';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 
-interface ChallengeVariant {
+export interface ChallengeVariant {
   readonly challenge: string;
   readonly variant: number;
 }
@@ -23,18 +25,11 @@ export function usePresentAsLectureShortcut(place: ChallengeVariant): void {
   });
 }
 
-/** Puts the question into a lecture, before or after it is answered. */
-export function AddQuestionToLecture(place: ChallengeVariant) {
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+/** The menu item that puts the question into a lecture, and its dialog. */
+export function useLectureItems(place: ChallengeVariant) {
+  const { story } = useTexts().pages;
   const [isOpen, setOpen] = useState(false);
   usePresentAsLectureShortcut(place);
-  if (!hasLecture()) return null;
-  return (
-    <>
-      <button type="button" className="button button--plain challenge__lecture" onClick={() => setOpen(true)}>
-        {contents.addToLecture}
-      </button>
-      {isOpen ? <LazyAddChallengeToLecture {...place} onClose={() => setOpen(false)} /> : null}
-    </>
-  );
+  const items: MenuItem[] = hasLecture() ? [menuItem({ label: story.addToLecture, go: () => setOpen(true) })] : [];
+  return { items, dialog: isOpen && <LazyAddChallengeToLecture {...place} onClose={() => setOpen(false)} /> };
 }

@@ -1,0 +1,33 @@
+import './challenges.css';
+import type { AnswerChoice } from '../../content/challenges';
+import { termColorClassName } from '../../picture/primitives/canvas-styles';
+import type { ChallengeTextFormatter } from './challenge-text-formatter';
+
+interface AnswerChoiceContentProps {
+  readonly choice: AnswerChoice;
+  readonly wording: ChallengeTextFormatter;
+  /** Set if the picture shows words in place of commands. */
+  readonly wordOf?: ((command: string) => string) | undefined;
+}
+
+/** What a choice shows: entries and logs as cells, everything else as text. */
+export function AnswerChoiceContent({ choice, wording, wordOf }: AnswerChoiceContentProps) {
+  if (choice.type === 'text' && wordOf) return wordOf(choice.text);
+  if (choice.type !== 'log' && choice.type !== 'entry') return wording.choice(choice);
+  const words = wordOf && choice.type === 'log' ? choice.commands?.map((one) => one && wordOf(one)) : undefined;
+  const terms = choice.type === 'log' ? choice.terms : [choice.term];
+  return (
+    <span className="choice__log">
+      <span className="unseen">{words?.join(' ') ?? wording.choice(choice)}</span>
+      {choice.type === 'entry' && <span aria-hidden="true">{choice.index}</span>}
+      {terms.map((term, i) =>
+        words?.[i] === null ? null : (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the index identifies the entry.
+          <span key={i} className={`choice__cell ${term === 0 ? 'is-hole' : termColorClassName(term)}`} aria-hidden>
+            {words?.[i] ?? (term || '')}
+          </span>
+        ),
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,117 @@
+/** The two pictures of a challenge. What they show follows from what its question names, offers and is decided by. */
+import type { Challenge, ChallengeInstance } from '../../content/challenges';
+import type { RunSegment } from '../../content/challenges/challenge-builders';
+import { coreTopicOf } from '../../content/core-topics';
+import { TOURS } from '../../content/tours/catalogue';
+import type { RuleId } from '../../engine/raft';
+import { type AnyProtocolTypes, isServerToServerPacket, SECOND } from '../../engine/sim';
+import { recentHistory } from '../../picture/stage/scene/recent-history';
+import type { StagePart } from '../../picture/stage/stage-view';
+import { SILENCE, type Step, type StepPicture } from '../../steps/step';
+import { pictureOfRun, traceOfStep } from '../../steps/step-stage';
+
+export interface PosedChallenge extends Omit<Challenge, 'draw'> {
+  readonly situation: ChallengeInstance;
+}
+
+/** These rules are between a leader and one follower. No majority has a say. */
+const RULES_OF_A_PAIR: readonly (RuleId | undefined)[] = [
+  'sendEntries',
+  'sendSnapshot',
+  'failConsistencyCheck',
+  'stepBack',
+  'keepEntries',
+  'truncateConflict',
+];
+
+/** Where one of these decides, the outcome shows the count. The rules of other protocols have no ids. */
+const RULES_THAT_COUNT: readonly (RuleId | undefined)[] = [
+  undefined,
+  'beginElection',
+  'electAgain',
+  'grantVote',
+  'refuseStaleLog',
+  'persistBeforeSend',
+  'commitByCounting',
+  'beginJoint',
+  'changeMember',
+];
+
+/** The parts of the picture that a question needs. */
+function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture {
+  const { run, facts, rule, notes } = situation;
+  const stated = Object.values(facts);
+  const named = [...new Set(stated.flatMap((fact) => ('servers' in fact ? fact.servers : [])))];
+  const isRaft = run.protocol === undefined;
+  const hasOnlyWrites = run.actions.every(
+    ({ action }) => action.type !== 'clientRequest' || action.operation.type === 'put',
+  );
+  const keys = !isRaft || !hasOnlyWrites || stated.some((fact) => 'text' in fact);
+  // The first tour does without indexes and empty entries.
+  const indexes = coreTopicOf(id)?.challenges[id].chapter !== TOURS[0].id || 'entry' in facts;
+  const needs = {
+    logs,
+    client,
+    keys,
+    indexes,
+    values: client && keys,
+    timers: notes?.type === 'timers' || !(logs || client),
+  };
+  const unneeded = (Object.keys(needs) as (keyof typeof needs)[]).filter((part) => !needs[part]);
+  return {
+    arrangement: pictureOfRun(run, logs).arrangement,
+    without: [...unneeded, 'verdicts', 'clock'],
+    focus: RULES_OF_A_PAIR.includes(rule) && named.length === 2 ? { servers: named } : null,
+    showsNext: 'nextIndex' in facts,
+  };
+}
+
+const leavingOut = (picture: StepPicture, ...parts: StagePart[]): StepPicture => ({
+  ...picture,
+  without: [...(picture.without ?? []), ...parts],
+});
+
+/** Messages that have arrived or never will, heartbeats, and their answers. */
+function idleMessagesAt(step: Step): number[] {
+  const trace = traceOfStep(step);
+  const { journeys, frame } = recentHistory(trace, step.time);
+  return journeys.flatMap(({ flight: { key, packet, dropReason }, end, origin }) => {
+    const mark = isServerToServerPacket<AnyProtocolTypes>(packet) ? trace.kit.appearanceOf(packet).mark : null;
+    const isInVain = dropReason !== null || (mark !== null && frame.servers[packet.to - 1].status === 'crashed');
+    const isRoutine = mark === 'heartbeat' || (mark === 'success' && origin?.isRoutine !== false);
+    return end !== undefined || isInVain || isRoutine ? key : [];
+  });
+}
+
+export function questionStep(posed: PosedChallenge): Step {
+  const { run, instant } = posed.situation;
+  const picture = pictureOf(posed);
+  // Beside logs, counts are only needed to tell who the members are.
+  const counts = !posed.logs || run.actions.some(({ action }) => action.type === 'changeMembers');
+  const step = { id: 'question', run, time: instant, sentence: SILENCE };
+  return {
+    ...step,
+    picture: { ...(counts ? picture : leavingOut(picture, 'tallies')), isQuestion: true },
+    about: { untold: idleMessagesAt(step), timers: true },
+  };
+}
+
+/** The messages of a longer stretch would only flicker. */
+const LONGEST_WITH_MESSAGES = 2 * SECOND;
+
+/** The first and the last picture of a stretch that shows the answer. */
+export function outcomeSteps(posed: PosedChallenge, { run, from, until }: RunSegment): [Step, Step] {
+  const picture = pictureOf(posed);
+  const hidden: StagePart[] = RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
+  if (until - from > LONGEST_WITH_MESSAGES) hidden.push('messages');
+  const question = questionStep(posed);
+  const last = {
+    id: 'outcome',
+    run,
+    time: until,
+    sentence: SILENCE,
+    picture: leavingOut(picture, ...hidden),
+    about: { since: until + 1, messages: false },
+  };
+  return [{ ...question, run, time: from }, last];
+}

@@ -1,0 +1,51 @@
+/** What a challenge writes beside its servers: the time left on a timer, or that of a round trip. */
+import type { ChallengeInstance, ChallengeServerAnnotation } from '../../content/challenges';
+import { MILLISECOND } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import { type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
+
+/** The notes of the servers in one frame. */
+export function serverNotesAt(
+  notes: ChallengeServerAnnotation | undefined,
+  frame: Frame,
+  contents: ChallengeListTexts,
+): readonly (string | null)[] | undefined {
+  if (notes === undefined) return undefined;
+  const word = notes.type === 'timers' ? contents.timeLeft : contents.roundTrip;
+  return serverNoteValues(notes, frame).map((value) => (value === null ? null : word(value)));
+}
+
+/** Notes without their unit: a small picture has no room for it, and the question names it. */
+export function shortServerNotes({ notes }: Pick<ChallengeInstance, 'notes'>): readonly (string | null)[] | null {
+  if (notes?.type !== 'roundTrips') return null;
+  return notes.values.map((value) => (value === null ? null : formatInstant(value * MILLISECOND)));
+}
+
+/** The number beside each server, or null. */
+export function serverNoteValues(
+  notes: ChallengeServerAnnotation | undefined,
+  { servers }: Frame,
+): readonly (number | null)[] {
+  if (notes === undefined) return [];
+  if (notes.type === 'roundTrips') return notes.values;
+  return servers.map(({ timer, role }) =>
+    timer?.kind === 'election' && role === 'follower' ? Math.round(timer.remaining / 1000) : null,
+  );
+}
+
+/** The notes of the servers as a list, if the stage is too small for them. */
+export function ServerNoteList({ notes }: { readonly notes: readonly (string | null)[] }) {
+  const { server } = useTexts().common;
+  return (
+    <ul className="challenge__notes">
+      {notes.map((note, i) =>
+        note === null ? null : (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the index is the server.
+          <li key={i}>
+            <strong>{server(i + 1)}</strong> {note}
+          </li>
+        ),
+      )}
+    </ul>
+  );
+}

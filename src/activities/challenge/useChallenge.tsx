@@ -1,0 +1,265 @@
+/** A challenge as an exercise: its parts are asked one by one, then the run plays, and the sentence explains it. */
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { ANSWER_CONFIDENCES, type AnswerConfidence, type ChosenAnswerIndexes } from '../../content/challenges';
+import { isSameAnswer, type RunSegment } from '../../content/challenges/challenge-builders';
+import { frameAt } from '../../engine/trace/frame-at';
+import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, type ChallengeTexts, useTexts } from '../../i18n';
+import type { StageSelectionTarget } from '../../picture/stage/stage-types';
+import { traceOfStep } from '../../steps/step-stage';
+import { withSandboxOrigin } from '../../store/route';
+import type { MenuItem } from '../../ui';
+import { LiveStage } from '../../views/LiveStage';
+import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
+import { useRaftGroups } from '../../views/raft/useRaftGroups';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
+import { type Action, type Exercise, menuItem } from '../exercise/ExerciseFrame';
+import { Answer, OpenPart, PartResult } from './ChallengeAnswers';
+import { ChallengeDescription } from './ChallengeDescription';
+import { ChallengeRule, WhyButton } from './ChallengeRule';
+import type { ChallengePlayer } from './challenge-player';
+import { type PosedChallenge, questionStep } from './challenge-steps';
+import { challengeFollowUpText, createChallengeTextFormatter } from './challenge-text-formatter';
+import { type Judgements, LogsToJudge } from './LogsToJudge';
+import { runAddress } from './run-address';
+import { serverNotesAt } from './server-notes';
+
+/** The choices of each part. */
+export type ChallengeAnswers = readonly ChosenAnswerIndexes[];
+
+export interface Prediction {
+  readonly answers: ChallengeAnswers;
+  readonly confidence: AnswerConfidence;
+  readonly isRight: boolean;
+}
+
+/** A poll of a class, in which the run waits for the lecturer. */
+export interface ChallengePoll {
+  readonly isOpen: boolean;
+  readonly isShown: boolean;
+  readonly round: number;
+  /** The text shown once the answer has been sent. */
+  readonly message: string;
+  /** What this phone answered before a reload, or in another tab. */
+  readonly given: ChallengeAnswers | null;
+}
+
+interface ChallengeOptions {
+  readonly posed: PosedChallenge;
+  readonly variant: number;
+  readonly words: ChallengeTexts;
+  readonly player: ChallengePlayer;
+  readonly poll?: ChallengePoll | undefined;
+  /** The buttons after the result. */
+  readonly end?: Action | undefined;
+  readonly another?: Action | undefined;
+  /** Opens an address of the site. */
+  readonly open?: (address: string) => void;
+  readonly onPredict?: ((prediction: Prediction) => void) | undefined;
+  /** Called once, when the outcome of a prediction is known. */
+  readonly onResult: (prediction: Prediction) => void;
+}
+
+export function useChallenge({ posed, variant, words, player, poll, ...options }: ChallengeOptions): Exercise {
+  const { situation } = posed;
+  const { parts } = situation;
+  const texts = useTexts();
+  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const groups = useRaftGroups();
+  const { phase, steps } = useSyncExternalStore(player.subscribe, player.state);
+  const [answers, setAnswers] = useState<ChallengeAnswers>([]);
+  const [judged, setJudged] = useState<Judgements>({});
+  const [confidence, setConfidence] = useState<AnswerConfidence>('fair');
+  const [isRuleOpen, setRuleOpen] = useState(false);
+  const [isExample, setExample] = useState(false);
+  const wording = useMemo(
+    () => createChallengeTextFormatter(situation, words, contents, texts),
+    [situation, words, contents, texts],
+  );
+  const { frame, ...picture } = usePicture(posed, contents);
+  const said = { wording, wordOf: picture.wordOf };
+  const table = parts.find(({ form }) => form === 'each');
+  const isAnswered = answers.length === parts.length;
+  const isRevealed = phase === 'revealed' || isExample;
+  const part = phase === 'predict' && poll?.isOpen !== false ? parts.at(answers.length) : undefined;
+  const countRight = (given: ChallengeAnswers) => given.filter((one, i) => isSameAnswer(one, parts[i].answer)).length;
+  const predictionOf = (given: ChallengeAnswers) => ({
+    answers: given,
+    confidence,
+    isRight: countRight(given) === parts.length,
+  });
+
+  const reveal = () => {
+    player.watch();
+    // Logs that are judged have no outcome to watch, only examples.
+    if (table) player.skip();
+  };
+  const answer = (chosen: ChosenAnswerIndexes) => {
+    const given = [...answers, chosen];
+    setAnswers(given);
+    if (given.length < parts.length) return;
+    player.lock();
+    options.onPredict?.(predictionOf(given));
+    if (poll === undefined) reveal();
+  };
+  const takeBack = (kept: number) => {
+    setAnswers(answers.slice(0, kept));
+    if (phase !== 'predict') player.ask();
+  };
+  const isReported = useRef(false);
+  useEffect(() => {
+    if (!isRevealed || !isAnswered || isReported.current) return;
+    isReported.current = true;
+    options.onResult(predictionOf(answers));
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the lecturer or another tab has changed the poll.
+  useEffect(() => {
+    if (poll === undefined) return;
+    const { given } = poll;
+    if (given !== null) {
+      setAnswers(given);
+      setJudged(Object.fromEntries(table?.choices.map((_, place) => [place, given[0].includes(place)]) ?? []));
+    }
+    const isOver = phase === 'running' || phase === 'revealed';
+    if (poll.isShown) {
+      if (!isOver) reveal();
+    } else if (given === null) takeBack(0);
+    else {
+      if (isOver) player.ask();
+      player.lock();
+    }
+  }, [poll?.round, poll?.isShown, JSON.stringify(poll?.given)]);
+
+  const pick = (target: StageSelectionTarget | null) => {
+    const id = target?.type === 'server' ? target.id : null;
+    const place = part?.choices.findIndex((choice) => choice.type === 'server' && choice.id === id) ?? -1;
+    if (place >= 0) answer([place]);
+  };
+  const watchExample = (stretch: RunSegment) => {
+    setExample(true);
+    player.watch(stretch);
+  };
+  const why = wording.fill(words.why[situation.outcome]);
+  const scene = {
+    moment: `${phase} ${answers.length} ${isExample}`,
+    longest: why,
+    picture:
+      table && !isExample ? (
+        <LogsToJudge
+          {...{ part: table, facts: situation.facts, frame, wording, judged }}
+          onJudge={part ? setJudged : null}
+          onWatch={isRevealed ? watchExample : null}
+        />
+      ) : (
+        <>
+          <RaftGroupChooser groups={groups} />
+          <LiveStage
+            player={steps}
+            view={({ id }) => picture.viewOf(id)}
+            selection={null}
+            onSelect={part?.form === 'one' && part.choices[0].type === 'server' ? pick : undefined}
+          />
+          {!isRevealed && <ChallengeDescription situation={situation} frame={frame} />}
+          <ScreenReaderText announces={phase === 'running'} />
+        </>
+      ),
+  };
+
+  if (!isRevealed) {
+    const yours = answers.map((chosen, i) => (
+      <strong key={parts[i].id}>{table ? null : <Answer {...said} part={parts[i]} chosen={chosen} />}</strong>
+    ));
+    const sure: MenuItem = {
+      type: 'group',
+      id: 'sure',
+      label: contents.confidence,
+      items: ANSWER_CONFIDENCES.map((id) => ({
+        ...menuItem({ label: contents.confidences[id], go: () => setConfidence(id) }),
+        checked: id === confidence,
+      })),
+    };
+    const possible = table?.choices.flatMap((_, place) => (judged[place] ? place : [])) ?? [];
+    const isJudged = Object.keys(judged).length === table?.choices.length;
+    const mayChange = answers.length > 0 && (phase === 'predict' || phase === 'locked') && poll?.isOpen !== false;
+    return {
+      ...scene,
+      sentence: wording.situation,
+      aside: part ? (
+        wording.conditions.map((text) => <span key={text}>{text}</span>)
+      ) : (
+        <>
+          {isAnswered && !table && [<span key="">{contents.yours}</span>, ...yours]}
+          {phase !== 'running' && <span>{poll?.message}</span>}
+        </>
+      ),
+      answers: part && !table && <OpenPart key={part.id} {...said} part={part} onAnswer={answer} />,
+      next: part && table && { label: contents.check, go: () => answer(possible), isDisabled: !isJudged },
+      other: phase === 'running' ? { label: contents.skip, go: player.skip } : null,
+      onBack: mayChange ? () => takeBack(phase === 'locked' ? 0 : answers.length - 1) : null,
+      items: part && poll === undefined ? [sure] : [],
+    };
+  }
+
+  const { open = (address) => window.location.assign(address) } = options;
+  const change = {
+    label: texts.common.labelled(contents.changeOne, wording.fill(challengeFollowUpText(words, situation))),
+    go: () => open(withSandboxOrigin(runAddress(situation.change), { challenge: posed.id, variant })),
+  };
+  const [right, count] = table
+    ? [table.choices.filter((_, i) => judged[i] === table.answer.includes(i)).length, table.choices.length]
+    : [countRight(answers), parts.length];
+  const missed = parts.filter((one, i) => one !== table && !(isAnswered && isSameAnswer(answers[i], one.answer)));
+  // The crosses beside her answers say it.
+  const isObvious = isAnswered && right === 0 && confidence !== 'certain';
+  return {
+    ...scene,
+    sentence: (
+      <>
+        {isRuleOpen ? <ChallengeRule {...situation} text={words.rule} /> : why}{' '}
+        <WhyButton isOpen={isRuleOpen} onToggle={setRuleOpen} />
+      </>
+    ),
+    aside: (
+      <>
+        <strong className={isObvious ? 'unseen' : undefined}>
+          {isAnswered ? headline(right, count, confidence, contents) : contents.late}
+        </strong>
+        {missed.map((one) => (
+          <PartResult key={one.id} {...said} part={one} chosen={isAnswered ? answers[parts.indexOf(one)] : undefined} />
+        ))}
+      </>
+    ),
+    next: isExample ? { label: contents.backToLogs, go: () => leaveExample() } : options.end,
+    other: isExample ? null : options.another,
+    items: [...(table ? [] : [{ label: contents.again, go: () => player.watch() }]), change].map(menuItem),
+  };
+
+  function leaveExample() {
+    player.skip();
+    setExample(false);
+  }
+}
+
+function headline(right: number, count: number, confidence: AnswerConfidence, contents: ChallengeListTexts): string {
+  if (right === count) return confidence === 'guess' ? contents.lucky : contents.right;
+  const said = right === 0 ? contents.wrong : contents.partly(right, count);
+  return confidence === 'certain' ? `${said} ${contents.overconfident}` : said;
+}
+
+/** What the pictures of a challenge need in the reader's language. */
+function usePicture(posed: PosedChallenge, contents: ChallengeListTexts) {
+  return useMemo(() => {
+    const step = questionStep(posed);
+    const frame = frameAt(traceOfStep(step), step.time);
+    const { notes: kind } = posed.situation;
+    const notes = serverNotesAt(kind, frame, contents);
+    const words = step.picture?.without?.includes('keys')
+      ? Object.fromEntries(contents.values.map((word, i) => [i + 1, word]))
+      : undefined;
+    return {
+      frame,
+      wordOf: words && ((command: string) => words[command.split('←')[1]] ?? command),
+      // Once timers run, their rims tell what is left.
+      viewOf: (id: string) => ({ words, notes: id === step.id || kind?.type === 'roundTrips' ? notes : undefined }),
+    };
+  }, [posed, contents]);
+}

@@ -1,0 +1,154 @@
+/** A challenge or a level in the reader's frame: the picture, one sentence, and the answers in place of Next. */
+import '../../steps/step-question.css';
+import '../reader/reader.css';
+import './exercise.css';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
+import { DisabledRulesNote } from '../../views/DisabledRulesNote';
+
+export interface Action {
+  readonly label: string;
+  readonly isDisabled?: boolean;
+  go(): void;
+}
+
+/** What an exercise shows at the moment. Its page, an embed or another page lays it out. */
+export interface Exercise {
+  /** Changes whenever the buttons do. */
+  readonly moment: string;
+  readonly picture: ReactNode;
+  readonly sentence: ReactNode;
+  /** The longest of its sentences, which sets the size of the type. */
+  readonly longest: string;
+  /** The quiet line below the sentence. */
+  readonly aside?: ReactNode;
+  /** An open question. */
+  readonly answers?: ReactNode;
+  /** The dark button, and a quiet one beside it. */
+  readonly next?: Action | null;
+  readonly other?: Action | null;
+  readonly onBack?: (() => void) | null;
+  /** What most readers never press. */
+  readonly items: readonly MenuItem[];
+}
+
+export const menuItem = ({ label, go }: Action) => ({ type: 'item', id: label, label, onSelect: go }) as const;
+
+export const linkTo = (label: string, address: string): Action => ({
+  label,
+  go: () => window.location.assign(address),
+});
+
+export function ExerciseScene({ exercise }: { readonly exercise: Exercise }) {
+  const { app, pages } = useTexts();
+  const { picture, sentence, longest, aside } = exercise;
+  return (
+    <div className="tour__main exercise-scene">
+      <section className="tour__stage" aria-label={app.regions.stage}>
+        {picture}
+      </section>
+      <div className="tour__rules">
+        <DisabledRulesNote className="tour__off" />
+      </div>
+      <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
+        <p className="tour__sentence is-long" data-longest={longest} aria-live="polite" aria-atomic="true">
+          <span>{sentence}</span>
+        </p>
+        <div className="tour__hand" role="status">
+          {aside}
+        </div>
+      </section>
+    </div>
+  );
+}
+
+/** @param children at the end of the row */
+export function ExerciseControls({
+  exercise,
+  children,
+}: {
+  readonly exercise: Exercise;
+  readonly children?: ReactNode;
+}) {
+  const { story } = useTexts().pages;
+  const { moment, answers, next, other, onBack } = exercise;
+  const main = useRef<HTMLDivElement>(null);
+  const shown = useRef(moment);
+  // The button that had the focus is gone. In an iframe, the host page may have the focus, and keeps it.
+  useEffect(() => {
+    const isLost = document.hasFocus() && document.activeElement?.matches('body, .controls__next');
+    if (shown.current !== moment && isLost)
+      [...(main.current?.querySelectorAll<HTMLElement>('.is-open, .controls__next') ?? [])]
+        .at(-1)
+        ?.focus({ preventScroll: true });
+    shown.current = moment;
+  }, [moment]);
+  return (
+    <fieldset className="controls exercise-controls" aria-label={story.controls}>
+      <div className="controls__start">
+        {onBack && (
+          <IconButton icon={<Icon name="previous" size={18} />} label={story.back} tip="above-start" onClick={onBack} />
+        )}
+      </div>
+      {/* The second click of a double click would answer a question that she has not read. */}
+      <div
+        ref={main}
+        className="controls__main"
+        onClickCapture={(event) => event.detail > 1 && event.stopPropagation()}
+      >
+        {answers}
+        {other && (
+          <Button variant="plain" className="controls__next" onClick={other.go}>
+            {other.label}
+          </Button>
+        )}
+        {next && (
+          <Button variant="primary" className="controls__next" disabled={next.isDisabled} onClick={next.go}>
+            {next.label}
+          </Button>
+        )}
+      </div>
+      <div className="exercise-controls__end">{children}</div>
+    </fieldset>
+  );
+}
+
+export function ExerciseMenu({ items }: Pick<Exercise, 'items'>) {
+  const { menu } = useTexts(CHALLENGE_LIST_TEXTS);
+  return items.length === 0 ? null : (
+    <MenuButton className="button button--plain button--icon" label={menu} items={() => items} hideArrow>
+      <Icon name="more" size={18} />
+    </MenuButton>
+  );
+}
+
+interface OpenQuestionProps {
+  readonly label: string;
+  /** The sentence above is the question, so it is not repeated. */
+  readonly isSaid?: boolean;
+  /** A button that confirms several answers. */
+  readonly confirm?: ReactNode;
+  readonly children?: ReactNode;
+}
+
+/** A question with its answers, as a turn has it. */
+export function OpenQuestion({ label, isSaid = false, confirm, children }: OpenQuestionProps) {
+  return (
+    <fieldset tabIndex={-1} className="step-question is-open" aria-label={label}>
+      {isSaid ? null : <p>{label}</p>}
+      <div className="step-question__options">{children}</div>
+      {confirm}
+    </fieldset>
+  );
+}
+
+/** An answer with a tick or a cross. */
+export function Marked({ isRight, children }: { readonly isRight: boolean; readonly children: ReactNode }) {
+  return (
+    <span className={`exercise-mark${isRight ? '' : ' is-wrong'}`}>
+      <Icon name={isRight ? 'check' : 'close'} />
+      {children}
+    </span>
+  );
+}

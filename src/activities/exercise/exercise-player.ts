@@ -1,0 +1,59 @@
+/** What the players of challenges and levels share: a state, and a move that is played like a step of a tour. */
+import type { Microseconds } from '../../engine/sim';
+import { planMove } from '../../steps/move';
+import type { Step } from '../../steps/step';
+import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import type { AppStore } from '../../store';
+import { storePlayback } from '../../store/playback/store-playback';
+import { hurried } from '../reader/hurried';
+
+export type ExercisePhase = 'predict' | 'locked' | 'running' | 'revealed';
+
+export interface ExercisePlayer<State = unknown> {
+  state(): State & { readonly phase: ExercisePhase; readonly steps: StepPlayer };
+  subscribe(listener: () => void): () => void;
+  /** The latest instant that the reader may see. */
+  seenUntil(): Microseconds;
+  /** Jumps to the end of the move that is playing. */
+  skip(): void;
+  /** After the outcome: plays it again. */
+  watch(): void;
+  dispose(): void;
+}
+
+/** Longer moves are played faster, in real milliseconds. */
+const LONGEST_MOVE_MS = 7000;
+
+export function createExerciseStage<State extends { readonly phase: ExercisePhase }>(store: AppStore) {
+  const listeners = new Set<() => void>();
+  let current: State & { readonly steps: StepPlayer };
+  let speed = 1;
+  const playback = hurried(storePlayback(store), () => speed);
+  const set = (state: State, steps = current.steps) => {
+    current = { ...state, steps };
+    for (const listener of listeners) listener();
+  };
+  /** Shows the first of the steps. */
+  const show = (steps: readonly Step[], state: State) => {
+    current?.steps.dispose();
+    set(state, createStepPlayer(playback, steps));
+  };
+  const play = (from: Step, to: Step, meanwhile: State, then: State) => {
+    speed = Math.max(1, planMove(from, to).duration / LONGEST_MOVE_MS);
+    show([from, to], meanwhile);
+    const { steps } = current;
+    steps.subscribe(() => steps.position().index === 1 && set(then));
+    steps.next();
+  };
+  const player: Omit<ExercisePlayer<State>, 'watch'> = {
+    state: () => current,
+    subscribe: (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    seenUntil: () => current.steps.steps[current.steps.position().goal ?? current.steps.position().index].time,
+    skip: () => current.steps.finish(),
+    dispose: () => current.steps.dispose(),
+  };
+  return { player, set, show, play };
+}

@@ -1,0 +1,112 @@
+/** A decision in a class that plays the servers: its facts as a table, and its verdict. */
+import './level.css';
+import { useEffect, useRef } from 'react';
+import {
+  type JudgedLevelDecision,
+  type PendingLevelDecision,
+  ruleBehindDecision,
+} from '../../content/levels/judge-decisions';
+import { RAFT_RULES } from '../../engine/raft';
+import { EXPLANATION_TEXTS, LEVEL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { Button, Icon } from '../../ui';
+import { PaperCitation } from '../../views/why/PaperCitation';
+import { decisionAnswerText, decisionPromptContent, decisionReasonText, judgedDecisionText } from './decision-texts';
+
+const isFocusUnused = (): boolean => document.hasFocus() && document.activeElement?.closest('button, a, input') == null;
+
+interface AskProps {
+  readonly due: PendingLevelDecision;
+  /** The index of the answer that was given, if it can be changed. */
+  readonly given?: number | null;
+  readonly onDecide: (answer: PendingLevelDecision['choices'][number]) => void;
+}
+
+/** What the message says beside what is on the reader's disk, and the answers. */
+export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
+  const words = useTexts(LEVEL_TEXTS);
+  const texts = useTexts();
+  const { head, rows, note, question } = decisionPromptContent(due, words, texts);
+  // Preloads the texts that explain the answer.
+  useLocalizedResource(EXPLANATION_TEXTS);
+  const box = useRef<HTMLFieldSetElement>(null);
+  // The button of the last answer is gone, so the next question takes the focus.
+  useEffect(() => {
+    if (isFocusUnused()) box.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <>
+      {rows.length === 0 ? null : (
+        <table className="server__facts" aria-label={words.facts.label}>
+          {head === null ? null : (
+            <thead>
+              <tr>
+                {head.map((cell) =>
+                  cell === '' ? (
+                    <td key={cell} />
+                  ) : (
+                    <th key={cell} scope="col">
+                      {cell}
+                    </th>
+                  ),
+                )}
+              </tr>
+            </thead>
+          )}
+          <tbody>
+            {rows.map(([name, ...cells]) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {cells.map((cell, i) => (
+                  // biome-ignore lint/suspicious/noArrayIndexKey: the columns stay.
+                  <td key={i}>{cell}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {note === null ? null : <p>{note}</p>}
+      <fieldset ref={box} className="server__answers" aria-label={question} tabIndex={-1}>
+        {due.choices.map((choice, place) => (
+          <Button
+            key={String(choice)}
+            aria-pressed={given === undefined ? undefined : given === place}
+            onClick={() => onDecide(choice)}
+          >
+            {decisionAnswerText(due, choice, words)}
+          </Button>
+        ))}
+      </fieldset>
+    </>
+  );
+}
+
+interface LastLevelDecisionProps extends JudgedLevelDecision {
+  readonly text?: string;
+}
+
+/** The last decision, followed by its mistake, or by the rule that makes it right. */
+export function LastLevelDecision({ text, ...made }: LastLevelDecisionProps) {
+  const { due, isRight } = made;
+  const words = useTexts(LEVEL_TEXTS);
+  const { citation, common } = useTexts();
+  const why = useLocalizedResource(EXPLANATION_TEXTS).data;
+  const rule = ruleBehindDecision(due);
+  const { section } = RAFT_RULES[rule];
+  return (
+    <div className="server__last" role="status">
+      <p>
+        <Icon name={isRight ? 'check' : 'close'} size={16} /> {text ?? judgedDecisionText(made, words)}{' '}
+        <strong>{isRight ? words.right : words.wrong}</strong>
+      </p>
+      <p className="quiet">
+        {why === undefined ? null : decisionReasonText(made, words, why)}{' '}
+        <span>
+          <PaperCitation section={section} rule={rule}>
+            {common.capital(citation(section))}
+          </PaperCitation>
+        </span>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+/** The pictures of a level: a decision shows the servers that it is between, and only the message that it is about. */
+import type { PendingLevelDecision } from '../../content/levels/judge-decisions';
+import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from '../../content/levels/level-types';
+import type { MistakeConsequence } from '../../content/levels/mistake-consequences';
+import type { Microseconds, Run } from '../../engine/sim';
+import { recentHistory } from '../../picture/stage/scene/recent-history';
+import type { StagePart } from '../../picture/stage/stage-view';
+import { SILENCE, type Step, type StepPicture } from '../../steps/step';
+import { traceOfStep } from '../../steps/step-stage';
+
+const you = USER_PLAYED_SERVER_ID;
+
+const isAboutEntries = ({ decides }: BeAServerLevel) => decides.some((decision) => decision.endsWith('Entries'));
+
+function pictureOf(level: BeAServerLevel, hasCounts: boolean): StepPicture {
+  const { decides, run } = level;
+  // Voters compare logs, which can only differ if somebody has written.
+  const hasLogs = isAboutEntries(level) || run.actions.some(({ action }) => action.type === 'clientRequest');
+  const without: StagePart[] = ['verdicts', 'clock', 'keys', 'values', 'client'];
+  if (!hasCounts) without.push('tallies');
+  if (!hasLogs) without.push('logs');
+  if (!decides.includes('standForElection')) without.push('timers');
+  return { arrangement: hasLogs ? 'rows' : 'ring', without, you };
+}
+
+/** The cluster without messages. After a mistake that breaks a log, only the servers whose logs show it. */
+export function clusterStep(
+  level: BeAServerLevel,
+  run: Run,
+  time: Microseconds,
+  harm: MistakeConsequence | null = null,
+): Step {
+  const violation = harm?.type === 'broken' ? harm.violation : null;
+  const isOfLogs = violation !== null && violation.property !== 'electionSafety';
+  const picture = pictureOf(level, violation === null ? !isAboutEntries(level) : !isOfLogs);
+  const focus = isOfLogs ? { servers: [...violation.servers, you] } : null;
+  return {
+    id: 'cluster',
+    run,
+    time,
+    sentence: SILENCE,
+    picture: { ...picture, focus, isHarm: violation !== null },
+    about: { since: time + 1, messages: false },
+  };
+}
+
+export function decisionStep(level: BeAServerLevel, run: Run, due: PendingLevelDecision): Step {
+  const isRequest = due.decision === 'grantVote' || due.decision === 'acceptEntries' || due.decision === 'keepEntries';
+  const servers = isRequest ? [due.message.from, you] : undefined;
+  const step = { id: 'decision', run, time: due.at - 1, sentence: SILENCE };
+  const { journeys } = recentHistory(traceOfStep(step), step.time);
+  const arrivals = journeys.flatMap(({ flight, end }) => (end || flight.packet.to !== you ? [] : flight.arrivesAt));
+  return {
+    ...step,
+    // A count would give the answer away.
+    picture: { ...pictureOf(level, false), focus: servers && { servers } },
+    about: {
+      since: Math.min(due.at, ...arrivals),
+      servers,
+      heartbeats: due.decision === 'acceptEntries',
+      timers: true,
+    },
+  };
+}

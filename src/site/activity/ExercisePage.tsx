@@ -1,0 +1,74 @@
+/** The page of an exercise, with the header of the reader. */
+import '../chapters/chapter-reader.css';
+import type { ComponentProps, ReactNode } from 'react';
+import { type Exercise, ExerciseControls, ExerciseScene } from '../../activities/exercise/ExerciseFrame';
+import { useTexts } from '../../i18n';
+import { Icon, MenuButton, type MenuItem } from '../../ui';
+import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { HeaderFrame } from '../shell/PageHeader';
+import { LanguageButton } from '../shell/PreferenceButtons';
+import { useSiteMenuItems } from '../shell/site-menu';
+import { type ChallengeVariant, useLectureItems } from './useLectureItems';
+
+interface ExerciseHeaderProps extends Omit<ComponentProps<typeof HeaderFrame>, 'children'> {
+  readonly title: string;
+  /** Where the exercise stands in its list, and the address of that list. */
+  readonly list: { readonly label: string; readonly address: string };
+  /** Its name in a lecture. */
+  readonly place: ChallengeVariant;
+  readonly items: readonly MenuItem[];
+}
+
+export function ExerciseHeader({ title, list, place, items, ...frame }: ExerciseHeaderProps) {
+  const { app } = useTexts();
+  const siteItems = useSiteMenuItems();
+  const lecture = useLectureItems(place);
+  const own = [...items, ...lecture.items];
+  const all = (): MenuItem[] => [...own, ...(own.length > 0 ? [{ type: 'rule' } as const] : []), ...siteItems()];
+  return (
+    <HeaderFrame content="narration" {...frame}>
+      <a className="button button--plain reader__place" href={list.address} aria-label={`${list.label} / ${title}`}>
+        <Icon name="previous" size={12} />
+        <span className="reader__title">{`${list.label} / `}</span>
+        <span>{title}</span>
+      </a>
+      <div className="head__space" />
+      {usePageLayout().form !== 'narrow' && <LanguageButton />}
+      <MenuButton className="button button--plain button--icon" label={app.few.more} items={all} hideArrow>
+        <Icon name="more" size={18} />
+      </MenuButton>
+      {lecture.dialog}
+    </HeaderFrame>
+  );
+}
+
+interface ExercisePageProps extends Omit<ExerciseHeaderProps, 'items'> {
+  readonly exercise: Exercise;
+  /** What is wrong with the address. */
+  readonly fault: string | null;
+  /** At the end of the row of controls. */
+  readonly children?: ReactNode;
+}
+
+export function ExercisePage({ exercise, fault, children, ...header }: ExercisePageProps) {
+  const layout = usePageLayout();
+  const aside = (
+    <>
+      {fault && <span>{fault}</span>}
+      {exercise.aside}
+    </>
+  );
+  return (
+    <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
+      <ExerciseHeader {...header} items={exercise.items} />
+      <main>
+        <PageHeading className="unseen">{header.title}</PageHeading>
+        <ExerciseScene exercise={{ ...exercise, aside }} />
+      </main>
+      <footer>
+        <ExerciseControls exercise={exercise}>{children}</ExerciseControls>
+      </footer>
+    </div>
+  );
+}
