@@ -12,8 +12,6 @@ export interface LanguageInfo {
   readonly switchTo: string;
   /** For Open Graph. */
   readonly locale: string;
-  /** Questions of at most this many characters are set in larger type. */
-  readonly briefQuestion: number;
   /** It has every text, so its readers download no English. Otherwise English fills each gap. */
   readonly isComplete?: boolean;
 }

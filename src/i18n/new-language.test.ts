@@ -10,7 +10,7 @@ test('a folder of texts is a language, and English fills its gaps', async () => 
   mkdirSync(join(root, 'i18n/eo/site'), { recursive: true });
   writeFileSync(
     join(root, 'i18n/eo/language-metadata.ts'),
-    "export const languageMetadata = { tag: 'eo', name: 'Esperanto', switchTo: 'Esperanta', locale: 'eo', briefQuestion: 125 };",
+    "export const languageMetadata = { tag: 'eo', name: 'Esperanto', switchTo: 'Esperanta', locale: 'eo', };",
   );
   writeFileSync(join(root, 'i18n/eo/site/new-version.ts'), "export const newVersionTexts = { text: 'Nova versio' };");
   mkdirSync(join(root, 'i18n/eo/core'));

@@ -10,17 +10,16 @@ interface AnswerChoiceContentProps {
   readonly wordOf?: ((command: string) => string) | undefined;
 }
 
-/** What a choice shows: entries and logs as cells, everything else as text. */
+/** What a choice shows: a log as cells, an entry as its index, everything else as text. */
 export function AnswerChoiceContent({ choice, wording, wordOf }: AnswerChoiceContentProps) {
   if (choice.type === 'text' && wordOf) return wordOf(choice.text);
-  if (choice.type !== 'log' && choice.type !== 'entry') return wording.choice(choice);
-  const words = wordOf && choice.type === 'log' ? choice.commands?.map((one) => one && wordOf(one)) : undefined;
-  const terms = choice.type === 'log' ? choice.terms : [choice.term];
+  if (choice.type === 'entry') return choice.index;
+  if (choice.type !== 'log') return wording.choice(choice);
+  const words = wordOf && choice.commands?.map((one) => one && wordOf(one));
   return (
     <span className="choice__log">
-      <span className="unseen">{words?.join(' ') ?? wording.choice(choice)}</span>
-      {choice.type === 'entry' && <span aria-hidden="true">{choice.index}</span>}
-      {terms.map((term, i) =>
+      <span className="unseen">{words?.filter(Boolean).join(', ') ?? wording.choice(choice)}</span>
+      {choice.terms.map((term, i) =>
         words?.[i] === null ? null : (
           // biome-ignore lint/suspicious/noArrayIndexKey: the index identifies the entry.
           <span key={i} className={`choice__cell ${term === 0 ? 'is-hole' : termColorClassName(term)}`} aria-hidden>

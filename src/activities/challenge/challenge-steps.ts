@@ -24,14 +24,12 @@ const RULES_OF_A_PAIR: readonly (RuleId | undefined)[] = [
   'truncateConflict',
 ];
 
-/** Where one of these decides, the outcome shows the count. The rules of other protocols have no ids. */
+/** Where one of these decides, the outcome shows the count. */
 const RULES_THAT_COUNT: readonly (RuleId | undefined)[] = [
-  undefined,
   'beginElection',
   'electAgain',
   'grantVote',
   'refuseStaleLog',
-  'persistBeforeSend',
   'commitByCounting',
   'beginJoint',
   'changeMember',
@@ -62,6 +60,7 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
     arrangement: pictureOfRun(run, logs).arrangement,
     without: [...unneeded, 'verdicts', 'clock'],
     focus: RULES_OF_A_PAIR.includes(rule) && named.length === 2 ? { servers: named } : null,
+    hidesIdleLinks: true,
     showsNext: 'nextIndex' in facts,
   };
 }
@@ -71,27 +70,32 @@ const leavingOut = (picture: StepPicture, ...parts: StagePart[]): StepPicture =>
   without: [...(picture.without ?? []), ...parts],
 });
 
-/** Messages that have arrived or never will, heartbeats, and their answers. */
+/** The messages that a question leaves out: all but those of one server which are news to their receivers. */
 function idleMessagesAt(step: Step): number[] {
   const trace = traceOfStep(step);
   const { journeys, frame } = recentHistory(trace, step.time);
-  return journeys.flatMap(({ flight: { key, packet, dropReason }, end, origin }) => {
-    const mark = isServerToServerPacket<AnyProtocolTypes>(packet) ? trace.kit.appearanceOf(packet).mark : null;
-    const isInVain = dropReason !== null || (mark !== null && frame.servers[packet.to - 1].status === 'crashed');
-    const isRoutine = mark === 'heartbeat' || (mark === 'success' && origin?.isRoutine !== false);
-    return end !== undefined || isInVain || isRoutine ? key : [];
+  const news = journeys.filter(({ flight: { packet, dropReason }, end }) => {
+    if (!isServerToServerPacket<AnyProtocolTypes>(packet) || end !== undefined || dropReason !== null) return false;
+    const { mark, positive } = trace.kit.appearanceOf(packet);
+    return mark !== 'heartbeat' && positive === null && frame.servers[packet.to - 1].status !== 'crashed';
   });
+  const told = new Set(news.map(({ flight }) => flight.packet.from)).size === 1 ? news : [];
+  return journeys.filter((one) => !told.includes(one)).map(({ flight }) => flight.key);
 }
+
+/** Counts tell who the members are, and whom a server that has restarted had voted for. */
+const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boolean =>
+  run.actions.some(
+    ({ at, action: { type } }) => at <= instant && (type === 'changeMembers' || (type === 'restart' && !logs)),
+  );
 
 export function questionStep(posed: PosedChallenge): Step {
   const { run, instant } = posed.situation;
   const picture = pictureOf(posed);
-  // Beside logs, counts are only needed to tell who the members are.
-  const counts = !posed.logs || run.actions.some(({ action }) => action.type === 'changeMembers');
   const step = { id: 'question', run, time: instant, sentence: SILENCE };
   return {
     ...step,
-    picture: { ...(counts ? picture : leavingOut(picture, 'tallies')), isQuestion: true },
+    picture: { ...(needsCounts(posed) ? picture : leavingOut(picture, 'tallies')), isQuestion: true },
     about: { untold: idleMessagesAt(step), timers: true },
   };
 }
@@ -102,7 +106,7 @@ const LONGEST_WITH_MESSAGES = 2 * SECOND;
 /** The first and the last picture of a stretch that shows the answer. */
 export function outcomeSteps(posed: PosedChallenge, { run, from, until }: RunSegment): [Step, Step] {
   const picture = pictureOf(posed);
-  const hidden: StagePart[] = RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
+  const hidden: StagePart[] = needsCounts(posed) || RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
   if (until - from > LONGEST_WITH_MESSAGES) hidden.push('messages');
   const question = questionStep(posed);
   const last = {

@@ -151,7 +151,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
         />
       ) : (
         <>
-          <RaftGroupChooser groups={groups} />
+          {isRevealed && <RaftGroupChooser groups={groups} />}
           <LiveStage
             player={steps}
             view={({ id }) => picture.viewOf(id)}
@@ -177,6 +177,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
         checked: id === confidence,
       })),
     };
+    const conditions = wording.conditions.filter((text) => posed.logs || text !== contents.conditions.noNoop);
     const possible = table?.choices.flatMap((_, place) => (judged[place] ? place : [])) ?? [];
     const isJudged = Object.keys(judged).length === table?.choices.length;
     const mayChange = answers.length > 0 && (phase === 'predict' || phase === 'locked') && poll?.isOpen !== false;
@@ -184,7 +185,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
       ...scene,
       sentence: wording.situation,
       aside: part ? (
-        wording.conditions.map((text) => <span key={text}>{text}</span>)
+        conditions.map((text) => <span key={text}>{text}</span>)
       ) : (
         <>
           {isAnswered && !table && [<span key="">{contents.yours}</span>, ...yours]}
@@ -209,7 +210,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     : [countRight(answers), parts.length];
   const missed = parts.filter((one, i) => one !== table && !(isAnswered && isSameAnswer(answers[i], one.answer)));
   // The crosses beside her answers say it.
-  const isObvious = isAnswered && right === 0 && confidence !== 'certain';
+  const isObvious = isAnswered && missed.length > 0 && confidence !== 'certain';
   return {
     ...scene,
     sentence: (

@@ -20,7 +20,7 @@ function pictureOf(level: BeAServerLevel, hasCounts: boolean): StepPicture {
   if (!hasCounts) without.push('tallies');
   if (!hasLogs) without.push('logs');
   if (!decides.includes('standForElection')) without.push('timers');
-  return { arrangement: hasLogs ? 'rows' : 'ring', without, you };
+  return { arrangement: hasLogs ? 'rows' : 'ring', without, you, hidesIdleLinks: true };
 }
 
 /** The cluster without messages. After a mistake that breaks a log, only the servers whose logs show it. */

@@ -5,6 +5,5 @@ export const languageMetadata: LanguageInfo = {
   name: 'English',
   switchTo: 'English interface',
   locale: 'en_GB',
-  briefQuestion: 125,
   isComplete: true,
 };

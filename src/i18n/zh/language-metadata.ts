@@ -9,6 +9,5 @@ export const languageMetadata: LanguageInfo = {
   name: '中文',
   switchTo: '中文界面',
   locale: 'zh_CN',
-  briefQuestion: 60,
   isComplete: true,
 };

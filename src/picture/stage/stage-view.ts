@@ -39,6 +39,8 @@ export interface StageView {
   readonly notes?: readonly (string | null)[];
   /** The reader has to work out what happens, so the picture shows only what each server knows. */
   readonly isQuestion?: boolean;
+  /** Leaves out the broken links of servers that are down. */
+  readonly hidesIdleLinks?: boolean;
   /** It shows what comes of a wrong choice, so the harm is always marked. */
   readonly isHarm?: boolean;
   /** The server whose decision the reader makes. */

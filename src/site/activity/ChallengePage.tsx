@@ -99,7 +99,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
   const exercise = useChallenge({
     ...props,
     end: inTour?.end ?? end,
-    another,
+    another: inTour?.address ? linkTo(another.label, inTour.address) : another,
     onResult: (prediction) => saveAnswer(props, prediction),
   });
   usePageTitle(pages.titles.story(title));

@@ -10,7 +10,10 @@ export function useTourExercise(tour: string | undefined, id: string) {
   if (tour === undefined) return null;
   const all = exercisesOfTour(tour, answers);
   const next = all.at(all.findIndex((exercise) => exercise.id === id) + 1);
+  const own = all.find((exercise) => exercise.id === id);
   return {
+    /** The variant that comes next of those which the tour suffices to solve. */
+    address: own?.address,
     list: { label: words.path, address: '#learn' },
     end: next === undefined ? linkTo(words.path, '#learn') : linkTo(words.exercise, next.address),
   };

@@ -29,7 +29,6 @@ import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { storePlayback } from '../../store/playback/store-playback';
-import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 
@@ -80,15 +79,7 @@ export function PractisedExercise(props: ExerciseProps) {
   if (data.puzzle) return <PractisedPuzzle key={data.language} {...props} puzzle={data.puzzle} />;
   return (
     <Main>
-      <data.InlineChallenge
-        {...data.challenge}
-        variant={number}
-        nextSteps={
-          <Button variant="primary" onClick={end.go}>
-            {end.label}
-          </Button>
-        }
-      />
+      <data.InlineChallenge {...data.challenge} variant={number} end={end} />
     </Main>
   );
 }

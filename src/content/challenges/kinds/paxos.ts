@@ -36,7 +36,7 @@ const firstNumber = (id: number): number => 10 + id;
 /** A proposer sends Prepare, and some acceptors have already promised another proposal. */
 export const paxosPromisesChallenge: Challenge = {
   id: 'who-promises',
-  logs: true,
+  logs: false,
   client: false,
   draw: (random) => {
     const isLow = random.cycle([true, false, true]);

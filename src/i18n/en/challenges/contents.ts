@@ -100,7 +100,7 @@ export const challengeListTexts = {
     span: (from: number, to: number) => `${from} to ${to}`,
     nothing: 'none of them',
   },
-  several: (question: string) => `${question} Choose all.`,
+  several: (question: string) => `${question} (any number)`,
   check: 'Check',
   noneOfThem: 'None of them',
   backToLogs: 'Back to the logs',

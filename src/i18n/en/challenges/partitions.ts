@@ -72,7 +72,11 @@ export const challengeTexts = {
   'safe-read': {
     ask: { ask: '{leader} leads, and its side of the cut has {side} of the {all} servers. A client asks it for x.' },
     parts: { read: 'What does {leader} do after a round of heartbeats' },
-    words: { answers: 'answers', majority: 'waits for a majority', ownTerm: 'waits for a commit in its own term' },
+    words: {
+      answers: 'It answers',
+      majority: 'It waits for a majority',
+      ownTerm: 'It waits for a commit in its own term',
+    },
     why: {
       answers:
         '{leader} has committed an entry of its own term, so it knows all that is committed. And {side} of {all} confirm that it still leads. So it may answer.',

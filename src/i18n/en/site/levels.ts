@@ -47,7 +47,7 @@ export const levelTexts = {
     'stale-log': 'S2 led and has crashed. Somebody must take over, but not just anybody.',
     'missing-entries': 'You were cut off for a while. Now S2 leads, and sends you entries.',
     'conflicting-entries': 'You were cut off with an old leader, and have entries that nobody else has.',
-    'own-election': 'The leader has crashed, and you hear from nobody.',
+    'own-election': 'The leader is gone, and you hear from nobody.',
     commit: 'You lead term 2. Clients get their answer when you commit.',
     'figure-8':
       'You have led before, crashed, and come back. Now you lead term 4, with an entry of term 2 in your log.',

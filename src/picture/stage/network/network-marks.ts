@@ -24,7 +24,7 @@ export function shareAtCut(way: QuadraticCurve, cuts: readonly QuadraticCurve[])
   return step < 0 ? null : step / SAMPLES;
 }
 
-export function networkMarks({ layout, network, cuts, servers, texts }: StageScene): Mark[] {
+export function networkMarks({ layout, network, cuts, servers, texts, view }: StageScene): Mark[] {
   const line = (key: string, look: 'cut' | 'broken-link' | 'fault', d: string, says?: string): Mark => ({
     type: 'path',
     key,
@@ -38,7 +38,8 @@ export function networkMarks({ layout, network, cuts, servers, texts }: StageSce
   });
   const ids = servers.map(({ id }) => id);
   const sides = sidesAmong(ids, network);
-  const links = cross(ids, ids).flatMap(([from, to]): Mark[] => {
+  const linked = servers.flatMap(({ id, status }) => (view.hidesIdleLinks && status === 'crashed' ? [] : id));
+  const links = cross(linked, linked).flatMap(([from, to]): Mark[] => {
     const [isBroken, isHeld] = [network.cuts, network.holds].map(
       (flags) => from !== to && flags[directedLinkIndex(from, to)],
     );

@@ -1,0 +1,101 @@
+/** An exercise that a tour lists uses only what has been taught by the end of that tour. */
+import { describe, expect, test } from 'vitest';
+import { challengeInstanceOf, findChallenge } from '../../content/challenges';
+import type { SavedAnswers } from '../../content/challenges/challenge-progress';
+import { variantToPractise } from '../../content/challenges/self-test';
+import { TOUR_EXERCISES } from '../../content/core-topics';
+import { allLevelDecisions } from '../../content/levels/judge-decisions';
+import type { LevelId } from '../../content/levels/level-ids';
+import { findLevel } from '../../content/levels/levels';
+import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
+import { TOURS } from '../../content/tours/catalogue';
+import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import type { Step } from '../../steps/step';
+import { stillOfStep } from '../../steps/step-stage';
+import { outcomeSteps, questionStep } from '../challenge/challenge-steps';
+import { createChallengeTextFormatter } from '../challenge/challenge-text-formatter';
+import { loadChallenge } from '../challenge/load-challenge';
+import { decisionAnswerText, decisionPromptContent, undrawnFactsOf } from '../level/decision-texts';
+import { clusterStep, decisionStep } from '../level/level-steps';
+
+const texts = loadAllTextsSync('en');
+
+/** Other ways to show a word of the glossary. */
+const ALSO: Readonly<Record<string, string>> = { 'no-op': 'empty entr', index: 'entry\\s\\d' };
+const IN_NO_TOUR = ['lease', 'pre-vote', 'check-quorum'];
+
+/** The words in a text that come after this tour. */
+function untaughtIn(text: string, tour: string): string[] {
+  const place = (id: string) => TOURS.findIndex((one) => one.id === id);
+  const later = Object.keys(TERMS_IN_TOURS).filter((term) => place(TERMS_IN_TOURS[term].chapter) > place(tour));
+  return [...later, ...IN_NO_TOUR].filter((term) =>
+    [term.replaceAll('-', '[- ]?'), ALSO[term]].some((form) => form && new RegExp(`\\b${form}`, 'i').test(text)),
+  );
+}
+
+function wordsDrawnIn(steps: readonly Step[]): string[] {
+  const options = { size: { width: 1200, height: 500 }, texts: texts.stage };
+  return steps
+    .flatMap((step) => stagePicture(stillOfStep(step, steps), null, options).marks)
+    .flatMap((mark) =>
+      mark.type === 'text' ? mark.text : mark.type === 'entry' ? mark.label : mark.type === 'pill' ? mark.lines : [],
+    );
+}
+
+/** All that the first variants of a challenge say and draw. */
+async function wordsOfChallenge(id: string): Promise<string> {
+  const entry = findChallenge(id);
+  if (entry === null) throw new Error(`there is no challenge ${id}`);
+  const { challenge, words } = await loadChallenge(entry, 'en');
+  const contents = await CHALLENGE_LIST_TEXTS.load('en');
+  const answers: Record<string, SavedAnswers[string]> = {};
+  return Array.from({ length: 3 }, () => {
+    const variant = variantToPractise(id, answers);
+    answers[`${id}.${variant}`] = { right: true, confidence: 'fair', times: 1 };
+    const situation = challengeInstanceOf(challenge, variant);
+    const posed = { ...challenge, situation };
+    const wording = createChallengeTextFormatter(situation, words, contents, texts);
+    return [
+      wording.question,
+      ...situation.parts.flatMap((part) => [wording.part(part), ...part.choices.map(wording.choice)]),
+      wording.fill(words.why[situation.outcome]),
+      ...wordsDrawnIn([questionStep(posed), outcomeSteps(posed, situation.play)[1]]),
+    ].join('\n');
+  }).join('\n');
+}
+
+async function wordsOfLevel(id: LevelId): Promise<string> {
+  const level = findLevel(id);
+  if (level === null) throw new Error(`there is no level ${id}`);
+  const words = await LEVEL_TEXTS.load('en');
+  const decisions = allLevelDecisions(level);
+  const steps = [
+    ...decisions.map((due) => decisionStep(level, level.run, due)),
+    clusterStep(level, level.run, level.until),
+  ];
+  return [
+    words.goals[id],
+    words.learnt[id],
+    ...decisions.flatMap((due) => [
+      decisionPromptContent(due, words, texts).question,
+      ...undrawnFactsOf(due, words),
+      ...due.choices.map((choice) => decisionAnswerText(due, choice, words)),
+    ]),
+    ...wordsDrawnIn(steps),
+  ].join('\n');
+}
+
+describe.each(TOURS)('$id', ({ id: tour }) => {
+  const { challenges, levels } = TOUR_EXERCISES[tour];
+  test('teaches all that its exercises say and draw', async () => {
+    for (const id of challenges) expect(untaughtIn(await wordsOfChallenge(id), tour), id).toEqual([]);
+    for (const id of levels) expect(untaughtIn(await wordsOfLevel(id), tour), id).toEqual([]);
+  });
+});
+
+test('the check notices a word in a sentence, and an entry in a picture', async () => {
+  expect(untaughtIn(await wordsOfChallenge('wrong-next-index'), 'tour')).toContain('next-index');
+  expect(untaughtIn(await wordsOfLevel('stale-log'), 'tour')).toContain('no-op');
+});
