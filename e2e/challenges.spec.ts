@@ -1,13 +1,8 @@
 /** Challenges from a user's view: by keyboard, a task, and on a phone in Chinese. */
 import type { Locator, Page } from '@playwright/test';
-import {
-  CHALLENGES,
-  type ChallengeInstance,
-  type ChallengeQuestionPart,
-  challengeInstanceOf,
-  findChallenge,
-} from '../src/content/challenges';
+import { CHALLENGES } from '../src/content/challenges';
 import { accessibilityViolations } from './axe.ts';
+import { answersIn, guess, posed } from './exercises.ts';
 import {
   chooseFromMenu,
   expect,
@@ -18,18 +13,6 @@ import {
   test,
   waitForPaint,
 } from './helpers.ts';
-
-async function posed(id: string, variant: number): Promise<ChallengeInstance> {
-  const challenge = await findChallenge(id)?.load();
-  if (challenge === undefined) throw new Error(`there is no challenge ${id}`);
-  return challengeInstanceOf(challenge, variant);
-}
-
-const partOf = ({ parts }: ChallengeInstance, id: string): ChallengeQuestionPart => {
-  const part = parts.find((one) => one.id === id);
-  if (part === undefined) throw new Error(`there is no part ${id}`);
-  return part;
-};
 
 /** Presses Tab until the element has the focus. */
 async function tabTo(page: Page, wanted: Locator): Promise<void> {
@@ -42,54 +25,43 @@ async function tabTo(page: Page, wanted: Locator): Promise<void> {
 
 const sideways = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 
-test('a challenge by keyboard: predicted, locked, watched, explained, saved, and forked', async ({ page }) => {
-  const situation = await posed('first-candidate', 2);
-  const stands = partOf(situation, 'first');
+test('a challenge by keyboard: answered, taken back, watched, explained, saved, and forked', async ({ page }) => {
+  const [first, wins] = (await posed('first-candidate', 2)).parts;
   await page.goto('./#challenges&v=2');
   await expect(page.getByText('Your first guess?')).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await tabTo(page, page.getByRole('link', { name: 'The first candidate' }));
   await page.keyboard.press('Enter');
-  const first = page.getByRole('group', { name: /^First candidate/ });
-  await tabTo(page, first.getByRole('radio').first());
-  await page.keyboard.press('Space');
-  for (let i = 0; i < stands.answer[0]; i++) await page.keyboard.press('ArrowRight');
-  const [right] = stands.answer.map((place) => stands.choices[place]);
-  const name = right.type === 'server' ? `S${right.id}` : '';
-  await expect(first.getByRole('radio', { name })).toBeChecked();
-  const lock = page.getByRole('button', { name: 'Lock it in' });
-  await expect(lock).toBeDisabled();
-  // A wrong answer for the other part.
-  const [truth] = partOf(situation, 'wins').answer;
-  const other = page.getByRole('group', { name: 'Wins that election' });
-  await tabTo(page, other.getByRole('radio').first());
-  await page.keyboard.press('Space');
-  if (truth === 0) await page.keyboard.press('ArrowRight');
-  await tabTo(page, page.getByRole('radio', { name: 'A guess' }));
-  await page.keyboard.press('Space');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
-  await tabTo(page, lock);
+  await expect(page).toHaveTitle(/^The first candidate/);
+  await chooseFromMenu(page, 'More', 'How sure are you?', 'Certain');
+  await answersIn(page)
+    .nth((first.answer[0] + 1) % 4)
+    .press('Enter');
+  await page.getByRole('button', { name: 'Back', exact: true }).press('Enter');
+  await expect(page.getByRole('group', { name: 'Who becomes a candidate first?' })).toBeFocused();
+  await tabTo(page, answersIn(page).nth(first.answer[0]));
   await page.keyboard.press('Enter');
-  await expect(page.getByText(/^Locked: S\d · /)).toBeVisible();
-  await expect(page.getByRole('button', { name: 'To the end' })).toBeFocused();
+  await expect(page.getByRole('group', { name: 'Does it win that election?' })).toBeFocused();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await tabTo(page, answersIn(page).nth(1 - wins.answer[0]));
   await page.keyboard.press('Enter');
-  await expect(page.getByText('1 of 2 right. Remember this one.')).toBeVisible();
-  await expect(page.getByRole('definition').filter({ hasText: 'You said' })).toHaveCount(1);
-  // Beside the wrong answer, the right one is called so for everybody.
-  await expect(page.getByText('It was').and(page.locator(':not(.unseen)'))).toHaveCount(1);
-  await tabTo(page, page.getByText('The rule behind it'));
+  await expect(page.getByRole('button', { name: 'Skip' })).toBeFocused();
   await page.keyboard.press('Enter');
+  await expect(page.getByRole('status')).toContainText(
+    '1 of 2 right. Remember this one.Does it win that election? You said Yes It was No',
+  );
+  await expect(page.getByRole('button', { name: 'Next challenge' })).toBeFocused();
+  await page.getByRole('button', { name: 'Why?' }).press('Enter');
   await expect(page.getByText('The rule: Election restriction.')).toBeVisible();
   await waitForPaint(page);
   expect(await accessibilityViolations(page)).toEqual([]);
-  await tabTo(page, page.getByRole('link', { name: /^Change one thing/ }));
-  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'More' }).press('Enter');
+  await page.getByRole('menuitem', { name: /^Change one thing/ }).press('Enter');
   const back = page.getByRole('link', { name: 'Back to the challenges' });
   await expect(back).toBeVisible();
   await back.press('Enter');
   await expect(page).toHaveURL(/#challenge=first-candidate&v=2$/);
-  await page.getByRole('link', { name: /^All challenges/ }).press('Enter');
+  await page.getByRole('link', { name: /^Challenge 1 of/ }).press('Enter');
   await expect(page.getByText('0 of 1 predictions right')).toBeVisible();
   await page.reload();
   await expect(page.getByRole('link', { name: /^The first candidate.*0 of 1 right/ })).toBeVisible();
@@ -103,23 +75,18 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   await page.goto('./#challenges');
   await page.getByRole('link', { name: 'Be a server' }).press('Enter');
   await page.getByRole('link', { name: 'Two candidates', exact: true }).press('Enter');
-  await expect(page.getByRole('group', { name: 'S1 wants your vote in term 1.' })).toBeFocused();
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Vote for it' }).press('Enter');
   await expect(page.getByRole('group', { name: 'S4 wants your vote in term 1.' })).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    'S1 and S4 both lead term 1, because you voted twice.',
-  );
+  await expect(page.locator('#narration')).toContainText('S1 and S4 both lead term 1, because you voted twice.');
   await expect(serversInState(page, 'leader')).toHaveCount(2);
   await page.getByRole('button', { name: 'Take it back' }).press('Enter');
   await page.getByRole('button', { name: 'Refuse' }).press('Enter');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Level passed/);
+  await expect(page.locator('#narration')).toContainText('Level passed');
   await expect(serversInState(page, 'leader')).toHaveCount(1);
-  await page.getByRole('link', { name: 'Next level' }).press('Enter');
-  await expect(page.getByText('Level 3 of 10')).toBeVisible();
-  await page.getByRole('link', { name: /^All levels/ }).press('Enter');
+  await page.getByRole('button', { name: 'Next level' }).press('Enter');
+  await page.getByRole('link', { name: /^Level 3 of 10/ }).press('Enter');
   await expect(page.getByRole('link', { name: /^Two candidates\s*Passed/ })).toBeVisible();
 });
 
@@ -145,13 +112,13 @@ test('a task is completed in the sandbox, and the user’s run is saved', async 
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
 
-/** Runs in the page: what stands beside servers, or became of an operation, and cannot be read whole. */
+/** Runs in the page: what stands beside servers or is offered as an answer, and cannot be read whole. */
 function cutLabels(): string[] {
-  const texts = [...document.querySelectorAll('.stage-text, .pick text, .operation > *')];
+  const texts = [...document.querySelectorAll('.stage-text, .judged td, .is-open .button')];
   return texts
     .filter((text) => {
       const box = text.getBoundingClientRect();
-      const around = text.closest('.stage, .operations')?.getBoundingClientRect() ?? box;
+      const around = text.closest('.stage, .tour')?.getBoundingClientRect() ?? box;
       const isBeside = box.left < Math.max(0, around.left) - 0.5 || box.right > around.right + 0.5;
       const isShortened =
         text instanceof HTMLElement ? text.scrollWidth > text.clientWidth + 1 : /\d.*ms?…$| m…$/.test(text.textContent);
@@ -165,7 +132,7 @@ test('no label of a challenge is cut on a phone', async ({ page }) => {
   const cut: string[] = [];
   for (const [i, { id }] of [...CHALLENGES.entries()]) {
     await goTo(page, `#challenge=${id}&v=1`);
-    await expect(page.locator('.challenge__number')).toContainText(`Challenge ${i + 1} of`);
+    await expect(page.locator('.reader__place')).toContainText(`Challenge ${i + 1} of`);
     // What fits on the narrowest phone fits on wider ones.
     for (const [width, height] of [
       [844, 390],
@@ -189,54 +156,40 @@ test('no label of a challenge is cut on a phone', async ({ page }) => {
 test.describe('on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
 
-  test('a log is dragged, and a server is tapped', async ({ page }) => {
+  test('numbers and a server in the picture are tapped', async ({ page }) => {
     await presetSettings(page, { language: 'zh-CN', theme: 'dark' });
-    const situation = await posed('silent-leader', 1);
     await page.goto('./#challenge=silent-leader&v=1');
-    for (const part of situation.parts) {
-      const slider = page.getByRole('slider', { name: part.id === 'quiet' ? /写入之前/ : /写入之后/ });
-      const box = await slider.boundingBox();
-      if (box === null) throw new Error('the log is not there');
-      const steps = part.choices.length - 1;
-      await slider.tap({ position: { x: 22 + ((box.width - 44) * part.answer[0]) / steps, y: 22 } });
-    }
-    await page.getByRole('radio', { name: '比较确定' }).tap();
-    await page.getByRole('button', { name: '锁定预测' }).tap();
-    await page.getByRole('button', { name: '直接到结果' }).tap();
+    for (const part of (await posed('silent-leader', 1)).parts) await answersIn(page).nth(part.answer[0]).tap();
     await expect(page.getByText('预测正确。')).toBeVisible();
     await waitForPaint(page);
     expect(await sideways(page)).toBeLessThanOrEqual(0);
     expect(await accessibilityViolations(page)).toEqual([]);
-    const [answer] = partOf(await posed('whose-answer', 1), 'server').answer;
-    const choice = partOf(await posed('whose-answer', 1), 'server').choices[answer];
+    const [{ choices, answer }] = (await posed('whose-answer', 1)).parts;
+    const choice = choices[answer[0]];
     await page.goto('./#challenge=whose-answer&v=1');
-    if (choice.type === 'server') await page.getByRole('button', { name: new RegExp(`^S${choice.id}`) }).tap();
-    await expect(page.getByRole('radio', { name: choice.type === 'server' ? `S${choice.id}` : '' })).toBeChecked();
-    await page.getByRole('radio', { name: '很确定' }).tap();
-    await page.getByRole('button', { name: '锁定预测' }).tap();
+    await page.getByRole('button', { name: new RegExp(`^S${'id' in choice && choice.id}，`) }).tap();
     await expect(page.getByText('预测正确。')).toBeVisible();
     expect(await sideways(page)).toBeLessThanOrEqual(0);
   });
 });
 
-test('on a phone the lock comes into sight, and wrong answers are marked as the reader’s', async ({ page }) => {
+test('logs are judged in place of the cluster, and a possible one is watched', async ({ page }) => {
+  await presetSettings(page, { motion: 'reduce' });
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#challenge=legal-logs&v=2');
-  const yes = page.getByRole('radio', { name: 'Yes' });
-  await expect(yes).toHaveCount(4);
-  // Without the scrolling that Playwright adds to a click.
-  for (const radio of await yes.all()) await radio.dispatchEvent('click');
-  const lock = page.getByRole('button', { name: 'Lock it in' });
-  await expect(lock).toBeInViewport({ ratio: 1 });
-  await page.getByRole('radio', { name: 'A guess' }).check();
-  await lock.click();
-  await page.getByRole('button', { name: 'To the end' }).click();
-  await expect(page.locator('.verdict__judged li')).toHaveText([
-    /You said YesImpossible$/,
-    /You said YesImpossible$/,
-    /\dPossible$/,
-    /You said YesImpossible$/,
+  await expect(page.getByRole('button', { name: 'Check' })).toBeDisabled();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await guess(page);
+  await expect(page.locator('.judged__answer')).toHaveText([
+    'You said Yes Impossible',
+    'You said Yes Impossible',
+    /^Possible/,
+    'You said Yes Impossible',
   ]);
+  await page.getByRole('button', { name: /^Watch how this happens/ }).click();
+  await expect(page.locator('[data-server="1"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Back to the logs' }).click();
+  await expect(page.locator('.judged')).toBeVisible();
   await page.goto('./#challenges');
   const score = page.getByRole('link', { name: /^Which logs are possible/ }).locator('.challenges__score');
   await expect(score).toHaveText('0 of 1 right');

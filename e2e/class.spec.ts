@@ -28,8 +28,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await phone.route(chunkNamed('elections'), (route) => route.abort(), { times: 1 });
   await projector.keyboard.press('PageDown');
   await dropped;
-  await phone.getByRole('radio').first().check({ force: true });
-  await phone.getByRole('button', { name: 'Lock it in' }).click();
+  await phone.getByRole('button', { name: '2', exact: true }).click();
   await expect(projector.getByText('1 of 1 answered')).toBeVisible();
   // A phone that loads the page anew still knows what it answered.
   await phone.reload();

@@ -101,7 +101,7 @@ for (const language of LANGUAGES) {
         await presetSettings(page, { language, motion: 'reduce' });
         for (const id of LEVEL_IDS) {
           await openPage(page, `#server=${id}`);
-          await expect(page.getByRole('group').and(page.locator(':focus'))).toBeVisible();
+          await expect(page.locator('.is-open')).toBeVisible();
           await expect(page.locator('.stage-text', { hasText: /^(You|你)$/ })).toBeVisible();
           await waitForPaint(page);
           expect.soft(await overlapsIn(page), id).toEqual([]);

@@ -1,10 +1,10 @@
 /** Challenges embedded in other pages, and the messages and errors that those pages receive. */
 import { expect, type Page, test } from '@playwright/test';
-import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../src/content/challenges';
 import type { EmbedOptions } from '../src/engine/share/embed-options';
 import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
 import { accessibilityViolations } from './axe.ts';
 import { chunkNamed } from './chunks.ts';
+import { answersIn, posed } from './exercises.ts';
 import { servedSites } from './hosts/sites';
 
 const sites = servedSites();
@@ -25,12 +25,6 @@ async function open(page: Page, options: Partial<EmbedOptions>, width = 640, hei
   );
 }
 
-async function posed(id: string, variant: number): Promise<ChallengeInstance> {
-  const challenge = await findChallenge(id)?.load();
-  if (challenge === undefined) throw new Error(`there is no challenge ${id}`);
-  return challengeInstanceOf(challenge, variant);
-}
-
 test('a challenge is predicted, decided and reported to the host, right and wrong, by keyboard, in low and narrow frames', async ({
   page,
 }) => {
@@ -40,8 +34,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   const situation = await posed('first-candidate', 2);
   const [first, wins] = situation.parts;
   await open(page, { challenge: 'first-candidate', seed: 2 });
-  const lock = embed.getByRole('button', { name: 'Lock it in' });
-  await expect(lock).toBeDisabled();
+  await expect(answersIn(embed).last()).toBeInViewport({ ratio: 1 });
   // The answer needs the times of the four that run, also at the height that the builder writes.
   for (const height of [375, 302]) {
     await page.locator('iframe').evaluate((frame, height) => Object.assign(frame, { height }), height);
@@ -66,44 +59,32 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   expect(await ask(page, 'getEmbedCode')).toContain('challenge=first-candidate&amp;seed=2');
 
   // The first part is answered in the picture, correctly; the other by keyboard, incorrectly.
+  await embed.getByRole('button', { name: 'More' }).click();
+  await embed.getByRole('menuitem', { name: 'How sure are you?' }).click();
+  await embed.getByRole('menuitemradio', { name: 'Certain' }).click();
   const right = first.choices[first.answer[0]];
-  const server = right.type === 'server' ? `S${right.id}` : '';
-  await embed.getByRole('button', { name: new RegExp(`^${server}, `) }).click();
-  const stands = embed.getByRole('group', { name: /^First candidate/ });
-  await expect(stands.getByRole('radio', { name: server })).toBeChecked();
-  const other = embed.getByRole('group', { name: 'Wins that election' }).getByRole('radio');
-  await other.nth(1 - wins.answer[0]).focus();
-  await page.keyboard.press('Space');
-  await embed.getByRole('radio', { name: 'Certain' }).focus();
-  await page.keyboard.press('Space');
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await expect(embed.getByRole('button', { name: 'Run' })).toBeFocused();
+  await embed.getByRole('button', { name: new RegExp(`^S${'id' in right && right.id}, `) }).click();
+  await answersIn(embed)
+    .nth(1 - wins.answer[0])
+    .press('Enter');
+  await expect(embed.getByRole('button', { name: 'Skip' })).toBeFocused();
   const [predicted] = await heardOf(page, 'challenge:predict');
   expect(predicted).toMatchObject({ challenge: 'first-candidate', variant: 2, confidence: 'certain' });
   expect(predicted).toMatchObject({ xapi: { verb: { id: 'http://adlnet.gov/expapi/verbs/responded' } } });
-  expect(await heardOf(page, 'challenge:answer')).toEqual([]);
-  await page.keyboard.press('Enter');
-  await page.keyboard.press('Enter');
-  await expect(embed.getByText('1 of 2 right. Remember this one.')).toBeInViewport();
-  await expect(embed.getByText('The rule: Election restriction.')).toBeAttached();
-  expect(await heardOf(page, 'challenge:answer')).toMatchObject([
-    { success: false, right: 1, of: 2, xapi: { result: { success: false, score: { raw: 1 } } } },
-  ]);
-  const change = embed.getByRole('link', { name: /^Change one thing/ });
-  await expect(change).toHaveAttribute('href', /\/raftarium\/#run=.*&back=challenge:first-candidate\.2$/);
-  await expect(change).toHaveAttribute('target', '_blank');
+  await expect(embed.getByText('1 of 2 right. Remember this one.')).toBeAttached();
+  await expect
+    .poll(() => heardOf(page, 'challenge:answer'))
+    .toMatchObject([{ success: false, right: 1, of: 2, xapi: { result: { success: false, score: { raw: 1 } } } }]);
+  const opened = page.waitForEvent('popup');
+  await embed.getByRole('button', { name: 'More' }).click();
+  await embed.getByRole('menuitem', { name: /^Change one thing/ }).click();
+  await expect(await opened).toHaveURL(/\/raftarium\/#run=.*&back=challenge:first-candidate\.2/);
+  await (await opened).close();
 
-  // Trying again sends nothing twice; another variant is another question.
-  await embed.getByRole('button', { name: 'Try again' }).click();
-  await embed
-    .getByRole('button', { name: 'Another variant' })
-    .or(embed.getByRole('button', { name: 'To the end' }))
-    .first()
-    .click();
+  // Watching again sends nothing twice; another variant is another question.
+  await ask(page, 'play');
   await embed.getByRole('button', { name: 'Another variant' }).click();
-  await expect(embed.getByText('variant 3')).toBeVisible();
-  expect(await ask(page, 'getState')).toMatchObject({ variant: 3, phase: 'predict' });
+  await expect.poll(() => ask(page, 'getState')).toMatchObject({ variant: 3, phase: 'predict' });
   expect(await heardOf(page, 'challenge:answer')).toHaveLength(1);
 
   // The host loads another challenge, in Chinese, on a phone, in the dark theme, and all answers are right.
@@ -113,34 +94,24 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   await ask(page, 'setTheme', { theme: 'dark' });
   await ask(page, 'load', { challenge: 'four-or-five', seed: 1 });
   const next = await posed('four-or-five', 1);
-  for (const [i, part] of next.parts.entries()) {
-    const group = embed
-      .getByRole('group')
-      .filter({ has: page.locator('legend') })
-      .nth(i);
-    for (const place of part.answer) await group.locator('input').nth(place).check({ force: true });
-  }
-  await embed.getByRole('radio', { name: '比较确定' }).check({ force: true });
-  await embed.getByRole('button', { name: '锁定预测' }).click();
-  await embed.getByRole('button', { name: '运行', exact: true }).click();
-  await expect(embed.locator('.embed__stage')).toBeInViewport({ ratio: 0.9 });
-  await embed.getByRole('button', { name: '直接到结果' }).click();
+  await expect(embed.getByText('集群能承受几次宕机？')).toBeVisible();
+  for (const part of next.parts) await answersIn(embed).nth(part.answer[0]).click();
+  await expect(embed.locator('.tour__stage')).toBeInViewport({ ratio: 0.9 });
   await expect(embed.getByText('预测正确。')).toBeInViewport();
   const answers = await heardOf(page, 'challenge:answer');
   expect(answers).toHaveLength(2);
-  expect(answers[1]).toMatchObject({ challenge: 'four-or-five', success: true });
+  expect(answers[1]).toMatchObject({ challenge: 'four-or-five', success: true, confidence: 'fair' });
   const sideways = await embed.locator('html').evaluate((root) => root.scrollWidth - root.clientWidth);
   expect(sideways).toBeLessThanOrEqual(0);
   expect(await accessibilityViolations(page)).toEqual([]);
   expect(faults).toEqual([]);
 });
 
-test('a frame that shrank with its column shows the answers first, and the rest below', async ({ page }) => {
+test('a frame that shrank with its column shows the question and its answers', async ({ page }) => {
   const embed = page.frameLocator('iframe');
   await open(page, { challenge: 'first-candidate', seed: 1 }, 560, 328);
-  for (const answer of ['S1', 'No']) {
-    await expect(embed.locator('.choice', { hasText: answer })).toBeInViewport({ ratio: 1 });
-  }
+  await expect(embed.locator('.tour__sentence')).toBeInViewport({ ratio: 1 });
+  await expect(answersIn(embed).last()).toBeInViewport({ ratio: 1 });
 });
 
 test('a level of “Be a server” stands still until the reader decides, and leaves the focus to the host', async ({
@@ -148,17 +119,17 @@ test('a level of “Be a server” stands still until the reader decides, and le
 }) => {
   const embed = page.frameLocator('iframe');
   await open(page, { challenge: 'server-second-candidate', motion: 'reduce' }, 640, 420);
-  await expect(embed.getByRole('heading', { level: 1 })).toHaveText('S1 wants your vote in term 1.');
+  await expect(embed.locator('#narration')).toContainText('S1 wants your vote in term 1.');
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
   expect(await accessibilityViolations(page)).toEqual([]);
   expect(await ask(page, 'getState')).toMatchObject({ challenge: 'server-second-candidate', phase: 'predict' });
   await embed.getByRole('button', { name: 'Vote for it' }).click();
   await embed.getByRole('button', { name: 'Vote for it' }).click();
-  await expect(embed.getByRole('heading', { level: 1 })).toHaveText(/^S1 and S4 both lead term 1/);
+  await expect(embed.locator('#narration')).toContainText(/^S1 and S4 both lead term 1/);
   await embed.getByRole('button', { name: 'Take it back' }).click();
   await embed.getByRole('button', { name: 'Refuse' }).click();
   await embed.getByRole('button', { name: 'Next level' }).click();
-  await expect(embed.getByText('A log that lacks entries')).toBeVisible();
+  await expect(embed.getByRole('heading', { level: 1 })).toHaveText('A log that lacks entries');
 });
 
 test('the host is told about unreadable input, failed requests and exceptions', async ({ page }) => {

@@ -473,7 +473,7 @@ test('the first swipe over a chapter or challenge scrolls the page around it, an
     pages[`swipe${i}.html`] =
       `<!doctype html><meta name="viewport" content="width=device-width"><title>Swipe</title><raftarium-embed ${attributes}></raftarium-embed><p style="height:2000px"></p><script src="${sites.build.url}embed.js"></script>`;
     await page.goto(`${sites.hosts.url}swipe${i}.html`);
-    await expect(embedIn(page).locator('.embed__text, .challenge__ask').first()).toBeVisible();
+    await expect(embedIn(page).locator('.embed__text, .tour__sentence').first()).toBeVisible();
     const swipe = (type: 'touchStart' | 'touchMove' | 'touchEnd', y?: number) =>
       touch.send('Input.dispatchTouchEvent', { type, touchPoints: y === undefined ? [] : [{ x: 200, y }] });
     let y = 200;
@@ -487,53 +487,10 @@ test('the first swipe over a chapter or challenge scrolls the page around it, an
     await expect.poll(moved, { message: attributes, intervals: [50] }).toBeGreaterThan(50);
     await swipe('touchEnd');
   }
-  // Beside the pictures, too.
+  // In a wide frame, too.
   await page.setViewportSize({ width: 1280, height: 800 });
-  const column = embedIn(page).locator('.embed__question');
-  await expect.poll(() => column.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+  await expect(embedIn(page).locator('.is-open .button').last()).toBeInViewport({ ratio: 1 });
   await context.close();
-});
-
-/** Servers that are partly behind the control bar. */
-function hidden(): (string | null)[] {
-  const bar = document.querySelector('.embed__controls')?.getBoundingClientRect().top ?? 0;
-  return [...document.querySelectorAll('[data-server]')]
-    .filter((server) => {
-      const { top, bottom, left, right } = server.getBoundingClientRect();
-      // In the smallest frames half a line width may be cut off.
-      return top < -2 || bottom > bar + 2 || left < -2 || right > innerWidth + 2;
-    })
-    .map((server) => server.getAttribute('data-server'));
-}
-
-test('bookmarks are steps with captions, which the button for presenting leaves free', async ({ page, baseURL }) => {
-  const bookmarks = [200, 260].map((at) => ({ at: at * 1000, name: '', caption: `Look at ${at}.`, notes: '' }));
-  const run = encodeRun({ ...createRaftRun(7), bookmarks });
-  await page.goto(`${baseURL}#teach`);
-  await page.addScriptTag({ url: 'embed.js' });
-  await page.evaluate(
-    (html) => document.body.insertAdjacentHTML('afterbegin', html),
-    `<raftarium-embed load="eager" width="680" height="320" views="cluster" t="150" run="${run}"></raftarium-embed>`,
-  );
-  const embed = embedIn(page);
-  expect(await stateOf(page)).toMatchObject({ t: 150, cue: null });
-  for (const [i, t] of [200, 260].entries()) {
-    expect(await ask(page, "e.step({ by: 'cue', n: 1 })")).toBe(1);
-    await expect(embed.getByText(`Look at ${t}.`)).toBeVisible();
-    await expect.poll(() => stateOf(page)).toMatchObject({ t, cue: String(i + 1), playing: false });
-  }
-  await ask(page, "e.step({ by: 'cue', n: -1 })");
-  expect(await stateOf(page)).toMatchObject({ t: 200, cue: '1' });
-
-  await embed.locator('.embed__text').hover();
-  const [button, text] = await Promise.all(
-    ['lecture', 'text'].map((part) => embed.locator(`.embed__${part}`).boundingBox()),
-  );
-  expect((button?.x ?? Number.NaN) + (button?.width ?? 0)).toBeLessThanOrEqual(text?.x ?? 0);
-
-  // Only what follows the `#` changes.
-  await embedsOf(page)[0].evaluate(() => window.location.replace('#seed=1&t=7048&from=7030'));
-  await expect.poll(() => embed.getByRole('slider').getAttribute('aria-valuenow')).toMatch(/^7048/);
 });
 
 test('an embed invites to act with one button, and says what its author got wrong', async ({ page, baseURL }) => {

@@ -3,6 +3,7 @@
 import type { Page } from '@playwright/test';
 import { STEP_COUNTS } from '../src/content/step-counts';
 import { TOURS } from '../src/content/tours/catalogue.ts';
+import { answersIn, guess } from './exercises.ts';
 import { emulateReducedMotion, expect, linkTo, quietRun, test } from './helpers.ts';
 
 /** As if the reader had finished this many tours. */
@@ -14,15 +15,6 @@ async function haveRead(page: Page, count: number): Promise<void> {
     (kept) => localStorage.setItem('raftarium.reading', kept),
     JSON.stringify({ last: read[count - 1].id, places }),
   );
-}
-
-/** Takes the first choice of every part. */
-async function lockGuess(page: Page): Promise<void> {
-  await expect(page.locator('form .part').first()).toBeVisible();
-  for (const group of await page.locator('form :is(.part .choices, .judged__row, .commit__sure)').all())
-    await group.locator('label').first().click();
-  for (const slider of await page.locator('form').getByRole('slider').all()) await slider.press('ArrowRight');
-  await page.getByRole('button', { name: 'Lock it in' }).click();
 }
 
 test('the first page goes on, and the tours lead to a test and its mistakes', async ({ page }) => {
@@ -46,7 +38,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   for (let question = 1; question <= 10; question++) {
     await expect(heading).toHaveText(`Question ${question} of 10`);
     await expect(heading).toBeFocused();
-    await lockGuess(page);
+    await guess(page);
     await page.getByRole('button', { name: /Next question|See the result/ }).click();
   }
   await expect(heading).toHaveText(/^\d of 10 right$/);
@@ -59,30 +51,19 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(page.getByRole('link', { name: `Practise / 1 of ${Math.min(mistakes, 5)}` })).toBeVisible();
 });
 
-test('on a phone, the lock comes into sight with the last answer, and the logs are there in words', async ({
-  page,
-}) => {
+test('on a phone, a quiz has its answers in sight, and the logs are there in words', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });
   await page.goto('./#quiz=short-log.99');
-  await expect(page.locator('form .part')).toHaveCount(2);
-  // Without the scrolling that Playwright adds to a click.
-  for (const part of await page.locator('form .part').all())
-    await part.getByRole('radio').first().dispatchEvent('click');
-  await expect(page.getByRole('button', { name: 'Lock it in' })).toBeInViewport({ ratio: 1 });
+  await expect(answersIn(page).last()).toBeInViewport({ ratio: 1 });
   await expect(page.getByText(/^Log of S2: .*Entry 3, term 1: y←2\. S2: \d+ ms left$/)).toBeAttached();
 });
 
-test('on a small phone, an exercise opens with its answers in sight, and nothing covers them', async ({ page }) => {
+test('on a small phone, an exercise opens with its answers in sight', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   for (const address of ['figure-8&v=1', 'twice&v=2', 'stale-read&v=1', 'snapshot-gap&v=1', 'joint-majority&v=1']) {
     await page.goto(`./#challenge=${address}`);
     await expect(page).toHaveURL(new RegExp(address));
-    const answers = page.locator('form .part').first().locator('input');
-    const isOnTop = (input: Element) => {
-      const { x, y, width, height } = input.getBoundingClientRect();
-      return document.elementFromPoint(x + width / 2, y + height / 2) === input;
-    };
-    await expect.poll(() => answers.last().evaluate(isOnTop), address).toBe(true);
+    await expect(answersIn(page).last(), address).toBeInViewport({ ratio: 1 });
     await page.goto('about:blank');
   }
 });
@@ -94,15 +75,15 @@ test('the exercises of a tour lead to one another and back, and a rule that is o
     .getByRole('link', { name: /^More exercises/ })
     .last()
     .click();
-  await expect(page.locator('.challenge__off')).toContainText('Retried commands run only once');
-  await lockGuess(page);
-  await page.getByRole('link', { name: 'Next exercise' }).click();
+  await expect(page.locator('.tour__off')).toContainText('Retried commands run only once');
+  await guess(page);
+  await page.getByRole('button', { name: 'Next exercise' }).click();
   await expect(page).toHaveURL(/#challenge=stale-read&v=1&tour=tour-3$/);
-  await expect(page.locator('.challenge__off')).toContainText('Leaders check before they answer');
+  await expect(page.locator('.tour__off')).toContainText('Leaders check before they answer');
   await page.goto('./#challenge=joint-majority&v=1&tour=tour-3');
   await expect(page.getByText('by joint consensus')).toBeVisible();
-  await lockGuess(page);
-  await page.locator('.verdict').getByRole('link', { name: 'Back to the tours' }).click();
+  await guess(page);
+  await page.getByRole('button', { name: 'Back to the tours' }).click();
   await expect(page).toHaveURL(/#learn$/);
 });
 
@@ -147,12 +128,14 @@ test('beside the cluster, the rule that has just fired is lit', async ({ page })
 });
 
 test('only somebody who has a lecture is offered to add to it', async ({ page }) => {
-  const add = page.getByRole('button', { name: 'Add to a lecture' });
+  const add = page.getByRole('menuitem', { name: 'Add to a lecture' });
   await page.goto('./#challenge=near-tie&v=1');
-  await expect(page.locator('main form')).toBeVisible();
+  await page.getByRole('button', { name: 'More' }).click();
+  await expect(page.getByRole('menu')).toBeVisible();
   await expect(add).toHaveCount(0);
   await page.goto('./#teach');
   await page.getByRole('button', { name: 'New lecture' }).click();
   await page.goto('./#challenge=near-tie&v=1');
+  await page.getByRole('button', { name: 'More' }).click();
   await expect(add).toBeVisible();
 });

@@ -32,12 +32,11 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
 
   await page.goto('./#challenge=who-waits&v=1');
   await expect(page.getByText(/can’t reach S4, and crashes/)).toBeVisible();
-  await page.getByRole('group', { name: 'Still waiting' }).getByRole('radio', { name: '0' }).check();
-  await page.getByRole('radio', { name: 'Certain' }).check();
-  await page.getByRole('button', { name: 'Lock it in' }).click();
+  await page.getByRole('button', { name: '0', exact: true }).click();
   await expect(page.getByText('You were right.')).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await page.getByRole('link', { name: /^Change one thing/ }).click();
+  await page.getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: /^Change one thing/ }).click();
   await page.getByRole('link', { name: 'Back to the challenges' }).click();
   await expect(page).toHaveURL(/#challenge=who-waits&v=1$/);
 });
@@ -95,11 +94,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
 
   await page.getByRole('link', { name: 'The same as an online quiz' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Question 1 of 4');
-  await page.getByRole('group', { name: 'First candidate' }).getByRole('radio', { name: 'S2' }).check();
-  await page.getByRole('radio', { name: 'Yes' }).check();
-  await page.getByRole('radio', { name: 'Certain' }).check();
-  await page.getByRole('button', { name: 'Lock it in' }).click();
-  await page.getByRole('button', { name: 'To the end' }).click();
+  for (const name of ['S2', 'Yes', 'Skip']) await page.getByRole('button', { name, exact: true }).click();
   await page.getByRole('button', { name: 'Next question' }).click();
   // It goes on where it was left.
   await page.reload();

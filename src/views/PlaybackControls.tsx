@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { formatInstant, formatPlaybackRate, useTexts } from '../i18n';
 import { PLAYBACK_RATES, useAppState, useAppStore } from '../store';
 import { Button, Icon, IconButton, MenuButton, type MenuItem, SegmentedControl } from '../ui';
@@ -64,14 +64,14 @@ export function BriefPlaybackControls() {
   );
 }
 
-export function PlayButton() {
+export function PlayButton({ tip = 'above-start' }: Pick<ComponentProps<typeof IconButton>, 'tip'>) {
   const store = useAppStore();
   const texts = useTexts();
   const playing = useAppState((state) => state.playback.playing);
   return (
     <IconButton
       variant={playing ? 'plain' : 'outline'}
-      tip="above-start"
+      tip={tip}
       label={playing ? texts.app.transport.pause : texts.app.transport.play}
       hint={texts.keyName(' ')}
       icon={<Icon name={playing ? 'pause' : 'play'} />}

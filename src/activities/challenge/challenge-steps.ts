@@ -3,6 +3,7 @@ import type { Challenge, ChallengeInstance } from '../../content/challenges';
 import type { RunSegment } from '../../content/challenges/challenge-builders';
 import { coreTopicOf } from '../../content/core-topics';
 import { TOURS } from '../../content/tours/catalogue';
+import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import type { RuleId } from '../../engine/raft';
 import { type AnyProtocolTypes, isServerToServerPacket, SECOND } from '../../engine/sim';
 import { recentHistory } from '../../picture/stage/scene/recent-history';
@@ -40,11 +41,10 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
   const { run, facts, rule, notes } = situation;
   const stated = Object.values(facts);
   const named = [...new Set(stated.flatMap((fact) => ('servers' in fact ? fact.servers : [])))];
-  const isRaft = run.protocol === undefined;
   const hasOnlyWrites = run.actions.every(
     ({ action }) => action.type !== 'clientRequest' || action.operation.type === 'put',
   );
-  const keys = !isRaft || !hasOnlyWrites || stated.some((fact) => 'text' in fact);
+  const keys = !protocolKitOf(run).hasRoles || !hasOnlyWrites || stated.some((fact) => 'text' in fact);
   // The first tour does without indexes and empty entries.
   const indexes = coreTopicOf(id)?.challenges[id].chapter !== TOURS[0].id || 'entry' in facts;
   const needs = {

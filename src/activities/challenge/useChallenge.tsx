@@ -12,7 +12,7 @@ import { LiveStage } from '../../views/LiveStage';
 import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../views/raft/useRaftGroups';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { type Action, type Exercise, menuItem } from '../exercise/ExerciseFrame';
+import { type ExerciseAction, type ExerciseView, menuItem } from '../exercise/ExerciseFrame';
 import { Answer, OpenPart, PartResult } from './ChallengeAnswers';
 import { ChallengeDescription } from './ChallengeDescription';
 import { ChallengeRule, WhyButton } from './ChallengeRule';
@@ -50,8 +50,8 @@ interface ChallengeOptions {
   readonly player: ChallengePlayer;
   readonly poll?: ChallengePoll | undefined;
   /** The buttons after the result. */
-  readonly end?: Action | undefined;
-  readonly another?: Action | undefined;
+  readonly end?: ExerciseAction | undefined;
+  readonly another?: ExerciseAction | undefined;
   /** Opens an address of the site. */
   readonly open?: (address: string) => void;
   readonly onPredict?: ((prediction: Prediction) => void) | undefined;
@@ -59,7 +59,7 @@ interface ChallengeOptions {
   readonly onResult: (prediction: Prediction) => void;
 }
 
-export function useChallenge({ posed, variant, words, player, poll, ...options }: ChallengeOptions): Exercise {
+export function useChallenge({ posed, variant, words, player, poll, ...options }: ChallengeOptions): ExerciseView {
   const { situation } = posed;
   const { parts } = situation;
   const texts = useTexts();

@@ -7,14 +7,14 @@ import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 
-export interface Action {
+export interface ExerciseAction {
   readonly label: string;
   readonly isDisabled?: boolean;
   go(): void;
 }
 
 /** What an exercise shows at the moment. Its page, an embed or another page lays it out. */
-export interface Exercise {
+export interface ExerciseView {
   /** Changes whenever the buttons do. */
   readonly moment: string;
   readonly picture: ReactNode;
@@ -26,21 +26,21 @@ export interface Exercise {
   /** An open question. */
   readonly answers?: ReactNode;
   /** The dark button, and a quiet one beside it. */
-  readonly next?: Action | null;
-  readonly other?: Action | null;
+  readonly next?: ExerciseAction | null;
+  readonly other?: ExerciseAction | null;
   readonly onBack?: (() => void) | null;
   /** What most readers never press. */
   readonly items: readonly MenuItem[];
 }
 
-export const menuItem = ({ label, go }: Action) => ({ type: 'item', id: label, label, onSelect: go }) as const;
+export const menuItem = ({ label, go }: ExerciseAction) => ({ type: 'item', id: label, label, onSelect: go }) as const;
 
-export const linkTo = (label: string, address: string): Action => ({
+export const linkTo = (label: string, address: string): ExerciseAction => ({
   label,
   go: () => window.location.assign(address),
 });
 
-export function ExerciseScene({ exercise }: { readonly exercise: Exercise }) {
+export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView }) {
   const { app, pages } = useTexts();
   const { picture, sentence, longest, aside } = exercise;
   return (
@@ -68,7 +68,7 @@ export function ExerciseControls({
   exercise,
   children,
 }: {
-  readonly exercise: Exercise;
+  readonly exercise: ExerciseView;
   readonly children?: ReactNode;
 }) {
   const { story } = useTexts().pages;
@@ -114,7 +114,7 @@ export function ExerciseControls({
   );
 }
 
-export function ExerciseMenu({ items }: Pick<Exercise, 'items'>) {
+export function ExerciseMenu({ items }: Pick<ExerciseView, 'items'>) {
   const { menu } = useTexts(CHALLENGE_LIST_TEXTS);
   return items.length === 0 ? null : (
     <MenuButton className="button button--plain button--icon" label={menu} items={() => items} hideArrow>

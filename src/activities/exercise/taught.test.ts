@@ -22,8 +22,12 @@ import { clusterStep, decisionStep } from '../level/level-steps';
 
 const texts = loadAllTextsSync('en');
 
-/** Other ways to show a word of the glossary. */
-const ALSO: Readonly<Record<string, string>> = { 'no-op': 'empty entr', index: 'entry\\s\\d' };
+/** The words of the glossary that are not found by their ids. */
+const FORMS: Readonly<Record<string, string>> = {
+  'no-op': 'no-op|empty entr',
+  index: 'index|entry\\s\\d',
+  'voted-for': 'votedFor',
+};
 const IN_NO_TOUR = ['lease', 'pre-vote', 'check-quorum'];
 
 /** The words in a text that come after this tour. */
@@ -31,7 +35,7 @@ function untaughtIn(text: string, tour: string): string[] {
   const place = (id: string) => TOURS.findIndex((one) => one.id === id);
   const later = Object.keys(TERMS_IN_TOURS).filter((term) => place(TERMS_IN_TOURS[term].chapter) > place(tour));
   return [...later, ...IN_NO_TOUR].filter((term) =>
-    [term.replaceAll('-', '[- ]?'), ALSO[term]].some((form) => form && new RegExp(`\\b${form}`, 'i').test(text)),
+    new RegExp(`\\b(${FORMS[term] ?? term.replaceAll('-', '[- ]?')})`, 'i').test(text),
   );
 }
 

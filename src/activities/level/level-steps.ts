@@ -53,7 +53,7 @@ export function decisionStep(level: BeAServerLevel, run: Run, due: PendingLevelD
   return {
     ...step,
     // A count would give the answer away.
-    picture: { ...pictureOf(level, false), focus: servers && { servers } },
+    picture: { ...pictureOf(level, false), focus: servers && { servers }, isVeiled: !isRequest },
     about: {
       since: Math.min(due.at, ...arrivals),
       servers,

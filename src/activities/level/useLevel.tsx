@@ -7,7 +7,7 @@ import { Button } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { ChallengeRule, WhyButton } from '../challenge/ChallengeRule';
-import { type Action, type Exercise, Marked, menuItem, OpenQuestion } from '../exercise/ExerciseFrame';
+import { type ExerciseAction, type ExerciseView, Marked, menuItem, OpenQuestion } from '../exercise/ExerciseFrame';
 import {
   decisionAnswerText,
   decisionPromptContent,
@@ -19,7 +19,7 @@ import {
 import type { LevelPlayer } from './level-player';
 
 /** @param end the button after the level is passed */
-export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: Action | undefined): Exercise {
+export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: ExerciseAction | undefined): ExerciseView {
   const texts = useTexts();
   const words = useTexts(LEVEL_TEXTS);
   const { values, again } = useTexts(CHALLENGE_LIST_TEXTS);

@@ -17,9 +17,9 @@ export function challengeStepTexts(
 ): { readonly question: SlideWords; readonly answer: SlideWords; readonly parts: ClassPollQuestion['parts'] } {
   const { parts, outcome } = situation;
   const wording = createChallengeTextFormatter(situation, words, contents, texts);
-  const { asked, labelled } = texts.common;
+  const { asked } = texts.common;
   const labelOf = (part: ChallengeQuestionPart) => wording.fill(words.parts[part.id]);
-  const answers = parts.map((part) => labelled(labelOf(part), wording.answer(part, part.answer)));
+  const answers = parts.map((part) => asked(labelOf(part), [wording.answer(part, part.answer)]));
   const why = wording.fill(words.why[outcome]);
   const { question } = wording;
   return {

@@ -82,7 +82,7 @@ describe('a lecture with a name', () => {
       steps: [{ type: 'challenge', challenge: 'first-candidate', variant: 1, minutes: 3 }],
     });
     const [question, answer] = slides;
-    expect(question.sentence.text).toMatch(/\?$/);
+    expect(question.lines?.[0]).toMatch(/^Who becomes a candidate first\? /);
     expect(question.lines?.join()).toContain('Yes · No');
     expect(question.picture?.notes?.join()).toMatch(/ms left/);
     expect(question.notes).toContain(answer.sentence.text);
@@ -153,8 +153,8 @@ describe('a lecture with a name', () => {
       steps: [{ type: 'challenge', challenge: 'who-waits', variant: 1 }],
     });
     const [question, answer] = steps;
-    expect(question.lines).toEqual(['Still waiting? 0 · 1 · 2 · 3 · 4']);
-    expect(answer.lines).toEqual(['Still waiting: 0']);
+    expect(question.lines).toEqual(['How many are still waiting a second from now? 0 · 1 · 2 · 3 · 4']);
+    expect(answer.lines).toEqual(['How many are still waiting a second from now? 0']);
     expect(answer.run).toBe(question.run);
     expect(answer.time).toBeGreaterThan(question.time);
   });

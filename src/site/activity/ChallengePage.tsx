@@ -11,7 +11,7 @@ import {
   useChallenge,
 } from '../../activities/challenge/useChallenge';
 import {
-  type Action,
+  type ExerciseAction,
   ExerciseControls,
   ExerciseMenu,
   ExerciseScene,
@@ -126,7 +126,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
 
 export interface InlineChallengeProps extends ChallengeProps {
   /** The button after the result; by default those of the challenge's own page. */
-  readonly end?: Action;
+  readonly end?: ExerciseAction;
   /** Called once, when the outcome is known and the answer is saved. */
   readonly onAnswered?: (isRight: boolean) => void;
   /** Set in a class poll, to which the answer is sent. */

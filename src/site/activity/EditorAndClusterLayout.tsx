@@ -55,7 +55,7 @@ export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
             view={{ ...view, isQuestion: isClass }}
           />
           {isAsking ? <div className="why" /> : <LazyExplanationPane brief />}
-          {isClass ? <QuickActions cutting={cutting} onCutting={setCutting} /> : <PlayButton />}
+          {isClass ? <QuickActions cutting={cutting} onCutting={setCutting} /> : <PlayButton tip="above-end" />}
         </div>
       </main>
       {isClass && (

@@ -1,7 +1,6 @@
 /** The page of an exercise, with the header of the reader. */
-import '../chapters/chapter-reader.css';
 import type { ComponentProps, ReactNode } from 'react';
-import { type Exercise, ExerciseControls, ExerciseScene } from '../../activities/exercise/ExerciseFrame';
+import { ExerciseControls, ExerciseScene, type ExerciseView } from '../../activities/exercise/ExerciseFrame';
 import { useTexts } from '../../i18n';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
@@ -44,7 +43,7 @@ export function ExerciseHeader({ title, list, place, items, ...frame }: Exercise
 }
 
 interface ExercisePageProps extends Omit<ExerciseHeaderProps, 'items'> {
-  readonly exercise: Exercise;
+  readonly exercise: ExerciseView;
   /** What is wrong with the address. */
   readonly fault: string | null;
   /** At the end of the row of controls. */

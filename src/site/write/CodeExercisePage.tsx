@@ -3,6 +3,7 @@ import { CodeExercise } from '../../activities/code-editor/CodeExercise';
 import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user-function-link';
 import { menuItem } from '../../activities/exercise/ExerciseFrame';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
+import type { StageView } from '../../picture/stage/stage-view';
 import { downloadBlob } from '../../ui/download';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-code/rules';
 import { UserFunctionDecidesContext } from '../../views/explain/load-narrator';
@@ -20,8 +21,11 @@ export interface CodeExercisePageProps {
   readonly code: string | null;
 }
 
-/** The sentence below the picture gives the reasons, and no function looks at the state machine. */
-const VIEW = { without: ['verdicts', 'values'] } as const;
+/** A function that looks at entries gets the logs in rows. None looks at clients or at the state machine. */
+const viewOf = ({ given }: UserFunctionExercise): Partial<StageView> => ({
+  arrangement: given.some((name) => /entries|\.log\b|matchIndex|commitIndex/i.test(name)) ? 'rows' : 'ring',
+  without: ['verdicts', 'values', 'client'],
+});
 
 /** One function: what it gets, an editor, and a cluster that decides by it. */
 export function CodeExercisePage({ className, exercise, code }: CodeExercisePageProps) {
@@ -55,7 +59,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
   );
   return (
     <UserFunctionDecidesContext.Provider value={true}>
-      <EditorAndClusterLayout className={className} title={words.title} header={header} view={VIEW}>
+      <EditorAndClusterLayout className={className} title={words.title} header={header} view={viewOf(exercise)}>
         <CodeExercise
           exercise={exercise}
           source={source}

@@ -1,10 +1,10 @@
 import '../views/embed-story.css';
 import { useEffect } from 'react';
 import {
-  type Exercise,
   ExerciseControls,
   ExerciseMenu,
   ExerciseScene,
+  type ExerciseView,
 } from '../../../activities/exercise/ExerciseFrame';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import { useEmbedState } from '../embed-context';
@@ -13,13 +13,21 @@ import { FullPageLink } from '../views/EmbedControlBar';
 /** The height that a challenge or a level requests from the host page, in pixels. */
 const HEIGHT = 560;
 
-export function EmbedExercise({ title, exercise }: { readonly title: string; readonly exercise: Exercise }) {
+/** From this width, a low frame has its words beside the picture. A narrower one scrolls. */
+const LEAST_FLAT_WIDTH = 480;
+
+export function EmbedExercise({ title, exercise }: { readonly title: string; readonly exercise: ExerciseView }) {
   const { controls } = useEmbedState((state) => state.options);
   useEffect(() => {
     document.title = title;
   }, [title]);
+  const layout = useMeasuredPageLayout();
+  const names = layoutClassNames(layout, 'reader');
   return (
-    <main className={`embed ${layoutClassNames(useMeasuredPageLayout(), 'reader')}`} data-wanted={HEIGHT}>
+    <main
+      className={`embed ${layout.width < LEAST_FLAT_WIDTH ? names : names.replace('--low', '--flat')}`}
+      data-wanted={HEIGHT}
+    >
       <h1 className="unseen">{title}</h1>
       <ExerciseScene exercise={exercise} />
       <div className="reader__bar">

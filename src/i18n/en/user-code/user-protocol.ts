@@ -49,7 +49,7 @@ export const userProtocolTexts = {
   save: 'Save as file',
   open: 'Open a file',
   all: 'All exercises',
-  playing: 'The servers follow your code. Crash one, or cut the network.',
+  playing: 'The servers follow your code. Click one to crash it.',
   searching: (done: number, all: number): string =>
     done >= all
       ? 'Found. Now for the shortest way there…'

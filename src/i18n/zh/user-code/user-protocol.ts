@@ -47,7 +47,7 @@ export const userProtocolTexts: typeof en = {
   save: '保存为文件',
   open: '打开文件',
   all: '全部练习',
-  playing: '节点都按你的代码行动。试试让一个宕机，或者切断网络。',
+  playing: '节点都按你的代码行动。点一个节点，可以让它宕机。',
   searching: (done, all) =>
     done >= all ? '找到了，正在找最短的经过……' : `已试 ${formatNumber(done)} 个集群，共 ${formatNumber(all)} 个`,
   broken: (promise) => `这条承诺没有守住：${promise}。`,
