@@ -493,6 +493,48 @@ test('the first swipe over a chapter or challenge scrolls the page around it, an
   await context.close();
 });
 
+/** Servers that are partly behind the control bar. */
+function hidden(): (string | null)[] {
+  const bar = document.querySelector('.embed__controls')?.getBoundingClientRect().top ?? 0;
+  return [...document.querySelectorAll('[data-server]')]
+    .filter((server) => {
+      const { top, bottom, left, right } = server.getBoundingClientRect();
+      // In the smallest frames half a line width may be cut off.
+      return top < -2 || bottom > bar + 2 || left < -2 || right > innerWidth + 2;
+    })
+    .map((server) => server.getAttribute('data-server'));
+}
+
+test('bookmarks are steps with captions, which the button for presenting leaves free', async ({ page, baseURL }) => {
+  const bookmarks = [200, 260].map((at) => ({ at: at * 1000, name: '', caption: `Look at ${at}.`, notes: '' }));
+  const run = encodeRun({ ...createRaftRun(7), bookmarks });
+  await page.goto(`${baseURL}#teach`);
+  await page.addScriptTag({ url: 'embed.js' });
+  await page.evaluate(
+    (html) => document.body.insertAdjacentHTML('afterbegin', html),
+    `<raftarium-embed load="eager" width="680" height="320" views="cluster" t="150" run="${run}"></raftarium-embed>`,
+  );
+  const embed = embedIn(page);
+  expect(await stateOf(page)).toMatchObject({ t: 150, cue: null });
+  for (const [i, t] of [200, 260].entries()) {
+    expect(await ask(page, "e.step({ by: 'cue', n: 1 })")).toBe(1);
+    await expect(embed.getByText(`Look at ${t}.`)).toBeVisible();
+    await expect.poll(() => stateOf(page)).toMatchObject({ t, cue: String(i + 1), playing: false });
+  }
+  await ask(page, "e.step({ by: 'cue', n: -1 })");
+  expect(await stateOf(page)).toMatchObject({ t: 200, cue: '1' });
+
+  await embed.locator('.embed__text').hover();
+  const [button, text] = await Promise.all(
+    ['lecture', 'text'].map((part) => embed.locator(`.embed__${part}`).boundingBox()),
+  );
+  expect((button?.x ?? Number.NaN) + (button?.width ?? 0)).toBeLessThanOrEqual(text?.x ?? 0);
+
+  // Only what follows the `#` changes.
+  await embedsOf(page)[0].evaluate(() => window.location.replace('#seed=1&t=7048&from=7030'));
+  await expect.poll(() => embed.getByRole('slider').getAttribute('aria-valuenow')).toMatch(/^7048/);
+});
+
 test('an embed invites to act with one button, and says what its author got wrong', async ({ page, baseURL }) => {
   await page.goto(`${baseURL}embed.html?seed=1&t=1000`);
   const crash = page.getByRole('button', { name: /^Crash S\d$/ });
