@@ -90,7 +90,7 @@ describe('a lecture with a name', () => {
     expect([question.minutes, answer.minutes]).toEqual([3, undefined]);
     const steps = [{ type: 'challenge', challenge: 'first-candidate', variant: 1 }] as const;
     const chinese = await planIn('zh-CN', { name: '', steps });
-    expect(chinese.steps[0].lines?.[0]).toMatch(/^最先参选？S1 · /);
+    expect(chinese.steps[0].lines?.[0]).toMatch(/^谁最先参选？S1 · /);
   });
 
   test('says what has just happened where nobody wrote anything: at a commit, the commit', async () => {
