@@ -106,10 +106,11 @@ test('it plays by itself, and opens as a text, which can be read', async ({ page
   await expect(page).toHaveURL(/#story=own&run=.*&cue=end$/);
 });
 
-test('a missed turn is played, taken back, asked with another case, and offered again', async ({ page }) => {
+test('a missed turn is played, taken back, followed by another case, and offered again', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=turn-vote');
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await expect(page.getByRole('img', { name: 'S1, unknown' })).toBeVisible();
   await press('No');
   await expect(sentence(page)).toContainText('Now nobody leads.');
   await press('Take it back');
@@ -117,9 +118,9 @@ test('a missed turn is played, taken back, asked with another case, and offered 
   expect(await accessibilityViolations(page)).toEqual([]);
   await press('Yes');
   await expect(page.getByRole('img', { name: /^S2, leader/ })).toBeVisible();
-  await press('Try another case');
-  await expect(sentence(page)).toContainText('S1 has crashed');
-  await press('No');
+  await press('Next');
+  await expect(sentence(page)).toContainText('You are S1.');
+  await press('Yes');
   await expect(page.getByText('You were right.')).toBeVisible();
 
   await page.goto('./#learn');
@@ -151,10 +152,10 @@ test('a lecture plays the choice of the hall, also in its other window', async (
   await page.keyboard.press('Enter');
   const [presenter] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('s')]);
   await expect(presenter.locator('.slide__caption').first()).toContainText('You are S3.');
-  for (const told of ['Now nobody leads.', 'You are S3. S1 is down', 'You vote, and follow.', 'S1 has crashed']) {
+  for (const told of ['Now nobody leads.', 'You are S3.', 'You vote, and follow.', 'You are S1.']) {
     await page.keyboard.press('PageDown');
     for (const window of [page, presenter]) await expect(window.locator('.slide__caption').first()).toContainText(told);
   }
-  await page.getByRole('button', { name: 'Play A. Yes' }).click();
-  await expect(page.locator('.slide__caption')).toContainText('and overwrites it.');
+  await page.getByRole('button', { name: 'Play B. No' }).click();
+  await expect(page.locator('.slide__caption')).toContainText('just not behind.');
 });

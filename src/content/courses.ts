@@ -17,32 +17,32 @@ const quiz = (id: string, when: number): CourseItem => ({ kind: 'quiz', id, when
 
 /** The parts of "Raft in 45 minutes". */
 export const READY_LECTURE: readonly string[] = [
-  ...parts('tour', 'server raft ready what-if lacks'),
-  ...parts('tour-2', 'append longest on-majority'),
+  ...parts('tour', 'raft ready what-if'),
+  ...parts('tour-2', 'entries append longest on-majority'),
 ].map(({ id }) => id);
 
 export const COURSES = {
   lecture: [
     ...parts('tour', 'server raft ready what-if lacks five kept'),
     ...parts('tour-2', 'entries append repair longest on-majority completeness disk'),
-    quiz('short-log.1,figure-8.1', 5),
+    quiz('short-log.1,figure-8.1', 3),
   ],
   weeks: [
     ...parts('tour', 'server raft', 1),
-    challenge('first-candidate', 1),
+    puzzle('two-votes', 1),
     ...parts('tour', 'ready what-if lacks', 2),
+    challenge('first-candidate', 2),
     challenge('near-tie', 2),
     ...parts('tour', 'five kept', 3),
     challenge('four-or-five', 3),
-    puzzle('two-votes', 3),
     ...parts('tour-2', 'entries append', 4),
     challenge('whose-answer', 4),
     ...parts('tour-2', 'repair longest', 5),
     challenge('short-log', 5),
-    quiz('first-candidate.5,near-tie.5,whose-answer.5,legal-logs.5,short-log.5', 5),
     ...parts('tour-2', 'on-majority', 6),
     challenge('figure-8', 6),
     puzzle('figure-8', 6),
+    quiz('first-candidate.5,near-tie.5,whose-answer.5,legal-logs.5,short-log.5', 6),
     ...parts('tour-2', 'completeness disk', 7),
     challenge('forgotten-vote', 7),
     ...parts('tour-3', 'no-answer read', 8),
@@ -50,7 +50,7 @@ export const COURSES = {
     ...parts('tour-3', 'timeouts grows', 9),
     ...parts('tour-3', 'swap', 10),
     challenge('joint-majority', 10),
-    quiz('forgotten-vote.5,figure-8.5,healing.5,stale-read.5,snapshot-gap.5,joint-majority.5', 10),
+    quiz('forgotten-vote.5,figure-8.5,healing.5,safe-read.5,snapshot-gap.5,joint-majority.5', 10),
   ],
 } as const satisfies Readonly<Record<string, readonly CourseItem[]>>;
 

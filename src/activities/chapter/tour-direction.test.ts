@@ -53,12 +53,12 @@ describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
     expect(inRows.map(({ id }) => id)).toEqual([]);
   });
 
-  test('every wrong option that does harm ends in red words', async () => {
-    const wrong = (await stillsOfTour(tour)).filter(({ moment }) => moment.view.isHarm);
-    const unmarked = wrong.filter(({ marks }) => !marks.some((mark) => mark.type === 'text' && mark.look === 'fault'));
-    // These break no promise and stall nothing: a log grows, and a client asks for a second write.
-    const isLegal = (id: string) => /^turn-(snapshot|retry)-answer, second case/.test(id);
-    expect(unmarked.map(({ id }) => id).filter((id) => !isLegal(id))).toEqual([]);
+  test('every wrong option ends in red words, and no lost word is called done', async () => {
+    for (const { id, marks } of (await stillsOfTour(tour)).filter(({ moment }) => moment.view.isHarm)) {
+      const red = wordsOf(marks.filter((mark) => mark.type === 'text' && mark.look === 'fault'));
+      expect(red, id).not.toEqual([]);
+      if (red.includes(texts.verdicts.lost)) expect(wordsOf(marks), id).not.toContain('✓ done');
+    }
   });
 
   test('all that is written in the picture of a turn is spoken', async () => {
@@ -124,4 +124,12 @@ test('harm is spoken first, and logs with their terms and serial numbers', async
     'Client 2 #1',
     'Client 1 #1',
   ]);
+});
+
+test('turn-read draws the other leader only after the answer', async () => {
+  const leadersIn = async (id: string) =>
+    (await stillOfChapter('tour-3', id)).marks.flatMap((mark) =>
+      mark.type === 'server' && mark.look === 'leader' ? mark.id : [],
+    );
+  expect([await leadersIn('turn-read'), await leadersIn('turn-read-answer')]).toEqual([[1], [3]]);
 });

@@ -12,7 +12,7 @@ export const KEY_STEPS: Readonly<Record<string, string>> = {
   'tour-2/repair': 'next-index steps-back match-index',
   'tour-2/longest': 'longest-rule last-term',
   'tour-2/on-majority': 'uncopied rival counted figure-8 own-term',
-  'tour-2/completeness': 'completeness overlap leader-completeness',
+  'tour-2/completeness': 'first-without overlap fails leader-completeness',
   'tour-2/disk': 'forgets voted-for disk-first',
   'tour-3/no-answer': 'retry serial once',
   'tour-3/read': 'deposed written asks-first linearizable',

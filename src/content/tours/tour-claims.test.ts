@@ -76,12 +76,13 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     'with-it': { terms: '113 113 12', commits: '3 1 0' },
     'rival-refused': { roles: 'down f4 c4', votes: '1 - 3' },
     'no-op': { words: 'milk tea noop / milk tea noop / milk jam', commits: '3 1 0' },
-    completeness: { terms: '1 1 1 - -', commits: '1 0 0 0 0', roles: 'l1 f1 f1 f1 f1' },
-    'late-copy': { terms: '1 1 1 - 1' },
-    overlap: { roles: 'down f1 f2 f2 l2', votes: '1 1 5 5 5' },
-    voter: { terms: '1 1 1 - 1', flying: 'AppendEntriesResponse, after 1/1' },
-    'passed-on': { words: 'tea / tea / tea cake / tea cake / tea cake' },
-    'leader-completeness': { roles: 'down f3 f3 l3 down', terms: '1 12 12 12 12' },
+    completeness: { terms: '12 12 12 1 1', commits: '2 0 0 0 0', roles: 'l2 f2 f2 f2 f2' },
+    'late-copy': { terms: '12 12 12 1 1', flying: 'after 1/1' },
+    overlap: { roles: 'down f2 f2 c3 f3', votes: '1 1 1 4 4', flying: 'after 1/1' },
+    voter: { terms: '12 12 12 1 1', flying: 'AppendEntriesResponse' },
+    fails: { roles: 'down f2 f3 c3 f3', votes: '1 1 - 4 4' },
+    'passed-on': { roles: 'down l4 f4 f4 f4', terms: '12 124 12 124 1' },
+    'no-first': { roles: 'down down f5 l5 f5', votes: '1 2 4 4 4', terms: '12 124 12 124 1' },
     'voted-first': { roles: 'down f2 l2', votes: '1 3 3', terms: '11 1 1' },
     'gap-in-proof': { words: 'milk tea / milk / milk jam', terms: '11 1 12' },
     replaced: { roles: 'l1 l2 f2', commits: '0 0 0' },
@@ -146,9 +147,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
 
 describe.each(Object.keys(CLAIMS))('%s', (id) => {
   const [english, chinese] = ['en', 'zh'].map((language) => lessonOrThrow(tourText(id, language)));
-  const steps = english.scenes
-    .filter(({ isSecondCase }) => !isSecondCase)
-    .flatMap(({ run, steps }) => steps.map((step) => ({ ...step, run })));
+  const steps = english.scenes.flatMap(({ run, steps }) => steps.map((step) => ({ ...step, run })));
 
   test.each(Object.entries(CLAIMS[id]))('%s', (stepId, claim) => {
     const [{ run, at }] = steps.filter(({ name }) => name === stepId);

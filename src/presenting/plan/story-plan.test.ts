@@ -4,12 +4,14 @@ import { compileScenario } from '../../engine/scenario-text';
 import { decodeLecture, encodeLecture, type Lecture, lectureToJson } from '../../engine/share/lecture-file';
 import { type Run, withRecordedAction } from '../../engine/sim';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { storyOfLesson } from '../../steps/lesson-story';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { revealDeckHtml } from '../slides/reveal-deck';
 import { lectureStepsOfFile, lectureStepsOfLinkOrText } from './create-lecture-steps';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
 import { countLectureSteps, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
-import { loadStoryPlan } from './story-plan';
+import { planOfStory } from './story-plan';
 
 const TEXT = `# Mine
 S1: 1 1 1 / S2: 1 2 / S3: 1 2
@@ -78,7 +80,10 @@ test('texts and scenarios make a lecture of version 3, which skips a faulty scen
 });
 
 test('a wrong option of a turn is named above its harm, and the second case has a poll of its own', async () => {
-  const step = (await loadStoryPlan('tour', 'en'))?.steps.find(({ id }) => id === 'lacks');
+  const turn = (yes: string, no: string, wrong: string) =>
+    `servers 3\n> Asks.\nturn S1: Well?\n- [${yes}] Yes\n- [${no}] No\nif ${wrong}: Wrong.\n> Right.`;
+  const lesson = lessonOrThrow(`${turn(' ', 'x', 'Yes')}\nscene after a miss\n${turn('x', ' ', 'No')}`);
+  const step = (await planOfStory(storyOfLesson(lesson), 'en')).steps.at(0);
   const { detours, secondCase } = step?.question?.turn ?? {};
   expect(detours).toMatchObject({ 0: { lines: ['✕ A. Yes'], poll: step?.poll } });
   expect(secondCase).toMatchObject([

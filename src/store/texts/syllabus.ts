@@ -28,14 +28,12 @@ const SECONDS_A_STEP = 25;
 /** Steps of tours take less time, since each is a single clause. Those of the first tour are the easiest. */
 const secondsAStepOf = (id: string): number => (id === TOURS[0].id ? 9 : isTour(id) ? 14 : SECONDS_A_STEP);
 
-/**
- * The time to decide in a turn, besides reading its two steps. In the first tour, a decision depends on a single fact.
- */
-const secondsATurnOf = (id: string): number => (id === TOURS[0].id ? 5 : 10);
+/** The time to decide in a turn, besides reading its two steps. */
+const SECONDS_A_TURN = 10;
 
 export function readingMinutesOf({ id }: SyllabusChapter): number {
   const { steps, turns = 0 } = STEP_COUNTS[id];
-  return Math.ceil((steps * secondsAStepOf(id) + turns * secondsATurnOf(id)) / 60);
+  return Math.ceil((steps * secondsAStepOf(id) + turns * SECONDS_A_TURN) / 60);
 }
 
 function neighbourOf(id: string, by: -1 | 1): string | undefined {
