@@ -18,6 +18,7 @@ import {
   linkTo,
 } from '../../activities/exercise/ExerciseFrame';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
+import { saveAttempt } from '../../activities/progress/practice-record';
 import {
   type Challenge,
   challengeInstanceOf,
@@ -58,9 +59,11 @@ function usePlayed({ challenge, variant }: ChallengeProps): Played | null {
 }
 
 function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidence }: Prediction): void {
-  getChallengeProgressStore().change((progress) =>
-    progressWithAnswer(progress, `${challenge.id}.${variant}`, isRight, confidence),
-  );
+  const store = getChallengeProgressStore();
+  const name = `${challenge.id}.${variant}`;
+  // A second answer to the same variant says nothing: she has seen the right one.
+  if (!(name in store.getState().answers)) saveAttempt(`challenge/${challenge.id}`, isRight ? 'right' : 'wrong');
+  store.change((progress) => progressWithAnswer(progress, name, isRight, confidence));
 }
 
 /** The title of a challenge, and the usual buttons after its result. */

@@ -66,20 +66,17 @@ export function PractisedExercise(props: ExerciseProps) {
   );
   const load = useCallback((language: Language) => loadCase(language, exercise, number), [exercise, number]);
   const { data, failed, retry } = useLocalizedResource(load);
-  const isRight = exercise.kind === 'challenge' ? answers[`${exercise.id}.${number}`]?.right : undefined;
-  const report = useEffectEvent((result: AttemptResult) => {
-    saveAttempt(exercise.key, result);
-    onResult(result);
-  });
-  useEffect(() => {
-    if (isRight !== undefined) report(isRight ? 'right' : 'wrong');
-  }, [isRight]);
   if (data === undefined) return <PageLoadingFallback failed={failed} retry={retry} />;
   if (data.steps) return <Turn key={data.language} {...props} steps={data.steps} />;
   if (data.puzzle) return <PractisedPuzzle key={data.language} {...props} puzzle={data.puzzle} />;
   return (
     <Main>
-      <data.InlineChallenge {...data.challenge} variant={number} end={end} />
+      <data.InlineChallenge
+        {...data.challenge}
+        variant={number}
+        end={end}
+        onAnswered={(isRight) => onResult(isRight ? 'right' : 'wrong')}
+      />
     </Main>
   );
 }
