@@ -2,6 +2,7 @@
 import { browserStorage, saveToStorage } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
+export const PRACTICE_KEY = 'raftarium.practice';
 export const LECTURES_KEY = 'raftarium.lectures';
 /** In sessionStorage: the reader's own word, which the first page passes on to the tours. */
 export const TOUR_WORD_KEY = 'raftarium.tour-word';
@@ -15,6 +16,9 @@ function hasStored(key: string): boolean {
 }
 
 export const hasReadChapters = (): boolean => hasStored(READING_KEY);
+
+/** Whether something may be due. */
+export const hasProgress = (): boolean => hasReadChapters() || hasStored(PRACTICE_KEY);
 
 /** Whether a lecture is saved on this device. Buttons for lecturers are shown only then. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);

@@ -3,10 +3,10 @@ import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord } from '../../engine/utils';
 import { loadFromStorage, saveToStorage } from '../../store/browser-storage';
 import { isSavedByNewerVersion } from '../../store/storage-version';
+import { PRACTICE_KEY as KEY } from '../../store/stored-keys';
 import { isLastChapterStep, loadReadingProgress, type ReadingProgress } from './reading-progress';
 import { type AttemptResult, type Attempts, RESULTS, withAttempt } from './schedule';
 
-const KEY = 'raftarium.practice';
 /** Only read, for the migration: a list of `TOUR/STEP`. */
 const MISSED_TURNS_KEY = 'raftarium.missed-turns';
 export const PRACTICE_VERSION = 1;

@@ -9,7 +9,7 @@ import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { saveToStorage } from '../../store/browser-storage';
 import { TOUR_ADDRESS } from '../../store/route';
-import { hasReadChapters, TOUR_WORD_KEY } from '../../store/stored-keys';
+import { hasProgress, TOUR_WORD_KEY } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -96,7 +96,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
   );
 }
 
-/** The links to the tour, or to where the reader left off, and to this cluster in the sandbox. */
+/** The links to the tour, to what is due or to where the reader left off, and to this cluster in the sandbox. */
 function WaysOn() {
   const store = useAppStore();
   const { hero: texts, list } = useTexts().pages;
@@ -109,7 +109,7 @@ function WaysOn() {
   };
   return (
     <div className="hero__ways">
-      {hasReadChapters() ? (
+      {hasProgress() ? (
         <LazyNextStepLink className="button button--primary" />
       ) : (
         <a className="button button--primary" href={TOUR_ADDRESS}>
