@@ -6,6 +6,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, type ChallengeTexts, useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import { traceOfStep } from '../../steps/step-stage';
+import { useLatestViolation } from '../../store';
 import { withSandboxOrigin } from '../../store/route';
 import type { MenuItem } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
@@ -64,6 +65,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
   const { parts } = situation;
   const texts = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const isBroken = useLatestViolation() !== null;
   const groups = useRaftGroups();
   const { phase, steps } = useSyncExternalStore(player.subscribe, player.state);
   const [answers, setAnswers] = useState<ChallengeAnswers>([]);
@@ -154,7 +156,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
           {isRevealed && <RaftGroupChooser groups={groups} />}
           <LiveStage
             player={steps}
-            view={({ id }) => picture.viewOf(id)}
+            view={({ id }) => ({ ...picture.viewOf(id), isHarm: isRevealed && isBroken })}
             selection={null}
             onSelect={part?.form === 'one' && part.choices[0].type === 'server' ? pick : undefined}
           />

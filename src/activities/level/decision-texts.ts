@@ -178,11 +178,8 @@ export function undrawnFactsOf(due: PendingLevelDecision, { facts, known }: Leve
     case 'acceptEntries':
     case 'keepEntries':
       return due.message.term < disk.currentTerm ? [known.message(due.message.term)] : [];
-    case 'commitEntries': {
-      const open = Array.from({ length: disk.log.index - server.commitIndex }, (_, i) => server.commitIndex + 1 + i);
-      const confirmed = open.map((index) => known.confirmed(index, confirming(due, index)));
-      return next === null ? confirmed : [...confirmed, facts.voters(voters, next)];
-    }
+    case 'commitEntries':
+      return next === null ? [] : [facts.voters(voters, next)];
     default:
       return [];
   }

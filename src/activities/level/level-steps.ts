@@ -13,13 +13,11 @@ const you = USER_PLAYED_SERVER_ID;
 const isAboutEntries = ({ decides }: BeAServerLevel) => decides.some((decision) => decision.endsWith('Entries'));
 
 function pictureOf(level: BeAServerLevel, hasCounts: boolean): StepPicture {
-  const { decides, run } = level;
   // Voters compare logs, which can only differ if somebody has written.
-  const hasLogs = isAboutEntries(level) || run.actions.some(({ action }) => action.type === 'clientRequest');
-  const without: StagePart[] = ['verdicts', 'clock', 'keys', 'values', 'client'];
+  const hasLogs = isAboutEntries(level) || level.run.actions.some(({ action }) => action.type === 'clientRequest');
+  const without: StagePart[] = ['verdicts', 'clock', 'keys', 'values', 'client', 'timers'];
   if (!hasCounts) without.push('tallies');
   if (!hasLogs) without.push('logs');
-  if (!decides.includes('standForElection')) without.push('timers');
   return { arrangement: hasLogs ? 'rows' : 'ring', without, you, hidesIdleLinks: true };
 }
 
@@ -58,7 +56,6 @@ export function decisionStep(level: BeAServerLevel, run: Run, due: PendingLevelD
       since: Math.min(due.at, ...arrivals),
       servers,
       heartbeats: due.decision === 'acceptEntries',
-      timers: true,
     },
   };
 }

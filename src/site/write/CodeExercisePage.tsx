@@ -24,7 +24,12 @@ export interface CodeExercisePageProps {
 /** A function that looks at entries gets the logs in rows. None looks at clients or at the state machine. */
 const viewOf = ({ given }: UserFunctionExercise): Partial<StageView> => ({
   arrangement: given.some((name) => /entries|\.log\b|matchIndex|commitIndex/i.test(name)) ? 'rows' : 'ring',
-  without: ['verdicts', 'values', 'client'],
+  without: [
+    'verdicts',
+    'values',
+    'client',
+    ...(given.some((name) => /log|index|entries/i.test(name)) ? [] : (['logs'] as const)),
+  ],
 });
 
 /** One function: what it gets, an editor, and a cluster that decides by it. */

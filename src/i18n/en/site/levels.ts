@@ -71,7 +71,6 @@ export const levelTexts = {
   known: {
     vote: (who: number, term: number) => `You voted for ${server(who)} in term ${term}.`,
     message: (term: number) => `The message is of term ${term}.`,
-    confirmed: (index: number, by: readonly number[]) => `Entry ${index} is confirmed by ${servers(by)}.`,
   },
   answers: {
     grantVote: ['Vote for it', 'Refuse'],

@@ -53,7 +53,6 @@ export const levelTexts: typeof en = {
   known: {
     vote: (who, term) => `你在任期 ${term} 投给了 ${server(who)}。`,
     message: (term) => `这条消息发自任期 ${term}。`,
-    confirmed: (index, by) => `条目 ${index} 已由 ${servers(by)} 确认。`,
   },
   answers: {
     grantVote: ['投给它', '拒绝'],
