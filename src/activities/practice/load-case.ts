@@ -16,18 +16,11 @@ export async function loadTurnCase(language: Language, { id, part }: Exercise, n
   const all = (tour?.steps ?? []) as readonly TextStep[];
   const index = all.findIndex((step) => step.id === id);
   const steps = all.slice(index, index + 2).flatMap(({ line }) => line ?? []);
-  // The text ends before a scene for readers who have missed the turn: a miss brings back the turn itself.
-  const text = (tour?.lesson?.text ?? '').split('\n').slice(0, endOfScene(all, index)).join('\n');
+  const text = tour?.lesson?.text ?? '';
   const lesson = compileLesson(otherCaseOf(joinExcerpts(id, [{ text, steps }]), number, language));
   if (!lesson.ok) throw new Error(`Line ${lesson.error.line} of case ${number} of ${id} is faulty.`);
   const told: readonly TextStep[] = stepsOfLesson(lesson.value).slice(-2);
   return told.map((step) => ({ ...step, invites: undefined, usualWord: undefined }));
-}
-
-/** The number of lines before the second case of a turn; undefined if it has none. */
-function endOfScene(steps: readonly TextStep[], index: number): number | undefined {
-  const second = steps[index].question?.turn?.secondCase?.[0] as TextStep | undefined;
-  return second && second.scene.line - 1;
 }
 
 /** @param number of the case, from 1 */
