@@ -126,7 +126,7 @@ test('a missed turn is played, taken back, followed by another case, and offered
   await page.goto('./#learn');
   await expect(page.getByRole('link', { name: 'Decide: Longest wins? (missed)' })).toBeVisible();
   await page.getByRole('link', { name: 'Practise: 1 due' }).click();
-  await expect(sentence(page)).toContainText(/^You are [B-D]\./);
+  await expect(sentence(page)).toContainText(/^You are [P-R]\./);
 });
 
 test('a term in bold opens its line, and "More on this" leads to its step and back', async ({ page }) => {
