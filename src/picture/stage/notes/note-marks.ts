@@ -58,7 +58,7 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
   const stall = owesHarm ? stallMarks(scene) : [];
   if (stall.length > 0) return [...claimMarks(scene, null), ...stall];
-  if (view.isVeiled) {
+  if (scene.isVeiled) {
     const note = lineMarks(scene, { key: 'notice', text: texts.verdicts.veil.note(view.you), look: 'quiet' });
     return [...claimMarks(scene, null), ...note];
   }

@@ -9,12 +9,17 @@ import { UNKNOWN_TERM } from '../scene/veil';
 
 /** The marks of a veiled scene, in which an unknown server would look like a follower with an empty log. */
 export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Mark[] {
-  if (!scene.view.isVeiled) return marks;
+  if (!scene.isVeiled) return marks;
   const { unknown, restUnknown } = scene.texts.verdicts.veil;
   const others = scene.servers.filter(({ id }) => id !== scene.view.you);
-  const kept = marks.flatMap((mark): Mark | [] => {
-    const server = others.find(({ id }) => new RegExp(`^(server|state|row) ${id}\\b`).test(mark.key));
+  const kept = marks.flatMap((mark): Mark | Mark[] => {
+    const server = others.find(({ id }) => new RegExp(`^(server|state|row|value) ${id}\\b`).test(mark.key));
     if (server === undefined) return mark;
+    if (mark.key.startsWith('value'))
+      return [
+        mark,
+        textMark({ key: `veil ${mark.key}`, text: '?', look: 'quiet' }, mark.x, mark.y, scene.layout.sizes.note),
+      ];
     const isUnknown = server.term === UNKNOWN_TERM;
     if (mark.type !== 'server') return isUnknown || mark.type === 'box' ? [] : mark;
     const said = (known = '') => (isUnknown ? `${mark.name}, ${unknown}` : `${known}, ${restUnknown}`);

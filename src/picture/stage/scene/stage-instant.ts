@@ -61,6 +61,7 @@ export class StageInstant {
   readonly kit: ProtocolKit;
   readonly history: RecentHistory;
   readonly view: StageView;
+  readonly isVeiled: boolean;
   readonly subject: StepSubject;
   readonly options: StageOptions;
   readonly detail: Detail;
@@ -76,7 +77,9 @@ export class StageInstant {
     this.time = time;
     this.kit = trace.kit;
     const history = recentHistory(trace, time);
-    this.history = view.isVeiled ? historyKnownTo(history, view.you) : history;
+    // A reader who takes over leaves the question behind, and sees the whole cluster.
+    this.isVeiled = view.isVeiled === true && view.subject !== undefined;
+    this.history = this.isVeiled ? historyKnownTo(history, view.you) : history;
     this.frame = this.history.frame;
     this.network = network ?? this.frame.network;
     this.view = view;

@@ -14,7 +14,7 @@ function turnAfter(setup: string, who = 'S1') {
   const [question, answer] = steps.slice(-2).map((step) => {
     const still = stillOfStep(step, steps);
     const { marks } = stagePicture(still, null, { size: { width: 1200, height: 480 }, texts });
-    return { marks, said: describeInLines(still, { texts }).join('\n') };
+    return { still, marks, said: describeInLines(still, { texts }).join('\n') };
   });
   return { question, answer };
 }
@@ -47,6 +47,12 @@ test('a client knows only its own requests', () => {
   expect(question.said).toContain('x←b');
   expect(question.said).not.toMatch(/x←c|leader/);
   expect(answer.said).toContain('x←c');
+});
+
+test('a reader who takes over sees the whole cluster', () => {
+  const { still } = turnAfter(`${CUT_OFF}\nelect S3`).question;
+  const said = describeInLines({ ...still, view: { ...still.view, subject: undefined } }, { texts });
+  expect(said.join()).toContain('S3, leader, term 2');
 });
 
 test('without the line, a turn shows the whole cluster', () => {
