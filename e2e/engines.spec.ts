@@ -1,4 +1,5 @@
 /** The main pages work in Firefox and WebKit, too. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { type BrowserTab, openFirefox, openWebKit } from './browser-engines.ts';
 
@@ -67,3 +68,50 @@ for (const [engine, open] of Object.entries({ Firefox: openFirefox, WebKit: open
     }
   });
 }
+
+/** Runs in the page: whether a line of the sentence, laid out as on a phone, begins with punctuation. */
+function beginsLineWithPunctuation(sentence: Element): boolean {
+  const texts = sentence.ownerDocument.createTreeWalker(sentence, NodeFilter.SHOW_TEXT);
+  const range = sentence.ownerDocument.createRange();
+  let top = Infinity;
+  for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
+    if (text.parentElement?.closest('.unseen')) continue;
+    for (const [i, letter] of (text.textContent ?? '').split('').entries()) {
+      range.setStart(text, i);
+      range.setEnd(text, i + 1);
+      const box = [...range.getClientRects()].findLast(({ width }) => width > 0);
+      if (box && box.top > top + 12 && /[，。：；？！、”）.,:;?!]/.test(letter)) return true;
+      top = box?.top ?? top;
+    }
+  }
+  return false;
+}
+
+test('in WebKit on a phone, no line of the first tour begins with punctuation', async ({ baseURL }) => {
+  test.slow();
+  const tab = await openWebKit();
+  if (tab === null) return test.skip();
+  const steps = [...readFileSync('src/content/tours/tour.en.raft', 'utf8').matchAll(/^name (.*)$/gm)];
+  // The window of WebKitGTK cannot be made so narrow.
+  const sentence = `frames[0].document.querySelector('#root .tour__sentence > span')`;
+  const faulty: string[] = [];
+  try {
+    for (const language of ['en', 'zh-CN']) {
+      await tab.goto(`${baseURL}licences.txt`);
+      await tab.evaluate(`localStorage.setItem('raftarium.settings', '{"version":1,"language":"${language}"}') ?? 0`);
+      await tab.evaluate(`document.body.innerHTML = '<iframe width="390" height="664" src="./#learn"></iframe>'`);
+      await expect.poll(() => tab.evaluate('frames[0].document.documentElement.lang')).toBe(language);
+      let before: unknown = '';
+      for (const [, step] of steps) {
+        await tab.evaluate(`frames[0].location.hash = 'story=tour&cue=${step}'`);
+        const said = () => tab.evaluate(`${sentence}?.textContent ?? ''`);
+        await expect.poll(said).not.toBe(before);
+        before = await said();
+        if (await tab.evaluate(`(${beginsLineWithPunctuation})(${sentence})`)) faulty.push(`${language} ${step}`);
+      }
+    }
+  } finally {
+    await tab.close();
+  }
+  expect(faulty).toEqual([]);
+});

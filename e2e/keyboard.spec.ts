@@ -309,3 +309,15 @@ test('a search that begins while the sandbox loads gets its words, and the clust
   await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('why two leaders');
   await expect(serverLocator(page, 6)).toHaveCount(0);
 });
+
+test('whoever reads by Enter stops at a turn, and Tab reaches its first answer', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '#story=tour&cue=lacks');
+  await page.keyboard.press('ArrowLeft');
+  await page.locator('.controls__next').press('Enter');
+  await expect(page.getByRole('group', { name: 'Do you vote for it?' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('button', { name: 'Yes', exact: true })).toBeFocused();
+  await expect(page).toHaveURL(/cue=lacks$/);
+});

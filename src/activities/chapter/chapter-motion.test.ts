@@ -12,8 +12,14 @@ import {
 import { type Film, findMotionFaults } from '../../testing/pictures/find-motion-faults';
 import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 
-test.each(IS_FULL_TEST ? CORE_CHAPTER_IDS : ['tour'])('every step of %s can be followed frame by frame', async (id) => {
+test.runIf(IS_FULL_TEST).each(CORE_CHAPTER_IDS)('every step of %s can be followed frame by frame', async (id) => {
   expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
+});
+
+test('an election, a copy, a commit and a deletion of the tour can be followed frame by frame', async () => {
+  const moves = ['asks', 'wins', 'replicate', 'committed', 'overwritten'];
+  expect((await stepsOfChapter('tour')).map(({ id }) => id)).toEqual(expect.arrayContaining(moves));
+  expect(await motionFaultsOfChapter('tour', LAPTOP_STAGE, planMove, moves)).toEqual([]);
 });
 
 test.each(sampleUnlessFull(['log-replication', 'partition'], 1))(

@@ -49,3 +49,15 @@ test('a question of the lecturer’s own is named by its words, which stay text'
   ask(false);
   expect(await saved()).toBe(`"'=1+1, or ""two""?",1,1,,'@home,no`);
 });
+
+test('two questions of the same words are told apart', async () => {
+  const wording = { text: 'Do you commit it?', choices: ['Yes', 'No'], isMultiple: false };
+  const wordings = { 'own-a-1.1': wording, 'own-b-1.1': wording };
+  const rows = ['question,round,phone,answer', 'own-a-1.1,1,1,1', 'own-b-1.1,1,1,2', ''];
+  const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en'), wordings };
+  const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
+  expect(table.split('\r\n').slice(1, 3)).toEqual([
+    'Do you commit it? (1),1,1,,Yes,',
+    'Do you commit it? (2),1,1,,No,',
+  ]);
+});

@@ -302,7 +302,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
           <Button onClick={() => setRevealed(step)}>{words.answers.reveal}</Button>
         ) : search === null ? null : (
           <div className="stack">
-            {isCut ? <p>{words.answers.cutsIgnored}</p> : null}
+            {isCut ? <p>{answers.cutsIgnored}</p> : null}
             <LogQuestions
               table={asked}
               search={search}

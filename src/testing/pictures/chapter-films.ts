@@ -46,9 +46,16 @@ export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
 }
 
 /** @param plan the move between a step and the next */
-export async function motionFaultsOfChapter(id: string, size: Size, plan: (step: Step, next: Step) => Move) {
+/** @param only the ids of the steps whose moves are checked; all by default */
+export async function motionFaultsOfChapter(
+  id: string,
+  size: Size,
+  plan: (step: Step, next: Step) => Move,
+  only?: readonly string[],
+) {
   const steps = await stepsOfChapter(id);
   return steps.slice(1).flatMap((step, i) => {
+    if (only?.includes(step.id) === false) return [];
     // Another cluster fades in after this one has gone.
     if (step.figure || steps[i].figure || isNewCluster(steps[i], step)) return [];
     const move = plan(steps[i], step);

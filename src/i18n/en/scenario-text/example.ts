@@ -89,7 +89,6 @@ export const exampleTexts = {
     contradictory: 'That cannot be said: these logs contradict each other.',
     pause: 'Pause, and ask about that instant',
     messagesLost: 'Messages under way count as lost.',
-    cutsIgnored: 'The network is cut. These answers are for when it has healed.',
     outdated: 'This picture is of your text before the error. Mend the marked line to get answers.',
     edit: 'Edit these logs as your own example',
   },

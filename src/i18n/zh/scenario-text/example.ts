@@ -87,7 +87,6 @@ export const exampleTexts: typeof english = {
     contradictory: '这些日志互相矛盾，无从判断。',
     pause: '暂停，就这一刻提问',
     messagesLost: '途中的消息按丢失处理。',
-    cutsIgnored: '网络现在是断开的。下面的回答假定它已经恢复。',
     outdated: '图里还是出错之前的内容。改好标出的那一行，才有回答。',
     edit: '把这些日志当作自己的例子来编辑',
   },

@@ -1,0 +1,36 @@
+/** A turn that the hall decides with its phones. */
+import { expect } from '@playwright/test';
+import { test } from './class-fixture.ts';
+
+test('the hall’s wrong choice is named, played once and taken back, and phones follow', async ({
+  browser,
+  classServer: { forPhones, forYou },
+}) => {
+  const context = await browser.newContext({ serviceWorkers: 'block', reducedMotion: 'reduce' });
+  const projector = await context.newPage();
+  await projector.goto(forYou);
+  await expect(projector.getByText('Nobody is in the room yet')).toBeVisible();
+  const phone = await browser.newPage({ serviceWorkers: 'block', viewport: { width: 390, height: 664 } });
+  await phone.goto(forPhones);
+  await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
+  await projector.getByRole('button', { name: 'Ask the class' }).click();
+  await phone.getByRole('button', { name: 'A. Yes' }).click();
+  await expect(projector.getByText('1 of 1 answered')).toBeVisible();
+  await projector.keyboard.press('PageDown');
+  await expect(projector.locator('.hall__bars')).toBeVisible();
+  const bothTell = async (key: string, sentence: string) => {
+    await projector.keyboard.press(key);
+    await expect(projector.locator('.slide__caption')).toContainText(sentence);
+    await expect(phone.locator('.class__sentence')).toContainText(sentence);
+  };
+  await bothTell('PageDown', 'S3 wins without');
+  await expect(projector.getByText('The hall chose “Yes”')).toBeVisible();
+  await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
+  await bothTell('PageDown', 'wants your vote');
+  await expect(projector.getByText('“Yes” is taken back.')).toBeVisible();
+  await bothTell('PageDown', 'refuse your vote');
+  await bothTell('PageUp', 'wants your vote');
+  await bothTell('PageDown', 'refuse your vote');
+  await phone.close();
+  await context.close();
+});
