@@ -29,7 +29,7 @@ const ROW_HEIGHT = 46;
 
 function PausedCluster({ time }: { readonly time: number }) {
   const { stage } = useTexts();
-  const { notApplicable } = useTexts(ANSWER_TEXTS);
+  const { notApplicable, cutsIgnored } = useTexts(ANSWER_TEXTS);
   const words = useTexts(EXAMPLE_TEXTS).answers;
   const trace = useAppState(({ session }) => session.trace);
   const frame = useMemo(() => frameAt(trace, time), [trace, time]);
@@ -45,7 +45,7 @@ function PausedCluster({ time }: { readonly time: number }) {
       <div style={{ height: ROW_HEIGHT * table.rows.length + 20 }} inert>
         <Stage trace={trace} time={time} texts={stage} view={{ arrangement: 'rows', subject, entries, without }} />
       </div>
-      {hasCutLink(frame) ? <p>{words.cutsIgnored}</p> : null}
+      {hasCutLink(frame) ? <p>{cutsIgnored}</p> : null}
       {search === null ? null : (
         <LogQuestions
           table={table}

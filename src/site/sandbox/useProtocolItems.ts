@@ -13,11 +13,9 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 export function useIsProtocolInMenu(): boolean {
   const isNarrow = usePageLayout().form === 'narrow';
   const isRecorded = useIsViewingRecording();
-  const isPlain = useAppState(
-    ({ session: { trace, scenario, run } }) =>
-      trace.kit.id === 'raft' && scenario === null && run.config.code === undefined,
-  );
-  return isNarrow && isPlain && !isRecorded;
+  const hasOwnName = useTexts().protocolOverrides?.name !== undefined;
+  const isScenario = useAppState(({ session }) => session.scenario !== null);
+  return isNarrow && !isRecorded && !hasOwnName && !isScenario;
 }
 
 /** @param shown the id of the protocol on stage */

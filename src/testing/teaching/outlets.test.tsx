@@ -90,7 +90,8 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
   const address = parseLectureAddress(`#lecture=${id}${run}`);
   const loaded = address && (await loadLecturePlan(address, texts, { decodeRun: decodeAnyRun }));
   assert(loaded !== null, 'it is a lecture');
-  const { steps: chapterSteps } = loaded.plan;
+  // Titles, openings and rules are slides of words.
+  const chapterSteps = loaded.plan.steps.filter(({ heading }) => heading === undefined);
 
   test('in an embed', async () => {
     expect(sightsOf((await embedded(`${run || `story=${id}`}&word=owl`)).steps)).toEqual(page);
@@ -122,7 +123,9 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
   });
 
   test('on live slides, which have no notes', async () => {
-    const [, ...slides] = revealDeckHtml(withoutAnyNotes(loaded.plan), 'en', true).split('<section>');
+    const [, ...slides] = revealDeckHtml(withoutAnyNotes({ ...loaded.plan, steps: chapterSteps }), 'en', true).split(
+      '<section>',
+    );
     expect(slides).toHaveLength(page.length);
     for (const [i, slide] of slides.entries()) {
       expect(slide).toContain(renderToStaticMarkup(<SentenceText sentence={page[i].sentence} />));
@@ -136,7 +139,8 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
   });
 
   test.runIf(story.lesson)('in a figure', () => {
-    expect(sightsOf(stepsOfFigure(lessonOf(story.lesson?.text ?? '')))).toEqual(sightsOf(story.steps));
+    const told = stepsOfFigure(lessonOf(story.lesson?.text ?? '')).filter(({ standsAt }) => standsAt === undefined);
+    expect(sightsOf(told)).toEqual(sightsOf(story.steps));
   });
 });
 
