@@ -140,7 +140,7 @@ function marksOf(scene: StageScene): Mark[] {
         ? rivalCountMarks(scene, tally, tally.owner === last[0].owner)
         : largeCountMarks(scene, tally, place ?? 'hub'),
     ),
-    ...beatMarks(scene),
+    ...beatMarks(scene, isHarmMarked),
     ...stripsBesideRows(scene, tallies),
     ...(place === 'below' ? [] : noteMarks(scene, isHarmMarked)),
   ];
@@ -173,13 +173,16 @@ function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Ma
     if (box === null) return [];
     // A tilted entry reaches beyond its box.
     const reach = mark.type === 'entry' && mark.degrees ? boxAround(mark, box.width + 6, box.height + 6) : box;
-    return { box: reach, opacity: Math.min(1, mark.opacity * 3) };
+    return { box: reach, opacity: Math.min(1, mark.opacity * 3), isMessage: mark.flight !== undefined };
   });
   if (covers.length === 0) return standing;
   return standing.map((mark) => {
-    const own = mark.type === 'text' && mark.layer !== LAYER.messages ? boxOfMark(mark) : null;
-    const covered =
-      own === null ? 0 : Math.max(...covers.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
+    const own = mark.type === 'text' ? boxOfMark(mark) : null;
+    if (own === null) return mark;
+    // A beat's word hides other words, and gives way only to a message.
+    const isOnTop = mark.layer === LAYER.messages;
+    const over = covers.filter(({ isMessage }) => !isOnTop || (isMessage && mark.key.startsWith('beat ')));
+    const covered = Math.max(0, ...over.map(({ box, opacity }) => opacity * clamp(overlapDepth(own, box) / 3)));
     return covered === 0 ? mark : { ...mark, opacity: mark.opacity * (1 - covered) };
   });
 }

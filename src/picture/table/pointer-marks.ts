@@ -170,6 +170,6 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
       text: isTwice ? appliedTwice : skipped,
       look: isTwice ? 'fault' : 'strong',
     } as const;
-    return textMark(words, x, y, scene.layout.sizes.note);
+    return { ...textMark(words, x, y, scene.layout.sizes.note), layer: LAYER.messages };
   });
 }

@@ -63,12 +63,12 @@ export function beatStatement(scene: StageScene, id: ServerId, rank: number): St
   };
 }
 
-/** The words at entries, and at servers that have no label. */
-export function beatMarks(scene: StageScene): Mark[] {
+/** The words at entries, and at servers that have no label. Harm needs no rival in the logs. */
+export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
   const { layout, texts } = scene;
   return scene.beats.flatMap((beat): readonly Mark[] => {
     const { kind, server, index } = beat;
-    const hasOwnMark = isInLog(beat) ? kind !== 'deleted' : layout.seats[server - 1].label === null;
+    const hasOwnMark = isInLog(beat) ? kind !== 'deleted' && !isHarmMarked : layout.seats[server - 1].label === null;
     const opacity = hasOwnMark && scene.isSeated(server) ? opacityOf(scene, beat) : 0;
     if (opacity === 0) return [];
     const key = `beat ${kind} ${server} ${beat.at}`;
