@@ -17,7 +17,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
     ['#protocol=paxos', STAGE],
   ],
   challenges: [['#challenges', 'a[href^="#challenge="]']],
-  challenge: randomSample(CHALLENGES, 3).map(({ id }) => [`#challenge=${id}`, '.is-open, .judged']),
+  challenge: randomSample(CHALLENGES, 3).map(({ id }) => [`#challenge=${id}`, '.exercise-controls .button']),
   puzzle: [['#puzzle=figure-8&moves=w1-32', '.board-handles']],
   practise: [['#practise=turn/tour-2/turn-vote', '.step-question']],
   explain: [['#explain=tour-2/longest', `main:has(textarea) ${STAGE}`]],

@@ -80,11 +80,11 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(page.locator('#narration')).toContainText('S1 and S4 both lead term 1, because you voted twice.');
-  await expect(serversInState(page, 'leader')).toHaveCount(2);
+  await expect(page.locator('.server.is-leader')).toHaveCount(2);
   await page.getByRole('button', { name: 'Take it back' }).press('Enter');
   await page.getByRole('button', { name: 'Refuse' }).press('Enter');
   await expect(page.locator('#narration')).toContainText('Level passed');
-  await expect(serversInState(page, 'leader')).toHaveCount(1);
+  await expect(page.locator('.server.is-leader')).toHaveCount(1);
   await page.getByRole('button', { name: 'Next level' }).press('Enter');
   await page.getByRole('link', { name: /^Level 3 of 10/ }).press('Enter');
   await expect(page.getByRole('link', { name: /^Two candidates\s*Passed/ })).toBeVisible();
@@ -187,7 +187,7 @@ test('logs are judged in place of the cluster, and a possible one is watched', a
     'You said Yes Impossible',
   ]);
   await page.getByRole('button', { name: /^Watch how this happens/ }).click();
-  await expect(page.locator('[data-server="1"]')).toBeVisible();
+  await expect(page.locator('.server.is-leader')).toBeVisible();
   await page.getByRole('button', { name: 'Back to the logs' }).click();
   await expect(page.locator('.judged')).toBeVisible();
   await page.goto('./#challenges');

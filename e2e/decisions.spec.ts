@@ -100,11 +100,15 @@ for (const language of LANGUAGES) {
       test('the first question of each level', async ({ page }) => {
         await presetSettings(page, { language, motion: 'reduce' });
         for (const id of LEVEL_IDS) {
-          await openPage(page, `#server=${id}`);
-          await expect(page.locator('.is-open')).toBeVisible();
-          await expect(page.locator('.stage-text', { hasText: /^(You|你)$/ })).toBeVisible();
-          await waitForPaint(page);
-          expect.soft(await overlapsIn(page), id).toEqual([]);
+          await page.goto('about:blank');
+          await page.goto(`./#server=${id}`);
+          await expect(page.locator('.step-question')).toBeVisible();
+          await expect(page.locator('.stage-text', { hasText: /^(You|你)$/ })).toHaveCount(1);
+          // The picture before the question fades out first.
+          await expect
+            .configure({ soft: true, timeout: 5000 })
+            .poll(() => overlapsIn(page), id)
+            .toEqual([]);
         }
       });
 

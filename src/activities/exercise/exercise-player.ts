@@ -39,6 +39,8 @@ export function createExerciseStage<State extends { readonly phase: ExercisePhas
     set(state, createStepPlayer(playback, steps));
   };
   const play = (from: Step, to: Step, meanwhile: State, then: State) => {
+    // With reduced motion, an exercise that opens with a move opens at its end.
+    if (current === undefined && store.isMotionReduced()) return show([to], then);
     speed = Math.max(1, planMove(from, to).duration / LONGEST_MOVE_MS);
     show([from, to], meanwhile);
     const { steps } = current;
