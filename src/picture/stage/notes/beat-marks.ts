@@ -42,11 +42,18 @@ function opacityOf(scene: StageScene, beat: Beat): number {
 const wordOf = (scene: StageScene, { kind }: Beat): string =>
   scene.texts.verdicts.beats[kind === 'learned' && scene.shows('values') ? 'applied' : kind];
 
+/** Whether its server's label has room for its word. */
+function fitsLabel(scene: StageScene, beat: Beat): boolean {
+  const { seats, sizes } = scene.layout;
+  const { label } = seats[beat.server - 1];
+  return label !== null && estimateTextWidth(wordOf(scene, beat), sizes.note) <= label.right - label.left;
+}
+
 /** What has just happened to a server. It takes the place of its role. */
 export function beatStatement(scene: StageScene, id: ServerId, rank: number): Statement | null {
   const beat = scene.beats.findLast((one) => one.server === id && !isInLog(one) && one.at <= scene.time);
   const opacity = beat === undefined ? 0 : opacityOf(scene, beat);
-  if (beat === undefined || opacity < 0.01) return null;
+  if (beat === undefined || opacity < 0.01 || !fitsLabel(scene, beat)) return null;
   const text = wordOf(scene, beat);
   return {
     parts: [
@@ -63,12 +70,12 @@ export function beatStatement(scene: StageScene, id: ServerId, rank: number): St
   };
 }
 
-/** The words at entries, and at servers that have no label. Harm needs no rival in the logs. */
+/** The words at entries, and at servers whose label has no room. Harm needs no rival in the logs. */
 export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
   const { layout, texts } = scene;
   return scene.beats.flatMap((beat): readonly Mark[] => {
     const { kind, server, index } = beat;
-    const hasOwnMark = isInLog(beat) ? kind !== 'deleted' && !isHarmMarked : layout.seats[server - 1].label === null;
+    const hasOwnMark = isInLog(beat) ? kind !== 'deleted' && !isHarmMarked : !fitsLabel(scene, beat);
     const opacity = hasOwnMark && scene.isSeated(server) ? opacityOf(scene, beat) : 0;
     if (opacity === 0) return [];
     const key = `beat ${kind} ${server} ${beat.at}`;
