@@ -73,8 +73,9 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#story=tour-2&cue=repair)');
   await page.getByRole('link', { name: 'Handout for “Figure 8' }).click();
-  await expect(page.locator('.handout__steps > li')).toHaveCount(22);
-  await expect(page.locator('.handout__steps > li').first()).toContainText('reach a majority');
+  const steps = page.locator('.handout__steps > li:not(.is-heading)');
+  await expect(steps).toHaveCount(22);
+  await expect(steps.first()).toContainText('reach a majority');
 
   await page.goto('./#teach');
   await page.getByText('Exercise sheets with pictures').click();
