@@ -34,7 +34,7 @@ export function WhyButton({ isOpen, onToggle }: { readonly isOpen: boolean; onTo
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   return (
     <button type="button" className="exercise-why" aria-expanded={isOpen} onClick={() => onToggle(!isOpen)}>
-      {isOpen ? contents.happened : contents.more}
+      {isOpen ? contents.less : contents.more}
     </button>
   );
 }

@@ -26,3 +26,10 @@ test.each([
     expect(showsNext).toBe(id === 'wrong-next-index');
   }
 });
+
+test.each([
+  ['twice', 2],
+  ['everybody-off', 3],
+])('%s draws only %s of its five servers', async (id, count) => {
+  for (const { focus } of await picturesOf(id)) expect(new Set(focus?.servers).size).toBe(count);
+});

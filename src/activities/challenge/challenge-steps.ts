@@ -56,10 +56,11 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
     timers: notes?.type === 'timers' || !(logs || client),
   };
   const unneeded = (Object.keys(needs) as (keyof typeof needs)[]).filter((part) => !needs[part]);
+  const servers = situation.drawn ?? (RULES_OF_A_PAIR.includes(rule) && named.length === 2 ? named : null);
   return {
     arrangement: pictureOfRun(run, logs).arrangement,
     without: [...unneeded, 'verdicts', 'clock'],
-    focus: RULES_OF_A_PAIR.includes(rule) && named.length === 2 ? { servers: named } : null,
+    focus: servers && { servers, client: client && situation.drawn !== undefined },
     hidesIdleLinks: true,
     showsNext: 'nextIndex' in facts,
   };
@@ -90,9 +91,9 @@ const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boo
   );
 
 export function questionStep(posed: PosedChallenge): Step {
-  const { run, instant } = posed.situation;
+  const { run, instant, picturedAt = instant } = posed.situation;
   const picture = pictureOf(posed);
-  const step = { id: 'question', run, time: instant, sentence: SILENCE };
+  const step = { id: 'question', run, time: picturedAt, sentence: SILENCE };
   return {
     ...step,
     picture: { ...(needsCounts(posed) ? picture : leavingOut(picture, 'tallies')), isQuestion: true },
@@ -117,5 +118,5 @@ export function outcomeSteps(posed: PosedChallenge, { run, from, until }: RunSeg
     picture: leavingOut(picture, ...hidden),
     about: { since: until + 1, messages: false },
   };
-  return [{ ...question, run, time: from }, last];
+  return [{ ...question, run, time: from === posed.situation.instant ? question.time : from }, last];
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CHALLENGES, challengeInstanceOf } from '../../content/challenges';
 import { CHALLENGE_LIST_TEXTS, loadChallengeTexts } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { createChallengeTextFormatter } from './challenge-text-formatter';
+import { createChallengeTextFormatter, firstSentenceOf } from './challenge-text-formatter';
 
 test.each([
   ['all-at-once', 'en', /^Viewstamped Replication: All have/],
@@ -31,4 +31,12 @@ test.each([
   const words = (await loadChallengeTexts('en', entry.topic))[id];
   const contents = await CHALLENGE_LIST_TEXTS.load('en');
   expect(createChallengeTextFormatter(situation, words, contents, loadAllTextsSync('en')).question).toMatch(stated);
+});
+
+test.each([
+  ['It took 1.5 s. S2 won. S3 lost.', 'It took 1.5 s.'],
+  ['S2 当选。S3 落选。', 'S2 当选。'],
+  ['S2 won.', 'S2 won.'],
+])('the first sentence of "%s" is "%s"', (text, first) => {
+  expect(firstSentenceOf(text)).toBe(first);
 });

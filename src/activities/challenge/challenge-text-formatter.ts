@@ -88,3 +88,6 @@ export const challengeFollowUpText = (
   { change }: ChallengeTexts,
   { outcome, ask = 'ask' }: ChallengeInstance,
 ): string => change[outcome] ?? change[ask] ?? change.ask;
+
+/** An explanation begins with the sentence that decides. The rest waits behind "Why?". */
+export const firstSentenceOf = (text: string): string => /^.+?(?:\.(?= )|。)/.exec(text)?.[0] ?? text;

@@ -19,7 +19,7 @@ import { ChallengeDescription } from './ChallengeDescription';
 import { ChallengeRule, WhyButton } from './ChallengeRule';
 import type { ChallengePlayer } from './challenge-player';
 import { type PosedChallenge, questionStep } from './challenge-steps';
-import { challengeFollowUpText, createChallengeTextFormatter } from './challenge-text-formatter';
+import { challengeFollowUpText, createChallengeTextFormatter, firstSentenceOf } from './challenge-text-formatter';
 import { type Judgements, LogsToJudge } from './LogsToJudge';
 import { runAddress } from './run-address';
 import { serverNotesAt } from './server-notes';
@@ -217,11 +217,14 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     ...scene,
     sentence: (
       <>
-        {isRuleOpen ? <ChallengeRule {...situation} text={words.rule} /> : why}{' '}
-        <WhyButton isOpen={isRuleOpen} onToggle={setRuleOpen} />
+        {isRuleOpen ? why : firstSentenceOf(why)} <WhyButton isOpen={isRuleOpen} onToggle={setRuleOpen} />
       </>
     ),
-    aside: (
+    aside: isRuleOpen ? (
+      <span>
+        <ChallengeRule {...situation} text={words.rule} />
+      </span>
+    ) : (
       <>
         <strong className={isObvious ? 'unseen' : undefined}>
           {isAnswered ? headline(right, count, confidence, contents) : contents.late}

@@ -51,6 +51,10 @@ interface PosedSituation {
   readonly notes?: ChallengeServerAnnotation;
   /** The selected server, whose view the log table shows. */
   readonly select?: ServerId;
+  /** The only servers that are drawn, where the others would repeat them. */
+  readonly drawn?: readonly ServerId[];
+  /** When the question is pictured, if it speaks of something just after `instant`. */
+  readonly picturedAt?: ChallengeInstance['instant'];
 }
 
 /** A run at an instant. */

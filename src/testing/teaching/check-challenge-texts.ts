@@ -1,5 +1,6 @@
 /** Checks the texts of a challenge in all languages. */
 import { expect } from 'vitest';
+import { firstSentenceOf } from '../../activities/challenge/challenge-text-formatter';
 import type { ChallengeInstance } from '../../content/challenges/challenge-builders';
 import {
   CHALLENGE_LIST_TEXTS,
@@ -12,6 +13,8 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 
 const ASK_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };
 const WHY_MAX: Readonly<Record<Language, number>> = { en: 200, 'zh-CN': 90 };
+/** Three lines on a phone. */
+const FIRST_SENTENCE_MAX: Readonly<Record<Language, number>> = { en: 100, 'zh-CN': 48 };
 const SHORT_MAX: Readonly<Record<Language, number>> = { en: 70, 'zh-CN': 26 };
 
 /** Digits and server names. Texts must take these from the situation. */
@@ -60,6 +63,7 @@ export function checkChallengeTexts(
       const text = fillCaptionPlaceholders(template ?? '', situation.facts, loadAllTextsSync(language).common);
       expect(text, `${language}: ${id}/${name}`).not.toMatch(/[{}]/);
       expect(text.length, text).toBeLessThanOrEqual(most);
+      if (name === 'why') expect(firstSentenceOf(text).length, text).toBeLessThanOrEqual(FIRST_SENTENCE_MAX[language]);
       expect((template ?? '').replace(/\{\w+\}/g, ''), `${language}: ${name}`).not.toMatch(BARE_FACT);
     }
   }

@@ -435,6 +435,8 @@ export const fullClusterRestartChallenge: Challenge = {
       rule: 'restartFromDisk',
       section: 'Figure 2, State',
       change: { run: withRaftOptions(run, { noop: !noop }), time: instant },
+      // Three, so that the picture does not tell whether the same server leads again.
+      drawn: [...new Set([leader, apply.server ?? leader, ...serversExcept(5)])].slice(0, 3).sort((a, b) => a - b),
       select: leader,
     };
   },

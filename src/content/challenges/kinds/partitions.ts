@@ -382,5 +382,6 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
     rule: isOff ? 'acceptCommand' : 'awaitCommand',
     section: '§8; D§6.3',
     change: { run: withRaftOptions(run, { off: isOff ? [] : ['noDedup'] }), time: instant },
+    drawn: [leader, ahead].sort((a, b) => a - b),
   };
 }

@@ -6,9 +6,9 @@ export const challengeTexts = {
     },
     parts: { server: 'Whose reply commits the entry' },
     why: {
-      all: '{leader} counts itself, and needs {others} more for a majority of {all}. {server}’s reply, after about {trip}\u00a0ms, was the last one needed. Slower servers hold nobody up.',
+      all: '{server}’s reply, after about {trip}\u00a0ms, completed a majority. {leader} counts itself, and needs {others} more of the {all}. Slower servers hold nobody up.',
       crashed:
-        'A majority of {all} is {majority}, whoever is down. {server}’s reply, after about {trip}\u00a0ms, was the last one needed. A crash only means waiting for a slower server.',
+        '{server}’s reply, after about {trip}\u00a0ms, completed a majority. A majority of {all} is {majority}, whoever is down. A crash only means waiting for a slower server.',
     },
     change: { all: 'Crash {server} at this moment', crashed: 'Crash {server} too, at this moment' },
   },
@@ -37,8 +37,8 @@ export const challengeTexts = {
       overwritten:
         'Copies of an old term’s entry don’t count. {last}’s log ends in term {between}, which is newer, so it can win and overwrite the entry. Nobody had been promised anything.',
       committed:
-        'Its own copies don’t count. But once an entry of term {term} is on a majority, all before it is committed too: {last}, whose log ends in term {between}, can’t win any more.',
-      off: '{leader} counted the copies and called the entry committed. {last} won all the same and overwrote it: a committed entry is gone.',
+        'Only an entry of term {term} on a majority commits the old one. Its own copies don’t count. From then on {last}, whose log ends in term {between}, can’t win any more.',
+      off: '{leader} counted the copies and called the entry committed, yet {last} overwrote it. Counting its copies proved nothing: a committed entry is gone.',
     },
     change: {
       overwritten: 'The same with the rule off',
@@ -121,9 +121,9 @@ export const challengeTexts = {
       plainQuiet:
         'Term, vote and log are on disk; everything else is forgotten. New leaders append nothing here, so {first} had to wait for an entry of term {term}: the write {write}.',
       snapshot:
-        'Term, vote, log and snapshot are on disk. What is in a snapshot was committed, so commitIndex starts at {base}. The rest had to wait for an entry of term {term}.',
+        'Term, vote, log and snapshot are on disk, so commitIndex starts at {base}. What is in a snapshot was committed. The rest had to wait for an entry of term {term}.',
       snapshotQuiet:
-        'What is in a snapshot was committed, so commitIndex starts at {base}. New leaders append nothing here, so {first} had to wait for the write {write}, of term {term}.',
+        'A snapshot holds only what was committed, so commitIndex starts at {base}. New leaders append nothing here, so {first} had to wait for the write {write}, of term {term}.',
     },
     change: {
       plain: 'The same without empty entries of new leaders',

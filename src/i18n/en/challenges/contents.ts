@@ -104,7 +104,7 @@ export const challengeListTexts = {
   check: 'Check',
   noneOfThem: 'None of them',
   backToLogs: 'Back to the logs',
-  happened: 'What happened',
+  less: 'Less',
   menu: 'More',
   confidence: 'How sure are you?',
   confidences: { guess: 'A guess', fair: 'Fairly sure', certain: 'Certain' },

@@ -17,7 +17,7 @@ export const challengeTexts = {
     why: {
       won: 'Both became candidates, but {winner}’s requests reached enough servers first. It got {votes} votes, and {majority} are enough.',
       split:
-        '{both} got two votes each, and needed {majority}. New random timeouts settled it: {winner} won term {newTerm}.',
+        'The vote was split, and {winner} won term {newTerm}. {both} got two votes each, and needed {majority}. New random timeouts settled it.',
     },
     change: { ask: 'Let {second}’s timer run out right now' },
   },
@@ -28,7 +28,7 @@ export const challengeTexts = {
       refused:
         'Servers that have entry {entry} refuse a shorter log. {stale} got {votes} of the {majority} votes it needed, and {winner} won term {newTerm}.',
       minority:
-        'Entry {entry} was on {holders} of {all} servers. That is no majority, so nobody had been promised it, and {stale} may win without it.',
+        'Entry {entry} was on {holders} of {all} servers, which is no majority. So nobody had been promised it, and {stale} may win without it.',
     },
     change: { ask: 'Let {holder}, which has the entry, time out first' },
   },
@@ -37,9 +37,9 @@ export const challengeTexts = {
     parts: { votes: 'How many votes does {candidate} get, with its own', wins: 'Does it win that election' },
     why: {
       longer:
-        'Voters compare last terms first. {candidate}’s log is long, but ends in an earlier term than {rival}’s. Length counts only when the last terms are equal.',
+        '{candidate}’s log is long, but ends in an earlier term than {rival}’s. Voters compare last terms first. Length counts only when the last terms are equal.',
       later:
-        'Voters compare last terms first. {candidate}’s log is shorter than {rival}’s, but ends in a later term, so even {rival} votes for it.',
+        '{candidate}’s log is shorter than {rival}’s, but ends in a later term. Voters compare last terms first, so even {rival} votes for it.',
     },
     change: { ask: 'Let {rival} time out first' },
   },

@@ -3,7 +3,7 @@ export const challengeTexts = {
     ask: { ask: 'Each cell shows the term of an entry. Which of these logs could a Raft server have?' },
     parts: { logs: 'Is it possible' },
     why: {
-      logs: 'Terms in a log never go down: a leader only appends in its own term, and that is the newest. And a log has no holes: an entry only fits right after the one before it.',
+      logs: 'A log has no holes, and its terms never go down. A leader only appends in its own term, and that is the newest. And an entry only fits right after the one before it.',
     },
     change: { ask: 'See how the first possible log comes about' },
   },
@@ -30,7 +30,7 @@ export const challengeTexts = {
       large:
         'nextIndex {nextIndex} is too large, and that only costs time. With each refusal ({refusals} here), {leader} goes back by one, until the logs meet.',
       diverged:
-        'With each refusal ({refusals} here), {leader} goes back by one. Where the logs meet, {follower} deletes what differs and takes {leader}’s entries.',
+        '{leader} goes back until the logs meet, and {follower} deletes what differs. Each refusal ({refusals} here) is one step back. Then {follower} takes {leader}’s entries.',
     },
     change: { ask: 'The same, but each refusal skips a whole term' },
   },
@@ -42,7 +42,7 @@ export const challengeTexts = {
     parts: { length: 'At which entry does {follower}’s log end then' },
     why: {
       kept: 'Only entries that conflict are deleted. What the late request doesn’t mention stays, up to entry {length}. So messages may come late, twice, or out of order.',
-      cut: 'The log ends at entry {length}. The late request took away entries that {follower} had promised to keep, and the leader may have committed them because of that.',
+      cut: 'The late request took away entries that {follower} had promised to keep. Its log ends at entry {length}, and the leader may have committed more.',
     },
     change: { on: 'The same with the rule off', off: 'The same with the rule on' },
   },

@@ -9,10 +9,10 @@ export const challengeTexts = {
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
-        'With the joint entry, {leader} needs a majority of the old members and one of the new. Only one side has most of {oldOnes}, so the two sides can’t decide against each other.',
+        '{leader} needs a majority of both the old members and the new. The joint entry demands that. Only one side has most of {oldOnes}, so the sides can’t decide against each other.',
       single:
-        'Any majority of {oldOnes} shares a server with any majority of the same plus one. So changing one server at a time is safe, without a joint step.',
-      both: '{sideA} count by the old members, {sideB} by the new ones, and each side has a majority. Both commit, and their logs part for ever.',
+        'Old and new majorities overlap when only one server joins. Any majority of {oldOnes} shares a server with any majority of the same plus one, so no joint step is needed.',
+      both: 'Each side has a majority by its own count. {sideA} count by the old members, {sideB} by the new ones. Both commit, and their logs part for ever.',
     },
     change: {
       joint: 'The same in one step, the rule off',
@@ -31,8 +31,8 @@ export const challengeTexts = {
     parts: { leader: 'Who leads {seconds}\u00a0s later' },
     why: {
       stuck:
-        '{leader}’s log is the newest, so it votes for nobody, and it starts no more elections itself. {alive} are fewer than {majority} of {all}. There will never be a leader again.',
-      luck: '{leader} left, and nobody else knows of the change. Luckily, enough others were up to elect {winner}. With fewer, there would never be a leader again.',
+        'Without {leader}, nobody can ever win again. Its log is the newest, so it votes for nobody, and it starts no more elections itself. {alive} are fewer than {majority} of {all}.',
+      luck: 'Luckily, enough others were up to elect {winner}. {leader} left, and nobody else knows of the change. With fewer servers, there would never be a leader again.',
       stays:
         '{leader} went on leading, and sent the messages again, until the change was committed. Only then did it leave, and the others elected {winner}.',
     },
@@ -53,7 +53,7 @@ export const challengeTexts = {
     },
     parts: { elect: 'Which groups hold an election', answer: 'Which groups answer their write' },
     why: {
-      one: 'A crash takes a server out of every group, but only what {down} led needs a new leader. {up} of {all} are left, so every group goes on.',
+      one: 'Only what {down} led needs a new leader. A crash takes a server out of every group, but {up} of {all} are left, so every group goes on.',
       follower:
         '{down} led no group, so nobody’s timer runs out. Each group has lost a follower, and {up} of {all} are still a majority.',
       majority:

@@ -4,7 +4,7 @@ export const challengeTexts = {
     parts: { crashes: 'How many crashes can the cluster take' },
     why: {
       odd: 'A majority of {all} is {majority}, and crashed servers still count among the {all}. So the cluster can lose {survived}; one more is too many.',
-      even: 'A majority of {all} is {majority}, so the cluster can lose {survived}: no more than a cluster of {fewer}. The extra server only raises the majority.',
+      even: 'A majority of {all} is {majority}, so the cluster can lose {survived}. That is no more than a cluster of {fewer} can. The extra server only raises the majority.',
     },
     change: { ask: 'Crash them yourself' },
   },
@@ -18,7 +18,7 @@ export const challengeTexts = {
     parts: { leaders: 'How many think they lead, a second later', answered: 'Which writes succeed' },
     words: { client1: 'the one to {leader}', client2: 'the one to {other}' },
     why: {
-      both: '{others} elected a leader of their own. {leader} still thinks that it leads, but without {majority} servers it can’t commit. {leaders} leaders, and only one decides.',
+      both: '{leader} still thinks that it leads, but without {majority} servers it can’t commit. {others} elected a leader of their own. {leaders} leaders, and only one decides.',
       stepsDown:
         '{leader} heard from no majority for a whole timeout, so it stepped down. {others} elected a leader, which committed its client’s write.',
       majority:
@@ -33,7 +33,7 @@ export const challengeTexts = {
     parts: { log: 'What will {leader}’s log be', gone: 'Which writes are gone, if nobody sends them again' },
     why: {
       overwritten:
-        '{leader} heard of term {term} and follows {next} now. The entries that {next} lacks are deleted, and {next}’s take their place. None of them had been committed.',
+        '{leader} follows {next} now, and deletes the entries that {next} lacks. It heard of term {term}, and takes {next}’s entries. None of those deleted had been committed.',
     },
     change: { ask: 'Crash {next} instead of healing the network' },
   },
@@ -57,7 +57,7 @@ export const challengeTexts = {
       current:
         '{leader} asked nobody and answered {old} at once. Nobody else can have been elected so soon, so that is still the latest value.',
       silent:
-        '{leader} first asks a majority whether it still leads. No majority replies, so the client hears nothing, rather than something old.',
+        'No majority confirms that {leader} still leads, so it doesn’t answer. That way the client hears nothing, rather than something old.',
       expired:
         'A lease runs out before another server can be elected. {leader}’s has run out, so it may no longer answer {old} on its own.',
     },
@@ -79,7 +79,7 @@ export const challengeTexts = {
     },
     why: {
       answers:
-        '{leader} has committed an entry of its own term, so it knows all that is committed. And {side} of {all} confirm that it still leads. So it may answer.',
+        '{leader} has committed an entry of its own term, and {side} of {all} confirm that it leads. So it knows all that is committed, and may answer.',
       majority:
         'Only {side} of {all} confirm that {leader} leads. The others may have elected somebody else and written a newer value, so it must not answer.',
       ownTerm:
@@ -94,7 +94,7 @@ export const challengeTexts = {
     parts: { value: 'What is the value in the end' },
     why: {
       skipped:
-        'The first try is in the log of {leader}, and was applied. The state machine knows its serial number and skips the retry, so {other} stays.',
+        'The state machine knows the serial number and skips the retry, so {other} stays. The first try is in the log of {leader}, and was applied.',
       applied:
         'The first try never left {old}, so the state machine has not seen its serial number. The retry is applied, after the other write: {own}.',
     },
@@ -107,9 +107,9 @@ export const challengeTexts = {
     },
     parts: { value: 'What is x, once the client has its answer' },
     why: {
-      once: '{winner} already has this request in its log: same client, same serial number. It doesn’t carry it out again, so x is {value}.',
+      once: '{winner} knows the request and doesn’t carry it out again, so x is {value}. It is already in its log: same client, same serial number.',
       twice:
-        'Entry {entry} was committed, so {winner} has it. But it took the repeated request for a new one: x is {value}, one too many.',
+        '{winner} took the retry for a new request: x is {value}, one too many. The first try, entry {entry}, was committed, so {winner} has that too.',
     },
     change: { on: 'The same with the rule off', off: 'The same with the rule on' },
   },

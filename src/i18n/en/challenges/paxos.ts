@@ -7,7 +7,7 @@ export const challengeTexts = {
     },
     parts: { promise: 'Who promises' },
     why: {
-      low: '{number} is below {before}. Whoever has promised {before}, {early} included, says no. The others have no reason to.',
+      low: '{number} is below {before}, so whoever has promised {before} says no. That includes {early}. The others have no reason to.',
       high: '{number} is the highest number so far. So everybody promises, also those who had promised {before}.',
     },
     rule: 'A server promises every number that is higher than all it has promised before, and refuses lower ones.',
@@ -35,8 +35,7 @@ export const challengeTexts = {
     why: {
       overtaken:
         'The higher number arrived first, so the others turned {one} away. Only {early} had accepted it, and {late} can’t hear {early}. So it was free to propose {other}.',
-      first:
-        '{one} arrived first, and was accepted. {late} was told so along with the promises, and had to propose {one}, too.',
+      first: '{one} was accepted first, so {late} had to propose it, too. It was told so along with the promises.',
     },
     rule: 'A server accepts a proposal unless it has promised a higher number. With each later promise, it tells what it has accepted.',
     change: { ask: 'Crash {early} right now' },
@@ -48,10 +47,10 @@ export const challengeTexts = {
     parts: { kept: 'Which writes will the next leader keep' },
     why: {
       reached:
-        'The next leader asks a majority what they have accepted. One of them is bound to have {second}, so it finishes that write.',
+        'The next leader asks a majority what they have accepted, and one of them has {second}. So it finishes that write.',
       alone:
         'Nobody but {leader} ever had {second}, so the next leader can’t know of it. Its client never got an answer.',
-      hole: 'Nobody alive has {second}, but {third} is there. Each slot is decided by itself, and the gap is filled with nothing. A Raft log has no gaps.',
+      hole: 'Each slot is decided by itself, so {third} stays without {second}. Nobody alive has {second}, and the gap is filled with nothing. A Raft log has no gaps.',
     },
     rule: 'A new leader asks a majority what they have accepted, finishes that slot by slot, and fills the gaps with nothing.',
     change: { ask: 'The same, but nobody looks for older values' },

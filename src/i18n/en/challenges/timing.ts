@@ -21,7 +21,7 @@ export const challengeTexts = {
     why: {
       calm: 'With a heartbeat every {heartbeat}\u00a0ms, no timer of {min}\u00a0ms or more runs out. {leader} leads all the time.',
       restless:
-        'Timers run out before the next heartbeat comes: {elections} elections, and nobody led for longer than {reign}\u00a0ms. Heartbeats must come well within the timeout.',
+        'Timers run out before the next heartbeat comes. There were {elections} elections, and nobody led for longer than {reign}\u00a0ms. Heartbeats must come well within the timeout.',
     },
     change: { ask: 'Make the timeouts long enough for this heartbeat' },
   },
@@ -58,7 +58,7 @@ export const challengeTexts = {
         'A newer term makes every leader step down, {leader} too. {away}’s log is as good as the others’, so it could win term {newTerm}.',
       again:
         'A newer term makes every leader step down, {leader} too. It happened to win again, in term {newTerm}, but the clients had to wait.',
-      calm: 'With PreVote, {away} first asked whether it could win. Nobody said yes, so it stayed in term {far}, and {leader} leads on.',
+      calm: 'With PreVote, {away} stayed in term {far}, and {leader} leads on. It first asked whether it could win, and nobody said yes.',
     },
     change: { plain: 'The same with PreVote', preVote: 'The same without PreVote' },
   },
@@ -71,7 +71,7 @@ export const challengeTexts = {
     },
     parts: { growth: 'By how much does the term grow in {seconds}\u00a0s', leader: 'Who leads then' },
     why: {
-      calm: 'With PreVote, {deaf} first asks whether it could win. No majority says yes, so its term stays the same, and {leader} is left in peace.',
+      calm: 'With PreVote, {deaf}’s term stays the same, and {leader} is left in peace. It first asks whether it could win, and no majority says yes.',
       restless:
         '{deaf} hears no heartbeat, so it becomes a candidate again and again. Each request carries a newer term, and each newer term topples the leader. By now it is term {newTerm}.',
       settles:

@@ -29,10 +29,10 @@ export const challengeTexts = {
     },
     parts: { waiting: 'How many are still waiting a second from now' },
     why: {
-      some: 'Nobody. {first} is down, and {apart} heard no more from it. But whoever waits asks the others, and somebody knows.',
+      some: 'Whoever waits asks the others, and somebody knows. {first} is down, and {apart} heard no more from it, yet nobody is stuck.',
       none: 'Whoever has said yes can’t go back on it. They ask each other, but only {first} could say how it ends. So all wait for it.',
       refused:
-        'Nobody. The others have promised, so they ask around. {who} knows that it said no, and one no ends it for all.',
+        '{who} knows that it said no, and one no ends it for all. The others have promised, so they ask around, and nobody is stuck.',
       both: 'Only {first} and {who} know the decision, and both are down. The others ask each other in vain, and may not guess.',
     },
     rule: 'Whoever has said yes may not decide alone. It has to wait until it learns the decision.',

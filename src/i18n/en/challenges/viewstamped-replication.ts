@@ -9,9 +9,9 @@ export const challengeTexts = {
     },
     parts: { leader: 'Who will lead next' },
     why: {
-      next: 'They take turns. After {old} comes {best}, whoever calls for the next view.',
+      next: 'They take turns: after {old} comes {best}, whoever calls for the next view.',
       behind: 'It’s the turn of {best}, whatever it has missed. The others send it their logs, and {value} with them.',
-      skipped: 'First they wait for {next}, whose turn it would be. When nothing comes, they move on to {best}.',
+      skipped: 'First they wait for {next}, whose turn it would be, then they move on to {best}.',
     },
     rule: 'Each view is led by the next server in line, whatever it has stored. If that one is down, the view after it begins.',
     change: { ask: 'Let {old} come back after that' },
@@ -23,7 +23,7 @@ export const challengeTexts = {
     },
     parts: { survives: 'Will {value} survive' },
     why: {
-      kept: '{next} leads now, and needs the logs of a majority. {holder} is in it, and has the longest log. So {value} stays, though nobody had confirmed it to a client.',
+      kept: '{holder} has the longest log, so {value} stays. {next} leads now, and needs the logs of a majority, {holder} among them. Yet nobody had confirmed it to a client.',
       lost: 'Nobody alive has ever seen {value}, and {holder} will return with an empty memory. But no client was told that {value} is done.',
     },
     rule: 'A new primary needs the logs of a majority, and goes on with the latest of them.',
@@ -38,7 +38,7 @@ export const challengeTexts = {
     parts: { on: 'Will the cluster go on' },
     why: {
       three:
-        'Each of them has to ask a majority of servers that remember. There is none any more, so they ask for ever. {value} is still in the memory of the others, but they can’t decide anything alone.',
+        'They have to ask a majority that remembers, and there is none. So they ask for ever. {value} is still in the memory of the others, but they can’t decide anything alone.',
       two: 'The other servers are a majority, and remember everything. They tell {who} what they have forgotten.',
       turn: 'Whenever one of them is back, a majority remembers {value} and the view. So nothing is ever forgotten by all.',
     },

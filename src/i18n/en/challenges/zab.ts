@@ -8,7 +8,7 @@ export const challengeTexts = {
     parts: { leader: 'Who will lead next' },
     why: {
       history: 'The latest history wins. Among those who have {value}, {best} has the greatest server number.',
-      number: 'Several servers have {value}. Between them the greatest server number decides, and that’s {best}.',
+      number: 'Of the servers that have {value}, {best} has the greatest number. That decides between equal histories.',
     },
     rule: 'The server with the latest history is elected. Among equals, the greatest server number decides.',
     change: { ask: 'The same, but only their numbers count' },

@@ -8,9 +8,9 @@ export const challengeTexts: typeof en = {
     },
     parts: { server: '谁的回复使这个条目提交' },
     why: {
-      all: '{leader} 算上自己，还差{others}个才达到{all}个节点的多数派。约 {trip} 毫秒后，{server} 的回复凑齐了多数派，不必等更慢的。',
+      all: '约 {trip} 毫秒后，{server} 的回复凑齐了多数派。{all}个节点里，{leader} 算上自己还差{others}个，不必等更慢的。',
       crashed:
-        '不管谁宕机，{all}个节点的多数派都是{majority}个。约 {trip} 毫秒后，{server} 的回复凑齐了多数派：宕机只意味着等更慢的节点。',
+        '约 {trip} 毫秒后，{server} 的回复凑齐了多数派。不管谁宕机，{all}个节点的多数派都是{majority}个：宕机只意味着等更慢的节点。',
     },
     change: { all: '此刻让 {server} 宕机', crashed: '此刻让 {server} 也宕机' },
   },
@@ -35,8 +35,8 @@ export const challengeTexts: typeof en = {
       overwritten:
         '旧任期的条目，副本再多也不算提交。{last} 最后的任期 {between} 更大，所以仍能当选并覆盖它。好在从没有向谁承诺过。',
       committed:
-        '它自己的副本再多也不算。但任期 {term} 的条目一到多数派，前面的就全部提交：{last} 最后的任期只有 {between}，再也选不上。',
-      off: '{leader} 数了副本，就认为条目已提交。{last} 照样当选并覆盖了它：已提交的条目丢了。',
+        '任期 {term} 的条目到了多数派，旧条目才随之提交。它自己的副本再多也不算。此后 {last} 最后的任期只有 {between}，再也选不上。',
+      off: '{leader} 认为条目已提交，{last} 却照样覆盖了它。只数副本靠不住：已提交的条目丢了。',
     },
     change: {
       overwritten: '同样的情形，但关闭规则',
@@ -108,7 +108,7 @@ export const challengeTexts: typeof en = {
       plainQuiet:
         '任期、投票和日志在磁盘上，其他的都忘了。这里新领导者不追加空条目，{first} 只能等任期 {term} 的写入 {write}。',
       snapshot:
-        '任期、投票、日志和快照在磁盘上。快照里的都已提交，所以 commitIndex 从 {base} 开始，后面的要等任期 {term} 的条目。',
+        '任期、投票、日志和快照在磁盘上，commitIndex 从 {base} 开始。快照里的都已提交，后面的要等任期 {term} 的条目。',
       snapshotQuiet:
         '快照里的都已提交，所以 commitIndex 从 {base} 开始。这里新领导者不追加空条目，{first} 只能等任期 {term} 的写入 {write}。',
     },

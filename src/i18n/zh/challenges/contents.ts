@@ -100,7 +100,7 @@ export const challengeListTexts: typeof en = {
   check: '确定',
   noneOfThem: '都不是',
   backToLogs: '回到日志',
-  happened: '发生了什么',
+  less: '收起',
   menu: '更多',
   confidence: '你有多大把握？',
   confidences: { guess: '猜的', fair: '比较确定', certain: '很确定' },

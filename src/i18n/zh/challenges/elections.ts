@@ -14,8 +14,9 @@ export const challengeTexts: typeof en = {
     ask: { ask: '{leader} 已宕机。{both} 的定时器只差 {gap} 毫秒到期，比一条消息的延迟还短。' },
     parts: { term: '下一任领导者在哪个任期产生' },
     why: {
-      won: '两个节点都参选了，但 {winner} 的请求先到达足够多的节点：得到{votes}票（需要{majority}票）。',
-      split: '{both} 各得两票，而需要{majority}票。新的随机超时分出了胜负：{winner} 在任期 {newTerm} 当选。',
+      won: '两个节点都参选了，但 {winner} 的请求先到达足够多的节点。它得到{votes}票（需要{majority}票）。',
+      split:
+        '选票被瓜分，{winner} 到任期 {newTerm} 才当选。{both} 各得两票，而需要{majority}票；新的随机超时分出了胜负。',
     },
     change: { ask: '让 {second} 的定时器现在就到期' },
   },
@@ -34,8 +35,8 @@ export const challengeTexts: typeof en = {
     ask: { ask: '{leader} 已宕机，各节点的日志不一样。{candidate} 最先超时。' },
     parts: { votes: '算上自己，{candidate} 能得几票', wins: '它这次能当选吗' },
     why: {
-      longer: '投票先比最后一个条目的任期。{candidate} 的日志虽长，末尾的任期却比 {rival} 的小。任期相同，才比长短。',
-      later: '投票先比最后一个条目的任期。{candidate} 的日志虽短，末尾的任期却更大，所以连 {rival} 也投给它。',
+      longer: '{candidate} 的日志虽长，末尾的任期却比 {rival} 的小。投票先比最后一个条目的任期；任期相同，才比长短。',
+      later: '{candidate} 的日志虽短，末尾的任期却更大。投票先比最后一个条目的任期，所以连 {rival} 也投给它。',
     },
     change: { ask: '让 {rival} 先超时' },
   },
@@ -46,7 +47,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { votes: '算上自己，{second} 能得几票', leaders: '有几个节点在任期 {term} 当选' },
     why: {
-      two: '{forget} 忘了自己投过票，又投了一次：{second} 得到{votes}票，任期 {term} 有了两个领导者。这是绝不允许的。',
+      two: '{forget} 忘了自己投过票，又投了一次。{second} 得到{votes}票，任期 {term} 有了两个领导者。这是绝不允许的。',
       enough: '{forget} 在同一任期投了两次。{second} 得{votes}票，而需要{majority}票，所以领导者仍只有一个：全靠运气。',
       kept: '{forget} 从磁盘上找回了投票记录，不再投给别人。{second} 得{votes}票，而需要{majority}票：一个任期，一个领导者。',
     },

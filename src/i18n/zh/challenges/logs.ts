@@ -5,7 +5,7 @@ export const challengeTexts: typeof en = {
     ask: { ask: '每格是一个条目的任期。Raft 节点可能有其中哪些日志？' },
     parts: { logs: '可能吗' },
     why: {
-      logs: '日志里的任期从不减小，因为领导者只追加自己任期的条目，而它的任期最新。日志也没有空洞：条目只能紧接在前一个之后。',
+      logs: '日志没有空洞，任期也从不减小。领导者只追加自己任期的条目，而它的任期最新；条目又只能紧接在前一个之后。',
     },
     change: { ask: '看第一份可能的日志如何产生' },
   },
@@ -22,11 +22,11 @@ export const challengeTexts: typeof en = {
     ask: { ask: '{leader} 为 {follower} 记的 nextIndex 是 {nextIndex}，而 {follower} 的日志到条目 {last}。' },
     parts: { refusals: '日志一致之前，{follower} 拒绝几次', deletes: '{follower} 会删除自己的条目吗' },
     why: {
-      small: 'nextIndex 为 {nextIndex}，偏小，但没有坏处：{follower} 收到的是已有的条目，原样保留，并回复成功。',
+      small: 'nextIndex 为 {nextIndex}，偏小，但没有坏处。{follower} 收到的是已有的条目，原样保留，并回复成功。',
       large:
-        'nextIndex 为 {nextIndex}，偏大，只是多花时间：每被拒绝一次（这里 {refusals} 次），{leader} 后退一步，直到两份日志对上。',
+        'nextIndex 为 {nextIndex}，偏大，只是多花时间。每被拒绝一次（这里 {refusals} 次），{leader} 后退一步，直到两份日志对上。',
       diverged:
-        '每被拒绝一次（这里 {refusals} 次），{leader} 后退一步。从对上的地方起，{follower} 删除不同的条目，换成 {leader} 的。',
+        '{leader} 退到日志对上为止，{follower} 删除不同的条目。每被拒绝一次（这里 {refusals} 次）就退一步，之后换上 {leader} 的条目。',
     },
     change: { ask: '同样的情形，但每次拒绝跳过一整个任期' },
   },
@@ -38,7 +38,7 @@ export const challengeTexts: typeof en = {
     parts: { length: '之后 {follower} 的日志到哪个条目' },
     why: {
       kept: '只有冲突的条目才会删除。迟到的请求没有提到的都保留，直到条目 {length}。所以消息迟到、重复、乱序都不要紧。',
-      cut: '日志到条目 {length} 为止：迟到的请求删掉了 {follower} 承诺保留的条目，而领导者可能正是凭这个承诺提交了它们。',
+      cut: '迟到的请求删掉了 {follower} 承诺保留的条目。日志只到条目 {length}，而领导者可能已凭这个承诺提交了更多。',
     },
     change: { on: '同样的情形，但关闭规则', off: '同样的情形，但启用规则' },
   },

@@ -11,9 +11,9 @@ export const challengeTexts: typeof en = {
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
-        '有了联合配置的条目，{leader} 既要旧成员的多数派，也要新成员的多数派。{oldOnes} 中的多数只在一侧，所以两侧不可能各自做主。',
-      single: '{oldOnes} 的多数派，与再加一个节点后的多数派，必有交集。所以一次只变更一个节点，不用联合共识也安全。',
-      both: '{sideA} 按旧成员计数，{sideB} 按新成员计数，两侧都有多数派，都能提交：两份日志从此各走各的路。',
+        '{leader} 既要旧成员的多数派，也要新成员的多数派。这是联合配置的要求。{oldOnes} 中的多数只在一侧，所以两侧不可能各自做主。',
+      single: '只加一个节点，新旧多数派必有交集。{oldOnes} 的多数派总与新的多数派重叠，所以不用联合共识也安全。',
+      both: '两侧各算各的，都有多数派。{sideA} 按旧成员计数，{sideB} 按新成员计数，都能提交：两份日志从此各走各的路。',
     },
     change: { joint: '一步到位，关闭规则', single: '同样的情形，但关闭规则', jump: '同样的情形，但启用规则' },
   },
@@ -27,8 +27,8 @@ export const challengeTexts: typeof en = {
     parts: { leader: '{seconds} 秒后谁是领导者' },
     why: {
       stuck:
-        '{leader} 的日志最新，所以不投给任何节点，自己又不再参选。{alive} 凑不齐{all}个节点中的{majority}个：集群再也选不出领导者。',
-      luck: '{leader} 走了，谁也不知道有这次变更。好在剩下的节点够多，选出了 {winner}；再少一些，就再也选不出领导者。',
+        '少了 {leader}，集群再也选不出领导者。它的日志最新，所以不投给任何节点，自己又不再参选。{alive} 凑不齐{all}个节点中的{majority}个。',
+      luck: '好在剩下的节点够多，选出了 {winner}。{leader} 走了，谁也不知道有这次变更；节点再少一些，就再也选不出领导者。',
       stays: '{leader} 继续领导，并重发消息，直到变更提交才离开。随后其他节点选出了 {winner}。',
     },
     change: {
@@ -46,7 +46,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { elect: '哪些组要选举', answer: '哪些组的写入得到回复' },
     why: {
-      one: '一次宕机，每个组都少一个节点，但只有 {down} 领导的组需要新领导者。{all}个节点还剩{up}个，每个组都能继续。',
+      one: '只有 {down} 领导的组需要新领导者。每个组都少了一个节点，但{all}个节点还剩{up}个，每个组都能继续。',
       follower: '{down} 不是任何组的领导者，所以没有定时器到期。每个组少一个跟随者，{all}个节点中的{up}个仍是多数派。',
       majority: '各组共用节点，{all}个中只剩{up}个，在哪个组都不是多数派。还在的领导者什么也提交不了，候选人也选不上。',
     },

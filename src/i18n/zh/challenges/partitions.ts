@@ -18,7 +18,7 @@ export const challengeTexts: typeof en = {
     parts: { leaders: '一秒之后，有几个节点自认是领导者', answered: '哪些写入成功' },
     words: { client1: '向 {leader} 的', client2: '向 {other} 的' },
     why: {
-      both: '{others} 选出了自己的领导者。{leader} 还以为自己是领导者，但凑不齐{majority}个节点，什么也提交不了：领导者有{leaders}个，说了算的只有一个。',
+      both: '{leader} 还以为自己是领导者，但凑不齐{majority}个节点，提交不了。{others} 选出了自己的领导者：领导者有{leaders}个，说了算的只有一个。',
       stepsDown: '{leader} 在整个超时内没有收到多数派的回复，于是退位。{others} 选出领导者，提交了客户端的写入。',
       majority: '{own} 是多数派，{leader} 继续领导和提交。{others} 凑不成多数派，选不出领导者。',
     },
@@ -29,7 +29,7 @@ export const challengeTexts: typeof en = {
     parts: { log: '之后 {leader} 的日志是哪一个', gone: '如果没人重发，哪些写入会丢失' },
     why: {
       overwritten:
-        '{leader} 得知任期 {term}，改为跟随 {next}。{next} 没有的条目被删除，换成 {next} 的。被删除的条目，从来没有提交过。',
+        '{leader} 改为跟随 {next}，删除了 {next} 没有的条目。它得知任期 {term}，换上 {next} 的条目。被删除的条目，从来没有提交过。',
     },
     change: { ask: '不恢复网络，而让 {next} 宕机' },
   },
@@ -63,7 +63,8 @@ export const challengeTexts: typeof en = {
     parts: { read: '发完一轮心跳后，{leader} 会怎样' },
     words: { answers: '回答', majority: '还在等多数派', ownTerm: '还在等当前任期的条目提交' },
     why: {
-      answers: '{leader} 提交过当前任期的条目，知道哪些已经提交；{all}个节点中又有{side}个确认它仍在任。所以可以回答。',
+      answers:
+        '{leader} 提交过当前任期的条目，又有{side}个节点确认它在任。这是{all}个节点的多数派，它也知道哪些已经提交，所以可以回答。',
       majority: '{all}个节点中只有{side}个确认 {leader} 在任。其余节点可能已经另选领导者、写了新值，所以它不能回答。',
       ownTerm: '多数派都认 {leader}，但它还没提交过当前任期的条目，不知道哪些写入已经完成。读请求只能等。',
     },
@@ -73,7 +74,7 @@ export const challengeTexts: typeof en = {
     ask: { ask: '{old} 没有回复 {own}。后来 {leader} 写入了 {other}。现在 {own} 用同一个序列号重试。' },
     parts: { value: '最后的值是什么' },
     why: {
-      skipped: '第一次的写入就在 {leader} 的日志里，已经应用过。状态机认得这个序列号，跳过重试，{other} 得以保留。',
+      skipped: '状态机认得这个序列号，跳过重试，{other} 得以保留。第一次的写入就在 {leader} 的日志里，已经应用过。',
       applied: '第一次的写入没能离开 {old}，状态机没见过这个序列号。重试排在另一次写入之后生效：{own}。',
     },
     change: { ask: '同样的情形，但没有序列号' },
@@ -85,8 +86,9 @@ export const challengeTexts: typeof en = {
     },
     parts: { value: '客户端收到回复时，x 是多少' },
     why: {
-      once: '{winner} 的日志里已有这个请求：客户端相同，序列号相同。它不会再执行一次，所以 x 是 {value}。',
-      twice: '条目 {entry} 已经提交，{winner} 也有它，却把重试当成了新请求：x 是 {value}，多加了一次。',
+      once: '{winner} 认得这个请求，不再执行，所以 x 是 {value}。它已在日志里：客户端相同，序列号相同。',
+      twice:
+        '{winner} 把重试当成了新请求：x 是 {value}，多加了一次。第一次的请求是条目 {entry}，已经提交，{winner} 也有它。',
     },
     change: { on: '同样的情形，但关闭规则', off: '同样的情形，但启用规则' },
   },

@@ -16,7 +16,7 @@ export const challengeTexts: typeof en = {
     why: {
       calm: '每 {heartbeat} 毫秒就有一次心跳，{min} 毫秒以上的定时器都不会到期：{leader} 一直是领导者。',
       restless:
-        '下一次心跳还没来，定时器就到期了：共 {elections} 次选举，谁也没领导超过 {reign} 毫秒。心跳间隔必须远小于选举超时。',
+        '下一次心跳还没来，定时器就到期了。共 {elections} 次选举，谁也没领导超过 {reign} 毫秒。心跳间隔必须远小于选举超时。',
     },
     change: { ask: '把选举超时调到够长' },
   },
@@ -28,7 +28,7 @@ export const challengeTexts: typeof en = {
       fragile:
         '心跳来得晚，但间隔不变，所以 {leader} 还是领导者。它一旦宕机就难了：选票要 {trip} 毫秒才回来。下限到 {stable} 毫秒，选举才能成功。',
       never:
-        '第一次迟到的心跳还没来，定时器就到期了；选票要 {trip} 毫秒，候选人等不及：{elections} 次选举。下限到 {stable} 毫秒才稳定。',
+        '第一次迟到的心跳还没来，定时器就到期了。选票要 {trip} 毫秒，候选人等不及：{elections} 次选举。下限到 {stable} 毫秒才稳定。',
     },
     change: { ask: '同样的情形，超时从 {stable} 毫秒起', calm: '同样的情形，但消息要走 {far} 毫秒' },
   },
@@ -43,7 +43,7 @@ export const challengeTexts: typeof en = {
       takesOver:
         '得知更高的任期，领导者就得退位，{leader} 也不例外。{away} 的日志不比别人旧，所以能在任期 {newTerm} 当选。',
       again: '得知更高的任期，领导者就得退位，{leader} 也不例外。它碰巧在任期 {newTerm} 再次当选，但客户端只能等。',
-      calm: '有了 PreVote，{away} 参选前先问能否选上。没有谁答应，所以它停在任期 {far}，{leader} 仍是领导者。',
+      calm: '有了 PreVote，{away} 停在任期 {far}，{leader} 仍是领导者。它参选前先问能否选上，而没有谁答应。',
     },
     change: { plain: '同样的情形，启用 PreVote', preVote: '同样的情形，不用 PreVote' },
   },
@@ -56,7 +56,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { growth: '{seconds} 秒内任期增加多少', leader: '那时谁是领导者' },
     why: {
-      calm: '有了 PreVote，{deaf} 参选前先问能否选上。没有多数派答应，它的任期就不变，也不会打扰 {leader}。',
+      calm: '有了 PreVote，{deaf} 的任期不变，不会打扰 {leader}。它参选前先问能否选上，而没有多数派答应。',
       restless: '{deaf} 收不到心跳，就一再参选。每个请求都带着更高的任期，每次都让领导者退位：现在已是任期 {newTerm}。',
       settles:
         '{deaf} 收不到 {leader} 的心跳，于是参选，原来的任期就此结束。换成其他节点都收得到的领导者之后，才平静下来：任期 {newTerm}。',

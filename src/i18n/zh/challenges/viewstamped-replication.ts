@@ -9,9 +9,9 @@ export const challengeTexts: typeof en = {
     },
     parts: { leader: '下一个主节点是谁' },
     why: {
-      next: '大家轮流做主。不管谁提出换视图，{old} 之后都是 {best}。',
+      next: '大家轮流做主：不管谁提出换视图，{old} 之后都是 {best}。',
       behind: '不管漏了什么，都轮到 {best}。其他节点把日志发给它，{value} 也在里面。',
-      skipped: '本来轮到 {next}，大家先等它。等不到回音，就再换一个视图，轮到 {best}。',
+      skipped: '本来轮到 {next}，等不到回音，就轮到 {best}。大家先等它，再换一个视图。',
     },
     rule: '每换一个视图，就轮到下一个节点做主，不管它存了什么；它要是宕机了，就再换下一个视图。',
     change: { ask: '之后让 {old} 恢复' },
@@ -23,7 +23,7 @@ export const challengeTexts: typeof en = {
     },
     parts: { survives: '{value} 会保留吗' },
     why: {
-      kept: '现在轮到 {next}，它要集齐多数派的日志。其中 {holder} 的最长，所以 {value} 留了下来，虽然还没有人回复过客户端。',
+      kept: '{holder} 的日志最长，所以 {value} 留了下来。现在轮到 {next}，它集齐的多数派里有 {holder}。其实还没有人回复过客户端。',
       lost: '活着的节点都没见过 {value}，而 {holder} 回来时什么都不记得。不过也从没有人回复过客户端“写好了”。',
     },
     rule: '新的主节点要集齐多数派的日志，采用其中最新的一份。',
@@ -38,7 +38,7 @@ export const challengeTexts: typeof en = {
     parts: { on: '集群还能继续工作吗' },
     why: {
       three:
-        '它们都得去问记得往事的多数派，可是这样的多数派已经没有了，只能一直问下去。其余节点还记得 {value}，却不能自己做决定。',
+        '它们得去问记得往事的多数派，可是已经没有了。于是只能一直问下去。其余节点还记得 {value}，却不能自己做决定。',
       two: '其余节点就是多数派，什么都记得。{who} 忘了什么，问它们就行。',
       turn: '无论哪个节点回来，都有多数派记得 {value} 和当前的视图，所以不会大家一起忘掉。',
     },
