@@ -36,7 +36,7 @@ test('some parts become a lecture with a changed sentence, and a sheet with its 
   await page.goto('./#teach');
   await page.getByRole('button', { name: /^Present “My lecture of/ }).click();
   await page.keyboard.press('End');
-  await expect(page.locator('.slide__caption')).toContainText('Entry 3 is of your own term');
+  await expect(page.locator('.slide__caption')).toContainText('A leader commits by counting copies');
 });
 
 test('no text replaces another, and the last letters survive a reload', async ({ page }) => {
@@ -86,12 +86,15 @@ test('one part is embedded in a post that has only the files of the embed', asyn
   await expect(reader.locator('iframe')).toHaveAttribute('title', 'Why nothing is lost: On a majority?');
   const embed = reader.frameLocator('iframe');
   const sentence = embed.locator('.tour__sentence');
+  await expect(sentence).toContainText('When is it safe to tell you');
   await embed.locator('.controls__next').focus();
+  await reader.keyboard.press('ArrowRight');
+  await expect(sentence).toContainText('Try an obvious rule');
   await reader.keyboard.press('ArrowRight');
   await expect(sentence).toContainText('S1 takes your word');
   await expect(embed.locator('.embed__open')).toHaveAttribute('href', /#story=tour-2&cue=uncopied$/);
   await reader.keyboard.press('End');
-  await expect(sentence).toContainText('Entry 3 is of your own term');
+  await expect(sentence).toContainText('A leader commits by counting copies');
 
   await reader.locator('figcaption a').click();
   await expect(reader.locator('.tour__sentence')).toContainText('Try an obvious rule');

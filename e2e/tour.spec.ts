@@ -101,9 +101,11 @@ test('it plays by itself, and opens as a text, which can be read', async ({ page
   await page.getByRole('menuitem', { name: 'Make it yours' }).click();
   await expect(page.locator('.cm-activeLine')).toContainText('it becomes a **candidate**');
   await page.getByRole('button', { name: 'Read', exact: true }).click();
+  await expect(sentence(page)).toContainText('A service has to remember');
+  await page.keyboard.press('ArrowRight');
   await expect(sentence(page)).toContainText('This is a server.');
   await page.keyboard.press('End');
-  await expect(page).toHaveURL(/#story=own&run=.*&cue=end$/);
+  await expect(page).toHaveURL(/#story=own&run=.*&cue=kept-closing$/);
 });
 
 test('a missed turn is played, taken back, followed by another case, and offered again', async ({ page }) => {

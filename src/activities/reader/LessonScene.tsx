@@ -49,7 +49,8 @@ export function LessonScene({ player, view, word, onWord, picture, Words = Plain
   const { id, sentence, question, usualWord, voice } = step;
   const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
   const isLong = longest.replace(/\p{Script=Han}/gu, '   ').length > SHORT_SENTENCE;
-  const spans = sentence.spans.map((span) => ({ ...span, text: withUnbrokenNumbers(span.text) }));
+  // A term in bold stays as it is written, so that it can be copied and searched for.
+  const spans = sentence.spans.map((span) => (span.bold ? span : { ...span, text: withUnbrokenNumbers(span.text) }));
   const goOn = () => {
     player.next();
     focusNext();
