@@ -62,7 +62,7 @@ const STUDENTS: Readonly<Record<string, Student>> = {
   'wrong-next-index': (seen, told) => {
     const [own, theirs] = [seen.log(told('leader')), seen.log(told('follower'))];
     const common = theirs.filter((term, i) => own[i] === term).length;
-    return { refusals: Math.max(0, told('next') - 1 - common), deletes: yesOrNo(theirs.length > common) };
+    return { refusals: Math.max(0, told('nextIndex') - 1 - common), deletes: yesOrNo(theirs.length > common) };
   },
 };
 

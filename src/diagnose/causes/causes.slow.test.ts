@@ -528,8 +528,9 @@ function mistakesIn(run: Run, until: number) {
   return findImplementationMistakes(decoded.recording);
 }
 
+/** Raft assumes that disks last, so a server that comes back empty is rightly blamed. */
 const isSound = ({ config, actions }: Run): boolean =>
-  config.options.off.length === 0 && actions.every(({ action }) => action.type !== 'setOptions');
+  config.options.off.length === 0 && actions.every(({ action }) => !['setOptions', 'wipe'].includes(action.type));
 
 test('valid runs are never blamed, whatever fails around them', () => {
   for (let seed = 1; seed <= 2; seed++) {

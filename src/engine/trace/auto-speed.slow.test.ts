@@ -148,7 +148,8 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       const own = elections.filter(({ from }) => from > before.time);
       // A step with several elections is about the change of leaders, so each election may be quick.
       for (const { from, to } of own.length > 1 ? [] : own) {
-        expect(clock(to) - clock(from), `the way to ${step.id}`).toBeGreaterThanOrEqual(ELECTION_LEAST);
+        // The beat that holds the win is a part of the election.
+        expect(clock(to + 1) - clock(from), `the way to ${step.id}`).toBeGreaterThanOrEqual(ELECTION_LEAST);
       }
     }
   });

@@ -17,6 +17,14 @@ const linesOf = (run: Run, length: number) => parseTraceLines(exportedTraceLines
 const wideLines = (seed: number, servers: number) =>
   linesOf(allFeaturesChaosRun(seed, servers, 6 * SECOND), 6 * SECOND);
 
+const losesDisk = ({ actions }: (typeof SCENARIOS)[number]['run']) =>
+  actions.some(({ action }) => action.type === 'wipe');
+
+test('the independent checker finds a server that comes back without its disk', () => {
+  const [{ run, until }] = SCENARIOS.filter(({ id }) => id === 'wiped-disk');
+  expect(checkTraceLines(linesOf(run, until))[0]).toMatchObject({ rule: 'restart' });
+});
+
 describe('the independent checker accepts runs', () => {
   test.each([3, 4, 5, 6, 7, 9])('of %i servers with all kinds of failures', (servers) => {
     for (let seed = 1; seed <= 6; seed++) expect(checkTraceLines(wideLines(seed, servers))).toEqual([]);
@@ -27,7 +35,7 @@ describe('the independent checker accepts runs', () => {
     expect(checkTraceLines(linesOf(allFeaturesChaosRun(131, 6, 8 * SECOND), 8 * SECOND))).toEqual([]);
   });
 
-  test.each(SCENARIOS.filter(({ run }) => run.config.options.off.length === 0))(
+  test.each(SCENARIOS.filter(({ run }) => run.config.options.off.length === 0 && !losesDisk(run)))(
     'of the scenario $id',
     ({ run, until }) => {
       for (let group = 1; group <= run.config.groups; group++) {
