@@ -45,12 +45,18 @@ export function entryMark(
   holder: ServerView,
   entry: Entry,
   key: string,
-  box: Point & Size,
+  { x, y, width, height }: Point & Size,
 ): EntryMark {
   const { note, look } = entryStorageStatus(holder, entry);
+  const { solid, filled } = commitmentOf(scene, holder, entry);
+  // This runs for every column of every log, and spreading objects would be several times slower.
   return {
-    ...box,
-    ...commitmentOf(scene, holder, entry),
+    x,
+    y,
+    width,
+    height,
+    solid,
+    filled,
     type: 'entry',
     key,
     layer: LAYER.bodies,

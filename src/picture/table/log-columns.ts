@@ -108,6 +108,8 @@ export class LogColumns {
   /** The first column of each piece that is drawn, ascending. The last is the empty one after the longest log. */
   readonly shown: readonly number[];
   private readonly states: readonly { readonly spans: readonly Span[]; readonly weight: number }[];
+  /** Every row asks for the same columns. */
+  private readonly lefts = new Map<number, number>();
 
   constructor(scene: StageInstant, layout: StageLayout) {
     const changes = scene.history.events.flat().filter(({ type }) => type === 'append' || type === 'truncate');
@@ -129,9 +131,13 @@ export class LogColumns {
 
   /** The distance of a column from the left edge of its log. The column may have a fraction. */
   left(column: number): number {
-    const left = sum(this.states, ({ spans, weight }) => weight * leftAmong(spans, column));
+    const known = this.lefts.get(column);
+    if (known !== undefined) return known;
+    const exact = sum(this.states, ({ spans, weight }) => weight * leftAmong(spans, column));
     // Rounded, so that what stands still is not drawn again.
-    return Math.round(left * 1000) / 1000;
+    const left = Math.round(exact * 1000) / 1000;
+    this.lefts.set(column, left);
+    return left;
   }
 
   /** The width of a cell that covers these columns. */

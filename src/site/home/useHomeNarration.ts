@@ -1,6 +1,7 @@
 /** Drives the home page's cluster: opens its run, narrates it, and sets the speed. */
 import { type RefObject, useEffect, useMemo, useState } from 'react';
 import type { Run } from '../../engine/sim';
+import { recentHistory } from '../../picture/stage/scene/recent-history';
 import { type AppStore, useAppState, useAppStore } from '../../store';
 import { loadedLinkCodec } from '../../store/loading/preload-for-address';
 import { createHomeNarrator, type HomeWordLogEntry, type NarratedHomeEvent, storedWordsOf } from './home-narration';
@@ -61,7 +62,8 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
   const look = () => {
     const time = store.time();
     const all = narrator.until(time + 1);
-    const servers = store.frame().servers;
+    // Logs change only in transitions, so the stage's frame of the last one will do.
+    const { servers } = recentHistory(store.getState().session.trace, time).frame;
     return {
       narration: all.at(Math.max(0, narrationIndexAt(all, time))),
       words: servers.map(({ log }) => storedWordsOf(log, narrator.keptAt(time))),

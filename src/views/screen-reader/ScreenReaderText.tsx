@@ -1,4 +1,4 @@
-import { SECOND } from '../../engine/sim';
+import { useEffect, useState } from 'react';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
 import { describeMarks } from '../../picture/stage/describe-marks';
@@ -33,13 +33,26 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   );
 }
 
-/** The description of the cluster, updated once a second while playing. */
+/** In real milliseconds. */
+const UPDATE_INTERVAL = 1000;
+
+/** Renders at each instant while paused, and once a second while playing, whatever the speed is. */
+function useRenderAtReadingPace(): void {
+  const store = useAppStore();
+  const pausedAt = useAppState(({ playback }) => (playback.playing ? null : playback.time));
+  const [, setTime] = useState(store.time);
+  useEffect(() => {
+    if (pausedAt !== null) return;
+    const timer = setInterval(() => setTime(store.time()), UPDATE_INTERVAL);
+    return () => clearInterval(timer);
+  }, [store, pausedAt]);
+}
+
+/** The description of the cluster. */
 function Description() {
   const store = useAppStore();
   const texts = useTexts();
-  useAppState(({ playback }) =>
-    playback.playing ? Math.floor(playback.time / (playback.rate * SECOND)) : playback.time,
-  );
+  useRenderAtReadingPace();
   useAppState((state) => state.session.revision);
   const view = useShownView();
   const broken = useLatestViolation();
