@@ -36,8 +36,9 @@ const wordsOn = (mark: Mark): readonly string[] => {
   return mark.type === 'pill' ? mark.lines : mark.type === 'entry' ? [mark.label] : [];
 };
 
+/** The words decide on the comma, because a lesson's labels may be in another language than the page. */
 const sentenceOf = (words: readonly string[]) =>
-  [...new Set(words.filter(Boolean))].join(', ').replaceAll('\u00a0', ' ');
+  [...new Set(words.filter(Boolean))].join(/\p{sc=Han}/u.test(words.join()) ? '，' : ', ').replaceAll('\u00a0', ' ');
 
 /** A sentence for each thing whose marks a pattern finds. Its first group names the thing. */
 function sentencesOf(marks: readonly Mark[], pattern: RegExp): string[] {

@@ -2,10 +2,14 @@
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
 import { joinExcerpts } from '../../engine/scenario-text/excerpt';
+import { stepLineOf } from '../../engine/scenario-text/syntax/line-kinds';
 import { forAudience } from '../../engine/share/for-audience';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { chapterAddress } from '../../store/route';
 import type { SlideStep } from '../plan/lecture-plan';
+
+/** Lines that a single scene can do without. */
+const OF_THE_PART = ['opening', 'rule', 'exercise'];
 
 /**
  * The address that opens the step in the reader. If the whole lesson is too long, it holds only the step's scene. Null
@@ -36,7 +40,8 @@ export function readerAddressOf({ origin, run }: Pick<SlideStep, 'origin' | 'run
   // Of a long scene, this step and the next may still fit, without the sentences that lead up to them.
   for (const kept of [ofScene, ofScene.slice(at, at + 2)]) {
     const excerpt = joinExcerpts(title ?? '', [{ text, steps: kept.flatMap(({ line }) => line ?? []) }]);
-    const alone = compileLesson(excerpt.replace(/^>.*\n(?=(?:skip|跳过)$)/gm, '>\n'));
+    const told = excerpt.split('\n').filter((line) => !OF_THE_PART.includes(stepLineOf(line)?.keyword ?? ''));
+    const alone = compileLesson(told.join('\n').replace(/^>.*\n(?=(?:skip|跳过)$)/gm, '>\n'));
     if (!alone.ok) continue;
     const same = stepsOfLesson(alone.value).find(
       (one) => one.time === step.time && one.sentence.text === step.sentence.text,
