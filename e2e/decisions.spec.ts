@@ -158,7 +158,7 @@ test('a lecture outlines the cells that its step names', async ({ page }) => {
 
 test('a level shows no verdict while its question is open', async ({ page }) => {
   await goTo(page, '#server=second-candidate');
-  await expect(page.locator('.stage-svg [data-message]').first()).toBeVisible();
+  await expect(page.locator('.stage-svg .pill').first()).toBeVisible();
   await expect(page.locator('.stage-text', { hasText: /[✓✗]/ })).toHaveCount(0);
 });
 
