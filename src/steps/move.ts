@@ -111,7 +111,9 @@ export function planMove<S extends Step>(from: S, to: S, start = startOf(from, t
 
 /** Plays backwards to a step, fast, or cuts if nothing lies between. */
 export function planRewind<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
-  if (start === null || start <= to.time || hasFigure(from, to)) return moveOf(from, to, to.time, [], BACKWARD);
+  // A veiled picture shows what a server knew at one instant, so nothing can be rewound in it.
+  if (start === null || start <= to.time || hasFigure(from, to) || to.picture?.isVeiled)
+    return moveOf(from, to, to.time, [], BACKWARD);
   return moveOf(from, to, start, [{ to: to.time, lasts: REWIND_MS }], BACKWARD);
 }
 

@@ -197,6 +197,7 @@ export const chapter: Chapter = {
         }),
         defineStep('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
           ...ABOUT_LEASE,
+          without: [...ABOUT_LEASE.without, 'tallies'],
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [1], client: true },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,
