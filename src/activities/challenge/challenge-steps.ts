@@ -91,9 +91,9 @@ const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boo
   );
 
 export function questionStep(posed: PosedChallenge): Step {
-  const { run, instant, picturedAt = instant } = posed.situation;
+  const { run, instant } = posed.situation;
   const picture = pictureOf(posed);
-  const step = { id: 'question', run, time: picturedAt, sentence: SILENCE };
+  const step = { id: 'question', run, time: instant, sentence: SILENCE };
   return {
     ...step,
     picture: { ...(needsCounts(posed) ? picture : leavingOut(picture, 'tallies')), isQuestion: true },

@@ -53,8 +53,6 @@ interface PosedSituation {
   readonly select?: ServerId;
   /** The only servers that are drawn, where the others would repeat them. */
   readonly drawn?: readonly ServerId[];
-  /** When the question is pictured, if it speaks of something just after `instant`. */
-  readonly picturedAt?: ChallengeInstance['instant'];
 }
 
 /** A run at an instant. */

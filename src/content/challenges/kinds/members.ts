@@ -143,7 +143,6 @@ export const jointMajorityChallenge: Challenge = {
       instant,
       play: { run, from: instant, until },
       parts,
-      picturedAt: ms(278),
       ask: mode,
       facts: {
         leader: fact.servers(3),
