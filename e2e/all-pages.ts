@@ -23,7 +23,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   explain: [['#explain=tour-2/longest', `main:has(textarea) ${STAGE}`]],
   summary: [['#summary=commit', '.summary__figure .stage-svg']],
   levels: [['#levels', `main:has(.opening ${STAGE}) a[href^="#server="]`]],
-  server: [['#server=restart', STAGE]],
+  server: [['#server=restart', '.server__disc']],
   write: [['#write=commitEntries', '.cm-editor']],
   example: [['#example', '.log-questions']],
   questions: [
