@@ -43,8 +43,13 @@ function useRenderAtReadingPace(): void {
   const [, setTime] = useState(store.time);
   useEffect(() => {
     if (pausedAt !== null) return;
-    const timer = setInterval(() => setTime(store.time()), UPDATE_INTERVAL);
-    return () => clearInterval(timer);
+    // Frames, unlike a timer, stop in a hidden tab.
+    let renderedAt = performance.now();
+    return store.subscribeFrame(() => {
+      if (performance.now() - renderedAt < UPDATE_INTERVAL) return;
+      renderedAt = performance.now();
+      setTime(store.time());
+    });
   }, [store, pausedAt]);
 }
 
