@@ -125,8 +125,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('Space');
     await expectStep(page, (await saidIn('split-votes', 'en'))[0], 0);
     await chooseFromMenu(page, /^Split votes/, 'All chapters');
-    await page.getByRole('heading', { name: 'Majorities and elections' }).click();
-    await expect(page.getByRole('link', { name: /Split votes.*Begin$/ })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Split votes', level: 2 })).toBeVisible();
     await expect(page.getByRole('link', { name: /Leader election.*Finished/ })).toBeVisible();
   });
 

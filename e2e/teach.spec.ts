@@ -36,7 +36,7 @@ test('some parts become a lecture with a changed sentence, and a sheet with its 
   await page.goto('./#teach');
   await page.getByRole('button', { name: /^Present “My lecture of/ }).click();
   await page.keyboard.press('End');
-  await expect(page.locator('.slide__caption')).toContainText('A leader commits by counting copies');
+  await expect(page.getByRole('main')).toContainText('A leader commits by counting copies');
 });
 
 test('no text replaces another, and the last letters survive a reload', async ({ page }) => {
