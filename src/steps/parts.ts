@@ -15,28 +15,49 @@ export function partsOf<S extends Step>(steps: readonly S[]): readonly Part<S>[]
   return starts.map(({ id, title, at }, i) => ({ id, title, steps: steps.slice(at, starts[i + 1]?.at) }));
 }
 
-/** For parts that stand alone: each begins with its title and its opening, and ends with its rule, if it has them. */
-export function withOpenings<S extends Step>(steps: readonly S[]): readonly S[] {
-  const parts = partsOf(steps);
-  const saying = (step: S, id: string, spans: Sentence['spans']): S => ({
-    ...step,
+/** The sentence that opens or closes a part. */
+export interface PartSentence<S extends Step> {
+  readonly type: 'opening' | 'rule';
+  readonly id: string;
+  readonly title: string;
+  readonly text: string;
+  /** The part's first step, or its last. */
+  readonly at: S;
+}
+
+/** Says it beside the picture of the neighbouring step. */
+function stepSaying<S extends Step>({ type, id, title, text, at }: PartSentence<S>): S {
+  const spans: Sentence['spans'] =
+    type === 'opening' ? [{ text: title, bold: true }, { text: '\n' }, { text }] : [{ text, bold: true }];
+  return {
+    ...at,
     id,
-    standsAt: step.id,
-    sentence: { text: spans.map(({ text }) => text).join(''), spans },
+    standsAt: at.id,
+    sentence: { text: spans.map((span) => span.text).join(''), spans },
     question: undefined,
     invites: undefined,
     next: undefined,
     usualWord: undefined,
-  });
-  return steps.flatMap((step) => {
-    const { id, title = '', steps: own = [] } = parts.find((part) => part.steps.includes(step)) ?? {};
+  };
+}
+
+/** For parts that stand alone: each begins with its title and its opening, and ends with its rule, if it has them. */
+export function withOpenings<S extends Step>(
+  steps: readonly S[],
+  stepOf: (sentence: PartSentence<S>) => S = stepSaying,
+): readonly S[] {
+  const parts = partsOf(steps);
+  return steps.flatMap((at) => {
+    const { id, title = '', steps: own = [] } = parts.find((part) => part.steps.includes(at)) ?? {};
     const { opening, rule } = own.at(0)?.teaching ?? {};
-    const heading: Sentence['spans'] = [{ text: title, bold: true }, { text: '\n' }];
     const begun =
-      step === own[0] && opening
-        ? [saying(step, `${id}-opening`, [...heading, { text: opening }]), { ...step, part: undefined }]
-        : [step];
-    if (step !== own.at(-1) || !rule) return begun;
-    return [...begun, { ...saying(step, `${id}-closing`, [{ text: rule, bold: true }]), part: undefined }];
+      at === own[0] && opening
+        ? [
+            { ...stepOf({ type: 'opening', id: `${id}-opening`, title, text: opening, at }), part: title },
+            { ...at, part: undefined },
+          ]
+        : [at];
+    if (at !== own.at(-1) || !rule) return begun;
+    return [...begun, { ...stepOf({ type: 'rule', id: `${id}-closing`, title, text: rule, at }), part: undefined }];
   });
 }

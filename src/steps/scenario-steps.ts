@@ -48,7 +48,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
     turn = scene.steps[i].turn ?? scene.steps[i - 1]?.turn,
   ): TextStep => {
     const step = scene.steps[i];
-    const { line, part, teaching, invites, chapter, prediction, isSkipped } = step;
+    const { line, part, teaching, invites, chapter, prediction, isSkipped, isKey } = step;
     const options = prediction?.options ?? step.options;
     return {
       run: scene.run,
@@ -62,6 +62,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
       invites,
       chapter,
       isSkipped,
+      isKey,
       id: step.name ?? String(number),
       time: step.at,
       sentence: inSentence(step.sentence),

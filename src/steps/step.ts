@@ -65,7 +65,7 @@ export type StepFigure =
       readonly captions: ChapterCaptions;
     };
 
-export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' | 'next' | 'chapter'> {
+export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' | 'next' | 'chapter' | 'isKey'> {
   /** Identifies the step in addresses. */
   readonly id: string;
   readonly run: AnyRun;

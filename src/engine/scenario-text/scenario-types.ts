@@ -228,6 +228,8 @@ export interface StepDetails {
   readonly name?: string;
   /** It is not shown, but what happens in it still happens. */
   readonly isSkipped?: true;
+  /** A short handout or deck shows it. */
+  readonly isKey?: true;
   /** The title of the part that it begins. */
   readonly part?: string;
   /** For the lecturer. */

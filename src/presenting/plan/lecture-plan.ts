@@ -15,8 +15,8 @@ export interface SlideStep extends Step {
   readonly isList?: true;
   /** The presenter's notes; may be empty. */
   readonly notes: string;
-  /** The part that it belongs to. `key` names a part of a tour, as in `tour-2/append`. */
-  readonly inPart?: { readonly title: string; readonly notes: string; readonly key?: string };
+  /** The part that it belongs to. */
+  readonly inPart?: { readonly title: string; readonly notes: string };
   /** It is not among the key steps of its part. */
   readonly isMinor?: boolean;
   /** The title in lists. */
@@ -68,6 +68,9 @@ export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideSte
     if (!steps[i - 1]?.isQuestion) return step;
     return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
+
+/** Whether it is the slide with a part's title. */
+export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;
 
 export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.filter(({ isMinor }) => !isMinor);

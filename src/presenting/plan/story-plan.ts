@@ -72,7 +72,7 @@ export async function planOfStory(story: Story, language: Language, word = store
         ? [asking]
         : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
     });
-  return { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word)), story.id) };
+  return { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word))) };
 }
 
 /**

@@ -16,7 +16,6 @@ import { type StepStill, stillOfSlide } from '../PrintedStepPicture';
 import { type LecturePlan, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
 import { loadLecturePlan } from '../plan/load-plan';
 import { publicPageUrl } from '../qr/public-url';
-import { deckStepsOf } from './deck-steps';
 import { pngOfElement } from './element-to-png';
 import { lectureVideoClipsOf } from './lecture-video-clips';
 import type { DeckSlide } from './powerpoint';
@@ -94,18 +93,21 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
     return describeInLines(still, { texts: all.stage }).join('; ');
   };
   const powerPoint = async ({ title, steps }: LecturePlan) => {
-    const { powerPointOf } = await import('./powerpoint');
+    const [{ powerPointOf }, { deckStepsOf, liveUrlOf }] = await Promise.all([
+      import('./powerpoint'),
+      import('./deck-steps'),
+    ]);
+    const site = publicPageUrl();
     const chosen = deckStepsOf(steps, isWhole);
     const slides: DeckSlide[] = [];
     for (const { step, among } of chosen) {
       say(texts.making(slides.length + 1, chosen.length));
       const still = stillOfSlide(step, among);
       const png = step.heading === undefined ? await draw({ step, still, isBare: true }, BARE_SCALE) : null;
-      slides.push({ step, picture: png && { png, description: descriptionOf(step, still) } });
+      const picture = png && { png, description: descriptionOf(step, still) };
+      slides.push({ step, picture, url: site && liveUrlOf(step, steps, site) });
     }
-    const site = publicPageUrl();
-    const live = site === null ? null : { site, label: texts.liveLink };
-    const file = await powerPointOf(slides, { title, language: all.language, withNotes, live });
+    const file = await powerPointOf(slides, { title, language: all.language, withNotes, linkLabel: texts.liveLink });
     downloadBlobWithSafeName(new Blob([file as BlobPart]), title, 'pptx');
     say(texts.powerPointMade(withNotes));
   };

@@ -1,6 +1,7 @@
 /** The slides of a deck that cannot play. */
 import { stepsInTurn } from '../../steps/turns';
 import { keyStepsOf, type SlideStep } from '../plan/lecture-plan';
+import { readerAddressOf } from '../qr/step-address';
 
 /** A turn becomes its question, the harm of each wrong option, and its answer. `among`: the steps around a slide. */
 export function deckStepsOf(all: readonly SlideStep[], isWhole: boolean) {
@@ -13,4 +14,14 @@ export function deckStepsOf(all: readonly SlideStep[], isWhole: boolean) {
     });
     return [{ step, among: all }, ...harms];
   });
+}
+
+/** PowerPoint opens no longer link. */
+const LONGEST_URL = 2000;
+
+/** Where a slide plays in the reader. The opening and the rule of a part lead to its first step. */
+export function liveUrlOf(step: SlideStep, all: readonly SlideStep[], site: string): string | null {
+  const shown = step.origin ? step : step.inPart && all.find(({ inPart, origin }) => origin && inPart === step.inPart);
+  const address = shown ? readerAddressOf(shown, LONGEST_URL - site.length) : null;
+  return address && site + address;
 }

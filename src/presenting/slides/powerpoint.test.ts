@@ -2,8 +2,9 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { storyOfLesson } from '../../steps/lesson-story';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { withOpeningsAndRules } from '../plan/part-slides';
 import { planOfStory } from '../plan/story-plan';
-import { deckStepsOf } from './deck-steps';
+import { deckStepsOf, liveUrlOf } from './deck-steps';
 import { powerPointOf } from './powerpoint';
 
 const LESSON = `# Votes & <b>
@@ -25,8 +26,8 @@ note A secret.`;
 async function filesOf(withNotes: boolean) {
   const { title, steps } = await planOfStory(storyOfLesson(lessonOrThrow(LESSON)), 'en', '');
   const picture = { png: new Uint8Array(8), description: 'S1, "candidate"' };
-  const slides = deckStepsOf(steps, false).map(({ step }) => ({ step, picture }));
-  const zip = unzipSync(await powerPointOf(slides, { title, language: 'en', withNotes, live: null }));
+  const slides = deckStepsOf(steps, false).map(({ step }) => ({ step, picture, url: null }));
+  const zip = unzipSync(await powerPointOf(slides, { title, language: 'en', withNotes, linkLabel: '' }));
   return Object.fromEntries(Object.entries(zip).map(([name, bytes]) => [name, strFromU8(bytes)]));
 }
 
@@ -45,4 +46,36 @@ test('a turn is its question, the harm and the answer, and all words stay text',
 
 test('without notes, no file holds them', async () => {
   expect(Object.values(await filesOf(false)).join()).not.toContain('secret');
+});
+
+const PARTS = `## Marked
+S1: leader / S2: / S3:
+> One.
+opening Three servers.
+rule A rule.
+note A secret.
+> Two.
+key step
+## Unmarked
+> Three.
+> Four.`;
+
+async function slidesOfParts() {
+  const { steps } = await planOfStory(storyOfLesson(lessonOrThrow(PARTS)), 'en', '');
+  return withOpeningsAndRules('', [{ slides: steps, isWhole: true }], 'en');
+}
+
+test('a short deck has the key steps of a part that names some, and all steps of any other', async () => {
+  const slides = await slidesOfParts();
+  const sentences = (isWhole: boolean) => deckStepsOf(slides, isWhole).map(({ step }) => step.sentence.text);
+  expect(sentences(false)).toEqual(['Three servers.', 'Two.', 'A rule.', 'Three.', 'Four.']);
+  expect(sentences(true)).toEqual(['Three servers.', 'One.', 'Two.', 'A rule.', 'Three.', 'Four.']);
+});
+
+test('each slide of an own lesson links to its step, and its part’s opening and rule to the first', async () => {
+  const slides = await slidesOfParts();
+  const urls = slides.map((slide) => liveUrlOf(slide, slides, 'https://example.org/') ?? '');
+  expect(urls.map((url) => /^https:\/\/example.org\/#story=own&run=.+&cue=(\d)$/.exec(url)?.[1]).join('')).toBe(
+    '112134',
+  );
 });

@@ -1,21 +1,27 @@
 /** A lecture as a PowerPoint file: a picture on each slide, and all words as text. */
 import PptxGenJS from 'pptxgenjs';
 import type { Sentence } from '../../engine/scenario-text';
-import { chapterAddress } from '../../store/route';
-import { answeredQuestionOf, printedSentenceOf, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+import {
+  answeredQuestionOf,
+  opensPart,
+  printedSentenceOf,
+  type SlideStep,
+  stepNeedsFullWidth,
+} from '../plan/lecture-plan';
 
 export interface DeckSlide {
   readonly step: SlideStep;
   /** Null on a slide of words. */
   readonly picture: { readonly png: Uint8Array; readonly description: string } | null;
+  /** The public address at which it plays, if it has one. */
+  readonly url: string | null;
 }
 
 export interface DeckOptions {
   readonly title: string;
   readonly language: string;
   readonly withNotes: boolean;
-  /** The site's public address, and the words of a link to it. Null if it has none. */
-  readonly live: { readonly site: string; readonly label: string } | null;
+  readonly linkLabel: string;
 }
 
 /** In inches, on a slide of 13.33 by 7.5. The pictures have the proportions of `.slide-picture--bare`. */
@@ -89,7 +95,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
       ],
     });
   }
-  for (const { step, picture } of slides) {
+  for (const { step, picture, url } of slides) {
     const layout = picture === null ? 'words' : stepNeedsFullWidth(step) ? 'above' : 'beside';
     const lang = step.voice?.language ?? options.language;
     const slide = deck.addSlide({ masterName: layout });
@@ -101,12 +107,10 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
         altText: printable(picture.description),
         ...LAYOUTS[layout].picture,
       });
-    const notes = step.id.endsWith('-opening') ? step.inPart?.notes : step.notes;
+    const notes = opensPart(step) ? step.inPart?.notes : step.notes;
     if (options.withNotes && notes) slide.addNotes(printable(notes));
-    const [chapter, stepId] = step.inPart?.key?.split('/') ?? [];
-    if (options.live === null || chapter === undefined) continue;
-    const url = options.live.site + chapterAddress({ chapter, stepId: step.origin?.stepId ?? stepId });
-    slide.addText([{ text: options.live.label, options: { hyperlink: { url }, lang } }], {
+    if (url === null) continue;
+    slide.addText([{ text: options.linkLabel, options: { hyperlink: { url }, lang } }], {
       x: 8,
       y: 6.95,
       w: 4,

@@ -5,7 +5,6 @@ import { titleOfPart } from '../../activities/progress/path';
 import { loadPractice, saveExplanation } from '../../activities/progress/practice-record';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { type OutlinedPart, TOUR_OUTLINE } from '../../content/tour-outline';
-import { KEY_STEPS } from '../../content/tours/key-steps';
 import { PROGRESS_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { Stage } from '../../picture/stage/Stage';
 import type { Step } from '../../steps/step';
@@ -130,8 +129,7 @@ const focusOnMount = (element: HTMLElement | null) => element?.focus({ preventSc
 function PartPicture({ part, steps }: Omit<WrittenQuestionProps, 'from'>) {
   const { stage, app } = useTexts();
   const still = useMemo(() => {
-    const id = KEY_STEPS[part.key]?.split(' ').at(-2) ?? part.steps[0];
-    const step = steps.find((one) => one.id === id) ?? steps[0];
+    const step = steps.filter(({ id, isKey }) => isKey && part.steps.includes(id)).at(-2) ?? steps[0];
     return stillOfStep(step, [step]);
   }, [part, steps]);
   return (

@@ -17,6 +17,7 @@ import {
   countLectureSteps,
   keyStepsOf,
   type LecturePlan,
+  opensPart,
   type SlideStep,
   stepNeedsFullWidth,
   withoutRepeatedNotes,
@@ -65,8 +66,7 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
   const options = {
     notes,
     slides,
-    // We chose the key steps of our tours. Those of a lecturer's own lesson are a guess, so she has to ask for them.
-    isWhole: (fields.get('all') ?? (fields.get('lecture') === 'own' ? '1' : '0')) === '1',
+    isWhole: fields.get('all') === '1',
     solutions: fields.get('solutions') !== '0',
     isSmall: fields.get('small') === '1',
   };
@@ -126,11 +126,7 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWho
     <li
       key={step.id}
       className={
-        stepNeedsFullWidth(step)
-          ? `is-wide${step.id.endsWith('-opening') ? ' is-heading' : ''}`
-          : isThird
-            ? 'is-small'
-            : undefined
+        stepNeedsFullWidth(step) ? `is-wide${opensPart(step) ? ' is-heading' : ''}` : isThird ? 'is-small' : undefined
       }
       lang={step.voice?.language}
     >
@@ -154,13 +150,7 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWho
             {slides ? null : (
               <>
                 {all.some(({ isMinor }) => isMinor) && (
-                  <Checkbox
-                    label={lecture.allSteps}
-                    checked={isWhole}
-                    onChange={(shown) =>
-                      source?.type === 'own' ? setField('all=0', !shown) : setField('all=1', shown)
-                    }
-                  />
+                  <Checkbox label={lecture.allSteps} checked={isWhole} onChange={(shown) => setField('all=1', shown)} />
                 )}
                 <Checkbox label={texts.withNotes} checked={notes} onChange={(shown) => setField('notes=1', shown)} />
                 <Checkbox

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { KEY_STEPS } from '../../content/tours/key-steps';
 import { embeddedSteps } from '../../embed/frame/content/step-range';
 import { compileLesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
@@ -58,16 +57,16 @@ test('a lecture of parts has all their steps, and their minutes', async () => {
   expect(plannedMinutesUntil(slides, slides.length)).toBe(parts.reduce((sum, { minutes }) => sum + minutes, 0));
 });
 
-test('each part stands between its opening and its rule, and its key steps are its own', async () => {
+test('each part stands between its opening and its rule, and names a few key steps', async () => {
   const parts = await TOUR_PARTS.load('en');
   const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
   const { steps } = await loadCustomLecturePlan(lectureOfParts('Mine', parts), context);
   expect([steps[0].heading, steps.at(-1)?.heading]).toEqual(['Mine', 'The rules']);
-  for (const [i, { key, title, steps: own }] of parts.entries()) {
-    const slides = steps.filter(({ inPart }) => inPart?.key === key);
+  for (const [i, { title, steps: own }] of parts.entries()) {
+    const slides = steps.filter(({ inPart }) => inPart?.title === title);
     // Released links name a part's first step by the part's number.
     expect([slides[0].heading, slides[1].id, slides.at(-1)?.heading]).toEqual([title, `${i + 1}`, 'The rule']);
-    expect(own.map(({ id }) => id)).toEqual(expect.arrayContaining(KEY_STEPS[key].split(' ')));
+    expect(own.filter(({ isKey }) => isKey).length, title).toBeOneOf([2, 3, 4, 5, 6]);
     for (const slide of slides) expect(presenterNotesOf(slide)).toContain(own[0].notes);
   }
 });

@@ -76,8 +76,8 @@ export async function loadWrittenQuestions(language: Language, address: string):
   ]);
   const plan = (await loadLecturePlan(place, texts, links))?.plan;
   if (plan === undefined) return null;
-  const questions = plan.steps.flatMap(({ id, part, teaching, continues }) =>
-    teaching?.exercise === undefined || continues ? [] : { ...teaching, id, part },
+  const questions = plan.steps.flatMap(({ id, inPart, teaching, continues }) =>
+    teaching?.exercise === undefined || continues ? [] : { ...teaching, id, part: inPart?.title },
   );
   return { title: plan.title, language: plan.steps[0]?.voice?.language, questions };
 }

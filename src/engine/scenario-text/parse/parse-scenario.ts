@@ -24,7 +24,7 @@ import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../t
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { isInstruction, namesAfter, parseInstruction } from './parse-instruction';
-import { detailsOf, SKIP_LINE, teachingWith } from './parse-step';
+import { detailsOf, KEY_STEP_LINE, SKIP_LINE, teachingWith } from './parse-step';
 import { isTimingLine } from './parse-timing';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
@@ -77,6 +77,7 @@ interface DraftStep {
   hints?: readonly string[];
   next?: string;
   isSkipped?: true;
+  isKey?: true;
   teaching?: PartTeaching;
   turn?: { readonly who: SourceLine; readonly detours: (DraftStep & { readonly option: number })[] };
   prediction?: { readonly question: Sentence; readonly options: QuestionOption[] };
@@ -130,6 +131,8 @@ export class SceneReader {
       turn.detours.push({ ...draftStep(line, detour.sentence, null), option: detour.option });
     } else if (SKIP_LINE.test(typed)) {
       (step ?? refuse({ type: 'strayDetail' })).isSkipped = true;
+    } else if (KEY_STEP_LINE.test(typed)) {
+      (step ?? refuse({ type: 'strayDetail' })).isKey = true;
     } else if (option !== null) {
       (options ?? refuse({ type: 'strayOption' })).push({ ...parseSentence(option.text), correct: option.mark !== '' });
       if (/[×✗✘]/.test(option.mark)) this.notes.push({ type: 'cross', line, text: option.mark });
