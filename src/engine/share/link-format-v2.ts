@@ -4,7 +4,7 @@
  */
 import { deflateSync, inflateSync } from 'fflate';
 import type { Bookmark } from '../sim';
-import { type BitCodec, durationCodec, naturalNumberCodec, signedCodec } from './bit-codecs';
+import { durationCodec, naturalNumberCodec, signedCodec } from './bit-codecs';
 import type { BitReader, BitWriter } from './bit-stream';
 import { RUN_LIMITS } from './run-limits';
 import { fromUtf8, toUtf8 } from './text-encoding';
@@ -24,31 +24,30 @@ const BYTES_MOST = 4 * RUN_LIMITS.bookmarks * MAX_TEXT_LENGTHS.reduce((sum, most
  * The number of bookmarks; the time since the previous one and the length of the texts in bytes for each; then all
  * texts as one block.
  */
-export const bookmarksCodec: BitCodec<readonly Bookmark[]> = {
-  write(out, all) {
-    count.write(out, all.length);
-    const texts = all.flatMap((bookmark) => TEXTS.map((field) => toUtf8(bookmark[field])));
-    all.forEach(({ at }, i) => {
-      gap.write(out, at - (all[i - 1]?.at ?? 0));
-    });
-    for (const bytes of texts) length.write(out, bytes.length);
-    writeBlock(out, texts.flat());
-  },
-  read(from) {
-    const many = count.read(from);
-    if (many === 0 || many > RUN_LIMITS.bookmarks) from.fail('damaged');
-    const times: number[] = [];
-    const lengths: number[] = [];
-    while (times.length < many && from.fault === null) times.push((times.at(-1) ?? 0) + gap.read(from));
-    while (lengths.length < many * TEXTS.length && from.fault === null) lengths.push(length.read(from));
-    if (lengths.some((bytes, i) => bytes > 4 * MAX_TEXT_LENGTHS[i % TEXTS.length])) from.fail('damaged');
-    if (from.fault !== null) return [];
-    const texts = cut(readBlock(from, sum(lengths)), lengths);
-    if (texts.includes(null)) from.fail('damaged');
-    const text = (i: number) => texts[i] ?? '';
-    return times.map((at, i) => ({ at, name: text(3 * i), caption: text(3 * i + 1), notes: text(3 * i + 2) }));
-  },
-};
+export function writeBookmarks(out: BitWriter, all: readonly Bookmark[]): void {
+  count.write(out, all.length);
+  const texts = all.flatMap((bookmark) => TEXTS.map((field) => toUtf8(bookmark[field])));
+  all.forEach(({ at }, i) => {
+    gap.write(out, at - (all[i - 1]?.at ?? 0));
+  });
+  for (const bytes of texts) length.write(out, bytes.length);
+  writeBlock(out, texts.flat());
+}
+
+export function readBookmarks(from: BitReader): readonly Bookmark[] {
+  const many = count.read(from);
+  if (many === 0 || many > RUN_LIMITS.bookmarks) from.fail('damaged');
+  const times: number[] = [];
+  const lengths: number[] = [];
+  while (times.length < many && from.fault === null) times.push((times.at(-1) ?? 0) + gap.read(from));
+  while (lengths.length < many * TEXTS.length && from.fault === null) lengths.push(length.read(from));
+  if (lengths.some((bytes, i) => bytes > 4 * MAX_TEXT_LENGTHS[i % TEXTS.length])) from.fail('damaged');
+  if (from.fault !== null) return [];
+  const texts = cut(readBlock(from, sum(lengths)), lengths);
+  if (texts.includes(null)) from.fail('damaged');
+  const text = (i: number) => texts[i] ?? '';
+  return times.map((at, i) => ({ at, name: text(3 * i), caption: text(3 * i + 1), notes: text(3 * i + 2) }));
+}
 
 /** Stores the bytes plain, or deflated (RFC 1951) if that is shorter. One bit says which. */
 function writeBlock(out: BitWriter, bytes: readonly number[]): void {

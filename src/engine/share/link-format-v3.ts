@@ -8,7 +8,7 @@ import { ArithmeticDecoder, ArithmeticEncoder } from './arithmetic-coder';
 import { uint32Codec } from './bit-codecs';
 import type { BitReader } from './bit-stream';
 import { actionBitCodec as actionCodec, runConfigBitCodec, serverCountCodec } from './link-format-v1';
-import { bookmarksCodec } from './link-format-v2';
+import { readBookmarks, writeBookmarks } from './link-format-v2';
 import { RUN_LIMITS } from './run-limits';
 
 export const COMPACT_LINK_VERSION = 3;
@@ -48,7 +48,7 @@ export function encodeCompactLink(run: Run): number[] {
     last = at;
   }
   out.enter(HEAD);
-  if (run.bookmarks !== undefined) bookmarksCodec.write(out, run.bookmarks);
+  if (run.bookmarks !== undefined) writeBookmarks(out, run.bookmarks);
   return out.end();
 }
 
@@ -63,7 +63,7 @@ export function decodeCompactLink(bytes: readonly number[]): { readonly run: Run
   const isMarked = from.bit();
   const actions = readActions(from);
   from.enter(HEAD);
-  const marks = isMarked ? { bookmarks: bookmarksCodec.read(from) } : {};
+  const marks = isMarked ? { bookmarks: readBookmarks(from) } : {};
   from.end();
   return { run: { version: 1, seed, config: { servers: count, ...rest }, actions, ...marks }, fault: from.fault };
 }

@@ -6,7 +6,7 @@ import { uint32Codec } from './bit-codecs';
 import { BitReader, BitWriter, golombLength } from './bit-stream';
 import { runLinkErrorMessage } from './link-errors';
 import { actionBitCodec, LINK_FORMAT_VERSION, runConfigBitCodec, serverCountCodec } from './link-format-v1';
-import { BOOKMARKS_LINK_VERSION, bookmarksCodec } from './link-format-v2';
+import { BOOKMARKS_LINK_VERSION, readBookmarks, writeBookmarks } from './link-format-v2';
 import { COMPACT_LINK_VERSION, decodeCompactLink, encodeCompactLink, MAX_COMPACT_LINK_BYTES } from './link-format-v3';
 import { SCENARIO_LINK_VERSION, splitScenarioText, withScenarioText } from './link-format-v6';
 import { RUN_LIMITS } from './run-limits';
@@ -50,7 +50,7 @@ function writePlain(run: Run): number[] {
   serverCountCodec.write(out, count);
   runConfigBitCodec.write(out, rest);
   writeActions(out, run.actions);
-  if (run.bookmarks !== undefined) bookmarksCodec.write(out, run.bookmarks);
+  if (run.bookmarks !== undefined) writeBookmarks(out, run.bookmarks);
   return out.end();
 }
 
@@ -81,7 +81,7 @@ function readPlain(bytes: readonly number[]): { readonly run: Run; readonly faul
   const count = serverCountCodec.read(from);
   const rest = runConfigBitCodec.read(from);
   const actions = readActions(from);
-  const marks = isMarked ? { bookmarks: bookmarksCodec.read(from) } : {};
+  const marks = isMarked ? { bookmarks: readBookmarks(from) } : {};
   from.end();
   return { run: { version: 1, seed, config: { servers: count, ...rest }, actions, ...marks }, fault: from.fault };
 }

@@ -1,7 +1,7 @@
 /** How each kind of mark looks, around the origin. Its colours are in `marks.css`. */
-import { arc, range } from 'd3';
+import { range } from 'd3';
 import { clamp } from '../../engine/utils';
-import { estimateTextWidth, type Size, TAU, roundToTenth as tenth } from '../primitives/geometry';
+import { estimateTextWidth, type Size, roundToTenth as tenth } from '../primitives/geometry';
 import {
   checkPath,
   circlePath,
@@ -12,9 +12,10 @@ import {
   diskTopPath,
   pausePath,
   questionPath,
+  rimPath,
 } from '../primitives/svg-paths';
 import { firstThatFits, fitText } from './fit-text';
-import type { EntryMark, Mark, PillMark, RimMark, ServerMark, StripMark } from './mark-types';
+import type { EntryMark, Mark, PillMark, ServerMark, StripMark } from './mark-types';
 import { BADGE, crownHeight, MIN_FONT, MIN_RADIUS_FOR_NAME, MIN_RADIUS_FOR_TERM } from './sizes';
 
 interface Of<M extends Mark> {
@@ -26,7 +27,7 @@ export function MarkShape({ mark }: Of<Mark>) {
     case 'server':
       return <Server mark={mark} />;
     case 'rim':
-      return <path className={`rim is-${mark.look}`} d={rimPath(mark) ?? undefined} />;
+      return <path className={`rim is-${mark.look}`} d={rimPath(mark.r, mark.thickness, mark.fraction)} />;
     case 'entry':
       return <Entry mark={mark} />;
     case 'pill':
@@ -76,10 +77,6 @@ const textAt = (x: number, y: number, font: number) => ({
   y: tenth(y + font * 0.34),
   fontSize: tenth(font),
 });
-
-/** The time that is left. It shrinks back to 12 o'clock. */
-const rimPath = ({ r, thickness, fraction }: RimMark) =>
-  arc().digits(2)({ innerRadius: r - thickness, outerRadius: r, startAngle: 0, endAngle: fraction * TAU });
 
 /** The largest font, up to `most`, in which a text fits a width. */
 const fontOf = (text: string, most: number, width: number): number =>

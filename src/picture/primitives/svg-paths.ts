@@ -26,6 +26,18 @@ export function circlePath(r: number, { x, y } = ORIGIN): string {
   return `M${formatSvgPoint({ x: x - r, y })}${half} ${2 * roundToTenth(r)} 0${half} ${-2 * roundToTenth(r)} 0`;
 }
 
+/**
+ * A band inside a circle, clockwise from 12 o'clock. Each edge is three arcs, because the centre of a longer arc moves
+ * visibly when its ends are rounded.
+ */
+export function rimPath(r: number, thickness: number, fraction: number): string {
+  const edge = (radius: number, thirds: readonly number[], sweep: 0 | 1) =>
+    thirds
+      .map((third) => formatSvgPoint(polarPoint(ORIGIN, radius, ((third / 3) * fraction - 1 / 4) * TAU)))
+      .join(`A${formatSvgPoint({ x: radius, y: radius })} 0 0 ${sweep} `);
+  return `M${edge(r, [0, 1, 2, 3], 1)}L${edge(r - thickness, [3, 2, 1, 0], 0)}Z`;
+}
+
 /** A triangle that points up at a cell. */
 export const POINTER_PATH = 'M0 -5l6 9h-12z';
 

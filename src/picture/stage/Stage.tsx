@@ -62,7 +62,9 @@ export function Stage(props: StageProps) {
   const scale = Math.max(1, ratioTo(NATURAL_SIZE), Math.min(textScale, ratioTo(LEAST_SIZE)));
   return (
     <div className="stage" translate="no" ref={box} style={props.size}>
-      {size !== null && size.width > 0 && size.height > 0 && <StageDrawing {...props} size={size} scale={scale} />}
+      {size !== null && size.width > 0 && size.height > 0 && (
+        <StageDrawing {...props} size={size} scale={scale} markAt={markAt} />
+      )}
     </div>
   );
 }
@@ -71,6 +73,8 @@ interface StageDrawingProps extends StageProps {
   readonly size: Size;
   /** How much it is magnified. */
   readonly scale?: number;
+  /** Finds the mark for `onPoint`. It is passed in, so that figures, which explain no marks, need not load it. */
+  readonly markAt?: typeof markAt;
 }
 
 /** The stage as one SVG element. It measures nothing, so it also renders without a browser. */
@@ -85,7 +89,7 @@ export function StageDrawing(props: StageDrawingProps) {
     onSelect,
     onMenu,
     onPoint,
-    markUnder: (event) => markAt(marks, pointOnStage(svg.current!, viewBox, event)),
+    markUnder: (event) => props.markAt?.(marks, pointOnStage(svg.current!, viewBox, event)) ?? null,
   });
   const cutting = usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut });
   const isSelected = (mark: Mark) =>

@@ -1,10 +1,10 @@
 /** All that a figure says besides its author's sentences. */
 import { startupTexts } from '../core/startup-texts';
-import { scenarioErrorTexts } from '../scenario-text/scenario-errors';
+import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts = {
   stage: startupTexts.stage,
-  errors: scenarioErrorTexts,
+  errors: refusalTexts,
   back: 'Back',
   next: 'Next',
   again: 'Start over',

@@ -69,6 +69,9 @@ function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'nev
   return server ? `${server} never ${what}: no request reaches it.` : 'No request reaches a server.';
 }
 
+const describeWrapped = (text: string) =>
+  `“${text}” is not read as a part of the sentence above it. Write a sentence on one line, or put an empty line between the two.`;
+
 function describeProblem(problem: ScenarioProblem): string {
   switch (problem.type) {
     case 'limit':
@@ -127,7 +130,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'lateSetup':
       return 'Servers and options come before the first thing that happens. The line “scene” begins another cluster.';
     case 'wrapped':
-      return NOTES.wrapped(problem.text);
+      return describeWrapped(problem.text);
     case 'strayOption':
       return 'An option belongs below a question, which begins with “?”.';
     case 'strayDetail':
@@ -260,8 +263,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   unknownStep: (text, hint) => `There is no step “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
   moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
   cross: (text) => `“${text}” marks this option as right. Leave the box of a wrong option empty.`,
-  wrapped: (text) =>
-    `“${text}” is not read as a part of the sentence above it. Write a sentence on one line, or put an empty line between the two.`,
+  wrapped: describeWrapped,
   placeholder: (text) =>
     `“${text}” is shown as it is. Only {word} is replaced, in sentences and commands below a line such as “word tea”.`,
   harmless: (text) => `The wrong option “${text}” ends just like the right one. Play on until its harm shows.`,
@@ -269,9 +271,15 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   unknownChapter: (text, hint) => `There is no chapter “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
 };
 
-export const scenarioErrorTexts = {
-  note: ({ type, line, text, hint }: ReadingNote): string => `Line ${line}: ${NOTES[type](text, hint)}`,
+/** Figures show no notes, so they load only these. */
+export const refusalTexts = {
   /** Without the line, for an editor that marks it. */
   problem: describeProblem,
   error: (error: ScenarioError): string => `Line ${error.line}: ${describeProblem(error)}`,
+};
+
+export const scenarioErrorTexts = {
+  problem: refusalTexts.problem,
+  error: refusalTexts.error,
+  note: ({ type, line, text, hint }: ReadingNote): string => `Line ${line}: ${NOTES[type](text, hint)}`,
 };

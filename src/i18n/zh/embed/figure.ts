@@ -1,10 +1,10 @@
 import type { figureTexts as en } from '../../en/embed/figure';
 import { startupTexts } from '../core/startup-texts';
-import { scenarioErrorTexts } from '../scenario-text/scenario-errors';
+import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts: typeof en = {
   stage: startupTexts.stage,
-  errors: scenarioErrorTexts,
+  errors: refusalTexts,
   back: '上一步',
   next: '下一步',
   again: '从头再看',

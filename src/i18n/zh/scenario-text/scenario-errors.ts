@@ -61,6 +61,9 @@ function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'nev
   return server ? `请求到不了 ${server}，它不会${verb[what]}。` : '请求到不了任何节点。';
 }
 
+const describeWrapped = (text: string) =>
+  `“${text}”不会接在上一行的句子后面。一句话请写在同一行；如果是两回事，中间空一行。`;
+
 function describeProblem(problem: ScenarioProblem): string {
   switch (problem.type) {
     case 'limit':
@@ -119,7 +122,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'lateSetup':
       return '节点和选项要写在第一个动作之前。要换一个集群，先写一行“场景”。';
     case 'wrapped':
-      return NOTES.wrapped(problem.text);
+      return describeWrapped(problem.text);
     case 'strayOption':
       return '选项要紧跟在以“?”开头的问题下面。';
     case 'strayDetail':
@@ -250,15 +253,20 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   unknownStep: (text, hint) => `没有“${text}”这一步。${hint === undefined ? '' : `是不是 ${hint}？`}`,
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
   cross: (text) => `打了“${text}”的选项被当作正确答案。错误选项的方框请留空。`,
-  wrapped: (text) => `“${text}”不会接在上一行的句子后面。一句话请写在同一行；如果是两回事，中间空一行。`,
+  wrapped: describeWrapped,
   placeholder: (text) => `“${text}”会原样显示。只有句子和命令里的 {word} 会被替换，而且前面要有“读者的词 茶”这样一行。`,
   harmless: (text) => `错误选项“${text}”的结局和正确选项一模一样。请接着往下演，直到看得出它的害处。`,
   unknownEntry: (text) => `到这一步，还没有哪个节点有条目 ${text}。`,
   unknownChapter: (text, hint) => `没有“${text}”这一章。${hint === undefined ? '' : `是不是 ${hint}？`}`,
 };
 
-export const scenarioErrorTexts: typeof english = {
-  note: ({ type, line, text, hint }) => `第 ${line} 行：${NOTES[type](text, hint)}`,
+export const refusalTexts: Omit<typeof english, 'note'> = {
   problem: describeProblem,
   error: (error) => `第 ${error.line} 行：${describeProblem(error)}`,
+};
+
+export const scenarioErrorTexts: typeof english = {
+  problem: refusalTexts.problem,
+  error: refusalTexts.error,
+  note: ({ type, line, text, hint }) => `第 ${line} 行：${NOTES[type](text, hint)}`,
 };
