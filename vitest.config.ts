@@ -4,8 +4,9 @@ import { defineConfig } from 'vitest/config';
 import { PREACT_ALIAS, SITE_URL_DEFINE } from './src/build/build-options.ts';
 
 const SLOW = '**/*.slow.test.ts';
+const DOM = '**/*.dom.test.{ts,tsx}';
 /** The package's React component runs in its host's React, like the site. */
-const EMBED = 'src/embed/**/!(react).test.{ts,tsx}';
+const EMBED = 'src/embed/**/!(react|*.slow).test.{ts,tsx}';
 
 // Modes: `full` picks a new seed, and runs the whole of each sample; `golden` rewrites the golden files.
 export default defineConfig(({ mode }) => {
@@ -20,8 +21,6 @@ export default defineConfig(({ mode }) => {
     define: SITE_URL_DEFINE,
     plugins: [react()],
     test: {
-      // Component tests choose happy-dom with a docblock at the top of the file.
-      environment: 'node',
       setupFiles: ['src/testing/setup.ts'],
       // Other style sheets are empty in tests. Figures and drawings read these.
       css: { include: [/\?inline$/] },
@@ -33,14 +32,24 @@ export default defineConfig(({ mode }) => {
       maxWorkers: '100%',
       // Since Node 25, its own `localStorage` would hide that of happy-dom.
       execArgv: ['--no-experimental-webstorage'].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)),
+      // A worker starts anew whenever the environment changes, so each project has only one.
       projects: [
-        { extends: true, test: { name: 'unit', include: ['{src,e2e}/**/*.test.{ts,tsx}'], exclude: [SLOW, EMBED] } },
-        { extends: true, test: { name: 'slow', include: [`src/${SLOW}`], exclude: [EMBED] } },
+        {
+          extends: true,
+          test: { name: 'unit', include: ['{src,e2e}/**/*.test.{ts,tsx}'], exclude: [SLOW, DOM, EMBED] },
+        },
+        { extends: true, test: { name: 'dom', include: [`src/${DOM}`], environment: 'happy-dom' } },
+        { extends: true, test: { name: 'slow', include: [`src/${SLOW}`] } },
         {
           extends: true,
           resolve: { alias: PREACT_ALIAS },
           // Aliases reach only the libraries that Vite transforms.
-          test: { name: 'embed', include: [EMBED], server: { deps: { inline: ['zustand', 'framer-motion'] } } },
+          test: {
+            name: 'embed',
+            include: [EMBED],
+            environment: 'happy-dom',
+            server: { deps: { inline: ['zustand', 'framer-motion'] } },
+          },
         },
       ],
     },

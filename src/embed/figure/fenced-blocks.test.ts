@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import { showFencedBlocks, sourceTextOf } from './fenced-blocks';
 

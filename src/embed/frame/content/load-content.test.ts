@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import { FEATURED_SCENARIOS } from '../../../content/featured-scenarios';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { Component, type ReactNode, Suspense } from 'react';
 import { expect, test, vi } from 'vitest';
 import { createStrictRoot } from '../testing/strict-root';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { latestText, savedTexts, saveText, withTitles } from './saved-texts';
 

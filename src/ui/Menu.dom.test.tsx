@@ -1,5 +1,3 @@
-// @vitest-environment happy-dom
-
 import { afterEach, expect, test, vi } from 'vitest';
 import { createStrictRoot } from '../testing/strict-root';
 import { Menu, type MenuItem } from './Menu';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { describe, expect, it } from 'vitest';
 import { chapterActionForKey } from '../../steps/reader-keys';
 import { listenToSwipes } from './chapter-keys-and-swipes';

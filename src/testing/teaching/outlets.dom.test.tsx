@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** Every other output (embed, slide, export and so on) shows the same marks, sentence and question as the page. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, describe, expect, test } from 'vitest';

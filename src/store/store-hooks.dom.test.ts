@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { act, createElement, useEffect } from 'react';
 import { expect, test } from 'vitest';
 import { createRaftRun } from '../engine/sim';

@@ -1,5 +1,3 @@
-// @vitest-environment happy-dom
-
 import { expect, test, vi } from 'vitest';
 import {
   DIALOG_TEXTS,

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 /** Whatever the parser takes for a note or a marking guide reaches no outlet for an audience. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

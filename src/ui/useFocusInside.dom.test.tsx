@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { act, useRef } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createStrictRoot } from '../testing/strict-root';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { canvasQtiZip, type LmsQuizItem, moodleQuizXml } from './lms-quiz-export';

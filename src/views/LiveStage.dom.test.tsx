@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { act, Profiler } from 'react';
 import { expect, test } from 'vitest';
 import { TextsProvider } from '../i18n';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { act } from 'react';
 import type { Root } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
 import { patchZoomedRects } from './css-zoom-rect-patch';
 
