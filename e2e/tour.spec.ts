@@ -63,11 +63,8 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
 }
 
-for (const [width, tag] of [
-  [680, undefined],
-  [358, '@slow'],
-] as const) {
-  test(`an embed of ${width} px is the whole tour, and can be taken over`, { tag }, async ({ page }) => {
+for (const width of [680, 358]) {
+  test(`an embed of ${width} px is the whole tour, and can be taken over`, { tag: '@slow' }, async ({ page }) => {
     await emulateReducedMotion(page);
     await page.setViewportSize({ width, height: 580 });
     await page.goto('./embed.html#story=tour');
