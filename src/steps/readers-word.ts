@@ -1,6 +1,7 @@
 /** The reader's own word in a lesson. Runs always write the usual one; only what is shown changes. */
 import type { Operation } from '../engine/cluster-model';
 import type { Lesson, ScenarioStep, Sentence } from '../engine/scenario-text';
+import type { PartTeaching } from '../engine/scenario-text/scenario-types';
 import { WORD_PLACEHOLDER } from '../engine/scenario-text/syntax/lesson-words';
 import type { Run } from '../engine/sim';
 
@@ -33,5 +34,12 @@ export function wordingWith({ word: usual, scenes }: Lesson, own = usual ?? '') 
     text: inText(sentence.text),
     spans: sentence.spans.map((span) => ({ ...span, text: inText(span.text) })),
   });
-  return { inText, inSentence, words: usual === null ? undefined : { [own]: usual, [usual]: own } };
+  const inTeaching = ({ opening, rule, exercise, marking, ...rest }: PartTeaching): PartTeaching => ({
+    ...rest,
+    opening: opening && inText(opening),
+    rule: rule && inText(rule),
+    exercise: exercise && inText(exercise),
+    marking: marking?.map(inText),
+  });
+  return { inText, inSentence, inTeaching, words: usual === null ? undefined : { [own]: usual, [usual]: own } };
 }

@@ -29,7 +29,7 @@ interface TellingOptions {
  */
 export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = {}): readonly TextStep[] {
   const voice = voiceOf(lesson);
-  const { words, inText, inSentence } = wordingWith(lesson, word);
+  const { words, inText, inSentence, inTeaching } = wordingWith(lesson, word);
   const keepsHues = lesson.scenes.some(({ steps }) => steps.some(({ view }) => !view.hidden.includes('terms')));
   const shared = { words, wording: stageWordingOf(voice), keepsHues };
   const scenes = lesson.scenes.filter(({ isSecondCase }) => !isSecondCase);
@@ -58,7 +58,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
       number,
       line,
       part,
-      teaching,
+      teaching: teaching && inTeaching(teaching),
       invites,
       chapter,
       isSkipped,
@@ -108,7 +108,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = 
       number: before,
       line: null,
       part: steps[0]?.part,
-      teaching: steps[0]?.teaching,
+      teaching: written[0]?.teaching,
       hidesRules: asksFrom(scene, 0),
       id: place === 0 ? '0' : `${place + 1}-scene`,
       time: start,

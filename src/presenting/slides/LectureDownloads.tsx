@@ -159,6 +159,8 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
             {canEncodeVideo() ? texts.film : texts.frames}
           </Button>
         )}
+      </div>
+      <div className="stack take-away">
         <Checkbox label={texts.withNotes} checked={withNotes} onChange={setWithNotes} />
         <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />
       </div>

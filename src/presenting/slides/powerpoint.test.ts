@@ -48,11 +48,12 @@ test('without notes, no file holds them', async () => {
   expect(Object.values(await filesOf(false)).join()).not.toContain('secret');
 });
 
-const PARTS = `## Marked
+const PARTS = `word tea
+## Marked
 S1: leader / S2: / S3:
 > One.
 opening Three servers.
-rule A rule.
+rule A rule for “{word}”.
 note A secret.
 > Two.
 key step
@@ -61,15 +62,15 @@ key step
 > Four.`;
 
 async function slidesOfParts() {
-  const { steps } = await planOfStory(storyOfLesson(lessonOrThrow(PARTS)), 'en', '');
+  const { steps } = await planOfStory(storyOfLesson(lessonOrThrow(PARTS)), 'en', 'owl');
   return withOpeningsAndRules('', [{ slides: steps, isWhole: true }], 'en');
 }
 
 test('a short deck has the key steps of a part that names some, and all steps of any other', async () => {
   const slides = await slidesOfParts();
   const sentences = (isWhole: boolean) => deckStepsOf(slides, isWhole).map(({ step }) => step.sentence.text);
-  expect(sentences(false)).toEqual(['Three servers.', 'Two.', 'A rule.', 'Three.', 'Four.']);
-  expect(sentences(true)).toEqual(['Three servers.', 'One.', 'Two.', 'A rule.', 'Three.', 'Four.']);
+  expect(sentences(false)).toEqual(['Three servers.', 'Two.', 'A rule for “owl”.', 'Three.', 'Four.']);
+  expect(sentences(true)).toEqual(['Three servers.', 'One.', 'Two.', 'A rule for “owl”.', 'Three.', 'Four.']);
 });
 
 test('each slide of an own lesson links to its step, and its part’s opening and rule to the first', async () => {

@@ -34,6 +34,8 @@ const LAYOUTS = {
 
 const COLOURS = { ink: '16191D', quiet: '555C66', wrong: 'B3261E' };
 
+const PART_NAME = { fontSize: 24, color: COLOURS.quiet, valign: 'bottom' } as const;
+
 /** XML cannot hold control characters. */
 const printable = (text: string) => text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '');
 
@@ -74,7 +76,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
   Object.assign(deck, { layout: 'LAYOUT_WIDE', title: printable(options.title), author: '', company: '', subject: '' });
   for (const [name, { title, body, picture }] of Object.entries(LAYOUTS)) {
     const [heading, text] = picture
-      ? [{ fontSize: 24, color: COLOURS.quiet }, 'middle' as const]
+      ? [PART_NAME, 'middle' as const]
       : [{ fontSize: 44, color: COLOURS.ink }, 'top' as const];
     deck.defineSlideMaster({
       title: name,
@@ -101,6 +103,9 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
     const slide = deck.addSlide({ masterName: layout });
     slide.addText(printable(step.heading ?? step.inPart?.title ?? options.title), { placeholder: 'title', lang });
     slide.addText(wordsOf(step, lang), { placeholder: 'body' });
+    // The title of a rule does not name its part.
+    if (step.inPart && step.heading !== undefined && step.heading !== step.inPart.title)
+      slide.addText(printable(step.inPart.title), { ...TITLE, ...PART_NAME, x: LAYOUTS.words.title.x, lang });
     if (picture !== null)
       slide.addImage({
         data: dataUrlOf(picture.png),

@@ -47,7 +47,8 @@ export function LectureList() {
           {withTitles(own).map((saved) => (
             <li key={saved.key}>
               <TextRow
-                {...saved}
+                text={saved.text}
+                title={saved.title}
                 onRemove={() => {
                   removeText(saved);
                   removed(saved.title, () => restoreText(saved));
@@ -123,7 +124,11 @@ export function lectureFileErrorText(
   return typeof text === 'string' ? text : text(detail as never);
 }
 
-function TextRow({ text, title, onRemove }: SavedText & { readonly title: string; readonly onRemove: () => void }) {
+function TextRow({
+  text,
+  title,
+  onRemove,
+}: Pick<SavedText, 'text'> & { readonly title: string; readonly onRemove: () => void }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const open = () => {
     const scene = compileScenario(text);

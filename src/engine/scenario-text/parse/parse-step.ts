@@ -56,7 +56,7 @@ const TOPICS = {
 const NAME = /^\p{L}[\p{L}\d-]{0,39}$/u;
 
 export const SKIP_LINE = /^\s*(?:skip|跳过)\s*$/i;
-export const KEY_STEP_LINE = /^\s*(?:key step|重点步骤)\s*$/i;
+export const KEY_STEP_LINE = /^\s*(?:key step|关键步骤)\s*$/i;
 
 /** @param text the normalized line */
 export function detailsOf(text: string, names: readonly string[]): StepDetails {
