@@ -21,7 +21,7 @@ import {
   useStepOfShownCaption,
   useToldSlideStep,
 } from './lecture-hooks';
-import { type PenStroke, slidePointUnderPointer } from './overlay-state';
+import { type PenStroke, SLIDE_UNITS, slidePointUnderPointer } from './overlay-state';
 import type { SlideStep } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
 import { SlideLines, SlideWords } from './SlideWords';
@@ -263,7 +263,12 @@ function Overlays({ quiet, children }: { readonly quiet: boolean; readonly child
   return (
     <div ref={box} className={`slide__over${tool === null ? '' : ` has-${tool}`}`}>
       {children}
-      <svg className="slide__ink" viewBox="0 0 1000 562" preserveAspectRatio="none" aria-hidden="true">
+      <svg
+        className="slide__ink"
+        viewBox={`0 0 ${SLIDE_UNITS.width} ${SLIDE_UNITS.height}`}
+        preserveAspectRatio="none"
+        aria-hidden="true"
+      >
         {ink.map((stroke, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: strokes have no other identity.
           <path key={i} d={polylinePath(stroke)} />

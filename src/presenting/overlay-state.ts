@@ -15,7 +15,9 @@ export interface LectureOverlayState {
 
 export const NO_LECTURE_OVERLAYS: LectureOverlayState = { black: false, focus: null, qr: false, hands: {} };
 
-/** A point of the picture, which is 1000 units wide; the height has the same scale. */
+/** The units of a slide, whatever its proportions, so that windows of different shapes agree on a point. */
+export const SLIDE_UNITS = { width: 1000, height: 562 };
+
 export type SlidePoint = readonly [x: number, y: number];
 export type PenStroke = readonly SlidePoint[];
 
@@ -73,10 +75,9 @@ export function slidePointUnderPointer(
   x: number,
   y: number,
 ): SlidePoint {
-  const unit = 1000 / Math.max(1, box.width);
   return [
-    Math.round(clamp((x - box.left) * unit, 0, 1000)),
-    Math.round(clamp((y - box.top) * unit, 0, box.height * unit)),
+    Math.round(clamp((x - box.left) / Math.max(1, box.width)) * SLIDE_UNITS.width),
+    Math.round(clamp((y - box.top) / Math.max(1, box.height)) * SLIDE_UNITS.height),
   ];
 }
 
