@@ -149,7 +149,10 @@ go on`);
     run();
     return [player.state().step.sentence.text, leaders()];
   };
-  expect(seenAfter(() => player.choose(0))).toEqual(['S1 wins.', [1]]);
+  player.choose(0);
+  // The harm is told only once it is seen.
+  expect([player.state().step.sentence.text, player.state().tried]).toEqual(['You are S2.', [0]]);
+  expect(seenAfter(() => {})).toEqual(['S1 wins.', [1]]);
   expect(seenAfter(() => player.next())).toEqual(['You are S2.', []]);
   expect(player.state().tried).toEqual([0]);
   expect(seenAfter(() => player.choose(1))).toEqual(['You refuse.', []]);

@@ -6,7 +6,7 @@ import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/s
 import { toldStepIndex } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { stageMoveOf, viewOfStep } from '../steps/step-stage';
-import { sequelOf } from '../steps/turns';
+import { narratedStep, sequelOf } from '../steps/turns';
 import { stepsOfFigure, wordsOf } from './figure-content';
 import { stepAfterAction } from './reader-action';
 
@@ -170,9 +170,10 @@ export class FigurePlayer {
     const { steps, written } = this.player;
     const position = this.player.position();
     const told = toldStepIndex(position);
-    const tried = position.turn?.index === told ? position.turn.tried : undefined;
+    const step = narratedStep(steps, position);
+    const tried = position.turn && steps[position.turn.index] === step ? position.turn.tried : undefined;
     const sequel = sequelOf(steps, position);
-    this.update({ step: steps[told], tried, sequel, ...(written === this.steps && { index: told }) });
+    this.update({ step, tried, sequel, ...(written === this.steps && { index: told }) });
   }
 
   private update(changes: Partial<FigureState>): void {
