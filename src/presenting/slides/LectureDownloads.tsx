@@ -59,6 +59,8 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
   const [withNotes, setWithNotes] = useState(
     () => hasOurNotes || parseLectureAddress(address)?.source.type === 'chapter',
   );
+  // A PowerPoint file stays with the lecturer, whereas the other slides are often put on the web.
+  const [withSpeakerNotes, setWithSpeakerNotes] = useState(true);
   const [isWhole, setWhole] = useState(false);
   const { running, start, cancel } = useExportJob<Download>();
   const isBusy = running !== null;
@@ -107,9 +109,14 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
       const picture = png && { png, description: descriptionOf(step, still) };
       slides.push({ step, picture, url: site && liveUrlOf(step, steps, site) });
     }
-    const file = await powerPointOf(slides, { title, language: all.language, withNotes, linkLabel: texts.liveLink });
+    const file = await powerPointOf(slides, {
+      title,
+      language: all.language,
+      withNotes: withSpeakerNotes,
+      linkLabel: texts.liveLink,
+    });
     downloadBlobWithSafeName(new Blob([file as BlobPart]), title, 'pptx');
-    say(texts.powerPointMade(withNotes));
+    say(texts.powerPointMade(withSpeakerNotes));
   };
   const make = async (what: Download, progress: VideoJob['progress']) => {
     const source = parseLectureAddress(address);
@@ -139,10 +146,20 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
   };
   return (
     <>
-      <div className="wrap">
-        <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('powerpoint')}>
+      <div className="wrap take-away__options">
+        <Button
+          variant="primary"
+          icon={<Icon name="save" />}
+          aria-disabled={isBusy}
+          onClick={() => begin('powerpoint')}
+        >
           PowerPoint
         </Button>
+        <Checkbox label={texts.speakerNotes} checked={withSpeakerNotes} onChange={setWithSpeakerNotes} />
+        <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />
+      </div>
+      <p className="take-away">{texts.powerPointAbout(withSpeakerNotes)}</p>
+      <div className="wrap">
         <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('slides')}>
           {texts.slides}
         </Button>
@@ -159,15 +176,13 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
             {canEncodeVideo() ? texts.film : texts.frames}
           </Button>
         )}
-      </div>
-      <div className="stack take-away">
         <Checkbox label={texts.withNotes} checked={withNotes} onChange={setWithNotes} />
-        <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />
       </div>
       <p className="take-away" role="status">
-        {running?.kind === 'film' ? texts.filming(Math.round(running.part * 100)) : said || texts.slidesAbout}
+        {running?.kind === 'film'
+          ? texts.filming(Math.round(running.part * 100))
+          : said || texts.slidesAbout(withNotes)}
       </p>
-      {withNotes && <p className="take-away">{texts.holdsNotes}</p>}
       {canEncodeVideo() ? null : <p className="take-away">{texts.cannotRecord}</p>}
       {shot === null ? null : (
         <div aria-hidden="true" inert>

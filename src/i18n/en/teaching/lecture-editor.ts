@@ -48,10 +48,12 @@ export const lectureEditorTexts = {
   hasNotes: 'They contain the notes: S shows them, to anybody who has the files.',
   hasNoNotes: 'They contain no notes.',
   /** Shown beside the buttons for slides and pictures. */
-  slidesAbout:
-    'The PowerPoint file has editable text, and a picture on each slide. Slides for reveal.js work offline, with live clusters. Pictures are 1920 × 1080.',
-  allSteps: 'PowerPoint with all steps, not only the key steps',
-  holdsNotes: 'The slides will hold the notes, for anybody who gets the file.',
+  slidesAbout: (hasNotes: boolean) =>
+    `The slides are for reveal.js. They work offline, with live clusters, and hold ${hasNotes ? 'the' : 'no'} notes. Pictures are 1920 × 1080.`,
+  speakerNotes: 'Speaker’s notes',
+  allSteps: 'All steps',
+  powerPointAbout: (hasNotes: boolean) =>
+    `A picture and editable text for each key step, or for all. The file holds ${hasNotes ? 'the notes, for anybody who gets it' : 'no notes'}.`,
   powerPointMade: (hasNotes: boolean) =>
     `The PowerPoint file is in your downloads, ${hasNotes ? 'with' : 'without'} the notes.`,
   liveLink: 'See it move in Raftarium',

@@ -46,10 +46,12 @@ export const lectureEditorTexts: typeof english = {
   withNotes: '幻灯片附带备注',
   hasNotes: '其中含有备注，拿到文件的人按 S 都能看到。',
   hasNoNotes: '其中不含备注。',
-  slidesAbout:
-    'PowerPoint 文件里的文字可以编辑，每页配一张图。幻灯片用 reveal.js 播放，没有网络也行，里面的集群是活的。图片为 1920 × 1080。',
-  allSteps: 'PowerPoint 包含全部步骤（默认只有关键步骤）',
-  holdsNotes: '幻灯片里会带上备注，拿到文件的人都能看到。',
+  slidesAbout: (hasNotes: boolean) =>
+    `幻灯片用 reveal.js 播放，没有网络也行，里面的集群是活的，${hasNotes ? '带' : '不带'}备注。图片为 1920 × 1080。`,
+  speakerNotes: '演讲者备注',
+  allSteps: '全部步骤',
+  powerPointAbout: (hasNotes: boolean) =>
+    `每页一张图，文字可以编辑，默认只有关键步骤。${hasNotes ? '文件里带着备注，拿到的人都能看到' : '文件里没有备注'}。`,
   powerPointMade: (hasNotes: boolean) => `PowerPoint 文件已下载，${hasNotes ? '含' : '不含'}备注。`,
   liveLink: '到 Raftarium 看动画',
   making: (done: number, count: number) => `正在绘制第 ${done} 张，共 ${count} 张…`,
