@@ -123,14 +123,8 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWho
       </li>
     );
   const stepOf = (step: SlideStep, i: number, isThird: boolean) => (
-    <li
-      key={step.id}
-      className={
-        stepNeedsFullWidth(step) ? `is-wide${opensPart(step) ? ' is-heading' : ''}` : isThird ? 'is-small' : undefined
-      }
-      lang={step.voice?.language}
-    >
-      <PrintedStepPicture step={step} still={stills[i]} width={isThird ? 216 : 284} />
+    <li key={step.id} className={classOf(step, isThird)} lang={step.voice?.language}>
+      <PrintedStepPicture step={step} still={stills[i]} width={isThird ? 216 : 270} />
       <SlideWords
         step={step}
         number={!step.continues && !step.heading && <b>{countLectureSteps(all.slice(0, all.indexOf(step) + 1))} </b>}
@@ -199,6 +193,14 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWho
       </Suspense>
     </main>
   );
+}
+
+function classOf(step: SlideStep, isSmall: boolean): string | undefined {
+  if (opensPart(step)) return 'is-wide is-heading';
+  if (step.isList) return 'is-wide is-list';
+  if (step.heading !== undefined && step.inPart) return 'is-wide is-rule';
+  if (stepNeedsFullWidth(step)) return 'is-wide';
+  return isSmall ? 'is-small' : undefined;
 }
 
 /** Replaces the address, so that Back leads to the page before this one. */
