@@ -82,9 +82,7 @@ const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   const before = steps[steps.indexOf(step) - 1];
-  // A slide of text shows no cluster that this one could differ from.
-  if (before === undefined || 'heading' in before || !showsStage(before) || !isNewCluster(before, step))
-    return undefined;
+  if (before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
   // A turn or a new part shows a new example; it does not replay the previous one with the rule on.
   const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
   return isAgain && protocolKitOf(step.run).hasRoles ? 'byTheRules' : 'newExample';
@@ -131,10 +129,12 @@ export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => 
 
 /** @param trace that of the step which is being played to */
 export function stageMoveOf(
-  { from, to, lead, settle, hold }: StepMotion,
+  { to, lead, settle, hold, ...motion }: StepMotion,
   steps: readonly Step[],
   trace: Trace,
 ): StageMove {
+  // A step of words has no picture that could turn into this one.
+  const from = motion.from.heading === undefined ? motion.from : to;
   const isSameRun = from.run === to.run && (from.group ?? 1) === (to.group ?? 1);
   const before = { trace: isSameRun ? trace : traceOfStep(from), time: from.time, view: viewOfStep(from, steps) };
   return { from: before, until: to.time, lead, settle, hold, isNewCluster: isNewCluster(from, to) };

@@ -98,6 +98,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly scenario?: string | null;
   /** What to select at this step. */
   readonly point?: () => StageSelectionTarget | null;
+  /** The step has only words: this title, which may be empty, and its sentence. */
+  readonly heading?: string;
   /** Shown in place of the cluster. Nothing is played to or from it. */
   readonly figure?: StepFigure;
   /** Runs of several protocols, side by side in place of `run`, with a caption for each protocol. */
@@ -204,4 +206,5 @@ export function stepIndexAt(steps: readonly Step[], index: number, time: Microse
 export const rightChoicesOf = (options: readonly QuestionOption[]): readonly number[] =>
   options.flatMap(({ correct }, i) => (correct ? i : []));
 
-export const showsStage = ({ figure, together }: Step): boolean => figure === undefined && together === undefined;
+export const showsStage = ({ heading, figure, together }: Step): boolean =>
+  heading === undefined && figure === undefined && together === undefined;

@@ -9,9 +9,7 @@ import type { LectureAddress } from '../lecture-address';
 import type { ClassPollQuestion } from '../poll';
 
 export interface SlideStep extends Step {
-  /** The slide has only words: this title, which may be empty, and the caption. */
-  readonly heading?: string;
-  /** The lines of that caption are a list. */
+  /** On a slide of words: the lines of its sentence are a list. */
   readonly isList?: true;
   /** The presenter's notes; may be empty. */
   readonly notes: string;
@@ -64,7 +62,7 @@ export const countLectureSteps = (steps: readonly SlideStep[]): number =>
 /** Leaves out each question's answer, and its notes, which may tell it, too. After a prediction the story goes on. */
 export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.flatMap((step, i) => {
-    if (step.isQuestion) return { ...step, notes: '' };
+    if (step.isQuestion || (opensPart(step) && steps[i + 1].isQuestion)) return { ...step, notes: '' };
     if (!steps[i - 1]?.isQuestion) return step;
     return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
@@ -80,7 +78,7 @@ export const presenterNotesOf = ({ notes, inPart }: SlideStep): string =>
   [notes, notes.includes(inPart?.notes ?? '') ? '' : inPart?.notes].filter(Boolean).join('\n\n');
 
 /** Whether its picture is too wide to have words beside it. */
-export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step) || step.heading !== undefined;
+export const stepNeedsFullWidth = (step: SlideStep): boolean => !showsStage(step);
 
 /** A step's notes without the lines of the previous step, so that a handout prints them once. */
 export function withoutRepeatedNotes({ notes, source }: SlideStep, before: SlideStep | undefined): string {

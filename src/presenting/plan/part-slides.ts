@@ -9,8 +9,8 @@ import { type SlideStep, textSlideOf } from './lecture-plan';
  * the questions that are kept.
  */
 export function withParts(slides: readonly SlideStep[]): readonly SlideStep[] {
-  const inParts = partsOf(slides).flatMap(({ title, steps }) => {
-    const inPart = { title, notes: steps[0].notes };
+  const inParts = partsOf(slides).flatMap(({ steps }) => {
+    const [{ inPart }] = steps;
     const turn = steps.findIndex(({ question }) => question?.turn);
     const isKept = (i: number): boolean =>
       steps[i].isKey || i === turn || (steps[i - 1]?.isQuestion === true && isKept(i - 1));
@@ -43,6 +43,7 @@ export async function withOpeningsAndRules(
   const slideSaying = ({ type, id, title, text, at }: PartSentence<SlideStep>): SlideStep => ({
     ...slide(id, type === 'opening' || isForeign ? title : words.rule, text),
     inPart: at.inPart,
+    notes: (type === 'opening' && at.inPart?.notes) || '',
   });
   const body = groups.flatMap(({ slides, isWhole }) => (isWhole ? withOpenings(slides, slideSaying) : slides));
   const rules = parts.flatMap(({ steps }) => steps[0].teaching?.rule ?? []);

@@ -27,13 +27,15 @@ export async function planOfStory(story: Story, language: Language, word = store
     const sentence = isUnsaid && step.id === '0' ? plainSentence(words.start) : step.sentence;
     const section = step.teaching?.section;
     const source = step.source ?? (section === undefined ? undefined : { section, text: section });
+    const notes = [source?.text, step.notes, step.tryIt].filter(Boolean);
     return {
       ...step,
       sentence,
       name: sentence.text || formatInstant(step.time),
       source,
       minutes: step.teaching?.minutes,
-      notes: [source?.text, step.notes, step.tryIt, ...answer].filter(Boolean).join('\n'),
+      notes: [...notes, ...answer].join('\n'),
+      ...(step.part !== undefined && { inPart: { title: step.part, notes: notes.join('\n') } }),
       showsFaults: story.lesson !== undefined,
       explains: isUnsaid && sentence.text === '',
       origin: { story: story.id, stepId: step.id, word },
@@ -70,7 +72,7 @@ export async function planOfStory(story: Story, language: Language, word = store
       const runDecides = answer.asks !== undefined || (i + 1 < steps.length && steps[i + 1].question === undefined);
       return runDecides
         ? [asking]
-        : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, continues: true }];
+        : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, part: undefined, continues: true }];
     });
   return { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word))) };
 }

@@ -1,13 +1,7 @@
 /** A lecture as a PowerPoint file: a picture on each slide, and all words as text. */
 import PptxGenJS from 'pptxgenjs';
 import type { Sentence } from '../../engine/scenario-text';
-import {
-  answeredQuestionOf,
-  opensPart,
-  printedSentenceOf,
-  type SlideStep,
-  stepNeedsFullWidth,
-} from '../plan/lecture-plan';
+import { answeredQuestionOf, printedSentenceOf, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
 
 export interface DeckSlide {
   readonly step: SlideStep;
@@ -112,8 +106,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
         altText: printable(picture.description),
         ...LAYOUTS[layout].picture,
       });
-    const notes = opensPart(step) ? step.inPart?.notes : step.notes;
-    if (options.withNotes && notes) slide.addNotes(printable(notes));
+    if (options.withNotes && step.notes) slide.addNotes(printable(step.notes));
     if (url === null) continue;
     slide.addText([{ text: options.linkLabel, options: { hyperlink: { url }, lang } }], {
       x: 8,

@@ -39,7 +39,8 @@ function Explanation() {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
   const words = useTexts(LECTURE_TEXTS).presenter;
-  if (plan.steps[place.index].together !== undefined) return null;
+  const { together, heading } = plan.steps[place.index];
+  if (together !== undefined || heading !== undefined) return null;
   return (
     <div className="presenter__why">
       <h2>{words.why}</h2>

@@ -10,6 +10,7 @@ import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan
 import { plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
+import { stageMoveOf, traceOfStep } from '../../steps/step-stage';
 import { importLinkCodec } from '../../store';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
@@ -68,6 +69,11 @@ test('each part stands between its opening and its rule, and names a few key ste
     expect([slides[0].heading, slides[1].id, slides.at(-1)?.heading]).toEqual([title, `${i + 1}`, 'The rule']);
     expect(own.filter(({ isKey }) => isKey).length, title).toBeOneOf([2, 3, 4, 5, 6]);
     for (const slide of slides) expect(presenterNotesOf(slide)).toContain(own[0].notes);
+    // The first step may be left out, and its answer is not that of later questions.
+    expect(slides[0].notes).toContain(own[0].notes);
+    expect(presenterNotesOf(slides[slides.length - 1])).not.toContain('Right answer');
+    const move = stageMoveOf({ from: slides[0], to: slides[1], lead: 0, settle: 0 }, steps, traceOfStep(slides[1]));
+    expect(move.from.trace, 'no other cluster is seen after the opening').toBe(traceOfStep(slides[1]));
   }
 });
 
