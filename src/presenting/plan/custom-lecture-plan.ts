@@ -167,6 +167,8 @@ function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): Sli
     name,
     minutes,
     notes: [notes, slide.notes].filter((text) => text !== '').join('\n\n'),
+    // What the lecturer has written belongs in a short deck, too.
+    ...(caption + notes !== '' && { isMinor: false }),
     ...(caption !== '' && { sentence, about: { ...slide.about, ...named }, explains: false }),
   };
 }

@@ -16,7 +16,7 @@ export function deckStepsOf(all: readonly SlideStep[], isWhole: boolean) {
   });
 }
 
-/** PowerPoint opens no longer link. */
+/** Office limits a link to about this many characters. */
 const LONGEST_URL = 2000;
 
 /** Where a slide plays in the reader. The opening and the rule of a part lead to its first step. */

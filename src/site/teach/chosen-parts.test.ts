@@ -7,7 +7,7 @@ import { forAudience } from '../../engine/share/for-audience';
 import { stepsOfFigure } from '../../figure/figure-content';
 import { loadTexts } from '../../i18n';
 import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
-import { plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
+import { keyStepsOf, plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { stageMoveOf, traceOfStep } from '../../steps/step-stage';
@@ -75,6 +75,16 @@ test('each part stands between its opening and its rule, and names a few key ste
     const move = stageMoveOf({ from: slides[0], to: slides[1], lead: 0, settle: 0 }, steps, traceOfStep(slides[1]));
     expect(move.from.trace, 'no other cluster is seen after the opening').toBe(traceOfStep(slides[1]));
   }
+});
+
+test('a step with the lecturer’s own notes is a key step', async () => {
+  const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
+  const notesOf = async (notes: string) => {
+    const steps = [{ type: 'part', chapter: 'tour', cue: 'raft', notes } as const];
+    const plan = await loadCustomLecturePlan({ name: '', steps }, context);
+    return keyStepsOf(plan.steps).find(({ id }) => id === '1')?.notes;
+  };
+  expect([await notesOf(''), await notesOf('Mine.')]).toEqual([undefined, expect.stringContaining('Mine.')]);
 });
 
 test('neighbours are embedded as a range of their tour, others as a lesson', async () => {
