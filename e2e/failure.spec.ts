@@ -111,6 +111,10 @@ test('the error of an injected script leaves the page alone; after our own, a re
   await expect(page.getByRole('alert').getByRole('link')).toHaveAttribute('href', /#story=partition&cue=/);
   await page.getByRole('button', { name: 'Continue from here' }).click();
   await expect(progress).toHaveAttribute('aria-valuenow', '3');
+  await page.evaluate(`setTimeout(() => ours.fails)\n//# sourceURL=${new URL('assets/ours.js', page.url())}`);
+  await expect(page.getByRole('alert')).toContainText('Something went wrong');
+  await goTo(page, '#story=reads');
+  await expect(progress).toHaveAttribute('aria-valuenow', '1');
   faults.length = 0;
 });
 

@@ -44,13 +44,13 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Watch five servers agree.');
   const live = page.getByRole('region', { name: 'A live cluster' });
   const says = live.locator('p');
-  await expect(says).toHaveText('Three of five confirmed “milk”. Now crash S4: can it be lost?');
+  await expect(says).toHaveText('A majority confirmed “milk”. Now crash S4: can it be lost?');
   await expect(live.getByText('S1 stores tea, bread, milk')).toBeAttached();
   expect(await page.evaluate('layoutShift()')).toBeLessThan(0.005);
 
   await page.getByRole('textbox', { name: 'A word' }).fill('apples');
   await page.keyboard.press('Enter');
-  await expect(says).toHaveText('Three of five confirmed “apples”. Now crash S4: can it be lost?');
+  await expect(says).toHaveText('A majority confirmed “apples”. Now crash S4: can it be lost?');
   await live.getByRole('button', { name: 'Crash S4' }).click();
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);
   await expect(says).toContainText('ran out of patience first');

@@ -59,7 +59,7 @@ function useVotes(poll: ClassPollQuestion) {
 function HallContent({ poll, lines, isRevealed, played }: HallProps) {
   const words = usePollWords();
   const { isReachable, asked, close, rounds } = useVotes(poll);
-  const { index, turn } = useLectureState().place;
+  const { index, goal, turn } = useLectureState().place;
   const step = useLectureSession().plan.steps[index];
   const phonesFollow = isReachable && asked !== null && (isRevealed || !asked.isOpen);
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each picture after the vote.
@@ -68,7 +68,8 @@ function HallContent({ poll, lines, isRevealed, played }: HallProps) {
   }, [phonesFollow, isRevealed, step]);
   const { choices } = poll.parts[0];
   const wrong = played ?? (turn?.index === index ? turn.detour : null);
-  const say = played === undefined ? words.takenBack : words.chose;
+  const isPlaying = goal !== null && goal > index;
+  const say = played === undefined && !isPlaying ? words.takenBack : words.chose;
   const hasBars = rounds.length > 0 && (isRevealed || !asked?.isOpen);
   return (
     <>

@@ -52,10 +52,10 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
       <LiveStage
         {...props}
         view={viewAt}
-        overlay={(...place) => (
+        overlay={(layout, columns, marks) => (
           <>
-            {editor.overlay(...place)}
-            {board.overlay(...place)}
+            {editor.overlay(layout, columns)}
+            {board.overlay(layout, columns, marks)}
           </>
         )}
       />

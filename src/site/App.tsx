@@ -177,7 +177,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
   return (
     <TextsProvider value={texts}>
       <ThemeOverrideProvider value={themeFor(route)}>
-        <ErrorBoundary onResume={onResume}>
+        <ErrorBoundary route={route} onResume={onResume}>
           <DocumentSettings route={route} />
           {HAS_SERVICE_WORKER && !isStudent ? <NewVersionPrompt /> : null}
           <CurrentProtocolTextsProvider>

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import type { AnyRun } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
 import type { Arrangement, StageMove, StageView } from '../picture/stage/stage-view';
@@ -24,6 +25,9 @@ export interface LiveStageProps<S extends Step = Step>
 /** How long the stage takes from ring to rows when the reader asks for it, in real milliseconds. */
 const GLIDE_MS = 500;
 
+const isSameCluster = (one: AnyRun, other: AnyRun) =>
+  one.seed === other.seed && one.config.servers === other.config.servers;
+
 /** The stage with the run that a page's store plays. */
 export function LiveStage<S extends Step>({ player, view: changes, ...handlers }: LiveStageProps<S>) {
   const store = useAppStore();
@@ -32,8 +36,11 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const paused = useAppState(({ playback }) => !playback.playing);
   const reducedMotion = useReducedMotion();
   const broken = useLatestViolation();
-  const { trace, time, motion, detail } = useStagePlayhead(player);
+  const { trace, time, motion: planned, detail } = useStagePlayhead(player);
   const told = useToldStep(player);
+  // Another window sends its step and its run apart. Nothing of a step is drawn on another cluster than its own.
+  const isOwnCluster = told !== undefined && isSameCluster((planned?.to ?? told).run, store.getState().session.run);
+  const motion = isOwnCluster ? planned : null;
   const [restedAt, setRestedAt] = useState(time);
   if ((paused || time < restedAt) && time !== restedAt) setRestedAt(time);
 
@@ -41,9 +48,9 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const changesAt = (one: S | undefined) => (typeof changes === 'function' ? one && changes(one) : changes);
   const own: StageView = player && step ? viewOfStep(step, player.steps) : pictureOfRun(trace.run);
   // Once the reader has moved on from a step, its sentence no longer says what to look at.
-  const isAway = motion === null && time !== step?.time;
+  const isAway = !isOwnCluster || (motion === null && time !== step?.time);
   const view = { ...own, ...(isAway && { subject: undefined, focus: null, notice: undefined }), ...changesAt(step) };
-  useShareView(view);
+  useShareView({ trace, view });
   const glide = useGlide(view.arrangement, !player && !reducedMotion);
   let move: StageMove | null = null;
   if (player && motion !== null) {

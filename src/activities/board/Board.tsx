@@ -89,11 +89,12 @@ export function Board(props: BoardProps) {
               view={({ entries }) => ({ entries, ...(isOpen && place.isResting && { playedFrom: undefined }) })}
               selection={null}
               onSelect={undefined}
-              overlay={(layout, columns) =>
+              overlay={(layout, columns, marks) =>
                 isOpen && (
                   <BoardHandles
                     layout={layout}
                     columns={columns}
+                    marks={marks}
                     hosts={hosts}
                     gesture={gesture}
                     guide={hint?.type === 'move' ? hint.move : lesson}

@@ -5,16 +5,20 @@ import { type BoardMove, talkKindOf } from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';
 import type { ServerHost } from '../../engine/sim';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
+import type { Mark } from '../../picture/marks/mark-types';
 import { interpolatePoint, type Point, type QuadraticCurve, towards } from '../../picture/primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import type { BoardGesture } from './useBoardGesture';
 import { reachOf, useServerDrag } from './useServerDrag';
+import { writeHandleBox } from './write-handle-box';
 
 export interface BoardHandlesProps {
   readonly layout: StageLayout;
   readonly columns: LogColumns;
+  /** What the stage draws. No + covers its words. */
+  readonly marks: readonly Mark[];
   readonly hosts: readonly ServerHost[];
   readonly gesture: BoardGesture;
   /** False where a click on a server, or behind a log, already means something else. Dragging works everywhere. */
@@ -27,7 +31,7 @@ export interface BoardHandlesProps {
 }
 
 export function BoardHandles(props: BoardHandlesProps) {
-  const { layout, columns, hosts, gesture, guide, hasTaps = true, hasWrites = true, isPlaying } = props;
+  const { layout, columns, marks, hosts, gesture, guide, hasTaps = true, hasWrites = true, isPlaying } = props;
   const texts = useTexts(BOARD_TEXTS);
   const group = useRef<SVGGElement>(null);
   const seated = layout.seating.flatMap((id) => hosts[id - 1] ?? []);
@@ -79,12 +83,7 @@ export function BoardHandles(props: BoardHandlesProps) {
       })}
       {running.map(({ id, server }) => {
         if (!hasWrites || server.role !== 'leader' || layout.logs === null) return null;
-        const { x, y, align } = layout.seats[id - 1].log;
-        const length = columns.left(server.log.index + 1);
-        const side = layout.logs.cellHeight;
-        const left = x + (1 - align) * length;
-        // It covers the blank cell that stands for an empty log.
-        const width = server.log.index === 0 ? Math.max(side, columns.width(1)) : side;
+        const box = writeHandleBox({ layout, columns, marks }, id, server.log.index);
         const isGuided = guide?.type === 'write' && guide.server === id;
         return (
           <Handle
@@ -94,8 +93,8 @@ export function BoardHandles(props: BoardHandlesProps) {
           >
             <g className={`board-handles__write${isGuided ? ' is-target' : ''}`}>
               <title>{texts.actions.write(id)}</title>
-              <rect x={left} y={y - side / 2} width={width} height={side} rx={6} />
-              <path d={`M${left + width / 2 - 7} ${y}h14m-7 -7v14`} />
+              <rect {...box} rx={6} />
+              <path d={`M${box.x + box.width / 2 - 7} ${box.y + box.height / 2}h14m-7 -7v14`} />
             </g>
           </Handle>
         );

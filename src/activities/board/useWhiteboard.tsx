@@ -5,6 +5,7 @@ import type { ScenarioError } from '../../engine/scenario-text';
 import { MILLISECOND, type Microseconds, type Run } from '../../engine/sim';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
+import type { Mark } from '../../picture/marks/mark-types';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import { type AppStore, seekSynchronously } from '../../store';
@@ -36,8 +37,10 @@ export function useWhiteboard(
   const hosts = position?.hosts ?? [];
   const isBegun = gesture.from !== null && gesture.from <= hosts.length;
   return {
-    overlay: (layout: StageLayout, columns: LogColumns): ReactNode =>
-      position && <BoardHandles layout={layout} columns={columns} hosts={hosts} gesture={gesture} {...handles} />,
+    overlay: (layout: StageLayout, columns: LogColumns, marks: readonly Mark[]): ReactNode =>
+      position && (
+        <BoardHandles layout={layout} columns={columns} marks={marks} hosts={hosts} gesture={gesture} {...handles} />
+      ),
     gesture,
     /** What the gesture will do; null if none has begun. */
     words: isBegun ? gestureInWords(gesture, hosts, texts) : null,

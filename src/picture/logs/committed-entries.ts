@@ -1,4 +1,5 @@
 import type { Entry } from '../../engine/cluster-model';
+import type { RunConfig } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -11,6 +12,14 @@ const lastCommitted = ({ log, commitIndex }: ServerView): Entry | null => entryA
 
 /** By the span of a leadership that has ended. */
 const committedInSpan = new WeakMap<object, Entry | null>();
+
+/** What a run's table says is committed. A server that starts crashed has no commitIndex that would say so. */
+function committedAtStart({ run, kit, keyframes: [start] }: Trace): (Entry | null)[] {
+  const { initial, firstIndex = 1 } = run.config as Partial<RunConfig>;
+  return (initial ?? []).flatMap(({ committed }, i) =>
+    committed ? entryAtIndex(kit.viewOf(start.hosts[i], start, 0).log, firstIndex - 1 + committed) : [],
+  );
+}
 
 /**
  * The last entry of each committed prefix, even if no server knows that it is committed: a crash makes a leader forget
@@ -33,5 +42,17 @@ export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 't
       }
       return committedInSpan.get(span) ?? null;
     });
-  return [...earlier, ...servers.map(lastCommitted)].filter((entry) => entry !== null);
+  const given = committedAtStart(trace);
+  return [...given, ...earlier, ...servers.map(lastCommitted)].filter((entry) => entry !== null);
+}
+
+/**
+ * Whether more is gone than one server's copy of an entry: another entry has taken its place, the newest leader lacks
+ * it, or nobody holds it any more.
+ */
+export function isBeyondRepair(servers: readonly ServerView[], loser: ServerView, { index, term }: Entry): boolean {
+  const holds = ({ log, base }: ServerView) => index <= base || entryAtIndex(log, index)?.term === term;
+  if (holds(loser)) return false;
+  const leader = servers.find((one) => one.role === 'leader' && servers.every((other) => other.term <= one.term));
+  return loser.log.index >= index || !(leader ? holds(leader) : servers.some(holds));
 }

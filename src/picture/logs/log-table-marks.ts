@@ -9,6 +9,7 @@ import { MIN_FONT } from '../marks/sizes';
 import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
 import { decisionEvidenceCells, rejectedAppendCells } from '../stage/scene/decision-to-show';
 import { arePartitioned } from '../timeline/timeline-lanes';
+import { isBeyondRepair } from './committed-entries';
 import { entryAtIndex, entryStorageStatus, lastMatchingIndex } from './log-lookup';
 import { CELL_GAP, type LogColumn, type LogTableLayout, logIndexCenterX, logRowY } from './log-table-layout';
 
@@ -123,7 +124,7 @@ function deleted(scene: LogTableScene, server: ServerView): Mark[] {
   return event.entries.flatMap((entry) => {
     const { note } = entryStorageStatus(server, entry);
     const holds = (log: ServerView['log']) => entryAtIndex(log, entry.index)?.term === entry.term;
-    const isLost = committed.some(holds) && !holds(server.log);
+    const isLost = committed.some(holds) && isBeyondRepair(frame.servers, server, entry);
     return cellsOf(scene, server.id, entry.index).map(({ x, y }) => ({
       ...PLAIN,
       type: 'entry',

@@ -36,7 +36,7 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   /** Tells which mark the reader points at, taps or focuses. */
   readonly onPoint?: PointHandler;
   /** Drawn above all marks, in the coordinates of the layout, once its cluster has faded in. */
-  readonly overlay?: (layout: StageLayout, columns: LogColumns) => ReactNode;
+  readonly overlay?: (layout: StageLayout, columns: LogColumns, marks: readonly Mark[]) => ReactNode;
 }
 
 /** A stage of this size is drawn as it is; a larger one is magnified. */
@@ -131,7 +131,7 @@ export function StageDrawing(props: StageDrawingProps) {
           reach={reachOf(mark)}
         />
       ))}
-      {move?.isNewCluster && move.lead < 1 ? null : props.overlay?.(layout, columns)}
+      {move?.isNewCluster && move.lead < 1 ? null : props.overlay?.(layout, columns, marks)}
       {cutting.line !== null && <path className="cut-preview" d={`M${cutting.line.map(formatSvgPoint).join('L')}`} />}
     </svg>
   );

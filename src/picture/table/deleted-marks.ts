@@ -5,6 +5,7 @@ import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
+import { isBeyondRepair } from '../logs/committed-entries';
 import { entryAtIndex } from '../logs/log-lookup';
 import { faded } from '../marks/blend-marks';
 import { firstThatFits } from '../marks/fit-text';
@@ -52,11 +53,14 @@ function marksOf(
   logs: LogsLayout,
 ): readonly Mark[] {
   const { id, log } = server;
-  const wasCommitted = (entry: Entry) =>
+  const isGone = (entry: Entry) => isBeyondRepair(scene.frame.servers, server, entry);
+  // A lost disk is an accident. A committed entry that a message deletes is a fault, even if others still hold it.
+  const wasTold = senderAt(scene, id, at) !== undefined;
+  const isFault = (entry: Entry) =>
     scene.shows('commit') &&
     scene.kit.hasRoles &&
     commitmentOf(scene, server, entry).solid === 1 &&
-    entryAtIndex(log, entry.index)?.term !== entry.term;
+    (isGone(entry) || (wasTold && entryAtIndex(log, entry.index)?.term !== entry.term));
   const pushed = clamp(scene.effect(at) * 1.3);
   const hasRoom = height >= MIN_HEIGHT;
   const cells = gone.map((entry): EntryMark => {
@@ -72,7 +76,7 @@ function marksOf(
     return {
       ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, box),
       ...wordsOfEntry(scene, server, entry, to),
-      look: wasCommitted(entry) ? 'lost' : 'deleted',
+      look: isFault(entry) ? 'lost' : 'deleted',
       layer: LAYER.messages,
       filled: 0,
       degrees: -FALLEN.degrees * pushed,
@@ -80,8 +84,8 @@ function marksOf(
     };
   });
   const { verdicts } = scene.texts;
-  const lost = gone.find(wasCommitted);
-  const word = lost === undefined ? verdicts.beats.deleted : verdicts.lost;
+  const lost = gone.find(isFault);
+  const word = lost === undefined ? verdicts.beats.deleted : isGone(lost) ? verdicts.lost : verdicts.deletedCopy;
   const named = verdicts.withReason((lost ? [lost] : gone).map((entry) => scene.labelOf(entry)).join(', '), word);
   const all = verdicts.withReason(gone.map((entry) => scene.labelOf(entry)).join(', '), verdicts.beats.deleted);
   const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
@@ -105,6 +109,10 @@ function marksOf(
   );
 }
 
+/** Whose message reached a server at an instant. */
+const senderAt = ({ history }: StageScene, id: ServerId, at: Microseconds) =>
+  history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id)?.flight.packet.from;
+
 /** Above or below the row: away from the entries that take their place, if that side has room. */
 function placeBesideRow(
   scene: StageScene,
@@ -113,13 +121,12 @@ function placeBesideRow(
   { cellHeight, table }: LogsLayout,
   taken: readonly number[],
 ) {
-  const { layout, viewBox, history } = scene;
+  const { layout, viewBox } = scene;
   const { y, free = 1 } = layout.seats[id - 1].log;
   const usual = cellHeight * FALLEN.height;
   if (table === null) return { y: y + free * ((cellHeight + usual) / 2 + 2 * MARGIN), height: usual };
   const { line } = layout.sizes;
-  const sender = history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id)?.flight.packet
-    .from;
+  const sender = senderAt(scene, id, at);
   const away = (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
   const places = [away, -away].map((side) => {
     const edge = y + (side * cellHeight) / 2;

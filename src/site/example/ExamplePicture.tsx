@@ -239,10 +239,10 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
           }}
           selection={null}
           onSelect={undefined}
-          overlay={(...place) => (
+          overlay={(layout, columns, marks) => (
             <>
-              {editor.overlay(...place)}
-              {board.overlay(...place)}
+              {editor.overlay(layout, columns)}
+              {board.overlay(layout, columns, marks)}
             </>
           )}
         />

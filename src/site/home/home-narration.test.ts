@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { EMPTY_LOG } from '../../engine/cluster-model';
 import { type Action, type Run, simulateRaftRun } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
 import { homePageTexts } from '../../i18n/en/site/home';
 import { createHomeNarrator, type HomeNarrationEvent, storedWordsOf } from './home-narration';
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction } from './home-page-run';
@@ -31,7 +33,7 @@ test('the first page opens with a word on its way, which is committed within thr
   const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(HOME_PAGE_RUN_START_TIME + 1_000_000);
   expect(told.map(({ event }) => say(event))).toEqual([
     'S4 is in charge. It writes down “milk” and tells the others.',
-    'Three of five confirmed “milk”. Now crash S4: can it be lost?',
+    'A majority confirmed “milk”. Now crash S4: can it be lost?',
   ]);
   expect(told[0].most).toBeLessThan(2500);
 });
@@ -47,7 +49,7 @@ test('a word survives the crash of the leader, and of two more', () => {
   expect(sentences(told, 2000)).toEqual([
     'S4 is in charge. What it hears, all five remember.',
     'S4 is in charge. It writes down “plums” and tells the others.',
-    'Three of five confirmed “plums”. Now crash S4: can it be lost?',
+    'A majority confirmed “plums”. Now crash S4: can it be lost?',
     'S4 is down. The others notice the silence.',
     'S2 ran out of patience first. It asks for votes.',
     'S5 says yes to S2. That makes two; it takes three.',
@@ -61,7 +63,7 @@ test('a word survives the crash of the leader, and of two more', () => {
 test('a word that only the crashed leader had is told again', () => {
   const told = sentences(runWith([200, storeWordAction('plums', 4)], [202, crash(4)]), 1500);
   expect(told.at(-2)).toMatch(/It never heard “plums”, so you tell it again\.$/);
-  expect(told.at(-1)).toBe('Three of five confirmed “plums”. Now it cannot be lost.');
+  expect(told.at(-1)).toBe('A majority confirmed “plums”. Now it cannot be lost.');
 });
 
 test('a word told to two of five is no promise until a third is back', () => {
@@ -70,7 +72,7 @@ test('a word told to two of five is no promise until a third is back', () => {
   expect(told.slice(-3)).toEqual([
     'S4 writes down “plums”, but two of five cannot promise to keep it.',
     'S1 is back. S4 tells it what it missed.',
-    'Three of five confirmed “plums”. Now it cannot be lost.',
+    'A majority confirmed “plums”. Now it cannot be lost.',
   ]);
 });
 
@@ -181,4 +183,14 @@ test('a word that a healthy cluster is told is sent once', () => {
     });
     expect(requests).toBe(1);
   }
+});
+
+test('a majority is told only once the leader has counted it', () => {
+  const run = createHomePageRun(['tea', 'bread', 'milk'], false);
+  const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(HOME_PAGE_RUN_START_TIME + 1_000_000);
+  const kept = told.findIndex(({ event }) => event.type === 'kept');
+  const begins = told[kept].at - 1;
+  expect([narrationIndexAt(told, begins - 1), narrationIndexAt(told, begins)]).toEqual([kept - 1, kept]);
+  const leader = frameAt(createTrace(run), begins).servers.find(({ role }) => role === 'leader');
+  expect(leader?.commitIndex).toBe(leader?.log.index);
 });

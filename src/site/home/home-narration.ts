@@ -95,7 +95,9 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     if (transition.action === null && !hasMajority(after)) return;
     // Of two events at almost the same instant, the later one is the outcome.
     if (told.length > 0 && transition.at - told[told.length - 1].at < SIMULTANEITY_WINDOW) told.pop();
-    told.push({ at: transition.at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
+    // A sentence begins just before its instant. One that tells a count must wait until the picture shows it.
+    const at = transition.at + Number(['kept', 'vote', 'elected'].includes(saying.type));
+    told.push({ at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
   };
   // A reader who acts before the first frame acts at `from` itself.
   advanceCluster(cluster, run, from - 1, note);

@@ -2,11 +2,13 @@ import { Component, type ReactNode } from 'react';
 import { useTexts } from '../../i18n';
 import { type AppStore, useAppStore } from '../../store';
 import { watchOwnErrors } from '../../store/loading/own-errors';
-import { parseRoute } from '../../store/route';
+import { parseRoute, type Route } from '../../store/route';
 import { Button } from '../../ui';
 
 interface BoundaryProps {
   readonly store: AppStore;
+  /** The error page goes when this changes. */
+  readonly route: Route;
   readonly onResume: () => void;
   readonly children: ReactNode;
 }
@@ -33,6 +35,10 @@ class Boundary extends Component<BoundaryProps, BoundaryState> {
       this.setState({ error });
       attempt(() => this.props.store.pause());
     });
+  }
+
+  override componentDidUpdate({ route }: BoundaryProps, { error }: BoundaryState): void {
+    if (error !== null && route !== this.props.route) this.setState({ error: null });
   }
 
   override componentWillUnmount(): void {

@@ -59,14 +59,13 @@ function Description() {
   const texts = useTexts();
   useRenderAtReadingPace();
   useAppState((state) => state.session.revision);
-  const view = useShownView();
   const broken = useLatestViolation();
-  const moment = momentOf(store, view);
+  const moment = momentOf(store, useShownView());
   return (
     <section className="unseen" aria-label={texts.app.regions.describe}>
       <SpokenStage
         picture={describeMarks(moment, { texts: texts.stage, broken })}
-        hasIndexes={!view.without?.includes('indexes')}
+        hasIndexes={!moment.view.without?.includes('indexes')}
       />
     </section>
   );

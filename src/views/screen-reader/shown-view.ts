@@ -1,36 +1,38 @@
 /** What the stage of a page shows, so that the cluster in words says the same. */
-import { useEffect } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
 import { type AppStore, useAppStore } from '../../store';
+import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
 import { useStoreSelector } from '../../ui/useStoreSelector';
 
-type ShownView = Partial<Omit<StageView, 'wording'>>;
-
-const views = new WeakMap<AppStore, StoreApi<ShownView>>();
-
-function viewOf(store: AppStore): StoreApi<ShownView> {
-  const view = views.get(store) ?? createStore<ShownView>(() => ({}));
-  views.set(store, view);
-  return view;
+/** A view names servers and entries, so it is never handed on without its trace. */
+interface Shown extends Partial<Pick<StageMoment, 'trace'>> {
+  readonly view?: Omit<StageView, 'wording'>;
 }
 
-export function useShareView(view: StageView): void {
-  const shared = viewOf(useAppStore());
+const stages = new WeakMap<AppStore, StoreApi<Shown>>();
+
+function stageOf(store: AppStore): StoreApi<Shown> {
+  const stage = stages.get(store) ?? createStore<Shown>(() => ({}));
+  stages.set(store, stage);
+  return stage;
+}
+
+export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'>): void {
+  const shared = stageOf(useAppStore());
   // A stage makes its view anew for each frame.
   const text = JSON.stringify(view);
-  useEffect(() => {
-    shared.setState(JSON.parse(text), true);
+  useBrowserLayoutEffect(() => {
+    shared.setState({ trace, view: JSON.parse(text) }, true);
     return () => shared.setState({}, true);
-  }, [shared, text]);
+  }, [shared, trace, text]);
 }
 
-export const useShownView = (): ShownView => useStoreSelector(viewOf(useAppStore()));
+export const useShownView = (): Shown => useStoreSelector(stageOf(useAppStore()));
 
-/** What is on stage now. */
-export const momentOf = (store: AppStore, view: ShownView = viewOf(store).getState()): StageMoment => ({
-  trace: store.getState().session.trace,
-  groups: store.groupTraces(),
-  time: store.time(),
-  view: { arrangement: 'rows', ...view },
-});
+/** What is on stage now. Until the stage has drawn a new trace, that has the plain view. */
+export function momentOf(store: AppStore, shown: Shown = stageOf(store).getState()): StageMoment {
+  const { trace } = store.getState().session;
+  const view = shown.trace === trace ? shown.view : undefined;
+  return { trace, groups: store.groupTraces(), time: store.time(), view: view ?? { arrangement: 'rows' } };
+}

@@ -42,7 +42,7 @@ function deedsOf({ copied, deleted, committed, answered }: Replication, follower
 function waitOf({ waits }: Replication): string {
   if (waits === null) return '';
   if (waits === 'oldTerm') return ' It waits: an entry of an older term is not committed by counting copies.';
-  return ` ${capital(share(waits.copies, waits.of))} are no majority.`;
+  return ` Confirmed to it: ${share(waits.copies, waits.of)}, no majority.`;
 }
 
 function outcome(what: MoveOutcome): string {

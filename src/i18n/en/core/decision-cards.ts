@@ -211,6 +211,8 @@ export const decisionCardTexts = {
   doneYetLost: '✕ done, yet lost',
   /** At an entry that was overwritten. */
   lost: 'committed, yet lost',
+  /** The same while the leader still holds it. */
+  deletedCopy: 'committed, yet deleted',
   /** After a wrong turn. */
   stalls: { noLeader: 'Nobody leads', clientWaits: 'The client waits, and waits', noCommit: 'Nothing commits' },
   /** The one word at what has just changed. */
@@ -300,6 +302,9 @@ export const decisionCardTexts = {
   log: (entries: readonly string[], commit: number | null): string =>
     `log: ${entries.join(', ') || 'empty'}${commit === null ? '' : `; commit ${commit}`}`,
   hold: (entry: string): string => `copies of ${entry}`,
+  /** A leader counts only the copies that were confirmed to it. There may be more. */
+  confirmedTo: (entry: string, id: number): string => `${entry}, confirmed to ${server(id)}`,
+  confirmed: 'confirmed',
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')}: in both`,
   /** Of two majorities that share as few servers as possible. */

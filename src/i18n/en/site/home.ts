@@ -60,8 +60,8 @@ export const homePageTexts = {
       if (leader === null) return `Nobody is in charge right now, so ${said(word)} has to wait.`;
       return `${server(leader)} is in charge. It writes down ${said(word)} and tells the others.`;
     },
-    kept: ({ word, leader, isFirst, all }: Strength & { word: string; leader: number; isFirst: boolean }): string =>
-      `${capital(share(enough(all), all))} confirmed ${said(word)}. ` +
+    kept: ({ word, leader, isFirst }: Strength & { word: string; leader: number; isFirst: boolean }): string =>
+      `A majority confirmed ${said(word)}. ` +
       (isFirst ? `Now crash ${server(leader)}: can it be lost?` : 'Now it cannot be lost.'),
     leaderDown: ({ server: id }: Strength & { server: number }): string =>
       `${server(id)} is down. The others notice the silence.`,

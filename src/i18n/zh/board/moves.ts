@@ -39,7 +39,7 @@ function deedsOf({ copied, deleted, committed, answered }: Replication, follower
 function waitOf({ waits }: Replication): string {
   if (waits === null) return '';
   if (waits === 'oldTerm') return '它先不提交：旧任期的条目不能靠数副本提交。';
-  return `${number(waits.of)}个里只有${number(waits.copies)}个，不够多数派。`;
+  return `${number(waits.of)}个里只有${number(waits.copies)}个向它确认过，不够多数派。`;
 }
 
 function outcome(what: MoveOutcome): string {

@@ -196,6 +196,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   you: '你',
   notices: { newExample: '新的例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
+  deletedCopy: '已提交，却被删了',
   veil: {
     note: (id) => (id === undefined ? '只画出客户端知道的' : `只画出 ${server(id)} 知道的`),
     unknown: '不知道',
@@ -277,6 +278,8 @@ export const decisionCardTexts: DecisionCardTexts = {
     `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,
   log: (entries, commit) => `日志：${entries.join('、') || '空'}${commit === null ? '' : `；已提交至 ${commit}`}`,
   hold: (entry) => `存有${/^\w/.test(entry) ? ' ' : ''}${entry}`,
+  confirmedTo: (entry, id) => `向 ${server(id)} 确认了${/^\w/.test(entry) ? ' ' : ''}${entry}`,
+  confirmed: '已确认',
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
   atLeastInBoth: (ids) =>

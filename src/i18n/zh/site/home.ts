@@ -51,9 +51,8 @@ export const homePageTexts: typeof en = {
       if (leader === null) return `现在没有领导者，${said(word)}要等一等。`;
       return `${server(leader)} 是领导者。它记下${said(word)}，再告诉其他节点。`;
     },
-    kept: ({ word, leader, isFirst, all }) =>
-      `${number(all)}个节点中已有${number(enough(all))}个确认记下${said(word)}。` +
-      (isFirst ? `现在让 ${server(leader)} 宕机，它会丢吗？` : '它不会再丢了。'),
+    kept: ({ word, leader, isFirst }) =>
+      `过半节点已确认记下${said(word)}。${isFirst ? `现在让 ${server(leader)} 宕机，它会丢吗？` : '它不会再丢了。'}`,
     leaderDown: ({ server: id }) => `${server(id)} 宕机了。其他节点察觉到它没了声音。`,
     down: ({ server: id, ...strength }) => `${server(id)} 宕机了。${rest(strength)}`,
     tooFew: ({ up, all, word }) =>

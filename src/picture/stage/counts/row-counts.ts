@@ -76,7 +76,9 @@ function marksOfHalf(
   const isBesideCut = strip.isUpright && scene.cuts.length > 0;
   const agreed = grantedVotersIn(row).map((voter) => scene.nameOf(voter));
   const say = (name: string, text: string, look: Words['look'], rank: number, font?: number): Statement => ({
-    parts: [{ key: `${strip.key} ${name}`, text, look, font, says: name === 'title' ? '' : undefined }],
+    parts: [
+      { key: `${strip.key} ${name}`, text, look, font, says: name === 'title' || name === 'basis' ? '' : undefined },
+    ],
     rank,
   });
   const words = (grows: 'up' | 'down', statements: readonly Statement[]) => {
@@ -100,6 +102,7 @@ function marksOfHalf(
     ...words('up', [
       say('half', count.rows.length > 1 ? verdicts.halves[half] : '', 'plain', 2),
       say('title', isNarrow && owner !== '' ? '' : count.title, 'plain', 1),
+      say('basis', isNarrow ? '' : (count.basis ?? ''), 'plain', 0.5),
       say('owner', owner, 'strong', isNarrow ? 3 : 0),
     ]),
     ...words('down', [

@@ -16,6 +16,8 @@ export interface Count {
   readonly title: string;
   /** The same where the count does not stand at its server. */
   readonly longTitle?: string;
+  /** Follows the short title of a count that may be lower than what the logs show: "confirmed". */
+  readonly basis?: string;
   /** One for each half of a joint configuration. */
   readonly rows: readonly VoteTallyRow[];
   /** Replaces the usual "2 of 5". */
@@ -78,7 +80,8 @@ export function stripInLine(scene: StageScene, count: Count, half: number, r: nu
 /** A count for a line of words: at its server in a ring, or below the picture. */
 export function countStatements(scene: StageScene, count: Count, rank = 0, r = scene.layout.sizes.seat): Statement[] {
   const { verdicts } = scene.texts;
-  const { rows, title, opacity, owner } = count;
+  const { rows, basis, opacity, owner } = count;
+  const title = basis === undefined ? count.title : `${count.title} ${basis}`;
   const statements = rows.map((row, half): Statement => {
     const { voters } = row;
     const strip = stripInLine(scene, count, half, r);

@@ -70,8 +70,11 @@ export function talliesOf(scene: StageScene): Count[] {
       owner: server.id,
       term: scene.hueOf(server.term),
       title,
-      longTitle:
-        question.type === 'commit' ? verdicts.hold(title) : of === 'votes' ? verdicts.votedFor(server.id) : undefined,
+      ...(of === 'votes' && { longTitle: verdicts.votedFor(server.id) }),
+      ...(question.type === 'commit' && {
+        longTitle: verdicts.confirmedTo(title, server.id),
+        basis: verdicts.confirmed,
+      }),
       rows,
       remark: terms === undefined ? needs : verdicts.butTerm(terms.entry, terms.leader),
       isElection: of === 'votes' || of === 'prevotes',

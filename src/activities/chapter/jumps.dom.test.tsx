@@ -1,0 +1,47 @@
+import { act } from 'react';
+import { expect, test } from 'vitest';
+import { SCREEN_READER_TEXTS, TextsProvider } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { createStepPlayer } from '../../steps/step-player';
+import { StoreProvider } from '../../store';
+import { createFakeEnvironment } from '../../store/fake-environment';
+import { storePlayback } from '../../store/playback/store-playback';
+import { stepsOfChapter } from '../../testing/pictures/chapter-films';
+import { enableReactAct } from '../../testing/react-act';
+import { createStrictRoot } from '../../testing/strict-root';
+import { LiveStage } from '../../views/LiveStage';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
+
+enableReactAct();
+
+test('a jump between clusters of different sizes never shows a step with the other cluster', async () => {
+  await SCREEN_READER_TEXTS.load('en');
+  const steps = await stepsOfChapter('staying-calm');
+  const large = steps.findIndex(({ id }) => id === 'removed');
+  const small = steps.findIndex(({ run }) => run.config.servers < steps[large].run.config.servers);
+  const { store } = createFakeEnvironment();
+  const player = createStepPlayer(storePlayback(store), steps, { first: large });
+  const page = document.createElement('div');
+  const root = createStrictRoot(page);
+  await act(async () =>
+    root.render(
+      <TextsProvider value={loadAllTextsSync('en')}>
+        <StoreProvider value={store}>
+          <ScreenReaderText announces={false} />
+          <LiveStage player={player} />
+        </StoreProvider>
+      </TextsProvider>,
+    ),
+  );
+  const described = page.textContent;
+  expect(described).toContain('members');
+  act(() => player.goTo(small));
+  expect(page.textContent).not.toContain('members');
+  // The step of another window arrives before its run.
+  act(() => player.follow({ index: large, goal: null }));
+  expect(page.textContent).not.toContain('members');
+  act(() => player.goTo(large));
+  expect(page.textContent).toBe(described);
+  act(() => root.unmount());
+  player.dispose();
+});
