@@ -1,6 +1,5 @@
 /** What the sentences of the tours say about the cluster. */
 import { describe, expect, test } from 'vitest';
-import { loadStory } from '../../activities/chapter/load-story';
 import { findViolations } from '../../engine/invariants';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/teaching/tour-helpers';
@@ -38,6 +37,8 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     'steps-down': { roles: 'f2 f2 f1 f2 l2' },
     overwritten: { words: all('tea', 5) },
     available: { roles: 'f2 down down f2 l2', commits: '3 0 0 3 3' },
+    waits: { roles: 'down down down f2 l2', terms: '222 22 22 2222 2222', commits: '0 0 0 3 3' },
+    odds: { roles: 'down down down f2 l2 f2', terms: '2 2 2 22 22 22', commits: '0 0 0 1 1 1', answers: '?' },
     end: { words: all('tea cake jam', 5) },
   },
   'tour-2': {
@@ -164,13 +165,12 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
     expect(runsOf(chinese)).toBe(withChineseWords(runsOf(english)));
     const stepsOf = ({ scenes }: typeof english) =>
       scenes.flatMap(({ steps }) =>
-        steps.map(({ name, at, view, subject, invites, chapter, part, next, prediction, teaching }) => ({
+        steps.map(({ name, at, view, subject, invites, part, next, prediction, teaching }) => ({
           name,
           at,
           view,
           subject,
           invites,
-          chapter,
           has: [part, next].map(Boolean),
           teaching: [teaching?.section, teaching?.minutes, teaching?.marking?.length],
           right: prediction?.options.map(({ correct }) => correct),
@@ -187,19 +187,9 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
   });
 
   test('each part has its place in the paper, a note, its minutes, and an exercise with a marking guide', () => {
-    for (const { name, note, teaching, chapter } of steps.filter(({ part }) => part)) {
-      const given = [chapter, note, teaching?.section, teaching?.minutes, teaching?.exercise, teaching?.marking?.[1]];
+    for (const { name, note, teaching } of steps.filter(({ part }) => part)) {
+      const given = [note, teaching?.section, teaching?.minutes, teaching?.exercise, teaching?.marking?.[1]];
       expect(given, name).not.toContain(undefined);
-    }
-  });
-
-  test('"More on this" names steps that the chapters have', async () => {
-    for (const place of steps.flatMap(({ chapter }) => chapter ?? [])) {
-      const [chapter, step] = place.split('/');
-      expect(
-        (await loadStory('en', chapter))?.steps.map((one) => one.id),
-        place,
-      ).toContain(step);
     }
   });
 });

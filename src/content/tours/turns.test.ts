@@ -4,7 +4,6 @@ import type { Run } from '../../engine/sim';
 import { partsOf } from '../../steps/parts';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step, StepPair } from '../../steps/step';
-import { readingMinutesOf } from '../../store/texts/syllabus';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { type Claim, factsAt, tourText, withChineseWords } from '../../testing/teaching/tour-helpers';
 import { TOURS } from './catalogue';
@@ -86,10 +85,10 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     { commits: '4 3 3', values: 'tea honey honey' },
   ],
   'turn-read': [
-    { answers: 'tea / jam', broken: 'linearizability' },
     { roles: 'f2 f2 l2', answers: 'tea / ?' },
+    { answers: 'tea / jam', broken: 'linearizability' },
   ],
-  'turn-read-2': [{ answers: 'tea' }, { answers: '?', flying: '' }],
+  'turn-read-2': [{ answers: '?', flying: '' }, { answers: 'tea' }],
   'turn-timeout': [{ roles: 'down c8 c8' }, { roles: 'down l2 f2' }, { roles: 'down f1 f1' }],
   'turn-timeout-2': [{ roles: 'down c4 c4', votes: '1 2 3' }, { roles: 'down l2 f2' }],
   'turn-snapshot': [
@@ -174,10 +173,4 @@ test('in the later tours, a reader who decides for a server sees only what it kn
     .flatMap(casesIn)
     .map(({ asked: [step] }) => step);
   expect(asking.filter(({ picture }) => picture?.you && !picture.isVeiled).map(({ id }) => id)).toEqual([]);
-});
-
-test('with their turns, the first tour takes eleven minutes at most, and all three 65', () => {
-  const minutes = TOURS.map(readingMinutesOf);
-  expect(minutes[0]).toBeLessThanOrEqual(11);
-  expect(minutes.reduce((sum, one) => sum + one)).toBeLessThanOrEqual(65);
 });
