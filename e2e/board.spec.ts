@@ -23,10 +23,10 @@ async function drag(page: Page, from: number, to: number, words: string): Promis
 
 test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticked', async ({ page }) => {
   await openPage(page, '#puzzle=two-votes');
-  await drag(page, 1, 2, 'S1 starts an election, and asks S2 for its vote');
+  await drag(page, 1, 2, 'S1 starts term 1, and asks S2 for its vote');
   await expect(sentence(page)).toHaveText('S1 wins term 1 with S2’s vote.');
   await expect(page).toHaveURL(/#puzzle=two-votes&moves=12$/);
-  await drag(page, 3, 2, 'S3 starts an election, and asks S2 for its vote');
+  await drag(page, 3, 2, 'S3 starts term 1, and asks S2 for its vote');
   await expect(sentence(page)).toHaveText('S1 and S3 have both won term 1.');
   await button(page, 'Now by Raft’s rules').click();
   await page.getByRole('button', { name: /^2\. S3 wins/ }).click();
@@ -88,7 +88,7 @@ test('a game opens in the editor, where a move appends its line, and is a puzzle
   await expect(page.locator('.cm-content')).toContainText('S1 sends heartbeats, only to S2');
   await button(page, 'Next').click();
   await expect(button(page, 'Let S3 ask for a vote')).toBeVisible();
-  await drag(page, 3, 2, 'S3 starts an election, and asks S2 for its vote');
+  await drag(page, 3, 2, 'S3 starts term 2, and asks S2 for its vote');
   await expect(page.locator('.cm-content')).toContainText('S3 times out, only to S2');
   await button(page, 'Play the puzzle').click();
   await expect(page).toHaveURL(/#puzzle=own&run=/);
@@ -100,7 +100,7 @@ test('a move on a slide answers “what if”, and PageUp leads back @slow', asy
   const caption = page.locator('.slide__caption');
   await expect(page.locator('.board-handles')).toBeAttached();
   const before = await caption.innerText();
-  await drag(page, 3, 2, 'S3 starts an election, and asks S2 for its vote');
+  await drag(page, 3, 2, 'S3 starts term 3, and asks S2 for its vote');
   await expect(caption).toContainText('S3 wins term 3 with S2’s vote');
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText(before);

@@ -26,6 +26,9 @@ export const PUZZLES = [
 
 export type PuzzleId = (typeof PUZZLES)[number]['id'];
 
+/** The last puzzle, and the step at which the tours prove that it cannot be won. */
+export const DARE = { id: 'raft', proof: 'tour-2/completeness' } as const;
+
 export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }) | null =>
   PUZZLES.find((puzzle) => puzzle.id === id) ?? null;
 

@@ -1,4 +1,5 @@
 /** The tasks that a worker can run, by name. */
+import type { BOARD_TASKS } from '../engine/board/search/board-tasks';
 import { answerLogQuestions } from '../engine/log-questions';
 import {
   fuzzUntilViolation,
@@ -27,7 +28,7 @@ export interface UserCodeTasks {
   readonly recordUserProtocol: typeof recordUserProtocol;
 }
 
-type WorkerTasks = typeof WORKER_TASKS & UserCodeTasks;
+type WorkerTasks = typeof WORKER_TASKS & UserCodeTasks & typeof BOARD_TASKS;
 export type WorkerTaskName = keyof WorkerTasks;
 
 /** Types of a task's input, progress and output. All are plain data. */

@@ -10,6 +10,7 @@ import { interpolatePoint, type Point, type QuadraticCurve, towards } from '../.
 import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
+import { moveInWords } from './puzzle-words';
 import type { BoardGesture } from './useBoardGesture';
 import { reachOf, useServerDrag } from './useServerDrag';
 import { writeHandleBox } from './write-handle-box';
@@ -42,7 +43,7 @@ export function BoardHandles(props: BoardHandlesProps) {
   const labelOf = (host: ServerHost) =>
     from === null || from === host.id
       ? texts.choose(talkKindOf(host, host.id), host.id)
-      : texts.talk(talkKindOf(hosts[from - 1], host.id), from, host.id);
+      : moveInWords({ type: 'talk', from, to: host.id }, hosts, texts);
   const lookOf = (id: ServerId) => {
     if (from === null)
       return guide && guide.type !== 'write' && id === ('from' in guide ? guide.from : guide.server) ? 'is-target' : '';

@@ -1,17 +1,13 @@
-import { findPuzzle } from '../../content/puzzles';
-import { type Puzzle, puzzleOf } from '../../engine/board';
-import { compileLesson } from '../../engine/scenario-text/compile/compile-scenario';
+import { DARE, findPuzzle } from '../../content/puzzles';
+import { type Puzzle, puzzleOfText } from '../../engine/board';
 import type { PuzzleTexts } from '../../i18n';
 
-/** Null if the text has a fault, or no goal. */
-export function puzzleOfText(text: string, language: string): Puzzle | null {
-  const lesson = compileLesson(text);
-  return lesson.ok ? puzzleOf(lesson.value, language) : null;
-}
+export { puzzleOfText };
 
 /** Null if there is no such puzzle. */
 export function builtInPuzzle(id: string, texts: PuzzleTexts, language: string): Puzzle | null {
   const entry = findPuzzle(id);
   const puzzle = entry && puzzleOfText(texts[entry.id], language);
-  return puzzle && { ...puzzle, chapter: entry?.taughtAt ?? null };
+  const isDare = id === DARE.id;
+  return puzzle && { ...puzzle, chapter: isDare ? DARE.proof : (entry?.taughtAt ?? null), isBuiltIn: true, isDare };
 }

@@ -1,41 +1,38 @@
 /** A puzzle as it is played: the game, what the stage plays of it, and how far the hints have gone. */
 import {
   type Advice,
-  adviceFor,
   type BoardMove,
   byRaftsRules,
   type Game,
   type Harm,
   harmOf,
+  type PlayedOn,
   type Position,
   type Puzzle,
   positionOf,
+  type RaftsGame,
   replay,
   winOf,
   withMove,
 } from '../../engine/board';
 import { type BoardStep, pictureOfPuzzle, stepsOfPositions } from './board-steps';
+import { type Hints, hintsAfter, nextHint, withAdvice } from './hints';
 import type { Clip } from './useClip';
 
 export interface Win {
   readonly harm: Harm;
-  /** The board has made moves of its own to show that harm. */
-  readonly playedOn: boolean;
-  /** Her game with all rules on, up to the move that goes differently; null if none does. */
-  readonly again: ReturnType<typeof byRaftsRules>;
+  readonly playedOn?: PlayedOn;
+  /** Her game with all rules on; null if no move goes differently. */
+  readonly again: RaftsGame | null;
 }
 
-export interface PuzzleState {
+export interface PuzzleState extends Hints {
   readonly puzzle: Puzzle;
   readonly game: Game;
   readonly clip: Clip<BoardStep>;
   readonly win: Win | null;
   /** After a win: whether she is asked which move goes differently, or the number of the move that she has picked. */
   readonly pick: 'asked' | number | null;
-  /** How many of the puzzle's own hints she has seen. */
-  readonly hints: number;
-  /** It stands until the next move. */
-  readonly hint: Advice | { readonly type: 'words'; readonly text: string } | null;
 }
 
 export type PuzzleAction =
@@ -43,47 +40,55 @@ export type PuzzleAction =
   /** Keeps only the first moves. */
   | { readonly type: 'back'; readonly moves: number }
   | { readonly type: 'hint' }
+  /** The search has answered about this game. Null: it could not be started. */
+  | { readonly type: 'advice'; readonly game: Game; readonly advice: Advice | null }
   | { readonly type: 'pick'; readonly pick: 'asked' | number };
 
-/** @param from the position from which the stage plays to the end of the game */
-function stateAfter(puzzle: Puzzle, game: Game, hints: number, from?: Position): PuzzleState {
+const NO_HINTS: Hints = { hint: null, seen: 0, advice: null };
+
+/** @param from the positions that the stage plays through before the end of the game */
+function stateAfter(puzzle: Puzzle, game: Game, hints: Hints, from: readonly Position[] = []): PuzzleState {
   const end = positionOf(puzzle, game);
   const violation = winOf(puzzle, game);
-  const shown = violation && harmOf(violation, end, puzzle.spelling);
-  const positions = [from, end, shown?.seenAt].filter((position) => position !== undefined);
+  const shown = violation && harmOf(violation, positionOf(puzzle, game.slice(0, -1)), end, puzzle.spelling);
   const picture = pictureOfPuzzle(puzzle);
-  const steps = stepsOfPositions(positions, picture);
-  if (shown !== null && shown.harm.type !== 'lost') {
-    // The red line below the picture names what is broken. A lost word has a red mark of its own.
+  const steps = stepsOfPositions([...from, end, ...(shown?.playedOn ? [shown.playedOn.position] : [])], picture);
+  if (shown !== null && shown.harm.type !== 'lost' && shown.harm.type !== 'deleted') {
+    // The red line below the picture names what is broken. A deleted word has a red mark of its own.
     const without = picture.without?.filter((part) => part !== 'verdicts');
     steps.push({ ...(steps.pop() as BoardStep), picture: { ...picture, without } });
   }
-  const win = shown && { harm: shown.harm, playedOn: shown.seenAt !== undefined, again: byRaftsRules(puzzle, game) };
-  return { puzzle, game, clip: { steps }, win, pick: null, hints, hint: null };
+  const win = shown && { ...shown, again: byRaftsRules(puzzle, game) };
+  return { puzzle, game, clip: { steps }, win, pick: null, ...hints };
 }
 
 export const openPuzzle = (puzzle: Puzzle, moves: readonly (BoardMove | null)[]): PuzzleState =>
-  stateAfter(puzzle, replay(puzzle, moves), 0);
+  stateAfter(puzzle, replay(puzzle, moves), NO_HINTS);
+
+/** The stage plays the whole game, from its start. */
+export function watchGame(puzzle: Puzzle, moves: readonly (BoardMove | null)[]): PuzzleState {
+  const game = replay(puzzle, moves);
+  return stateAfter(puzzle, game, NO_HINTS, [puzzle.start, ...game].slice(0, -1));
+}
 
 export function puzzleReducer(state: PuzzleState, action: PuzzleAction): PuzzleState {
-  const { puzzle, game, win, hints } = state;
+  const { puzzle, game, win } = state;
   switch (action.type) {
     case 'move': {
       const longer = win === null ? withMove(puzzle, game, action.move) : null;
-      return longer === null ? state : stateAfter(puzzle, longer, hints, positionOf(puzzle, game));
+      if (longer === null) return state;
+      return stateAfter(puzzle, longer, hintsAfter(state, action.move), [positionOf(puzzle, game)]);
     }
     case 'back': {
-      const earlier = stateAfter(puzzle, game.slice(0, action.moves), hints);
+      const earlier = stateAfter(puzzle, game.slice(0, action.moves), hintsAfter(state, null));
       if (win !== null || game.length === earlier.game.length) return earlier;
       const positions = [positionOf(puzzle, earlier.game), positionOf(puzzle, game)];
       return { ...earlier, clip: { steps: stepsOfPositions(positions, pictureOfPuzzle(puzzle)), isRewind: true } };
     }
-    case 'hint': {
-      const written = puzzle.task.hints ?? [];
-      const advice = hints < written.length ? null : adviceFor(puzzle, game);
-      if (advice !== null || written.length === 0) return { ...state, hint: advice };
-      return { ...state, hints: hints + 1, hint: { type: 'words', text: written[hints % written.length] } };
-    }
+    case 'hint':
+      return { ...state, ...nextHint(state, puzzle.task.hints ?? []) };
+    case 'advice':
+      return action.game === game ? { ...state, ...withAdvice(state, action.advice) } : state;
     case 'pick': {
       if (!win?.again || action.pick === 'asked') return { ...state, pick: action.pick };
       const steps = stepsOfPositions([win.again.start, ...win.again.game], pictureOfPuzzle(puzzle));

@@ -1,15 +1,29 @@
 /** What the board says: one sentence, and a quiet line below it. */
-import { actionsIn, type BoardMove, MAX_MOVES, type PlayedMove, positionOf, talkKindOf } from '../../engine/board';
+import {
+  actionsIn,
+  type BoardMove,
+  type Game,
+  MAX_MOVES,
+  positionOf,
+  talkKindOf,
+  termOfTalk,
+} from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Sentence } from '../../engine/scenario-text';
 import type { ServerHost } from '../../engine/sim';
 import { type BoardTexts, serverName } from '../../i18n';
 import { plainSentence } from '../../steps/step';
+import type { Hint } from './hints';
 import type { PuzzleState } from './puzzle-state';
 
 export const moveInWords = (move: BoardMove, hosts: readonly ServerHost[], texts: BoardTexts): string =>
   move.type === 'talk'
-    ? texts.talk(talkKindOf(hosts[move.from - 1], move.to), move.from, move.to)
+    ? texts.talk(
+        talkKindOf(hosts[move.from - 1], move.to),
+        move.from,
+        move.to,
+        termOfTalk(hosts[move.from - 1], move.to),
+      )
     : texts.actions[move.type](move.server);
 
 /** What the gesture will do if she lets go, or what it still needs; null if none has begun. */
@@ -20,8 +34,13 @@ export function gestureInWords(
 ): string | null {
   if (from === null) return null;
   if (to !== null) return moveInWords({ type: 'talk', from, to }, hosts, texts);
-  const kinds = hosts.flatMap(({ id }) => (id === from ? [] : talkKindOf(hosts[from - 1], id)));
-  return texts.whom(kinds.includes('ask') ? 'ask' : kinds[0], from);
+  const host = hosts[from - 1];
+  const { role, currentTerm } = host.server;
+  if (role === 'leader') return texts.whom.send(from, currentTerm);
+  const others = hosts.flatMap(({ id }) => (id === from ? [] : id));
+  const open = others.filter((id) => talkKindOf(host, id) === 'ask');
+  if (open.length === 0) return texts.whom.stand(from, currentTerm + 1);
+  return texts.whom.ask(from, currentTerm, open.length < others.length ? open : null);
 }
 
 /** How far the stage has played. */
@@ -32,16 +51,38 @@ export interface ClipPlace {
 
 /** What came of a move is told only once the stage shows it. */
 export function sentenceOf(state: PuzzleState, { index, isOver }: ClipPlace, texts: BoardTexts): Sentence {
-  const { puzzle, game, clip, win, pick } = state;
-  const told = ({ outcome }: PlayedMove) => plainSentence(texts.outcome(outcome));
-  const announced = (played: readonly PlayedMove[], i: number) =>
-    plainSentence(moveInWords(played[i].move, (played[i - 1] ?? puzzle.start).hosts, texts));
+  const { puzzle, clip, win, pick } = state;
   if (pick === 'asked') return plainSentence(texts.pick);
-  if (pick !== null && win?.again) return isOver ? told(win.again.game[index - 1]) : announced(win.again.game, index);
-  if (win !== null && isOver) return plainSentence(texts.harm(win.harm));
-  const last = game.at(-1);
-  if (last === undefined) return puzzle.task.sentence;
-  return !clip.isRewind && clip.steps[index].time < last.time ? announced(game, game.length - 1) : told(last);
+  if (win !== null && pick === null && isOver) return plainSentence(texts.harm(win.harm));
+  const played = playedIn(state);
+  if (played.length === 0) return puzzle.task.sentence;
+  const next = clip.isRewind ? -1 : played.findIndex(({ time }) => time > clip.steps[index].time);
+  if (next < 0) return plainSentence(texts.outcome(played[played.length - 1].outcome));
+  const before = played[next - 1] ?? puzzle.start;
+  return plainSentence(moveInWords(played[next].move, before.hosts, texts));
+}
+
+/** The game on stage: hers, or the same with all rules on. */
+const playedIn = ({ game, win, pick }: PuzzleState): Game =>
+  typeof pick === 'number' && win?.again ? win.again.game : game;
+
+/** What came of each move that the stage has played. */
+export const movesShown = (state: PuzzleState, { index }: ClipPlace, texts: BoardTexts): string[] =>
+  playedIn(state).flatMap(({ time, outcome }) => (time <= state.clip.steps[index].time ? texts.outcome(outcome) : []));
+
+function hintInWords(hint: Hint, hosts: readonly ServerHost[], texts: BoardTexts): string {
+  switch (hint.type) {
+    case 'words':
+      return hint.text;
+    case 'distance':
+      return texts.distance(hint.moves);
+    case 'move':
+      return texts.tryMove(moveInWords(hint.move, hosts, texts));
+    case 'none':
+      return texts.noWin(hint.covered);
+    default:
+      return texts[hint.type];
+  }
 }
 
 /** The line below the sentence, before a win. @param guide the move with which the first puzzle teaches the gesture */
@@ -49,8 +90,7 @@ export function asideOf(state: PuzzleState, guide: BoardMove | null, isOver: boo
   const { puzzle, game, hint } = state;
   const { hosts } = positionOf(puzzle, game);
   if (game.length >= MAX_MOVES) return texts.full(MAX_MOVES);
-  if (hint?.type === 'words') return hint.text;
-  if (hint !== null) return hint.type === 'move' ? texts.tryMove(moveInWords(hint.move, hosts, texts)) : texts.deadEnd;
+  if (hint !== null) return hintInWords(hint, hosts, texts);
   if (guide?.type === 'talk') return texts.firstGesture(serverName(guide.from), serverName(guide.to));
   const outcome = game.at(-1)?.outcome;
   if (isOver && outcome?.type === 'notTaken' && outcome.refusal.type === 'laterTerm')

@@ -1,5 +1,5 @@
 /** A move on the board, and the lines of a scenario that carry it out. */
-import type { ServerId } from '../cluster-model';
+import type { ServerId, Term } from '../cluster-model';
 import type { Instruction, ServerAction } from '../scenario-text/scenario-types';
 import type { Run, ServerHost } from '../sim';
 
@@ -16,6 +16,10 @@ export function talkKindOf({ server }: ServerHost, to: ServerId): TalkKind {
   const hasAnswered = server.votesGranted.includes(to) || server.votesRefused.includes(to);
   return server.role === 'candidate' && server.peers.includes(to) && !hasAnswered ? 'ask' : 'stand';
 }
+
+/** The term in which a server talks: its own, or the next if it stands. */
+export const termOfTalk = (host: ServerHost, to: ServerId): Term =>
+  host.server.currentTerm + Number(talkKindOf(host, to) === 'stand');
 
 const ENGLISH = {
   words: ['tea', 'jam', 'cake', 'honey', 'rice', 'plum', 'salt', 'egg', 'fig', 'nut'],
@@ -92,6 +96,8 @@ export function moveOfInstruction(line: Instruction): BoardMove | null {
       return null;
   }
 }
+
+export const serversOf = (move: BoardMove): ServerId[] => (move.type === 'talk' ? [move.from, move.to] : [move.server]);
 
 /** The same move with the servers in other roles. Index 0 of `roles` is who plays S1. */
 export const recast = (move: BoardMove, roles: readonly ServerId[]): BoardMove =>

@@ -5,14 +5,13 @@ import { moveTexts as english } from '../../i18n/en/board/moves';
 import { puzzleTexts as en } from '../../i18n/en/board/puzzles';
 import { moveTexts as chinese } from '../../i18n/zh/board/moves';
 import { puzzleTexts as zh } from '../../i18n/zh/board/puzzles';
+import { movesIn, play, puzzleIn } from '../../testing/board-games';
 import { runsOf, TEST_SEED } from '../../testing/seeded-sample';
 import { entriesBetween } from '../cluster-model';
 import { findViolations } from '../invariants';
 import { compileLesson } from '../scenario-text';
 import type { ServerHost } from '../sim';
 import {
-  adviceFor,
-  type BoardMove,
   byRaftsRules,
   formatMoves,
   type Game,
@@ -21,10 +20,8 @@ import {
   type PlayedMove,
   type Position,
   type Puzzle,
-  parseMoves,
   positionAt,
   positionOf,
-  puzzleOf,
   replay,
   textOfGame,
   winOf,
@@ -32,14 +29,10 @@ import {
 } from '.';
 import { wordOf } from './move-outcome';
 
-function puzzleIn(text: string, language = 'en'): Puzzle {
-  const lesson = compileLesson(text);
-  const puzzle = lesson.ok && puzzleOf(lesson.value, language);
-  if (!puzzle) throw new Error(JSON.stringify(lesson.ok || lesson.error));
-  return puzzle;
-}
-
-const play = (puzzle: Puzzle, moves: string) => replay(puzzle, parseMoves(moves));
+const endOf = (puzzle: Puzzle, game: Game) => {
+  const win = winOf(puzzle, game);
+  return win && harmOf(win, positionOf(puzzle, game.slice(0, -1)), positionOf(puzzle, game), puzzle.spelling);
+};
 const told = (game: Game) => game.map(({ outcome }) => english.outcome(outcome));
 const wordsOf = ({ server: { log } }: ServerHost, upTo = log.index) => entriesBetween(log, 1, upTo).map(wordOf);
 const stateOf = ({ hosts }: Position) =>
@@ -51,7 +44,7 @@ const stateOf = ({ hosts }: Position) =>
     wordsOf(host),
   ]);
 
-/** The harm of the known solution, the move that goes differently with the rule on, and what it does then. */
+/** The harm of the known solution, the first move that goes differently with the rule on, and how Raft stops it. */
 const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, instead?: string]>> = {
   'two-votes': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
   'anybody-leads': [
@@ -60,7 +53,7 @@ const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, in
     'S3 asks for term 2, but S2 refuses: its own log is longer.',
   ],
   half: ['“tea” was committed, and is lost.', 2, 'S1 copies “tea” to S2. Confirmed to it: two of four, no majority.'],
-  'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S2 restarts, and still knows term 1 and its vote for S1.'],
+  'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
   'old-leader': ['“tea” was committed, and is lost.', 3, 'S3 refuses S1, and tells it of term 2: S1 steps down.'],
   'last-term-only': [
     '“tea” was committed, and is lost.',
@@ -73,11 +66,7 @@ const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, in
     4,
     'S1 answers no read before a majority confirms that it leads.',
   ],
-  'forgotten-term': [
-    '“tea” was committed, and is lost.',
-    3,
-    'S3 restarts, and still knows term 2 and its vote for S2.',
-  ],
+  'forgotten-term': ['“tea” was committed, and is lost.', 3, 'S3 refuses S1, and tells it of term 2: S1 steps down.'],
   'just-append': [
     'As entry 1, S1 has applied “tea”, but S3 has applied “jam”.',
     6,
@@ -105,10 +94,9 @@ describe.each(PUZZLES.filter(({ id }) => id !== 'raft'))('the puzzle $id', ({ id
   const game = replay(puzzle, puzzle.solution ?? []);
 
   test('is won by its solution, which ends in the harm, and goes differently with the rule on', () => {
-    const win = winOf(puzzle, game);
-    const again = byRaftsRules(puzzle, game)?.game;
-    const harm = win && english.harm(harmOf(win, positionOf(puzzle, game), puzzle.spelling).harm);
-    expect([harm, ...(again ? [again.length, told(again).at(-1)] : [])]).toEqual(ENDINGS[id]);
+    const [end, again] = [endOf(puzzle, game), byRaftsRules(puzzle, game)];
+    const harm = end && english.harm(end.harm);
+    expect([harm, ...(again ? [again.first, told(again.game).at(-1)] : [])]).toEqual(ENDINGS[id]);
   });
 
   test.each([
@@ -135,15 +123,6 @@ describe.each(PUZZLES.filter(({ id }) => id !== 'raft'))('the puzzle $id', ({ id
       expect(findViolations(run, time).length).toBe(Number(id === 'wiped-disk'));
     },
   );
-
-  test('can be won by following the hints, after a wasted move, too', () => {
-    let own = play(puzzle, '21');
-    for (let left = 30; left > 0 && winOf(puzzle, own) === null; left--) {
-      const advice = adviceFor(puzzle, own);
-      own = advice?.type === 'move' ? (withMove(puzzle, own, advice.move) ?? own) : own.slice(0, advice?.moves);
-    }
-    expect(winOf(puzzle, own)?.property).toBe(puzzle.goal);
-  });
 });
 
 test('Figure 8 is told in words that one could hand in', () => {
@@ -166,11 +145,19 @@ test('another solution counts, and the rule stops it for its own reason', () => 
   expect(told(byRaftsRules(puzzle, game)?.game ?? []).at(-1)).toMatch(/committed an entry of its own term/);
 });
 
-test('a hint takes up her own way, and leads back from a dead end', () => {
-  const puzzle = puzzleIn(en['anybody-leads']);
-  expect(adviceFor(puzzle, play(puzzle, 'w1-13'))).toEqual({ type: 'move', move: { type: 'talk', from: 2, to: 3 } });
-  expect(adviceFor(puzzle, play(puzzle, 'w1-12-13'))).toEqual({ type: 'back', moves: 2 });
-  expect(adviceFor(puzzleIn(en.raft), [])).toBeNull();
+test('a win names the word that she saw go, and the word with which the board plays on', () => {
+  const puzzle = puzzleIn(en['old-leader']);
+  const [seen, unseen] = ['32-w3-32-w1-12', 'w1-23-13'].map((moves) => endOf(puzzle, play(puzzle, moves)));
+  expect(seen).toEqual({ harm: { type: 'deleted', word: 'tea', server: 2 } });
+  expect(unseen).toMatchObject({ harm: { type: 'lost', word: 'tea' }, playedOn: { leader: 2, words: ['jam'] } });
+});
+
+test('a leader that waits says why, and never of a word that is committed', () => {
+  const [raft, five] = [puzzleIn(en.raft), puzzleIn(en['figure-8-five'])];
+  expect(told(play(raft, '12-w1-12-23')).at(-1)).toBe(
+    'S2 wins term 2 with S3’s vote and copies “tea” to S3. It does not know yet that “tea” is committed.',
+  );
+  expect(told(play(five, 'w1-12-54-53-w5-13-12-13-12')).at(-1)).toBe('S1 hears that S2 has “tea” and commits it.');
 });
 
 test('a game stops at a win, at a move that cannot be made, and at the limit', () => {
@@ -233,22 +220,38 @@ function expectTrue({ outcome, hosts }: PlayedMove, before: Position): void {
   expect(wordsOf(to).length).toBe(earlier.length + outcome.copied.length - outcome.deleted.length);
   expect(wordsOf(from, from.server.commitIndex)).toEqual(expect.arrayContaining([...outcome.committed]));
   expect(wordsOf(to, to.server.commitIndex)).toEqual(expect.arrayContaining([...outcome.learned]));
-  if (outcome.waits !== null) expect(from.server.commitIndex).toBeLessThan(to.server.log.index);
+  if (!outcome.isMisled) expect(wordsOf(to)).toEqual(expect.arrayContaining([...outcome.confirmed]));
+  if (outcome.waits === null) return;
+  expect(from.server.commitIndex).toBeLessThan(from.server.matchIndex[to.id]);
+  const awaited = wordsOf(from, from.server.matchIndex[to.id]).at(-1);
+  const isCommitted = hosts.some((host) => wordsOf(host, host.server.commitIndex).includes(awaited ?? ''));
+  if (isCommitted) expect(outcome.waits.type).toBe('unaware');
 }
 
-/** Every move that the page offers. */
-function movesIn(puzzle: Puzzle, game: Game): BoardMove[] {
-  const { hosts } = positionOf(puzzle, game);
-  const allowed = (puzzle.task.allows ?? []).filter(
-    (type) => type !== 'wipe' || !game.some(({ move }) => move.type === type),
-  );
-  return hosts.flatMap(({ id, server }): BoardMove[] => [
-    ...hosts.filter((other) => other.id !== id).map((other) => ({ type: 'talk', from: id, to: other.id }) as const),
-    ...(['write', ...allowed] as const)
-      .filter((type) => server.role === 'leader' || (type !== 'write' && type !== 'read'))
-      .map((type) => ({ type, server: id })),
-  ]);
-}
+type Banner = (played: PlayedMove) => boolean;
+
+const refuses = ({ outcome }: PlayedMove, ...reasons: string[]) =>
+  'refusal' in outcome && reasons.includes(outcome.refusal.type);
+const waits = ({ outcome }: PlayedMove) => ('waits' in outcome ? outcome.waits?.type : undefined);
+const commitsWhatIsConfirmed: Banner = (played) => waits(played) !== 'oldTerm';
+
+/** What the line above each puzzle promises of every move. */
+const BANNERS: Readonly<Record<string, Banner>> = {
+  'two-votes': (played) => !refuses(played, 'voted'),
+  'anybody-leads': (played) => !refuses(played, 'lastTerm', 'length'),
+  half: (played) => played.outcome.type !== 'vote' && waits(played) !== 'copies',
+  'forgotten-vote': ({ outcome }) => outcome.type !== 'restart' || outcome.votedFor === null,
+  'old-leader': ({ outcome }) =>
+    outcome.type !== 'notTaken' || outcome.refusal.type !== 'laterTerm' || outcome.refusal.mismatch,
+  'last-term-only': (played) => !refuses(played, 'length'),
+  'stale-read': ({ outcome }) => outcome.type !== 'unanswered',
+  // The table's term 1 is on the disks.
+  'forgotten-term': ({ outcome }) => outcome.type !== 'restart' || outcome.term <= 1,
+  'just-append': (played) => played.outcome.type !== 'notTaken' || refuses(played, 'laterTerm', 'silent'),
+  longest: (played) => !refuses(played, 'lastTerm'),
+  'figure-8': commitsWhatIsConfirmed,
+  'figure-8-five': commitsWhatIsConfirmed,
+};
 
 test('random moves can be made, are told truly, can be undone, and never break Raft itself', () => {
   const puzzles = [...PUZZLES.map(({ id }) => en[id]), en.raft, en.raft.replace('servers 3', 'servers 5')].map((text) =>
@@ -264,13 +267,14 @@ test('random moves can be made, are told truly, can be undone, and never break R
         const longer = withMove(puzzle, game, moves[pick % moves.length]) ?? [];
         const played = longer[game.length];
         expectTrue(played, before);
+        expect(BANNERS[PUZZLES[puzzles.indexOf(puzzle)]?.id]?.(played) ?? true, played.lines.join()).toBe(true);
         for (const texts of [english, chinese]) expect(texts.outcome(played.outcome)).not.toMatch(/undefined|null|NaN/);
         expect([stateOf(before), stateOf(positionAt(played.run, before.time))]).toEqual([state, state]);
         game = longer;
         const win = winOf(puzzle, game);
         if (win === null) continue;
         expect(puzzle.goal).not.toBe('anything');
-        expect(harmOf(win, played, puzzle.spelling).harm.type).not.toBe('other');
+        expect(harmOf(win, before, played, puzzle.spelling).harm.type).not.toBe('other');
         expect(byRaftsRules(puzzle, game) === null).toBe(puzzle.start.run.config.options.off.length === 0);
         break;
       }

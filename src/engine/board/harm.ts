@@ -1,14 +1,16 @@
 /** What a win means for those who rely on the cluster. The safety checks fire early, so this may play on. */
-import { entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
+import { type Entry, entriesBetween, entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
 import type { PropertyId, Violation } from '../invariants';
 import { linesOfMove, type Spelling, serverNameIn } from './board-move';
 import { holdsEntry, type Word, wordOf } from './move-outcome';
-import { type Position, playLines, positionAt } from './position';
+import { type Position, playLines, positionAt, wasCommitted } from './position';
 
 export type Harm =
   | { readonly type: 'twoLeaders'; readonly servers: readonly ServerId[]; readonly term: Term }
   /** `lacks`: the leader lacks a committed word, but some server still has it. */
   | { readonly type: 'lost' | 'lacks'; readonly word: Word; readonly leader: ServerId }
+  /** Her last move has made a server delete a committed word, which another still has. */
+  | { readonly type: 'deleted'; readonly word: Word; readonly server: ServerId }
   | {
       readonly type: 'applied';
       readonly index: LogIndex;
@@ -17,20 +19,28 @@ export type Harm =
   | { readonly type: 'staleRead'; readonly value: Word }
   | { readonly type: 'other'; readonly property: PropertyId };
 
-export interface ShownHarm {
-  readonly harm: Harm;
-  /** Where the harm can be seen, if that is later than the win. */
-  readonly seenAt?: Position;
+/** What the board has done by itself, to show the harm: the leader has taken these words, and sent its log. */
+export interface PlayedOn {
+  readonly leader: ServerId;
+  readonly words: readonly Word[];
+  /** Where the harm can be seen. */
+  readonly position: Position;
 }
 
-export function harmOf(violation: Violation, end: Position, spelling: Spelling): ShownHarm {
+export interface ShownHarm {
+  readonly harm: Harm;
+  readonly playedOn?: PlayedOn;
+}
+
+/** @param before the position before the winning move */
+export function harmOf(violation: Violation, before: Position, end: Position, spelling: Spelling): ShownHarm {
   const { property, servers, proof } = violation;
   const other = { harm: { type: 'other', property } } as const;
   switch (property) {
     case 'electionSafety':
       return { harm: { type: 'twoLeaders', servers: servers.toSorted(), term: proof[proof.length - 1].term } };
     case 'leaderCompleteness':
-      return lossOf(violation, end, spelling) ?? other;
+      return lossOf(violation, before, end, spelling) ?? other;
     case 'stateMachineSafety': {
       const by = proof.flatMap((step) =>
         step.server === null ? [] : { server: step.server, word: wordOf(entryOf(step, end)) },
@@ -50,20 +60,45 @@ export function harmOf(violation: Violation, end: Position, spelling: Spelling):
 const entryOf = ({ server, at, index }: Violation['proof'][number], { run }: Position) =>
   server === null ? null : entryAt(positionAt(run, at).hosts[server - 1].server.log, index);
 
+/** The committed entries that servers have deleted between two positions. */
+const deletedBetween = (before: Position, end: Position) =>
+  before.hosts.flatMap(({ id: server, server: { log } }) =>
+    entriesBetween(log, 1, log.index)
+      .filter((entry) => !holdsEntry(end.hosts[server - 1].server.log, entry) && wasCommitted(before, entry))
+      .map((entry) => ({ server, entry })),
+  );
+
+const holdersOf = (entry: Entry, { hosts }: Position) => hosts.filter(({ server }) => holdsEntry(server.log, entry));
+
 /** The leader that lacks the entry takes words until its log is as long, and sends them to all who hold the entry. */
-function lossOf({ proof, servers: [, leader] }: Violation, end: Position, spelling: Spelling): ShownHarm | null {
+function lossOf(
+  { proof, servers: [, leader] }: Violation,
+  before: Position,
+  end: Position,
+  spelling: Spelling,
+): ShownHarm | null {
   const commit = proof.find(({ role }) => role === 'committed');
   const entry = commit && entryOf(commit, end);
   if (!entry) return null;
-  const holdersIn = ({ hosts }: Position) => hosts.filter(({ server }) => holdsEntry(server.log, entry));
+  // The checks may object to another word than the one that she has just seen go.
+  const deleted = deletedBetween(before, end);
+  if (deleted.length > 0 && !deleted.some((one) => holdsEntry(one.entry, entry))) {
+    const [{ server, entry: gone }] = deleted;
+    const word = wordOf(gone);
+    return {
+      harm: holdersOf(gone, end).length > 0 ? { type: 'deleted', word, server } : { type: 'lost', word, leader },
+    };
+  }
   const harmIn = (position: Position): Harm => ({
-    type: holdersIn(position).length === 0 ? 'lost' : 'lacks',
+    type: holdersOf(entry, position).length === 0 ? 'lost' : 'lacks',
     word: wordOf(entry),
     leader,
   });
   const { currentTerm, log } = end.hosts[leader - 1].server;
   // A server of a later term would depose the leader.
-  const holders = holdersIn(end).filter(({ server, status }) => status === 'up' && server.currentTerm <= currentTerm);
+  const holders = holdersOf(entry, end).filter(
+    ({ server, status }) => status === 'up' && server.currentTerm <= currentTerm,
+  );
   if (holders.length === 0) return { harm: harmIn(end) };
   let position = end;
   for (let index = log.index; index < entry.index; index++) {
@@ -77,5 +112,6 @@ function lossOf({ proof, servers: [, leader] }: Violation, end: Position, spelli
   const overwriting = sent.ok && sent.value.transitions.findLast(({ rules }) => rules.includes('truncateConflict'));
   if (!sent.ok || !overwriting) return { harm: harmIn(end) };
   const seenAt = positionAt(sent.value.run, overwriting.at);
-  return { harm: harmIn(seenAt), seenAt };
+  const words = entriesBetween(position.hosts[leader - 1].server.log, log.index + 1, entry.index).map(wordOf);
+  return { harm: harmIn(seenAt), playedOn: { leader, words, position: seenAt } };
 }

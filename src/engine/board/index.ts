@@ -1,19 +1,22 @@
-export { type BoardMove, type Spelling, spellingOf, type TalkKind, talkKindOf } from './board-move';
-export { type Harm, harmOf } from './harm';
+export { type BoardMove, type Spelling, spellingOf, type TalkKind, talkKindOf, termOfTalk } from './board-move';
+export { byRaftsRules, type RaftsGame } from './by-rafts-rules';
+export { type Harm, harmOf, type PlayedOn } from './harm';
 export { formatMoves, parseMoves } from './move-list-format';
 export type { MoveOutcome, Refusal, Replication, Word } from './move-outcome';
-export { type Advice, adviceFor } from './next-move';
 export { type PlayedMove, type Position, playMove, positionAt, withheldSince } from './position';
 export {
   actionsIn,
-  byRaftsRules,
   type Game,
   MAX_MOVES,
+  movesOf,
   type Puzzle,
   positionOf,
   puzzleOf,
+  puzzleOfText,
   replay,
   textOfGame,
   winOf,
   withMove,
 } from './puzzle';
+export type { Advice } from './search/board-tasks';
+export type { SearchBounds, SearchProgress, SearchResult } from './search/shortest-win';

@@ -4,14 +4,15 @@ import {
   entriesBetween,
   entryAt,
   type Log,
+  type LogIndex,
   majoritySize,
   type ServerId,
   type Term,
 } from '../cluster-model';
 import { isSameCommand } from '../invariants/safety-property';
-import type { RaftServer, RuleId } from '../raft';
+import { highestValueOnQuorum, isRuleDisabled, type RaftServer, type RuleId } from '../raft';
 import type { ServerHost, Transition } from '../sim';
-import { type BoardMove, talkKindOf } from './board-move';
+import { type BoardMove, talkKindOf, termOfTalk } from './board-move';
 
 /** The word of an entry; null if it has none. */
 export type Word = string | null;
@@ -20,18 +21,28 @@ export type Word = string | null;
 export interface Replication {
   readonly copied: readonly Word[];
   readonly deleted: readonly Word[];
+  /** What the follower had already, and the leader now counts towards a majority. */
+  readonly confirmed: readonly Word[];
+  /** With a rule off, the follower has confirmed what it does not have. */
+  readonly isMisled: boolean;
   /** By the leader. */
   readonly committed: readonly Word[];
   /** What the follower now knows to be committed, and did not before. */
   readonly learned: readonly Word[];
-  /** Why the leader has not committed what it has just copied. */
-  readonly waits: 'oldTerm' | { readonly copies: number; readonly of: number } | null;
+  /** Why the leader has not committed what the follower has just confirmed. */
+  readonly waits:
+    | { readonly type: 'oldTerm' }
+    | { readonly type: 'copies'; readonly copies: number; readonly of: number }
+    /** An earlier leader has committed it, which this one cannot know. */
+    | { readonly type: 'unaware'; readonly word: Word }
+    | null;
   /** The answer to a read that has waited. */
   readonly answered: { readonly value: Word } | null;
 }
 
 export type Refusal =
-  | { readonly type: 'laterTerm'; readonly term: Term }
+  /** `mismatch`: with a rule off, it has refused only because the logs do not match. */
+  | { readonly type: 'laterTerm'; readonly term: Term; readonly mismatch: boolean }
   | { readonly type: 'voted'; readonly candidate: ServerId }
   | { readonly type: 'lastTerm' | 'length' | 'silent' | 'other' };
 
@@ -65,6 +76,8 @@ export interface MoveRecord {
   readonly before: readonly ServerHost[];
   readonly after: readonly ServerHost[];
   readonly transitions: readonly Transition[];
+  /** By any server, up to the end of the move. */
+  wasCommitted(entry: Entry): boolean;
 }
 
 export function wordOf(entry: Entry | null): Word {
@@ -116,7 +129,7 @@ function outcomeOfTalk(from: ServerId, to: ServerId, record: MoveRecord): MoveOu
   const [before, after] = serverIn(record, from);
   const [other, otherAfter] = serverIn(record, to);
   const kind = talkKindOf(record.before[from - 1], to);
-  const pair = { from, to, term: before.currentTerm + Number(kind === 'stand') };
+  const pair = { from, to, term: termOfTalk(record.before[from - 1], to) };
   const replies = record.transitions.flatMap(({ kind, server, flight }) =>
     kind === 'deliver' && server === from && flight?.packet.from === to ? flight.packet : [],
   );
@@ -135,11 +148,15 @@ function outcomeOfTalk(from: ServerId, to: ServerId, record: MoveRecord): MoveOu
     return { ...pair, type: 'noVote', refusal: refusal() };
   return rulesOf(record, from).includes('winElection')
     ? { ...pair, ...replicationOf(from, to, record), type: 'won' }
-    : { ...pair, type: 'vote', votes: after.votesGranted.length, needed: majoritySize(after.configuration) };
+    : { ...pair, type: 'vote', votes: after.votesGranted.length, needed: votesNeeded(after) };
 }
 
+const votesNeeded = ({ configuration, options }: RaftServer): number =>
+  isRuleDisabled(options, 'quorumHalf') ? Math.ceil(configuration.voters.length / 2) : majoritySize(configuration);
+
 function refusalBy(refuser: RaftServer, asker: RaftServer, term: Term, rules: readonly RuleId[]): Refusal {
-  if (refuser.currentTerm > term) return { type: 'laterTerm', term: refuser.currentTerm };
+  if (refuser.currentTerm > term)
+    return { type: 'laterTerm', term: refuser.currentTerm, mismatch: rules.includes('failConsistencyCheck') };
   if (rules.includes('refuseSecondVote') && refuser.votedFor !== null)
     return { type: 'voted', candidate: refuser.votedFor };
   if (!rules.includes('refuseStaleLog')) return { type: 'other' };
@@ -156,18 +173,30 @@ function replicationOf(from: ServerId, to: ServerId, record: MoveRecord): Replic
   const committedBy = (earlier: RaftServer, { log, commitIndex }: RaftServer) =>
     entriesBetween(log, earlier.commitIndex + 1, commitIndex).map(wordOf);
   const copied = onlyIn(after.log, before.log);
-  const { voters } = leader.configuration;
-  const last = copied.at(-1)?.index ?? 0;
-  const copies = voters.filter((id) => leader.matchIndex[id] >= last).length;
-  const isHeldBack = leader.commitIndex < after.log.index && rulesOf(record, from).includes('holdBackOldTerm');
-  const lacksCopies =
-    leader.role === 'leader' && last > leader.commitIndex && copies < majoritySize(leader.configuration);
+  const matched = leader.matchIndex[to] ?? 0;
+  const known = leaderBefore.role === 'leader' ? leaderBefore.matchIndex[to] : 0;
+  const news = entriesBetween(leader.log, Math.max(known, leaderBefore.commitIndex) + 1, matched);
+  const waits = news.length > 0 ? waitOf(leader, matched, record) : null;
   return {
     copied: copied.map(wordOf),
     deleted: onlyIn(before.log, after.log).map(wordOf),
+    confirmed: copied.length > 0 || waits?.type === 'unaware' ? [] : news.map(wordOf),
+    isMisled: news.some((entry) => !holdsEntry(after.log, entry)),
     committed: committedBy(leaderBefore, leader),
     learned: committedBy(before, after),
-    waits: lacksCopies ? { copies, of: voters.length } : isHeldBack ? 'oldTerm' : null,
+    waits,
     answered: answerIn(record),
   };
+}
+
+/** Why a leader has not committed its entry at this index; null if it has. */
+function waitOf(leader: RaftServer, index: LogIndex, { wasCommitted }: MoveRecord): Replication['waits'] {
+  const { log, commitIndex, configuration, matchIndex, options } = leader;
+  const entry = entryAt(log, index);
+  if (entry === null || index <= commitIndex) return null;
+  if (wasCommitted(entry)) return { type: 'unaware', word: wordOf(entry) };
+  if (highestValueOnQuorum(configuration, matchIndex, isRuleDisabled(options, 'quorumHalf')) >= index)
+    return { type: 'oldTerm' };
+  const { voters } = configuration;
+  return { type: 'copies', copies: voters.filter((id) => matchIndex[id] >= index).length, of: voters.length };
 }

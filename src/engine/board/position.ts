@@ -1,9 +1,18 @@
 /** A cluster between two moves. Every move is carried out by the scenario compiler, on the one simulator. */
+import type { Entry } from '../cluster-model';
 import { continueRun } from '../scenario-text/compile/compile-scenario';
 import type { ScenarioResult } from '../scenario-text/scenario-errors';
-import { advanceCluster, type Microseconds, type Run, type ServerHost, simulateRaftRun, type Transition } from '../sim';
+import {
+  advanceCluster,
+  type Microseconds,
+  type Run,
+  type ServerHost,
+  type ServerSummary,
+  simulateRaftRun,
+  type Transition,
+} from '../sim';
 import { type BoardMove, linesOfMove, type Spelling, serverNameIn } from './board-move';
-import { type MoveOutcome, outcomeOf } from './move-outcome';
+import { holdsEntry, type MoveOutcome, outcomeOf } from './move-outcome';
 
 export interface Position {
   readonly run: Run;
@@ -55,8 +64,25 @@ export function playMove(from: Position, move: BoardMove, spelling: Spelling): S
   const played = playLines(from, lines);
   if (!played.ok) return played;
   const { transitions, ...after } = played.value;
-  const outcome = outcomeOf(move, { before: from.hosts, after: after.hosts, transitions });
+  const outcome = outcomeOf(move, {
+    before: from.hosts,
+    after: after.hosts,
+    transitions,
+    wasCommitted: (entry) => wasCommitted(after, entry),
+  });
   return { ok: true, value: { ...after, move, lines, outcome } };
+}
+
+/** Whether any server has committed the entry so far, although all may have forgotten that. */
+export function wasCommitted({ run, time }: Position, entry: Entry): boolean {
+  const commits = (server: Pick<ServerSummary, 'log' | 'commitIndex'> | null) =>
+    server !== null && server.commitIndex >= entry.index && holdsEntry(server.log, entry);
+  let was = false;
+  simulateRaftRun(run, time, ({ before }, { hosts }) => {
+    was = commits(before) || hosts.some(({ server }) => commits(server));
+    return !was;
+  });
+  return was;
 }
 
 /** The keys of the messages that the player has not let through since an instant. */

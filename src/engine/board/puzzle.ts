@@ -1,9 +1,10 @@
 /** A puzzle is a scenario's step with a goal. The steps after it in its scene are a solution. */
 import { findViolations, type Violation } from '../invariants';
 import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
+import { compileLesson } from '../scenario-text/compile/compile-scenario';
 import { linesOf, parseLesson } from '../scenario-text/parse/parse-lesson';
 import type { Lesson, PuzzleGoal, ScenarioStep, Sentence, ServerAction } from '../scenario-text/scenario-types';
-import { type BoardMove, moveOfInstruction, type Spelling, spellingOf } from './board-move';
+import { type BoardMove, moveOfInstruction, type Spelling, serversOf, spellingOf } from './board-move';
 import { type PlayedMove, type Position, playMove, positionAt } from './position';
 
 export const MAX_MOVES = 200;
@@ -17,10 +18,16 @@ export interface Puzzle {
   readonly start: Position;
   /** The author's; null if the text has none that wins by the moves of the board. */
   readonly solution: readonly BoardMove[] | null;
+  /** The text goes on after the task, but those lines do not win by the moves of the board. */
+  readonly hasFailedSolution: boolean;
   /** What the solution's last step says: the rule that prevents the harm. */
   readonly moral: Sentence | null;
   /** The story and step that teach that rule, as `STORY/STEP`. */
   readonly chapter: string | null;
+  /** Its solution is the shortest that we know. */
+  readonly isBuiltIn?: boolean;
+  /** It cannot be won, and ends when she gives up. */
+  readonly isDare?: boolean;
   /** The text without the solution. */
   readonly head: string;
 }
@@ -46,6 +53,7 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
     // Without the text, whose solution a link to the game would give away.
     start: positionAt({ ...run, text: undefined, actions: run.actions.filter(({ at }) => at <= task.at) }, task.at),
     solution: null,
+    hasFailedSolution: false,
     moral: later.findLast(({ sentence }) => sentence.text !== '')?.sentence ?? null,
     chapter: later.findLast(({ chapter }) => chapter)?.chapter ?? null,
     head: linesOf(lesson.text)
@@ -57,8 +65,17 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
     instructions.flatMap((line) => moveOfInstruction(line.instruction) ?? []),
   );
   const game = replay(unsolved, moves);
-  return winOf(unsolved, game) === null ? unsolved : { ...unsolved, solution: game.map(({ move }) => move) };
+  if (winOf(unsolved, game) !== null) return { ...unsolved, solution: movesOf(game) };
+  return { ...unsolved, hasFailedSolution: later.some(({ instructions }) => instructions.length > 0) };
 }
+
+/** Null if the text has a fault, or no goal. */
+export function puzzleOfText(text: string, language: string): Puzzle | null {
+  const lesson = compileLesson(text);
+  return lesson.ok ? puzzleOf(lesson.value, language) : null;
+}
+
+export const movesOf = (game: Game): BoardMove[] => game.map(({ move }) => move);
 
 export const positionOf = ({ start }: Puzzle, game: Game): Position => game.at(-1) ?? start;
 
@@ -69,7 +86,7 @@ export const actionsIn = ({ task }: Puzzle, game: Game): readonly ServerAction[]
 /** The game after one more move; null if the puzzle or Raft does not allow that move. */
 export function withMove(puzzle: Puzzle, game: Game, move: BoardMove): Game | null {
   const position = positionOf(puzzle, game);
-  const servers = move.type === 'talk' ? [move.from, move.to] : [move.server];
+  const servers = serversOf(move);
   const isAllowed = move.type === 'talk' || move.type === 'write' || actionsIn(puzzle, game).includes(move.type);
   const areServers = servers[0] !== servers[1] && servers.every((id) => id <= position.hosts.length);
   if (!isAllowed || !areServers || game.length >= MAX_MOVES) return null;
@@ -100,19 +117,3 @@ export function winOf(puzzle: Puzzle, game: Game): Violation | null {
 /** The puzzle's text with a game in place of its solution. */
 export const textOfGame = ({ head }: Puzzle, game: Game): string =>
   `${[head, '', ...game.flatMap(({ lines }) => lines)].join('\n').trimEnd()}\n`;
-
-/**
- * The same moves with all rules on, up to the first that comes out differently. Null if there is none, as in a puzzle
- * that has no rule off.
- */
-export function byRaftsRules(puzzle: Puzzle, game: Game): { readonly start: Position; readonly game: Game } | null {
-  const { run, time } = puzzle.start;
-  const start = positionAt({ ...run, config: { ...run.config, options: { ...run.config.options, off: [] } } }, time);
-  let again: Game | null = [];
-  for (const { move, outcome } of game) {
-    again = withMove({ ...puzzle, start }, again, move);
-    if (again === null) return null;
-    if (JSON.stringify(again[again.length - 1].outcome) !== JSON.stringify(outcome)) return { start, game: again };
-  }
-  return null;
-}

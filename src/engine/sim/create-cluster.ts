@@ -66,7 +66,7 @@ export function copyCluster<P extends ProtocolTypes>(
  * Copying field by field, as in `createRunningHost`, is much faster than spreading, and searches copy thousands of
  * clusters.
  */
-function copyHost<P extends ProtocolTypes>(
+export function copyHost<P extends ProtocolTypes>(
   host: ServerHost<P>,
   server: P['server'],
   store: P['machine'],

@@ -54,7 +54,7 @@ import {
   type KeyValueStore,
 } from './key-value-store';
 import type { Protocol, WorldContext } from './protocol-interface';
-import { createRaftCluster, createRaftHost } from './raft-cluster';
+import { createRaftCluster, createRaftHost, summaryOf } from './raft-cluster';
 import type { RaftTypes, ServerSummary } from './raft-types';
 import type { Microseconds, RaftAction, RaftGroupAction, Run } from './run';
 import { retryLatestOperation } from './simulated-clients';
@@ -169,18 +169,8 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     return this.decide === undefined ? persistentStateOf(server) : decidePersistedState(server, durable, this);
   }
 
-  summary({ status, server }: RaftHost): ServerSummary {
-    return {
-      status,
-      role: server.role,
-      currentTerm: server.currentTerm,
-      votedFor: server.votedFor,
-      commitIndex: server.commitIndex,
-      lastApplied: server.lastApplied,
-      log: server.log,
-      snapshot: server.snapshot,
-      configuration: server.configuration,
-    };
+  summary(host: RaftHost): ServerSummary {
+    return summaryOf(host);
   }
 
   sendsEarly({ server }: RaftHost): boolean {

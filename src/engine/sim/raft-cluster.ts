@@ -14,7 +14,7 @@ import { cloneServer, initLeaderState, type PersistentState, type RaftOptions, r
 import type { ServerHost, SimulatedCluster } from './cluster-state';
 import { copyCluster, createCluster, createRunningHost } from './create-cluster';
 import { applyEntryToKeyValueStore, cloneKeyValueStore, createKeyValueStore } from './key-value-store';
-import type { RaftTypes } from './raft-types';
+import type { RaftTypes, ServerSummary } from './raft-types';
 import type { DurationRange, InitialServerState, Run, RunConfig } from './run';
 
 /** The cluster before its first transition. `advanceCluster` sets the election timers. */
@@ -30,6 +30,18 @@ export function createRaftCluster(run: Run): SimulatedCluster {
 /** An independent copy that shares immutable parts. */
 export const cloneRaftCluster = (cluster: SimulatedCluster): SimulatedCluster =>
   copyCluster(cluster, cloneServer, cloneKeyValueStore);
+
+export const summaryOf = ({ status, server }: ServerHost): ServerSummary => ({
+  status,
+  role: server.role,
+  currentTerm: server.currentTerm,
+  votedFor: server.votedFor,
+  commitIndex: server.commitIndex,
+  lastApplied: server.lastApplied,
+  log: server.log,
+  snapshot: server.snapshot,
+  configuration: server.configuration,
+});
 
 /** The initial voters, in ascending order. */
 export function initialVoters({ servers, voters }: RunConfig): readonly number[] {

@@ -7,7 +7,7 @@ import { lineOfStep, stepIndexOfLine } from '../../activities/example/preview';
 import { latestText, savedTexts, withTitles } from '../../activities/example/saved-texts';
 import { usePreview } from '../../activities/example/usePreview';
 import { STEP_IDS } from '../../content/step-ids';
-import { linesOf, notesOfLesson, withTable } from '../../engine/scenario-text';
+import { hasPuzzle, linesOf, notesOfLesson, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import type { ExampleLink } from '../../store/route';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
@@ -19,6 +19,7 @@ import { ExampleActions } from './ExampleActions';
 import { ExampleDownloads } from './ExampleDownloads';
 import { ExamplePicture } from './ExamplePicture';
 import { Outline } from './Outline';
+import { PuzzleCheck } from './PuzzleCheck';
 import { type ExampleText, useExampleAddress, useExampleText } from './useExampleText';
 
 /** From this many characters on, running the text is too slow to repeat after each key press. */
@@ -125,6 +126,7 @@ function Example({ example }: { readonly example: ExampleText }) {
             <li key={note}>{note}</li>
           ))}
         </ul>
+        {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
         <ExampleActions text={example.text} whole={whole} onText={example.replace} />
         <ExampleDownloads whole={whole} />
         <Grammar />

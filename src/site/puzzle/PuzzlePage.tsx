@@ -3,13 +3,14 @@ import { useEffect, useMemo, useReducer, useState } from 'react';
 import { Board } from '../../activities/board/Board';
 import { builtInPuzzle, puzzleOfText } from '../../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
+import { saveWonGame, wonGames } from '../../activities/board/won-games';
 import { PuzzleRow } from '../../activities/progress/PuzzleRow';
 import { findExercise } from '../../activities/progress/path';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { saveSolvedPuzzle, solvedPuzzles } from '../../activities/progress/solved-puzzles';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
-import { formatMoves, type Puzzle, parseMoves, winOf } from '../../engine/board';
+import { formatMoves, movesOf, type Puzzle, parseMoves, winOf } from '../../engine/board';
 import { decodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
 import {
@@ -84,7 +85,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
   const title = puzzle.lesson.title ?? texts.title;
   usePageTitle(`${title} · Raftarium`);
   useEffect(() => {
-    const moves = formatMoves(game.map(({ move }) => move));
+    const moves = formatMoves(movesOf(game));
     onMoves(moves);
     replaceAddressUnlessNavigated(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);
@@ -93,6 +94,9 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
     if (win === null || isFromLink || link.run !== undefined) return;
     saveSolvedPuzzle(link.puzzle, game.length);
     saveAttempt(`puzzle/${link.puzzle}`, 'right');
+  }, [win, isFromLink, link, game]);
+  useEffect(() => {
+    if (win !== null && !isFromLink && link.run === undefined) saveWonGame(link.puzzle, formatMoves(movesOf(game)));
   }, [win, isFromLink, link, game]);
   const part = link.run === undefined ? findExercise(`puzzle/${link.puzzle}`)?.part : undefined;
   const wayOn = useWayOn();
@@ -121,6 +125,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
           lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
           questionAddress={part && link.tour === undefined ? explainAddress(part.key, link.from) : undefined}
+          wins={puzzle.isDare ? wonGames(Object.keys(solvedPuzzles())) : undefined}
           end={endOf()}
           layOut={(scene, controls) => (
             <>

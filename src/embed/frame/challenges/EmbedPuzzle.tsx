@@ -4,10 +4,10 @@ import { useEffect, useMemo, useReducer, useState } from 'react';
 import { Board } from '../../../activities/board/Board';
 import { builtInPuzzle, puzzleOfText } from '../../../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../../../activities/board/puzzle-state';
-import { PUZZLES } from '../../../content/puzzles';
+import { DARE, PUZZLES } from '../../../content/puzzles';
 import { formatMoves, type Puzzle, parseMoves } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
-import { puzzleAddress } from '../../../store/route';
+import { puzzleAddress, stepAddress } from '../../../store/route';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import type { EmbedPuzzleContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
@@ -73,6 +73,7 @@ function Game({ embed, challenge, puzzle }: EmbedPuzzleProps & { readonly puzzle
       state={state}
       dispatch={dispatch}
       isFirst={challenge.puzzle.puzzle === PUZZLES[0].id}
+      lessonAddress={puzzle.isDare ? fullPageUrl(stepAddress(DARE.proof)) : undefined}
       layOut={(scene, controls) => (
         <main className={`embed ${className}`} data-wanted={HEIGHT}>
           {scene}

@@ -28,12 +28,16 @@ function reasonOf(refusal: Refusal): string {
 }
 
 /** What the leader does, as the verbs of a sentence about it. */
-function deedsOf({ copied, deleted, committed, answered }: Replication, follower: string): string[] {
+function deedsOf(
+  { copied, deleted, confirmed, isMisled, committed, answered }: Replication,
+  follower: string,
+): string[] {
   const replaced = deleted.length > 0 ? ` in place of ${entries(deleted)}` : '';
-  const isSame = committed.length === 1 && `${committed}` === `${copied}`;
+  const isSame = committed.length === 1 && `${committed}` === `${[...copied, ...confirmed]}`;
   return [
     copied.length > 0 && `copies ${entries(copied)} to ${follower}${replaced}`,
     copied.length === 0 && deleted.length > 0 && `makes ${follower} delete ${entries(deleted)}`,
+    confirmed.length > 0 && `${isMisled ? 'wrongly believes' : 'hears'} that ${follower} has ${entries(confirmed)}`,
     committed.length > 0 && `commits ${isSame ? 'it' : entries(committed)}`,
     answered !== null && `answers the read with ${quoted(answered.value, 'nothing')}`,
   ].filter((deed) => deed !== false);
@@ -41,7 +45,8 @@ function deedsOf({ copied, deleted, committed, answered }: Replication, follower
 
 function waitOf({ waits }: Replication): string {
   if (waits === null) return '';
-  if (waits === 'oldTerm') return ' It waits: an entry of an older term is not committed by counting copies.';
+  if (waits.type === 'unaware') return ` It does not know yet that ${quoted(waits.word, 'this entry')} is committed.`;
+  if (waits.type === 'oldTerm') return ' It waits: an entry of an older term is not committed by counting copies.';
   return ` Confirmed to it: ${share(waits.copies, waits.of)}, no majority.`;
 }
 
@@ -77,7 +82,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
         : `${from} asks for term ${what.term}, but ${to} refuses${reasonOf(what.refusal)}.`;
     case 'notTaken':
       if (what.refusal.type === 'laterTerm')
-        return `${to} refuses ${from}, and tells it of term ${what.refusal.term}: ${from} steps down.`;
+        return `${to} refuses ${from}${what.refusal.mismatch ? ', whose log does not match' : ''}, and tells it of term ${what.refusal.term}: ${from} steps down.`;
       return what.refusal.type === 'silent'
         ? `${from} gets no answer from ${to}.`
         : `${to} refuses the log of ${from}.`;
@@ -103,6 +108,8 @@ function harm(what: Harm): string {
       return `${capital(quoted(what.word))} was committed, and is lost.`;
     case 'lacks':
       return `${capital(quoted(what.word))} was committed, but ${server(what.leader)} leads without it.`;
+    case 'deleted':
+      return `${capital(quoted(what.word))} was committed, but ${server(what.server)} has deleted it.`;
     case 'applied': {
       const each = what.by.map((one) => `${server(one.server)} has applied ${quoted(one.word)}`);
       return `As entry ${what.index}, ${each.join(', but ')}.`;
@@ -116,19 +123,22 @@ function harm(what: Harm): string {
 
 export const moveTexts = {
   /** Before she lets go. */
-  talk: (kind: TalkKind, from: number, to: number): string =>
+  talk: (kind: TalkKind, from: number, to: number, term: number): string =>
     ({
-      send: `${server(from)} sends its log to ${server(to)}`,
-      stand: `${server(from)} starts an election, and asks ${server(to)} for its vote`,
-      ask: `${server(from)} also asks ${server(to)} for its vote`,
+      send: `${server(from)} sends its log to ${server(to)}, as leader of term ${term}`,
+      stand: `${server(from)} starts term ${term}, and asks ${server(to)} for its vote`,
+      ask: `${server(from)} also asks ${server(to)} for its vote in term ${term}`,
     })[kind],
   /** When she has chosen the first server. */
-  whom: (kind: TalkKind, from: number): string =>
-    ({
-      send: `${server(from)} sends its log. To whom?`,
-      stand: `${server(from)} runs for leader. Whom does it ask?`,
-      ask: `${server(from)} needs more votes. Whom does it ask?`,
-    })[kind],
+  whom: {
+    send: (from: number, term: number): string => `${server(from)} sends its log, as leader of term ${term}. To whom?`,
+    stand: (from: number, term: number): string => `${server(from)} starts term ${term}. Whom does it ask for a vote?`,
+    /** @param only those who have not answered yet; null if nobody has */
+    ask: (from: number, term: number, only: readonly number[] | null): string =>
+      only === null
+        ? `${server(from)} needs more votes in term ${term}. Whom does it ask?`
+        : `${server(from)} can still ask ${servers(only)} in term ${term}. Asking another starts term ${term + 1}.`,
+  },
   choose: (kind: TalkKind, from: number): string =>
     `Let ${server(from)} ${kind === 'send' ? 'send its log' : 'ask for a vote'}`,
   actions: {
@@ -141,4 +151,7 @@ export const moveTexts = {
   /** After a leader has stepped down, which looks like a wasted move. */
   mayStand: (id: number): string => `Only now can ${server(id)} run for leader again.`,
   harm,
+  /** What the board has done by itself, to show the harm. */
+  playedOn: (leader: number, words: readonly Word[]): string =>
+    `To show it, we let ${server(leader)} ${words.length > 0 ? `take ${entries(words)} and ` : ''}send its log.`,
 };

@@ -59,7 +59,7 @@ without leader-term-check
 S1: leader, term 1
 S2:
 S3:
-> Here, followers also obey a leader of an older term. **Lose a committed word.**
+> Here, nobody refuses a leader just because its term is older. **Lose a committed word.**
 goal leader-completeness
 hint What can a leader still do after it has been replaced?
 hint Elect a new leader behind S1’s back. Then let S1 commit a word.
@@ -118,7 +118,7 @@ without persistent-term
 S1: leader, term 1
 S2:
 S3:
-> Here, a restart makes a server forget its term. **Lose a committed word.**
+> Here, a server saves no new term, so a restart makes it forget that. **Lose a committed word.**
 goal leader-completeness
 allow restart
 hint How does a follower know that a leader is outdated?
@@ -135,7 +135,7 @@ without consistency-check
 S1: leader, term 1
 S2:
 S3:
-> Here, followers append whatever comes. **Make two servers apply different words at one index.**
+> Here, followers take entries without checking the one before. **Make two servers apply different words at one index.**
 goal state-machine-safety
 hint From where does a new leader begin to send its log?
 hint Let one server miss the first word. A new leader sends it only the second.
@@ -169,7 +169,7 @@ without own-term-rule
 S1: 1:x←milk |, leader
 S2: 1 |
 S3: 1 |
-> Here, whatever is on a majority is committed. **Lose a committed word.**
+> Here, a leader commits whatever a majority confirms, however old. **Lose a committed word.**
 goal leader-completeness
 hint Who can win although it lacks a word that a majority has?
 hint Let two leaders take one word each. The first then returns, and copies its old word.
@@ -189,7 +189,7 @@ S2: 1 |
 S3: 1 |
 S4: 1 |
 S5: 1 |
-> As in the paper: five servers, and whatever is on a majority is committed. **Lose a committed word.**
+> As in the paper: five servers, and a leader commits whatever a majority confirms. **Lose a committed word.**
 goal leader-completeness
 hint Which two servers must vote for a rival that lacks S1’s word?
 hint S5 wins term 2 and takes a word. S1 wins term 3 and spreads its old one. S5 can still win.

@@ -1,11 +1,12 @@
 import type { boardTexts as english } from '../../en/board/board';
-import { serverName } from '../../server-display-names';
+import { dareTexts } from './dare';
 import { moveTexts } from './moves';
 
 const TAPS = { restart: '重启', read: '读取', wipe: '清空磁盘' };
 
 export const boardTexts: typeof english = {
   ...moveTexts,
+  dare: dareTexts,
   title: '攻破它',
   notRaft: '不是 Raft',
   firstGesture: (from, to) => `从 ${from} 拖到 ${to}，或者先点一个，再点另一个。`,
@@ -24,7 +25,10 @@ export const boardTexts: typeof english = {
   nextHint: '再提示',
   startOver: '重来',
   tryMove: (move) => `试试这一步：${move}。`,
-  deadEnd: '从这里往下，我们不知道有什么近路。',
+  searching: '正在搜索……',
+  failed: '搜索程序没能加载。',
+  distance: (count) => `从这里再走 ${count} 步就能赢。`,
+  noWin: (covered) => (covered === 0 ? '从这里往下，我们没找到赢法。' : `从这里往下，${covered} 步之内赢不了。`),
   backTo: (count) => (count === 0 ? '回到开局' : `回到第 ${count} 步`),
   full: (most) => `已经走了 ${most} 步，棋盘放不下更多了。`,
   score: (count, fewest) => {
@@ -32,7 +36,7 @@ export const boardTexts: typeof english = {
     if (count > fewest) return `你用了 ${count} 步，其实 ${fewest} 步就够。`;
     return count < fewest ? `只用 ${count} 步，比我们知道的还少！` : `${count} 步，已是已知的最少步数。`;
   },
-  playedOn: (leader) => `我们让 ${serverName(leader)} 接着领导，它的条目顶掉了这个词。`,
+  tryAgain: '再试一次',
   byTheRules: '按 Raft 的规则再来',
   pick: '加上这条规则，你的哪一步最先走不一样？',
   picked: (own, right) => (own === right ? `对，是第 ${right} 步。` : `你选了第 ${own} 步，其实是第 ${right} 步。`),
@@ -45,6 +49,18 @@ export const boardTexts: typeof english = {
   openInEditor: '在编辑器中打开',
   openInFreePlay: '在沙盒中打开',
   listed: (number, title, isSolved) => `${number}. ${title}${isSolved ? '（已解出）' : ''}`,
+  check: {
+    searching: '正在搜索赢法……',
+    fewest: (count) => `这道题能赢，最少要 ${count} 步。`,
+    won: (count) => `这道题 ${count} 步能赢。`,
+    longer: (count) => `你的解法用了 ${count} 步。`,
+    onlyOwn: (count) => `你的解法 ${count} 步获胜。`,
+    noShorter: '没找到更短的赢法。',
+    notFound: '没找到赢法。',
+    covered: (count) => `${count} 步之内肯定赢不了。`,
+    fails: '按棋盘上的走法，你的解法赢不了。',
+    show: '看看这一局',
+  },
   noPuzzle: '没有这道谜题。现有的是这些：',
   cutShort: (count) => `链接里的第 ${count} 步走不了，棋局停在它之前。`,
 };

@@ -27,10 +27,14 @@ function reasonOf(refusal: Refusal): string {
   }
 }
 
-function deedsOf({ copied, deleted, committed, answered }: Replication, follower: string): string[] {
+function deedsOf(
+  { copied, deleted, confirmed, isMisled, committed, answered }: Replication,
+  follower: string,
+): string[] {
   return [
     copied.length > 0 && `把${entries(copied)}复制给 ${follower}`,
     deleted.length > 0 && (copied.length > 0 ? `顶掉${entries(deleted)}` : `让 ${follower} 删掉${entries(deleted)}`),
+    confirmed.length > 0 && `${isMisled ? '误以为' : '得知'} ${follower} 已有${entries(confirmed)}`,
     committed.length > 0 && `提交了${entries(committed)}`,
     answered !== null && `用${quoted(answered.value, '空值')}回答了读请求`,
   ].filter((deed) => deed !== false);
@@ -38,7 +42,8 @@ function deedsOf({ copied, deleted, committed, answered }: Replication, follower
 
 function waitOf({ waits }: Replication): string {
   if (waits === null) return '';
-  if (waits === 'oldTerm') return '它先不提交：旧任期的条目不能靠数副本提交。';
+  if (waits.type === 'unaware') return `它还不知道${quoted(waits.word, '这个条目')}已经提交。`;
+  if (waits.type === 'oldTerm') return '它先不提交：旧任期的条目不能靠数副本提交。';
   return `${number(waits.of)}个里只有${number(waits.copies)}个向它确认过，不够多数派。`;
 }
 
@@ -73,7 +78,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
         : `${from} 竞选任期 ${what.term}，${to} 不投${reasonOf(what.refusal)}。`;
     case 'notTaken':
       if (what.refusal.type === 'laterTerm')
-        return `${to} 拒绝 ${from}，告诉它已是任期 ${what.refusal.term}，${from} 退位。`;
+        return `${what.refusal.mismatch ? '日志对不上，' : ''}${to} 拒绝 ${from}，告诉它已是任期 ${what.refusal.term}，${from} 退位。`;
       return what.refusal.type === 'silent' ? `${to} 没有回复 ${from}。` : `${to} 拒收 ${from} 的日志。`;
     case 'vote':
       return `${to} 在任期 ${what.term} 投给 ${from}。它有了 ${what.votes} 票，当选要 ${what.needed} 票。`;
@@ -97,6 +102,8 @@ function harm(what: Harm): string {
       return `${quoted(what.word)}提交过，却丢了。`;
     case 'lacks':
       return `${quoted(what.word)}提交过，领导者 ${server(what.leader)} 却没有它。`;
+    case 'deleted':
+      return `${quoted(what.word)}提交过，${server(what.server)} 却把它删了。`;
     case 'applied':
       return `同是条目 ${what.index}，${what.by.map((one) => `${server(one.server)} 应用了${quoted(one.word)}`).join('，')}。`;
     case 'staleRead':
@@ -107,18 +114,20 @@ function harm(what: Harm): string {
 }
 
 export const moveTexts: typeof english = {
-  talk: (kind, from, to) =>
+  talk: (kind, from, to, term) =>
     ({
-      send: `${server(from)} 把日志发给 ${server(to)}`,
-      stand: `${server(from)} 发起选举，向 ${server(to)} 拉票`,
-      ask: `${server(from)} 再向 ${server(to)} 拉票`,
+      send: `${server(from)} 以任期 ${term} 的领导者身份，把日志发给 ${server(to)}`,
+      stand: `${server(from)} 发起任期 ${term} 的选举，向 ${server(to)} 拉票`,
+      ask: `${server(from)} 在任期 ${term} 再向 ${server(to)} 拉票`,
     })[kind],
-  whom: (kind, from) =>
-    ({
-      send: `${server(from)} 要发送日志。发给谁？`,
-      stand: `${server(from)} 要发起选举。向谁拉票？`,
-      ask: `${server(from)} 的票还不够。向谁拉票？`,
-    })[kind],
+  whom: {
+    send: (from, term) => `${server(from)} 是任期 ${term} 的领导者。把日志发给谁？`,
+    stand: (from, term) => `${server(from)} 要发起任期 ${term} 的选举。向谁拉票？`,
+    ask: (from, term, only) =>
+      only === null
+        ? `${server(from)} 在任期 ${term} 的票还不够。向谁拉票？`
+        : `${server(from)} 在任期 ${term} 还能问 ${servers(only)}。问别人，就进入任期 ${term + 1}。`,
+  },
   choose: (kind, from) => `让 ${server(from)} ${kind === 'send' ? '发送日志' : '拉票'}`,
   actions: {
     write: (id) => `向 ${server(id)} 写入`,
@@ -129,4 +138,6 @@ export const moveTexts: typeof english = {
   outcome,
   mayStand: (id) => `这一步不白走：${server(id)} 现在才能再次竞选。`,
   harm,
+  playedOn: (leader, words) =>
+    `为了让你看到后果，我们让 ${server(leader)} ${words.length > 0 ? `收下${entries(words)}，再` : ''}发送日志。`,
 };

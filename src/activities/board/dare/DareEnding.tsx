@@ -1,0 +1,79 @@
+/** The end of the last puzzle: her own wins against real Raft, and then a search through every short game. */
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { PUZZLES, type PuzzleId } from '../../../content/puzzles';
+import { type Puzzle, parseMoves } from '../../../engine/board';
+import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
+import { SentenceText } from '../../../steps/SentenceText';
+import { Button } from '../../../ui';
+import { focusNext } from '../../reader/ReaderControls';
+import { BoardControls } from '../BoardScene';
+import { GameReplay } from '../GameReplay';
+import { builtInPuzzle } from '../load-puzzle';
+import { againstRaft } from './against-raft';
+import { useEveryGame } from './useEveryGame';
+
+interface DareEndingProps {
+  readonly dare: Puzzle;
+  /** The puzzles that she has solved, each with its moves as in an address. They are empty if they were not kept. */
+  readonly wins: Readonly<Record<string, string>>;
+  readonly proofAddress?: string;
+  readonly onKeepTrying: () => void;
+  /** At the end of the row of controls. */
+  readonly children: ReactNode;
+  readonly layOut: (scene: ReactNode, controls: ReactNode) => ReactNode;
+}
+
+export function DareEnding({ dare, wins, proofAddress, onKeepTrying, children, layOut }: DareEndingProps) {
+  const texts = useTexts(BOARD_TEXTS).dare;
+  const solved = PUZZLES.flatMap(({ id }) => (id in wins ? id : []));
+  const [index, setIndex] = useState(0);
+  const search = useEveryGame(dare, proofAddress, onKeepTrying);
+  // The button that led here is gone.
+  useEffect(focusNext, []);
+  const id = solved.at(index);
+  const { scene, others, main } =
+    id === undefined
+      ? search
+      : {
+          scene: <WinAgainstRaft key={id} id={id} moves={wins[id]} place={index + 1} count={solved.length} />,
+          others: index + 1 < solved.length && (
+            <Button variant="plain" onClick={() => setIndex(solved.length)}>
+              {texts.skip}
+            </Button>
+          ),
+          main: { label: texts.next, go: () => setIndex(index + 1) },
+        };
+  return layOut(
+    scene,
+    <BoardControls end={children}>
+      {others}
+      <Button variant="primary" className="controls__next" onClick={main.go}>
+        {main.label}
+      </Button>
+    </BoardControls>,
+  );
+}
+
+interface WinProps {
+  readonly id: PuzzleId;
+  readonly moves: string;
+  readonly place: number;
+  readonly count: number;
+}
+
+function WinAgainstRaft({ id, moves, place, count }: WinProps) {
+  const { language } = useTexts();
+  const all = useTexts(PUZZLE_TEXTS);
+  const texts = useTexts(BOARD_TEXTS).dare;
+  const { state, isOwn } = useMemo(
+    () => againstRaft(builtInPuzzle(id, all, language) as Puzzle, parseMoves(moves)),
+    [id, moves, all, language],
+  );
+  const { puzzle, win } = state;
+  return (
+    <GameReplay state={state} task={texts.replay(puzzle.lesson.title ?? '', isOwn, place, count)}>
+      {win?.again ? texts.stopped(win.again.game.length) : texts.notStopped}{' '}
+      {puzzle.moral && <SentenceText sentence={puzzle.moral} target="_blank" />}
+    </GameReplay>
+  );
+}

@@ -1,0 +1,28 @@
+/** What the board asks the search while a puzzle is played. */
+import { useEffect } from 'react';
+import { movesOf } from '../../engine/board';
+import { needsAdvice } from './hints';
+import type { PuzzleAction, PuzzleState } from './puzzle-state';
+import { useBoardTask } from './useBoardTask';
+
+/** Finds a way on from her position, once she has asked for a hint there. */
+export function useAdvice(state: PuzzleState, dispatch: (action: PuzzleAction) => void): void {
+  const { puzzle, game } = state;
+  const input = needsAdvice(state) ? { text: puzzle.lesson.text, moves: movesOf(game) } : null;
+  const { output, hasFailed } = useBoardTask('adviseOnPuzzle', input);
+  const isWaiting = state.hint?.type === 'searching';
+  useEffect(() => {
+    if (output !== undefined || (hasFailed && isWaiting)) dispatch({ type: 'advice', game, advice: output ?? null });
+  }, [output, hasFailed, isWaiting, game, dispatch]);
+}
+
+const POSITIONS = 50_000;
+
+/** After a win, the fewest moves that are known to win; null if no way but hers is known. */
+export function useFewest({ puzzle, game, win }: PuzzleState): number | null {
+  const known = puzzle.solution?.length ?? null;
+  const bounds = { positions: POSITIONS, moves: Math.min(game.length, known ?? game.length) };
+  const isOpen = win !== null && !puzzle.isBuiltIn;
+  const { output } = useBoardTask('searchPuzzle', isOpen ? { text: puzzle.head, bounds } : null);
+  return output?.way?.length ?? known;
+}

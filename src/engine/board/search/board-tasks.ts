@@ -1,0 +1,93 @@
+/** What the board asks of a worker. Every way that these tasks return has won on the board itself. */
+import type { BoardMove } from '../board-move';
+import { formatMoves } from '../move-list-format';
+import {
+  actionsIn,
+  type Game,
+  MAX_MOVES,
+  movesOf,
+  type Puzzle,
+  positionOf,
+  puzzleOfText,
+  replay,
+  winOf,
+  withMove,
+} from '../puzzle';
+import { knownWay } from './known-way';
+import { isMirrored, quickPositionAt } from './quick-position';
+import { type SearchBounds, type SearchProgress, type SearchResult, shortestWin } from './shortest-win';
+
+export type Advice =
+  | { readonly type: 'way'; readonly moves: readonly BoardMove[] }
+  | {
+      readonly type: 'none';
+      /** No game of up to so many more moves wins; 0 if nothing can be said. */
+      readonly covered: number;
+      /** A way is known after the first so many moves; null if none is. */
+      readonly back: number | null;
+    };
+
+/** How many positions a hint looks at. That is enough for Figure 8 with three servers, from its start. */
+const HINT_POSITIONS = 20_000;
+/** For the author's solution, and for each earlier position that she might go back to. */
+const SIDE_POSITIONS = { known: 8000, earlier: 1500 };
+
+function puzzleIn(text: string): Puzzle {
+  const puzzle = puzzleOfText(text, 'en');
+  if (puzzle === null) throw new Error('The text has no puzzle.');
+  return puzzle;
+}
+
+/** The way as far as the board needs it to win; null if it does not win there. */
+function confirmed(puzzle: Puzzle, game: Game, way: readonly BoardMove[] | null): BoardMove[] | null {
+  const whole = way && replay(puzzle, way, game);
+  return whole && winOf(puzzle, whole) && movesOf(whole.slice(game.length));
+}
+
+function* search(puzzle: Puzzle, game: Game, bounds: SearchBounds): Generator<SearchProgress, SearchResult, void> {
+  const start = quickPositionAt(positionOf(puzzle, game), puzzle.goal);
+  const moves = Math.min(bounds.moves, MAX_MOVES - game.length);
+  const { counts, covered, way: found } = yield* shortestWin(start, actionsIn(puzzle, game), { ...bounds, moves });
+  const way = confirmed(puzzle, game, found);
+  return { counts, covered: isMirrored(start.origin) ? covered : 0, way };
+}
+
+/** The shortest game that wins the puzzle of a text. */
+export const searchPuzzle = ({ text, bounds }: { readonly text: string; readonly bounds: SearchBounds }) =>
+  search(puzzleIn(text), [], bounds);
+
+function* wayOn(puzzle: Puzzle, game: Game, positions: number): Generator<unknown, SearchResult, void> {
+  const result = yield* search(puzzle, game, { positions, moves: MAX_MOVES });
+  const { solution, goal } = puzzle;
+  if (result.way !== null || solution === null) return result;
+  const start = quickPositionAt(positionOf(puzzle, game), goal);
+  const way = yield* knownWay(start, actionsIn(puzzle, game), solution, Math.min(2 * positions, SIDE_POSITIONS.known));
+  const isOnSolution = formatMoves(solution).startsWith(formatMoves(movesOf(game)));
+  return { ...result, way: confirmed(puzzle, game, way ?? (isOnSolution ? solution.slice(game.length) : null)) };
+}
+
+/** A way to win from where the player is, or else a late position of her game that has one. */
+export function* adviseOnPuzzle(input: {
+  readonly text: string;
+  readonly moves: readonly BoardMove[];
+}): Generator<unknown, Advice, void> {
+  const puzzle = puzzleIn(input.text);
+  let game: Game = [];
+  for (const move of input.moves) {
+    game = withMove(puzzle, game, move) ?? game;
+    yield null;
+  }
+  const { way, covered } = yield* wayOn(puzzle, game, HINT_POSITIONS);
+  if (way !== null) return { type: 'way', moves: way };
+  const canBeWon =
+    game.length > 0 && (puzzle.solution !== null || (yield* wayOn(puzzle, [], HINT_POSITIONS)).way !== null);
+  let [good, bad] = [0, game.length];
+  while (canBeWon && bad - good > 1) {
+    const middle = Math.ceil((good + bad) / 2);
+    if ((yield* wayOn(puzzle, game.slice(0, middle), SIDE_POSITIONS.earlier)).way === null) bad = middle;
+    else good = middle;
+  }
+  return { type: 'none', covered, back: canBeWon ? good : null };
+}
+
+export const BOARD_TASKS = { adviseOnPuzzle, searchPuzzle } as const;

@@ -1,0 +1,69 @@
+/** The end of the last puzzle: her wins against Raft, and the search through every game. */
+import type { ServerAction } from '../../../engine/scenario-text';
+import { commonPhrases } from '../core/common-phrases';
+
+const { list, number } = commonPhrases;
+
+const counted = (count: number, thing: string): string =>
+  `${count < 10 ? number(count) : count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`;
+
+export interface Scope {
+  readonly servers: number;
+  readonly words: number;
+  readonly reads: number;
+  readonly actions: readonly ServerAction[];
+}
+
+function scope({ servers, words, reads, actions }: Scope): string {
+  const kinds = {
+    restart: 'any restarts',
+    read: `at most ${counted(reads, 'read')}`,
+    wipe: 'at most one wiped disk',
+  };
+  const all = ['any talks between two', `at most ${counted(words, 'word')}`, ...actions.map((one) => kinds[one])];
+  return `${counted(servers, 'server')}, with ${list(all)}`;
+}
+
+export const dareTexts = {
+  giveUp: 'I give up',
+  keepTrying: 'Keep trying',
+  /** @param isOwn false if her moves were not kept, so that ours are played */
+  replay: (title: string, isOwn: boolean, place: number, count: number): string =>
+    `${isOwn ? 'Your' : 'A'} win in “${title}”, against real Raft (${place} of ${count})`,
+  stopped: (move: number): string => `Raft stops it at move ${move}.`,
+  notStopped: 'No rule stops this one: an assumption is broken.',
+  next: 'Next',
+  skip: 'Skip',
+  offer: 'You found no way. Your device can try every short game.',
+  scope: (what: Scope): string => `It plays ${scope(what)}.`,
+  start: 'Try every game',
+  stop: 'Stop',
+  running: (positions: number, move: number): string => `${counted(positions, 'position')} so far, at move ${move}.`,
+  chart: 'New positions after each move',
+  depth: (count: number): string => `${count} ${count === 1 ? 'move' : 'moves'}`,
+  positions: (count: number): string => count.toLocaleString('en'),
+  unfinished: 'unfinished',
+  safe: (moves: number): string => `No game of up to ${counted(moves, 'move')} breaks Raft.`,
+  covered: (what: Scope, positions: number): string =>
+    `That covers ${scope(what)}: ${counted(positions, 'position')}. It is no proof for all games.`,
+  proof: 'See the proof',
+  switchOff: 'Switch a rule off',
+  allOn: 'All rules on',
+  found: (moves: number, positions: number, title: string): string =>
+    `With the servers and moves of “${title}”, this harm takes at least ${counted(moves, 'move')}. The search saw ${counted(positions, 'position')}.`,
+  /** What each puzzle switches off. */
+  rules: {
+    'two-votes': 'One vote per term',
+    'anybody-leads': 'Voters compare logs',
+    half: 'More than half must agree',
+    'forgotten-vote': 'Votes are saved',
+    'old-leader': 'Older terms are refused',
+    'last-term-only': 'Voters compare lengths',
+    'wiped-disk': 'Disks last (an assumption)',
+    'stale-read': 'Leaders check before a read',
+    'forgotten-term': 'Terms are saved',
+    'just-append': 'The entry before must match',
+    longest: 'Voters compare last terms',
+    'figure-8': 'Only own entries are counted',
+  },
+};

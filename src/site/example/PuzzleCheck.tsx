@@ -1,0 +1,30 @@
+/** Tells the author of a puzzle whether it can be won, and in how few moves. */
+import { useMemo } from 'react';
+import { useBoardTask } from '../../activities/board/useBoardTask';
+import { formatMoves, MAX_MOVES, puzzleOf } from '../../engine/board';
+import type { Lesson } from '../../engine/scenario-text';
+import { BOARD_TEXTS, useTexts } from '../../i18n';
+import { checkInWords } from './puzzle-check-words';
+import { runFieldOf } from './useExampleText';
+
+/** A few seconds. An author waits longer than a player. */
+const BOUNDS = { positions: 150_000, moves: MAX_MOVES };
+/** Typing makes a new text with each key. */
+const WAIT_MS = 300;
+
+export function PuzzleCheck({ lesson }: { readonly lesson: Lesson }) {
+  const texts = useTexts(BOARD_TEXTS);
+  const puzzle = useMemo(() => puzzleOf(lesson, 'en'), [lesson]);
+  // The search needs only the task, so that writing the solution does not start it again.
+  const { output, hasFailed } = useBoardTask('searchPuzzle', puzzle && { text: puzzle.head, bounds: BOUNDS }, WAIT_MS);
+  if (puzzle === null) return null;
+  return (
+    <p className="example__notes" role="status">
+      {puzzle.hasFailedSolution && `${texts.check.fails} `}
+      {hasFailed ? texts.failed : output ? checkInWords(puzzle, output, texts) : texts.check.searching}{' '}
+      {output?.way && (
+        <a href={`#puzzle=own&${runFieldOf(lesson, true)}&moves=${formatMoves(output.way)}`}>{texts.check.show}</a>
+      )}
+    </p>
+  );
+}

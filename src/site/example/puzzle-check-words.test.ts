@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { searchPuzzle } from '../../engine/board/search/board-tasks';
+import { boardTexts } from '../../i18n/en/board/board';
+import { runGeneratorToEnd } from '../../lab/run-generator-task';
+import { puzzleIn } from '../../testing/board-games';
+import { checkInWords } from './puzzle-check-words';
+
+const TASK = 'servers 3\n> Win.\ngoal election-safety\n> So.\n';
+const BROKEN = `without one-vote-per-term\n${TASK}`;
+const LONG = `${BROKEN}S1 times out, only to S2\nS1 sends heartbeats, only to S2\nS3 times out, only to S2`;
+
+test.each([
+  [BROKEN, 500, false, 'The puzzle can be won in two moves, and no fewer.'],
+  [`${BROKEN}S1 times out, only to S2`, 500, true, 'The puzzle can be won in two moves, and no fewer.'],
+  [LONG, 500, false, 'The puzzle can be won in two moves, and no fewer. Your solution takes three.'],
+  [LONG, 7, false, 'Your solution wins in three moves. A shorter win was not found. There is none within one move.'],
+  [TASK, 500, false, 'A win was not found. There is none within four moves.'],
+])('the editor says what the search has found: %#', (text, positions, hasFailedSolution, words) => {
+  const puzzle = puzzleIn(text);
+  const result = runGeneratorToEnd(searchPuzzle, { text: puzzle.head, bounds: { positions, moves: 20 } });
+  expect([puzzle.hasFailedSolution, checkInWords(puzzle, result, boardTexts)]).toEqual([hasFailedSolution, words]);
+});

@@ -1,0 +1,6 @@
+/** Entry point of the board's worker. */
+import { BOARD_TASKS } from '../engine/board/search/board-tasks';
+import { createWorkerHandler } from './message-handler';
+
+const handle = createWorkerHandler((message) => self.postMessage(message), BOARD_TASKS);
+self.onmessage = ({ data }) => handle(data);
