@@ -7,6 +7,9 @@ interface FactsByType {
     /** `plain`: the picture shows no roles. */
     readonly state: 'plain' | 'crashed' | 'paused' | 'leader' | 'stranded' | 'candidate' | 'follower' | 'outsider';
   };
+  /** `isWon`: a leader's, not a candidate's hollow one. */
+  crown: { readonly id: ServerId; readonly isWon: boolean };
+  noop: unknown;
   timer: { readonly id: ServerId; readonly milliseconds: number };
   /** `index` is null where the picture shows none. */
   entry: {

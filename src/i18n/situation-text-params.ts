@@ -18,6 +18,11 @@ interface OfRead {
   readonly value: string | null;
 }
 
+interface Deposing {
+  /** The last leader, if it has stepped down for this server's election. */
+  readonly deposed?: ServerId;
+}
+
 /** What went wrong in the term before, or why a follower timed out although it had a leader. */
 export type ElectionCause = 'split' | 'lostVotes' | 'lostHeartbeats' | 'lateHeartbeats' | 'cutLink';
 
@@ -32,7 +37,7 @@ interface SituationFacts {
     readonly term: Term;
     readonly isPreVote: boolean;
     readonly cause: ElectionCause | null;
-  };
+  } & Deposing;
   tooSlow: { readonly remedy?: Action };
   elected: { readonly leader: Leader; readonly isAfterTie: boolean };
   deposed: { readonly server: ServerId; readonly term: Term };
@@ -88,7 +93,7 @@ interface SituationFacts {
   tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };
   noMajority: unknown;
   /** It starts elections, because no leader has told it. */
-  removed: { readonly server: ServerId; readonly remedy: Action };
+  removed: { readonly server: ServerId; readonly remedy: Action } & Deposing;
   /**
    * A server that can send but receives nothing. `remedy` is set unless an option already keeps its elections from
    * disturbing the leader.
@@ -102,10 +107,16 @@ interface SituationFacts {
     readonly unled: ServerId | null;
   };
   /** `ahead`: the voters whose logs are more up to date. */
-  staleCandidate: { readonly server: ServerId; readonly term: Term; readonly ahead: readonly ServerId[] };
+  staleCandidate: { readonly server: ServerId; readonly term: Term; readonly ahead: readonly ServerId[] } & Deposing;
   splitVote: { readonly term: Term; readonly candidates: readonly ServerId[] };
   /** `again`: the index that it got when its client sent it again. */
-  lostWrite: { readonly write: string; readonly by: ServerId; readonly again: number | null; readonly remedy?: Action };
+  lostWrite: {
+    readonly write: string;
+    readonly by: ServerId;
+    readonly again: number | null;
+    readonly isUnanswered?: boolean;
+    readonly remedy?: Action;
+  };
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };
   spare: { readonly server: ServerId };
   joining: { readonly server: ServerId };

@@ -1,4 +1,5 @@
 /** Why an election began or failed. Each cause is read from the instant at which it acted, not from the present. */
+import { greatest } from 'd3';
 import type { ServerId, Term } from '../../engine/cluster-model';
 import { isUpToDate } from '../../engine/raft/log';
 import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
@@ -71,6 +72,16 @@ export function causeOfElection(trace: Trace, frame: Frame, term: Term): Electio
   if (lost.some(({ from, to }) => from === leader.id && to === first.server)) return 'lostHeartbeats';
   const longestGap = then.network.quality.latency.max + then.timing.heartbeat;
   return longestGap > then.timing.electionMin ? 'lateHeartbeats' : null;
+}
+
+/** The last leader, if it has stepped down for an election that a server began, in the term that it is still in. */
+export function deposedBy(trace: Trace, frame: Frame, server: ServerId): ServerId | undefined {
+  const reigns = trace.spans.flat().filter(({ role, from }) => role === 'leader' && from <= frame.time);
+  const last = greatest(reigns.toReversed(), ({ term }) => term);
+  const next = last && trace.spans[last.server - 1].find(({ from }) => from > last.from && from <= frame.time);
+  if (last === undefined || next?.status !== 'up' || next.term <= last.term || last.server === server) return undefined;
+  const isNews = isUp(frame.servers[last.server - 1]) && frame.servers[last.server - 1].term === next.term;
+  return isNews && spansIn(trace, frame, 'candidate', next.term)[0]?.server === server ? last.server : undefined;
 }
 
 /** Whether a server got to a term by elections that it held while it was cut off from a working leader. */

@@ -6,7 +6,7 @@ import { type Action, defaultRunConfig, isLinkCut, type Microseconds } from '../
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { causeOfElection, failureOf, isSlow } from './election-causes';
+import { causeOfElection, deposedBy, failureOf, isSlow } from './election-causes';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
 /** A server that keeps deposing leaders, or tries to. */
@@ -25,7 +25,8 @@ const protectsLeader = ({ options }: Frame): boolean => Boolean(options.preVote 
 const isHeard = ({ servers, network }: Frame, { id }: ServerView): boolean =>
   servers.some((other) => other.id !== id && isUp(other) && !isLinkCut(network, id, other.id));
 
-function removedServer({ spans, run }: Trace, frame: Frame): Situation | null {
+function removedServer(trace: Trace, frame: Frame): Situation | null {
+  const { spans, run } = trace;
   const change = run.actions.findLast(({ at, action }) => at <= frame.time && action.type === 'changeMembers');
   const newest = frame.servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
   if (change === undefined || protectsLeader(frame) || newest.configurationIndex > newest.commitIndex) return null;
@@ -38,7 +39,9 @@ function removedServer({ spans, run }: Trace, frame: Frame): Situation | null {
       !isMember(newest.configuration, one.id) &&
       spans[one.id - 1].some(({ role, from }) => role === 'candidate' && from > change.at && from <= frame.time),
   );
-  return removed === undefined ? null : { type: 'removed', server: removed.id, remedy: turnOn(frame, 'stickyLeader') };
+  if (removed === undefined) return null;
+  const deposed = deposedBy(trace, frame, removed.id);
+  return { type: 'removed', server: removed.id, deposed, remedy: turnOn(frame, 'stickyLeader') };
 }
 
 function deafServer(frame: Frame): Situation | null {
@@ -75,43 +78,45 @@ const canWinWith = (frame: Frame, candidate: ServerView, mayVote: (voter: Server
     return isUp(voter) && talksTo(frame, candidate.id, voter.id) && mayVote(voter);
   });
 
-function staleCandidate(frame: Frame): Situation | null {
-  const stale = frame.servers.find(
-    (one) =>
-      one.role === 'candidate' &&
-      reachesMajority(frame, one) &&
-      one.votes?.some((vote) => vote === 'refusing' || vote === 'refused') &&
-      !canWinWith(frame, one, (voter) => !isBehind(one, voter)),
-  );
-  if (stale === undefined) return null;
+function staleCandidate(trace: Trace, frame: Frame, stale: ServerView): Situation | null {
+  const isRefused = stale.votes?.some((vote) => vote === 'refusing' || vote === 'refused');
+  if (!isRefused || canWinWith(frame, stale, (voter) => !isBehind(stale, voter))) return null;
   const ahead = frame.servers.filter(
     (one) => isUp(one) && isMember(stale.configuration, one.id) && isBehind(stale, one),
   );
-  return { type: 'staleCandidate', server: stale.id, term: stale.term, ahead: ahead.map(({ id }) => id) };
+  const { id: server, term } = stale;
+  return {
+    type: 'staleCandidate',
+    server,
+    term,
+    ahead: ahead.map(({ id }) => id),
+    deposed: deposedBy(trace, frame, server),
+  };
 }
 
-/** The election in the highest term, among servers that reach a majority and have no newer leader. */
+/** The election in the newest term, among servers that reach a majority and have no newer leader. */
 export function election(trace: Trace, frame: Frame): Situation | null {
   const led = ableLeaderOf(frame)?.term ?? -1;
+  const able = frame.servers.filter((one) => reachesMajority(frame, one));
+  const term = Math.max(...able.map((one) => one.term));
   const asking = (role: ServerView['role']) =>
-    frame.servers.filter((one) => one.role === role && one.term > led && reachesMajority(frame, one));
+    able.filter((one) => one.role === role && one.term > led && one.term === term);
   const isPreVote = asking('candidate').length === 0;
-  const all = asking(isPreVote ? 'precandidate' : 'candidate');
-  if (all.length === 0) return null;
-  const term = Math.max(...all.map((one) => one.term));
-  const standing = all.filter((one) => one.term === term);
+  const standing = asking(isPreVote ? 'precandidate' : 'candidate');
+  if (standing.length === 0) return null;
   const candidates = standing.map(({ id }) => id);
   const cause = isPreVote ? null : causeOfElection(trace, frame, term);
   if (cause === 'slow' && led < 0) return { type: 'tooSlow', remedy: usualNetwork(frame) };
   if (!isPreVote && frame.options.off.length === 0) {
-    const stale = staleCandidate(frame);
-    if (stale !== null && standing.length === 1) return stale;
+    const stale = standing.length === 1 ? staleCandidate(trace, frame, standing[0]) : null;
+    if (stale !== null) return stale;
     const isUndecided = (voter: ServerView) => voter.term < term || (voter.term === term && voter.votedFor === null);
     const isOpen = standing.some((one) => canWinWith(frame, one, isUndecided));
     if (standing.length > 1 && !isOpen && failureOf(trace, frame, term) === 'split')
       return { type: 'splitVote', term, candidates };
   }
-  return { type: 'election', candidates, term, isPreVote, cause: cause === 'slow' ? null : cause };
+  const deposed = cause === null && !isPreVote ? deposedBy(trace, frame, candidates[0]) : undefined;
+  return { type: 'election', candidates, term, isPreVote, cause: cause === 'slow' ? null : cause, deposed };
 }
 
 /** Gives messages their usual speed back, unless the timeouts are too short for that, too. */

@@ -43,6 +43,10 @@ export function factsOfMark(
   if (mark.type === 'server')
     return { type: 'server', id, state: status !== 'up' ? status : hides('roles') ? 'plain' : roleOf(frame, server) };
   if (mark.type !== 'entries') {
+    if (mark.type === 'crown')
+      return hides('roles') || status === 'crashed' || server.role === 'follower'
+        ? null
+        : { type: 'crown', id, isWon: server.role === 'leader' };
     if (mark.type === 'values') return { type: 'values', id };
     if (mark.type === 'snapshot') return { type: 'snapshot', id, index: server.base };
     if (timer?.kind !== 'election' || status !== 'up' || isNarratedInRounds(trace.kit)) return null;
@@ -51,6 +55,7 @@ export function factsOfMark(
   if (mark.count > 1) return { type: 'entries', from: mark.from, to: mark.from + mark.count - 1 };
   const entry = entryAtIndex(server.log, mark.from);
   if (entry === null) return null;
+  if (entry.command.type === 'noop') return { type: 'noop' };
   const members = membersOf(configuration);
   const holders = members.filter((one) => one <= frame.servers.length && holds(frame.servers[one - 1].log, entry));
   const where = {

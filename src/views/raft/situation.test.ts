@@ -97,6 +97,7 @@ test('a write that was sent once stays lost, until the reader sends it again', (
   const trace = traceOf(...demo);
   expect(said(trace, 450)).toMatch(/^x←2 stays dashed: S1 cannot reach a majority/);
   expect(valuesOf(trace)).toEqual(Array(5).fill('7'));
+  expect(said(trace, 1200)).toMatch(/^Your x←2 is lost, never committed. The client has no answer, and cannot know/);
   const lost = situationAt(trace, frameAt(trace, 1200 * MILLISECOND));
   assert(lost.type === 'lostWrite' && lost.remedy !== undefined, 'it offers to send it again');
   expect(valuesOf(traceOf(...demo, [1200, lost.remedy]))).toEqual(Array(5).fill('2'));
@@ -128,7 +129,7 @@ test('with a rule off there is a sentence, and it names the harm', () => {
 });
 
 test('too few servers are told from too few links', () => {
-  expect(said(traceOf(crash(200, 1), crash(201, 2)), 210)).toMatch(/^S1 is down/);
+  expect(said(traceOf(crash(200, 1), crash(201, 2)), 320)).toMatch(/^S1 is down/);
   expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five are down/);
   expect(said(traceOf(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(/^Nobody reaches/);
 });
@@ -186,6 +187,24 @@ test.each([
   const run = decodeRun(link);
   assert(run.ok, 'the link can be read');
   expect(said(createTrace(run.value), at)).toMatch(cause);
+});
+
+test('a removed server is named with the leader that it deposed, and never with a term that is over', () => {
+  const trace = traceOf([300, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4], joint: false }]);
+  const times = Array.from({ length: 200 }, (_, i) => 400 + 10 * i);
+  expect(times.map((at) => said(trace, at))).toContainEqual(
+    expect.stringMatching(/^S5 was removed.* has deposed S1\./),
+  );
+  for (const frame of times.map((at) => frameAt(trace, at * MILLISECOND))) {
+    const situation = situationAt(trace, frame);
+    if ('term' in situation) expect(situation.term).toBe(Math.max(...frame.servers.map(({ term }) => term)));
+  }
+});
+
+test('an action that changes no situation is told itself', () => {
+  const trace = traceOf(...CUT, crash(600, 2));
+  expect(said(trace, 610)).toBe('crash');
+  expect(said(trace, 800)).toMatch(/^Two leaders/);
 });
 
 test('one broken link is named, with whom it leaves without heartbeats', () => {

@@ -11,7 +11,7 @@ import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { formatOperation } from '../../store/texts/operation-text';
 import { disruption } from './election-causes';
 import { brokenLink, election, newCrown, troublemaker } from './election-trouble';
-import { type ActionOfRun, frameBefore, readersActions } from './per-action';
+import { type ActionOfRun, frameBefore, perAction, readersActions } from './per-action';
 import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 import { readResult, readUnderWay } from './reads';
 import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
@@ -39,6 +39,40 @@ const LONG_AFTERMATH = 64;
  */
 export function situationAt(trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent {
   const action = readersActions(trace, frame.time).at(-1);
+  const now = situationAfter(action, trace, frame, jumps);
+  if (action === undefined || action.at < frame.time - NEWS * frame.timing.heartbeat || now.type === 'event')
+    return now;
+  // A sentence that an action leaves as it was would look as if nothing had happened.
+  const isUnmoved =
+    !TOLD_BY_EFFECT.includes(action.action.type) &&
+    !HARMS.includes(now.type) &&
+    JSON.stringify(now) === saidBefore(trace, action);
+  const transition = isUnmoved ? transitionAt(trace as RaftTrace, action.at) : null;
+  return transition?.action ? { type: 'event', transition } : now;
+}
+
+const TOLD_BY_EFFECT: readonly string[] = [
+  'expireTimer',
+  'alignTimers',
+  'spreadTimers',
+  'clientRequest',
+  'drop',
+  'deliver',
+];
+const HARMS: readonly Situation['type'][] = ['sharedTerm', 'lostCommit'];
+
+const saidBefore = perAction((trace, action) => {
+  const frame = frameBefore(trace, action);
+  const situation = situationAfter(readersActions(trace, frame.time).at(-1), trace, frame, false);
+  return situation.type === 'event' ? null : JSON.stringify(situation);
+});
+
+function situationAfter(
+  action: ActionOfRun | undefined,
+  trace: Trace,
+  frame: Frame,
+  jumps: boolean,
+): Situation | RecentEvent {
   const ago = (heartbeats: number) => frame.time - heartbeats * frame.timing.heartbeat;
   const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
   const since = ago(NEWS);
@@ -61,13 +95,16 @@ export function situationAt(trace: Trace, frame: Frame, jumps = false): Situatio
   const voting = election(trace, frame);
   const trouble = isByRules && event === null ? troublemaker(trace, frame) : null;
   const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
+  // Its own elections are the trouble, and are not told as if they were ordinary ones.
+  const isAlone = isTroubling && (voting === null || candidatesOf(voting).join() === String(trouble.server));
   return (
     (isOldHarm ? null : harmed) ??
     (voting === null ? outcome(afterAction(since)) : null) ??
     (isNews ? (lostMessage(trace, action.at) ?? snapshotTaken(frame, action.action)) : null) ??
     (voting === null || isNews ? (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since)) : null) ??
+    (event?.transition.action?.type.startsWith('set') ? event : null) ??
     (isStalled || isJustCut ? state : null) ??
-    (isTroubling && voting === null ? trouble : null) ??
+    (isAlone ? trouble : null) ??
     (trouble === null ? disruption(trace, frame) : null) ??
     voting ??
     (state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))) ??
@@ -86,6 +123,9 @@ export function situationAt(trace: Trace, frame: Frame, jumps = false): Situatio
     routine(trace, frame)
   );
 }
+
+const candidatesOf = (voting: Situation): readonly number[] =>
+  'candidates' in voting ? voting.candidates : 'server' in voting ? [voting.server] : [];
 
 /** The events of faults, elections and replication, which the situations tell in their own words. */
 const TOLD: readonly ExplanationTopic[] = [

@@ -17,6 +17,11 @@ const SERVERS = {
 
 export const markTexts: MarkTexts = {
   server: ({ id, state }) => `${server(id)} ${SERVERS[state]}`,
+  crown: ({ id, isWon }) =>
+    isWon
+      ? `The crown: ${server(id)} won an election, and leads until it hears of a newer term.`
+      : `A hollow crown: ${server(id)} wants to lead, and still needs a majority of votes.`,
+  noop: () => 'A no-op is an empty entry. A new leader commits it, and so all entries before it.',
   timer: ({ id, milliseconds }) =>
     `${server(id)}’s timer: in ${milliseconds} ms it starts an election, unless it is refilled.`,
   entry: ({ id, index, holders, all, state }) => {

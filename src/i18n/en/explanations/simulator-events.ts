@@ -168,7 +168,7 @@ export const simulatorEventExplanations = {
   setNetwork: words(
     () => 'How good is the network now?',
     (f) => `Messages between servers ${travel(f)}`,
-    () => 'The network was changed',
+    ({ quality: { latency, loss } }) => `Messages now take ${range(latency)}, and ${part(loss)} get lost`,
   ),
   setLink: words(
     (f) => `How good is the link ${way(f)} now?`,
@@ -208,7 +208,8 @@ export const simulatorEventExplanations = {
     () => 'How long do servers wait?',
     ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
       `Election timeouts last ${range({ min, max })} now, and leaders send heartbeats every ${formatDuration(heartbeat)}. Timers already running are not affected.`,
-    () => 'The timing was changed',
+    ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
+      `Timeouts now last ${range({ min, max })}, and heartbeats come every ${formatDuration(heartbeat)}`,
   ),
   setElectionTimeout: words(
     (f) => `How long does ${me(f)} wait?`,

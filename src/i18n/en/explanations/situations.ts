@@ -93,13 +93,14 @@ export const situationTexts: SituationTexts = {
   outdatedLeader: ({ leader, term }) => ({
     says: `${server(leader)} still wears its crown, but others have moved on to term ${term}.`,
   }),
-  election: ({ candidates, term, isPreVote, cause }) => {
+  election: ({ candidates, term, isPreVote, cause, deposed }) => {
     const isOne = candidates.length === 1;
     const who =
       candidates.length > (cause === null ? 3 : 2) ? `${number(candidates.length)} candidates` : servers(candidates);
     if (isPreVote)
       return { says: `${capital(who)} ${isOne ? 'asks whether it' : 'ask whether they'} could win an election.` };
     const asks = `${who} ${isOne ? 'asks' : 'ask'} for votes in term ${term}.`;
+    if (deposed !== undefined) return { says: `${server(deposed)} has stepped down. ${capital(asks)}` };
     return { says: cause === null ? capital(asks) : `${CAUSES[cause]} ${asks}` };
   },
   tooSlow: () => ({
@@ -213,8 +214,8 @@ export const situationTexts: SituationTexts = {
     };
   },
   noMajority: () => ({ says: 'Nobody reaches a majority.', more: STALLED }),
-  removed: ({ server: id }) => ({
-    says: `${server(id)} was removed, but does not know. Its elections depose leaders.`,
+  removed: ({ server: id, deposed }) => ({
+    says: `${server(id)} was removed, but does not know. ${deposed === undefined ? 'Its elections depose leaders' : `Its election has deposed ${server(deposed)}`}.`,
     more: `The cure is the rule “${booleanOptionNames.stickyLeader}”.`,
     button: `Turn on “${booleanOptionNames.stickyLeader}”`,
   }),
@@ -226,21 +227,26 @@ export const situationTexts: SituationTexts = {
     says: `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.${unled === null ? '' : ` ${server(unled)} gets no heartbeats.`}`,
     more: unled === null ? 'A leader needs a majority, not every link.' : `So ${server(unled)} times out.`,
   }),
-  staleCandidate: ({ server: id, term, ahead }) => ({
-    says: `${server(id)} cannot win term ${term}: its log is behind.`,
+  staleCandidate: ({ server: id, term, ahead, deposed }) => ({
+    says: `${server(id)} ${deposed === undefined ? '' : `has deposed ${server(deposed)}, but `}cannot win term ${term}: its log is behind.`,
     more: `So ${servers(ahead)} ${ahead.length === 1 ? 'refuses' : 'refuse'} to vote for it.`,
   }),
   splitVote: ({ term, candidates }) => ({
     says: `A split vote: nobody gets a majority in term ${term}.`,
     more: `${servers(candidates)} are candidates at once. Random timeouts break the tie.`,
   }),
-  lostWrite: ({ write, by, again }, isOwn) => ({
-    says:
-      again === null
-        ? `${isOwn ? 'Your ' : ''}${write} is lost: it was never committed, so ${server(by)} overwrote it.`
-        : `${server(by)} overwrote ${write}. Sent again, it became entry ${again}.`,
-    button: 'Send again',
-  }),
+  lostWrite: ({ write, by, again, isUnanswered }, isOwn) => {
+    if (again !== null) return { says: `${server(by)} overwrote ${write}. Sent again, it became entry ${again}.` };
+    const lost = `${isOwn ? 'Your ' : ''}${write} is lost`;
+    const why = `was never committed, so ${server(by)} overwrote it.`;
+    return {
+      says: isUnanswered
+        ? `${lost}, never committed. The client has no answer, and cannot know.`
+        : `${lost}: it ${why}`,
+      more: isUnanswered ? `It ${why} To the client, that looks the same as a slow answer.` : undefined,
+      button: 'Send again',
+    };
+  },
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => ({ says: `${server(id)} is no member yet. Only a leader can let it in.` }),
   joining: ({ server: id }) => ({ says: `${server(id)} is joining. It first catches up, and then gets a vote.` }),

@@ -16,6 +16,11 @@ const SERVERS = {
 
 export const markTexts: MarkTexts = {
   server: ({ id, state }) => `${server(id)} ${SERVERS[state]}`,
+  crown: ({ id, isWon }) =>
+    isWon
+      ? `王冠表示 ${server(id)} 赢得了选举。在得知更大的任期之前，它都是领导者。`
+      : `空心王冠表示 ${server(id)} 想当领导者，还需要过半的选票。`,
+  noop: () => '这是一个空条目。新领导者提交它，就连带提交了前面的所有条目。',
   timer: ({ id, milliseconds }) => `${server(id)} 的定时器：没人续满的话，${milliseconds} 毫秒后它就参选。`,
   entry: ({ id, index, holders, all, state }) => {
     const name = index === null ? '这个条目' : `条目 ${index} `;

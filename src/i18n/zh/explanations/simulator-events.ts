@@ -157,7 +157,7 @@ export const simulatorEventExplanations: typeof en = {
   setNetwork: words(
     () => '网络现在状况如何？',
     (f) => `节点之间的消息${travel(f)}`,
-    () => '网络状况改变',
+    ({ quality: { latency, loss } }) => `消息现在要走 ${range(latency)}，丢失 ${formatPercent(loss)}`,
   ),
   setLink: words(
     (f) => `${way(f)}现在状况如何？`,
@@ -196,7 +196,8 @@ export const simulatorEventExplanations: typeof en = {
     () => '节点要等待多久？',
     ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
       `选举超时现在是 ${range({ min, max })}，领导者每 ${formatChineseDuration(heartbeat)}发送一次心跳。已在运行的定时器不受影响。`,
-    () => '时间参数改变',
+    ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
+      `超时现在是 ${range({ min, max })}，心跳每 ${formatChineseDuration(heartbeat)}一次`,
   ),
   setElectionTimeout: words(
     (f) => `${me(f)} 要等多久？`,

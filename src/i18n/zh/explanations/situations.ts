@@ -76,9 +76,10 @@ export const situationTexts: SituationTexts = {
     more: 'Raft 依然安全，但超时必须远长于消息在路上的时间。',
     button: '恢复网速',
   }),
-  election: ({ candidates, term, isPreVote, cause }) => {
+  election: ({ candidates, term, isPreVote, cause, deposed }) => {
     if (isPreVote) return { says: `${few(candidates)}先打听：参选的话能不能赢？` };
-    return { says: `${cause === null ? '' : CAUSES[cause]}${few(candidates)}在任期 ${term} 拉票。` };
+    const fallen = deposed === undefined ? '' : `${server(deposed)} 下台了。`;
+    return { says: `${cause === null ? fallen : CAUSES[cause]}${few(candidates)}在任期 ${term} 拉票。` };
   },
   elected: ({ leader: { id, term }, isAfterTie }) => ({
     says: isAfterTie
@@ -169,8 +170,8 @@ export const situationTexts: SituationTexts = {
     more: STALLED,
   }),
   noMajority: () => ({ says: '谁都联系不上多数派。', more: STALLED }),
-  removed: ({ server: id }) => ({
-    says: `${server(id)} 不知道自己已被移除，不停把领导者拉下台。`,
+  removed: ({ server: id, deposed }) => ({
+    says: `${server(id)} 不知道自己已被移除，${deposed === undefined ? '不停把领导者拉下台' : `把 ${server(deposed)} 拉下了台`}。`,
     more: `对策是规则“${booleanOptionNames.stickyLeader}”。`,
     button: `打开“${booleanOptionNames.stickyLeader}”`,
   }),
@@ -182,21 +183,24 @@ export const situationTexts: SituationTexts = {
     says: `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
     more: unled === null ? '领导者联系得上多数派就够了。' : `所以 ${server(unled)} 会超时。`,
   }),
-  staleCandidate: ({ server: id, term, ahead }) => ({
-    says: `${server(id)} 赢不了任期 ${term}：它的日志落后。`,
+  staleCandidate: ({ server: id, term, ahead, deposed }) => ({
+    says: `${server(id)} ${deposed === undefined ? '' : `把 ${server(deposed)} 拉下了台，自己却`}赢不了任期 ${term}：它的日志落后。`,
     more: `所以 ${servers(ahead)} 不投给它。`,
   }),
   splitVote: ({ term, candidates }) => ({
     says: `选票被瓜分了：任期 ${term} 谁也过不了半数。`,
     more: `${servers(candidates)} 同时参选。随机的超时会打破僵局。`,
   }),
-  lostWrite: ({ write, by, again }, isOwn) => ({
-    says:
-      again === null
-        ? `${isOwn ? '你写的 ' : ''}${write} 丢了：它没提交过，被 ${server(by)} 覆盖了。`
-        : `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。`,
-    button: '再发一次',
-  }),
+  lostWrite: ({ write, by, again, isUnanswered }, isOwn) => {
+    if (again !== null) return { says: `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。` };
+    const lost = `${isOwn ? '你写的 ' : ''}${write} `;
+    const why = `它没提交过，被 ${server(by)} 覆盖了。`;
+    return {
+      says: isUnanswered ? `${lost}没提交就丢了。客户端没有答复，无从知道。` : `${lost}丢了：${why}`,
+      more: isUnanswered ? `${why}在客户端看来，这和答复来得慢没有区别。` : undefined,
+      button: '再发一次',
+    };
+  },
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => ({ says: `${server(id)} 还不是成员，只有领导者能接纳它。` }),
   joining: ({ server: id }) => ({ says: `${server(id)} 正在加入：先追上日志，然后才有投票权。` }),

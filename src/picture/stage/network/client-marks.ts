@@ -50,7 +50,13 @@ export function clientMarks(scene: StageScene): Mark[] {
     const isRead = asked !== undefined && isReading(asked);
     const result =
       done === undefined ? '' : words.clientResult(done.status, isRead ? scene.wordOf(done.value ?? '∅') : null);
-    const status = crashed ? texts.crashed : isWaiting ? words.clientWaits : result;
+    // A request that is sent only once gets no answer from a server that no longer leads.
+    const waits = ({ once, target }: (typeof pending)[number]) => {
+      const { role, status } = frame.servers[target - 1];
+      const isInVain = scene.view.expectsClient && once && (role !== 'leader' || status === 'crashed');
+      return isInVain ? words.clientResult('unknown', null) : words.clientWaits;
+    };
+    const status = crashed ? texts.crashed : isWaiting ? waits(pending[pending.length - 1]) : result;
     const isAnswered = !isWaiting && done?.status === 'ok';
     const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
     const { subject, playedFrom = Infinity } = scene.view;
@@ -70,14 +76,17 @@ export function clientMarks(scene: StageScene): Mark[] {
     // In free play, a request that is still open may yet take effect.
     const earlier = (scene.view.expectsClient ? pending : [])
       .filter((one) => one !== latest)
-      .map(({ operation, serial }) => scene.requestLabel(operation as Operation, serial));
+      .map((one): Statement => {
+        const text = `${scene.requestLabel(one.operation as Operation, one.serial)} ${waits(one)}`;
+        return { parts: [{ key: `open requests ${id} ${one.serial}`, text, look: 'plain' }], rank: 1.5 };
+      });
     const outcome =
       scene.view.isHarm && isAnswered && !isRead && isLost(frame, id, done)
         ? say('result', words.doneYetLost, 'fault', 2)
         : say('result', status, isAnswered ? 'strong' : 'quiet', 2);
     const statements = [
       say('client name', name, 'quiet', 0),
-      say('open requests', earlier.length === 0 ? '' : `${earlier.join(' ')} ${words.clientWaits}`, 'plain', 1.5),
+      ...earlier,
       right ? say('request', `✕ ${result}`, 'fault', 2) : say('request', request, 'plain', 1),
       right ? say('result', right, 'fault', 1) : outcome,
     ];

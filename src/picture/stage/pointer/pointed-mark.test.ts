@@ -28,6 +28,7 @@ test('each kind of mark is found by pointing at it', () => {
   for (const mark of [
     { type: 'server', id: 3 },
     { type: 'timer', server: 3 },
+    { type: 'crown', server: 1 },
     { type: 'entries', server: 1, from: 2, count: 1 },
     { type: 'snapshot', server: 2 },
     { type: 'values', server: 1 },

@@ -1,16 +1,17 @@
 /** What lies under the pointer. A mark's key names what it stands for. */
 import { least, range } from 'd3';
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
-import type { Mark } from '../../marks/mark-types';
+import type { Mark, ServerMark } from '../../marks/mark-types';
+import { crownHeight } from '../../marks/sizes';
 import { distance, estimateTextWidth, type Point, pointOnCurve } from '../../primitives/geometry';
 import type { StageSelectionTarget } from '../stage-types';
 
 export type PointedMark =
   | StageSelectionTarget
-  | { readonly type: 'timer' | 'snapshot' | 'values'; readonly server: ServerId }
+  | { readonly type: 'timer' | 'snapshot' | 'values' | 'crown'; readonly server: ServerId }
   | { readonly type: 'entries'; readonly server: ServerId; readonly from: LogIndex; readonly count: number }
-  /** `yes`: the seats that are filled. */
-  | { readonly type: 'strip'; readonly key: string; readonly yes: number; readonly all: number }
+  /** A count: its seats, or the words beside them. */
+  | { readonly type: 'strip'; readonly key: string }
   | { readonly type: 'client'; readonly id: number }
   | { readonly type: 'link'; readonly from: ServerId; readonly to: ServerId }
   | { readonly type: 'cut' };
@@ -30,10 +31,8 @@ function meaningOf(mark: Mark): PointedMark | null {
       return name === 'timer' ? { type: 'timer', server: first } : null;
     case 'client':
       return { type: 'client', id: first };
-    case 'strip': {
-      const yes = mark.seats.filter(({ vote }) => vote === 'yes' || vote === 'twice').length;
-      return { type: 'strip', key: mark.key, yes, all: mark.seats.length };
-    }
+    case 'strip':
+      return { type: 'strip', key: mark.key };
     case 'entry': {
       if (name === 'snapshot') return { type: 'snapshot', server: first };
       const [server, from] = mark.cell?.split(' ').map(Number) ?? [];
@@ -41,6 +40,7 @@ function meaningOf(mark: Mark): PointedMark | null {
     }
     case 'text':
       if (name === 'request' || name === 'result') return { type: 'client', id: first };
+      if (name === 'tally') return { type: 'strip', key: mark.key };
       return name === 'value' ? { type: 'values', server: first } : null;
     case 'path':
       if (mark.look === 'cut') return { type: 'cut' };
@@ -69,10 +69,18 @@ function gapTo(mark: Mark, point: Point): number {
   return 'width' in mark ? toBox(mark.width, mark.height) : Math.max(0, Math.hypot(x, y) - mark.r);
 }
 
+function isOnCrown({ look, x, y, r }: ServerMark, point: Point): boolean {
+  const above = y - r - point.y;
+  const isCrowned = look !== 'follower' && look !== 'outsider';
+  return isCrowned && above > 0 && above <= crownHeight(r) && Math.abs(point.x - x) <= crownHeight(r);
+}
+
 /** The nearest mark that means something. Of several under the point, the one in front. */
 export function markAt(marks: readonly Mark[], point: Point): PointedMark | null {
   const near = marks.flatMap((mark) => {
     const meaning = mark.opacity > 0.2 && !mark.isAside ? meaningOf(mark) : null;
+    if (meaning !== null && mark.type === 'server' && isOnCrown(mark, point))
+      return [{ meaning: { type: 'crown', server: mark.id } as PointedMark, gap: 0, layer: mark.layer }];
     const gap = meaning === null ? Number.POSITIVE_INFINITY : gapTo(mark, point);
     return gap <= SLACK ? [{ meaning, gap, layer: mark.layer }] : [];
   });
