@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { type AxeScope, accessibilityViolations } from './axe.ts';
 import { findLowContrastText } from './contrast.ts';
 import {
-  chooseFromMenu,
   expect,
   goTo,
   openAt,
@@ -17,7 +16,7 @@ import {
 } from './helpers.ts';
 import { describeFocus, smallTouchTargets, unreachableWhenZoomed, walkTabOrder } from './keyboard-access.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
 /** The faults in any theme, with the state in which they occur. */
 async function check(page: Page, what: string, scope?: AxeScope): Promise<void> {
@@ -188,7 +187,7 @@ test.describe('on a phone', () => {
     await check(page, 'nothing selected');
     await serverLocator(page, 2).tap();
     await check(page, 'a server selected');
-    await chooseFromMenu(page, 'More: S2', 'Inspector');
+    await page.getByRole('menuitem', { name: 'Inspector' }).click();
     await expect(page.getByRole('dialog', { name: 'Inspector' })).toBeVisible();
     await check(page, 'the inspector');
   });

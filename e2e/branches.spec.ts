@@ -12,7 +12,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'logs'] });
+test.use({ drawers: ['timeline'] });
 
 /** Seeks to a time by entering it. */
 async function goTo(page: Page, milliseconds: number): Promise<void> {
@@ -55,7 +55,7 @@ test('going back by mouse and keys and acting there keeps both futures exactly',
   const forked = await pageState(page);
   expect(forked).not.toBe(past);
 
-  await chooseFromMenu(page, 'Menu', 'Time and branches', 'Branches…');
+  await chooseFromMenu(page, 'Menu', 'Branches…');
   await page.getByRole('dialog', { name: 'Branches' }).getByRole('button', { name: 'Open: Branch A' }).click();
   await expect(page.getByRole('status').filter({ hasText: 'Now open: Branch A.' })).toBeVisible();
   await page.keyboard.press('Escape');
@@ -82,7 +82,7 @@ test('a reload keeps the other futures too', async ({ page }) => {
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
   await page.reload();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
-  await chooseFromMenu(page, 'Menu', 'Time and branches', 'Branches…');
+  await chooseFromMenu(page, 'Menu', 'Branches…');
   await page.getByRole('dialog', { name: 'Branches' }).getByRole('button', { name: 'Open: Branch A' }).click();
   await expect(serverLocator(page, 2)).not.toHaveAccessibleName(/crashed/);
   await expect.poll(() => timeInAddress(page)).toBe(900);

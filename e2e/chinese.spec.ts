@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, linkTo, openPage, quietRun, test, waitForPaint } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
 /** Words that stay Latin in Chinese: names of the protocol, its fields, keys, this program, and units. */
 const LATIN = [

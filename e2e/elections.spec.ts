@@ -1,4 +1,5 @@
 import {
+  actOnServer,
   entriesOf,
   expect,
   letSecondsPass,
@@ -15,7 +16,7 @@ import {
   withWrites,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'logs'] });
+test.use({ drawers: ['timeline', 'inspector'] });
 
 test('after a leader crashes, another leads in a higher term; the old one restarts as a follower and keeps its log', async ({
   page,
@@ -24,11 +25,9 @@ test('after a leader crashes, another leads in a higher term; the old one restar
   const first = await serverIdOf(serversInState(page, 'leader'));
   const term = await termOf(serverLocator(page, first));
   const kept = await entriesOf(page, first);
-  expect(kept.map((entry) => entry.split(', ')[2])).toEqual(['no-op', 'x←1', 'x←2']);
+  expect(kept).toEqual(['no-op', 'x←1', 'x←2']);
 
-  await serverLocator(page, first).click();
-  const inspector = page.getByRole('region', { name: 'Inspector' });
-  await inspector.getByRole('button', { name: 'Crash' }).click();
+  await actOnServer(page, first, 'Crash');
   await expect(serverLocator(page, first)).toHaveAccessibleName(new RegExp(`^S${first}, crashed, term ${term}`));
   await expect(serversInState(page, 'leader')).toHaveCount(0);
 
@@ -37,25 +36,17 @@ test('after a leader crashes, another leads in a higher term; the old one restar
   expect(second).not.toBe(first);
   expect(await termOf(serverLocator(page, second))).toBeGreaterThan(term);
 
-  await inspector.getByRole('button', { name: 'Restart' }).click();
+  await actOnServer(page, first, 'Restart');
   await expect(serverLocator(page, first)).toHaveAccessibleName(new RegExp(`^S${first}, follower, term ${term}`));
   await waitForPaint(page);
   expect(await entriesOf(page, first)).toEqual(kept);
   // A restarted server knows what is committed only after the new leader tells it.
-  await expect(page.getByRole('rowheader', { name: new RegExp(`^S${first}, .*commit index 0`) })).toBeVisible();
-  await expect(
-    page
-      .locator('.log-row')
-      .nth(first - 1)
-      .locator('.is-unaware'),
-  ).toHaveCount(3);
+  await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('commitIndex0');
+  for (const entry of await logOf(page, first)) expect(entry).toContain('it does not know');
 
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, first)).toHaveAccessibleName(/follower/);
   expect(await termOf(serverLocator(page, first))).toBe(await termOf(serverLocator(page, second)));
   expect(await logOf(page, first)).toEqual(await logOf(page, second));
-  expect(await entriesOf(page, first)).toEqual([
-    ...kept,
-    `entry 4, term ${await termOf(serverLocator(page, second))}, no-op`,
-  ]);
+  expect(await entriesOf(page, first)).toEqual([...kept, 'no-op']);
 });

@@ -12,7 +12,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'logs'] });
+test.use({ drawers: ['timeline'] });
 
 /** Makes a method throw while `window.broken` is true, like a bug would. */
 async function breakable(page: Page, path: readonly [type: string, method: string]): Promise<void> {

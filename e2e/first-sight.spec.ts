@@ -1,5 +1,6 @@
 /** The sandbox as somebody sees it who comes for the first time. */
 import {
+  actOnServer,
   chooseFromMenu,
   expect,
   letSecondsPass,
@@ -36,8 +37,7 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   const second = await serverIdOf(serversInState(page, 'leader'));
   expect(second).not.toBe(first);
   await press(/^Pause/);
-  await serverLocator(page, second).press('Enter');
-  await chooseFromMenu(page, `More: S${second}`, 'Isolate');
+  await actOnServer(page, second, 'Isolate');
   await expect(page.locator('.why__sentence')).toContainText(`S${second} is cut off from a majority`);
   // The reader's pause has held.
   await press(/^Play/);
@@ -71,14 +71,13 @@ test('the leader can be crashed at once, and everybody can go back', { tag: '@sl
 
 test('choosing a message pauses, so that it can be dropped', async ({ page }) => {
   await openPage(page, '#seed=3');
-  const drop = page.getByRole('button', { name: 'Drop' });
+  const play = page.getByRole('button', { name: 'Play', exact: true });
   await expect(async () => {
     await page.keyboard.press('.');
-    await expect(drop).toBeVisible({ timeout: 200 });
+    await expect(play).toBeVisible({ timeout: 200 });
   }).toPass({ intervals: [50] });
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await drop.click();
-  await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
+  await page.keyboard.press('x');
+  await expect(page.locator('.why__sentence')).toContainText(/lost|dropped/);
 });
 
 test('an embed without parameters is a running cluster in which only the reader writes', async ({ page }) => {
@@ -101,35 +100,31 @@ test('after Enter on a server, the next stop crashes it', async ({ page }) => {
   }
 });
 
-test('other protocols and own logs are in one menu, and look the same', async ({ page }) => {
+test('another protocol is a new cluster, and looks the same', async ({ page }) => {
   await openPage(page, '#seed=3');
-  const protocol = page.getByRole('button', { name: /^Protocol: / });
-  await protocol.click();
-  await page.getByRole('menuitemradio', { name: 'Paxos' }).click();
-  await expect(protocol).toHaveText('Paxos');
+  await chooseFromMenu(page, 'More', 'New cluster…');
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('Paxos');
+  await expect(page.locator('.head__run')).toContainText('Paxos');
   await expect(page.getByRole('button', { name: /^Crash S\d/ })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
-  await protocol.click();
-  await page.getByRole('menuitem', { name: 'Your own logs…' }).click();
-  await expect(page.getByRole('dialog')).toBeVisible();
 });
 
 test('tools open beside the stage, and stay as the reader left them', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
-  const regions = ['Logs', 'Inspector', 'Client'].map((name) => page.getByRole('region', { name, exact: true }));
+  const regions = ['Inspector', 'Client'].map((name) => page.getByRole('region', { name, exact: true }));
   for (const region of regions) await expect(region).toHaveCount(0);
-  for (const name of ['Timeline', 'Inspector', 'Log table', 'Clients', 'Diagram']) await toggleTool(page, name);
+  for (const name of ['Timeline', 'Inspector', 'Clients', 'Diagram']) await toggleTool(page, name);
   await toggleTool(page, 'Inspector');
   await expect(page).toHaveURL(/view=diagram/);
   await page.reload();
   await page.getByRole('button', { name: 'Views' }).click();
   const open = page.getByRole('menuitemcheckbox', { checked: true });
-  await expect(open).toHaveText(['Timeline', 'Log table', 'Clients', 'Diagram']);
+  await expect(open).toHaveText(['Timeline', 'Clients', 'Diagram']);
   await page.keyboard.press('Escape');
   await expect(page.locator('.diagram canvas').first()).toBeVisible();
   await toggleTool(page, 'Diagram');
-  for (const shown of [regions[0], regions[2], serverLocator(page, 1)]) await expect(shown).toBeInViewport();
-  await expect(regions[1]).toHaveCount(0);
+  for (const shown of [regions[1], serverLocator(page, 1)]) await expect(shown).toBeInViewport();
+  await expect(regions[0]).toHaveCount(0);
 });
 
 for (const viewport of [
@@ -143,7 +138,7 @@ for (const viewport of [
       const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
       const sentence = page.locator('.why__sentence');
       const write = async (to: number, operation: string) => {
-        await serverLocator(page, to).click();
+        await page.getByLabel('Server to ask').selectOption(String(to));
         await page.getByRole('textbox', { name: 'Operation' }).fill(operation);
         await press('Send');
       };
@@ -154,8 +149,7 @@ for (const viewport of [
       for (const control of await controls.all()) await expect(control).toBeInViewport();
 
       const old = await serverIdOf(serversInState(page, 'leader'));
-      await serverLocator(page, old).click();
-      await chooseFromMenu(page, `More: S${old}`, 'Isolate');
+      await press('Cut the network');
       await expect(sentence).toContainText('Two leaders');
       const leaders = await Promise.all((await serversInState(page, 'leader').all()).map(serverIdOf));
       await write(old, 'x ← 2');
@@ -164,7 +158,8 @@ for (const viewport of [
       await press('Heal the network');
       await page.locator('#stage').focus();
       await letSecondsPass(page, 4);
-      await expect(sentence).toContainText('Your x←2 is lost');
+      await expect(sentence).toContainText('Your x←2 is lost, never committed. The client has no answer');
+      await expect(page.locator('.stage-svg')).toContainText(/x←2\s*no\s*answer/);
       await expect(page.locator('[data-cell]', { hasText: 'x←7' })).toHaveCount(5);
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(0);
       await press('Send again');

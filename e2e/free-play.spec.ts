@@ -1,7 +1,7 @@
 /** Off the classic demo: open requests, reads, marks that answer, and proposals. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { type Action, MILLISECOND, type Run, withRecordedAction } from '../src/engine/sim/index.ts';
-import { chooseFromMenu, expect, letSecondsPass, openAt, openPage, quietRun, serverLocator, test } from './helpers.ts';
+import { actOnServer, expect, letSecondsPass, openAt, openPage, quietRun, serverLocator, test } from './helpers.ts';
 
 type Timed = readonly [milliseconds: number, action: Action];
 
@@ -31,6 +31,41 @@ test('a write that waits for a leader is shown, and goes before the next one', a
   await expect(page.getByRole('button', { name: 'Crash S2' })).toBeVisible();
   await send(page, 'x←5');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/holds x = 5, log: .*x←3 .*x←5/);
+});
+
+test('writes that wait for a leader reach it in the order in which they were sent', async ({ page }) => {
+  await openAt(page, runWith([200, { type: 'crash', server: 1 }]), 205);
+  await page.locator('#stage').press('ArrowRight');
+  for (const value of [3, 4, 5]) await send(page, `x←${value}`);
+  await expect(page.getByText('Next in line: x←4, x←5')).toBeVisible();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(serverLocator(page, 2)).toHaveAccessibleName(/holds x = 5, log: .*x←3 .*x←4 .*x←5/);
+});
+
+test('a selection ends with its action', async ({ page }) => {
+  await openAt(page, runWith(), 200);
+  await actOnServer(page, 3, 'Isolate');
+  await expect(page.locator('[data-crash]')).toHaveText('Crash S1');
+});
+
+test('one drag narrows the timeouts, and is one action; then the votes split', async ({ page }) => {
+  await openAt(page, runWith(), 400);
+  await page.getByRole('button', { name: 'Timing and loss' }).click();
+  const longest = page.getByRole('slider', { name: 'Longest election timeout' });
+  const drag = async () => {
+    await longest.hover({ position: { x: 230, y: 16 } });
+    const { x, y, width } = (await longest.boundingBox()) ?? { x: 0, y: 0, width: 0 };
+    await page.mouse.down();
+    await page.mouse.move(x + width * 0.45, y + 16, { steps: 8 });
+    await page.mouse.up();
+    await expect(sentenceOf(page)).toContainText(/Timeouts now last 150.ms to 151.ms/);
+  };
+  await drag();
+  await page.getByRole('button', { name: 'Go back' }).click();
+  await expect(longest).toHaveAttribute('aria-valuetext', /^150–300/);
+  await drag();
+  await page.getByRole('dialog').getByRole('button', { name: 'Crash S1' }).click();
+  await page.waitForFunction(() => /split vote/.test(document.querySelector('.why__sentence')?.textContent ?? ''));
 });
 
 test('after a crash its button restarts that server, and offers no bystander', async ({ page }) => {
@@ -70,13 +105,15 @@ test('without the leader’s check, one press and a plain x? both read the old v
   }
 });
 
-test('an entry explains itself, and offers its actions at the first click', async ({ page }) => {
+test('an entry, a no-op and the crown explain themselves', async ({ page }) => {
   await openAt(page, runWith([200, { type: 'partition', groups: [[1, 2]] }], write(210, '8', 1)), 270);
   const entry = page.locator('[data-cell]', { hasText: 'x←8' }).first();
   await entry.hover({ force: true });
   await expect(sentenceOf(page)).toContainText('Entry 2 is on two of five, so it is not committed.');
-  await entry.click({ force: true });
-  await expect(page.getByRole('menuitem', { name: /snapshot/i })).toBeVisible();
+  await page.locator('[data-cell]', { hasText: 'no-op' }).first().hover({ force: true });
+  await expect(sentenceOf(page)).toContainText('A no-op is an empty entry.');
+  await page.locator('[data-server="1"] .server__crown').hover({ force: true });
+  await expect(sentenceOf(page)).toContainText('The crown: S1 won an election');
 });
 
 test('a calm cluster proposes an experiment, and says what it showed', async ({ page }) => {
@@ -85,6 +122,7 @@ test('a calm cluster proposes an experiment, and says what it showed', async ({ 
   await expect(page.getByText('The majority elected a new leader. S1 could not hear of it.')).toBeVisible();
   await letSecondsPass(page, 1);
   await expect(page.getByRole('button', { name: 'Try letting a follower fall behind' })).toBeVisible();
+  await expect(page.getByText('The majority elected a new leader.')).toBeVisible();
 });
 
 test.describe('on a phone', () => {
@@ -96,9 +134,19 @@ test.describe('on a phone', () => {
     await expect(page.locator('.tour__sentence')).toContainText('Entry 2 is on one of three');
   });
 
-  test('the main menu has the other protocols', async ({ page }) => {
-    await openPage(page);
-    await chooseFromMenu(page, 'Menu', 'Protocol', 'Paxos');
-    await expect(page.getByRole('button', { name: 'Protocol: Paxos' })).toBeVisible();
+  test('the menu of a server and the sliders leave all servers in sight', async ({ page }) => {
+    const expectAbove = async (cover: Locator) => {
+      const top = (await cover.boundingBox())?.y ?? 0;
+      for (const server of await page.locator('[data-server]').all())
+        await expect.poll(() => server.evaluate((one) => one.getBoundingClientRect().bottom)).toBeLessThan(top);
+    };
+    await openAt(page, runWith(), 400);
+    await serverLocator(page, 2).tap();
+    await expectAbove(page.getByRole('menu'));
+    await page.getByRole('menuitem', { name: 'Crash' }).tap();
+    await page.getByRole('button', { name: 'Timing and loss' }).tap();
+    await expectAbove(page.getByRole('dialog'));
+    for (const slider of await page.getByRole('dialog').getByRole('slider').all())
+      await expect(slider).toBeInViewport();
   });
 });

@@ -63,6 +63,12 @@ export async function chooseFromMenu(page: Page, menu: string | RegExp, ...path:
   for (const name of path) await items.filter({ has: page.getByText(name, { exact: true }) }).click();
 }
 
+/** Clicks a server, and chooses from its menu. */
+export async function actOnServer(page: Page, id: number, action: string): Promise<void> {
+  await serverLocator(page, id).click();
+  await page.getByRole('menuitem', { name: action, exact: true }).click();
+}
+
 /** A run with this many servers, whose client does nothing by itself or writes about every `interval` milliseconds. */
 export function quietRun(seed = 3, servers = 5, interval = 0): Run {
   const config = defaultRunConfig(servers);
@@ -148,39 +154,27 @@ export function timeInAddress(page: Page): number {
   return Number(/&t=([\d.]+)/.exec(page.url())?.[1] ?? Number.NaN);
 }
 
-/** The visible entries of a server's log, as a screen reader reads them. */
+/** The latest entries of a server's log, as a screen reader reads them: "x←1, term 2, committed". */
 export async function logOf(page: Page, id: number): Promise<string[]> {
   const row = page
-    .getByRole('region', { name: 'Logs' })
+    .getByRole('table', { name: 'What each server stores' })
     .getByRole('row')
-    .filter({ has: page.getByRole('rowheader', { name: new RegExp(`^S${id}, `) }) });
-  // The table is drawn one frame after the cluster, once its size is known.
+    .filter({ has: page.getByRole('rowheader', { name: `S${id}` }) });
   await expect(row).toHaveCount(1);
-  const cells = await row.getByRole('cell').evaluateAll((all) => all.map((cell) => cell.getAttribute('aria-label')));
-  return cells.filter((label) => label?.startsWith('entry ')).map(String);
+  return (await row.getByRole('cell').allTextContents()).filter(Boolean);
 }
 
-/** Everything that identifies the state at the playhead: the address, the description of the cluster, every log. */
+/** What those entries hold. */
+export async function entriesOf(page: Page, id: number): Promise<string[]> {
+  return (await logOf(page, id)).map((entry) => entry.split(', ')[0]);
+}
+
+/** Everything that identifies the state at the playhead: the address, and the description of the cluster with its logs. */
 export async function pageState(page: Page): Promise<string> {
   const region = page.getByRole('region', { name: 'The cluster in words' });
   // Loaded after the first picture.
   await expect(region).toHaveText(/\S/);
-  const words = await region.textContent();
-  const rows = page.getByRole('region', { name: 'Logs' }).getByRole('rowheader');
-  await expect(rows).not.toHaveCount(0);
-  // How many columns there are depends on what else is on the screen.
-  const logs = await rows.evaluateAll((all) =>
-    all.map((row) => {
-      const cells = [...(row.parentElement?.querySelectorAll('td') ?? [])].map((cell) => cell.ariaLabel ?? '');
-      return [row.ariaLabel ?? row.textContent, ...cells.filter((label) => label.startsWith('entry ')).slice(-3)];
-    }),
-  );
-  return [page.url(), words, ...logs.map((row) => row.join('; '))].join('\n');
-}
-
-/** A server's log without how far it is committed, which a restart forgets. */
-export async function entriesOf(page: Page, id: number): Promise<string[]> {
-  return (await logOf(page, id)).map((entry) => entry.split(', ').slice(0, 3).join(', '));
+  return `${page.url()}\n${await region.textContent()}`;
 }
 
 /** Steps through the key moments until the condition holds. */
@@ -188,7 +182,7 @@ export async function stepUntil(page: Page, condition: () => Promise<boolean>, m
   for (let i = 0; i < moments; i++) {
     if (await condition()) return;
     const before = page.url();
-    await page.getByRole('button', { name: 'Next key moment' }).click();
+    await page.locator('#stage').press('Shift+ArrowRight');
     await expect.poll(() => page.url()).not.toBe(before);
     await waitForPaint(page);
   }
@@ -212,7 +206,8 @@ export async function letSecondsPass(page: Page, seconds: number): Promise<void>
 
 /** Plays as fast as real servers, without slowing down around what there is to see. */
 export async function playAtRealSpeed(page: Page): Promise<void> {
-  await page.getByRole('radio', { name: '1×', exact: true }).press('Space');
+  await chooseFromMenu(page, /^Speed/, '1×');
+  await page.locator('#stage').focus();
 }
 
 /** Slows the page's thread down by this factor, so that the test can watch what happens; 1 ends it. */

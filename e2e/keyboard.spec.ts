@@ -14,7 +14,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
 // The bundler has to load them: it finds the languages that the settings offer.
 const load = <Module>(path: string) => runnerImport<Module>(path, { configFile: false }).then(({ module }) => module);

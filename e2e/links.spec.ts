@@ -17,7 +17,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'logs'] });
+test.use({ drawers: ['timeline'] });
 
 test('the address contains run and instant: a reload resumes exactly, and the copied link opens the same', async ({
   page,

@@ -12,7 +12,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
 const sheet = (page: Page, name: string) => page.getByRole('dialog', { name });
 

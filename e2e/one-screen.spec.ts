@@ -1,17 +1,17 @@
 import type { Page } from '@playwright/test';
 import {
-  chooseFromMenu,
   expect,
   openAt,
   openPage,
   presetSettings,
   quietRun,
+  runPaletteCommand,
   test,
   toggleTool,
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline', 'logs', 'clients'] });
+test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline', 'clients'] });
 
 /** Selectors of the parts that must be visible at once without covering each other. */
 const PARTS = ['.head', '.stage-pane', '.log-pane', '.client', '.why', '.transport', '.time__picture'];
@@ -164,7 +164,7 @@ test('for an audience, the stage has most of the height, however long the senten
 });
 
 test('what just happened is told to the end, with drawers and without', async ({ page }) => {
-  for (const drawers of [[], ['timeline', 'logs']]) {
+  for (const drawers of [[], ['timeline']]) {
     await presetSettings(page, { drawers });
     for (const [address, end] of [
       ['#scenario=check-quorum&t=350.58', 'look for another.'],
@@ -210,7 +210,7 @@ for (const servers of [3, 9]) {
     expect(await layoutFaults(page, PARTS_PROJECTED)).toEqual([]);
     expect(await stageFaults(page)).toEqual([]);
     expect(await smallTexts(page, HALL_TEXT)).toEqual([]);
-    await chooseFromMenu(page, 'Menu', 'Clients and network', 'Write or read…');
+    await runPaletteCommand(page, 'Write or read…');
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Send' })).toBeVisible();
   });
 }

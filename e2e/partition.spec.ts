@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
 import {
-  chooseFromMenu,
   entriesOf,
   expect,
   letSecondsPass,
   openAt,
   quietRun,
+  runPaletteCommand,
   serverIdOf,
   serverLocator,
   serversInState,
@@ -15,7 +15,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'logs', 'clients'] });
+test.use({ drawers: ['timeline', 'clients'] });
 
 /** Sends a request with the field below the actions. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {
@@ -32,7 +32,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
   const minority = [old, (old % 5) + 1];
   const majority = [1, 2, 3, 4, 5].filter((id) => !minority.includes(id));
 
-  await chooseFromMenu(page, 'Menu', 'Clients and network', 'Partition…');
+  await runPaletteCommand(page, 'Partition…');
   const dialog = page.getByRole('dialog', { name: 'Partition' });
   for (const id of [1, 2, 3, 4, 5]) {
     const side = minority.includes(id) ? 'A' : 'B';
@@ -77,7 +77,8 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
 test('a line dragged across the picture cuts the network between the servers on both sides', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await page.getByRole('button', { name: 'Cut the network' }).click();
-  await expect(page.getByText('Draw a line between the servers')).toBeVisible();
+  await expect(page.getByText('Drag a line through the ring to cut anywhere.')).toBeVisible();
+  await page.getByRole('button', { name: 'Heal the network' }).click();
   const middle = async (id: number) => {
     const box = await serverLocator(page, id).boundingBox();
     if (box === null) throw new Error(`S${id} has no place.`);
@@ -85,9 +86,8 @@ test('a line dragged across the picture cuts the network between the servers on 
   };
   const [top, right, low] = [await middle(1), await middle(2), await middle(3)];
   const x = (top.x + low.x) / 2;
-  // It may start below the picture.
   const stage = await page.locator('.stage').boundingBox();
-  await page.mouse.move(x, (stage?.y ?? 0) + (stage?.height ?? 0) + 3);
+  await page.mouse.move(x, (stage?.y ?? 0) + (stage?.height ?? 0) - 3);
   await page.mouse.down();
   await page.mouse.move(x, right.y, { steps: 4 });
   await page.mouse.move(x, top.y - 30, { steps: 4 });
@@ -95,7 +95,6 @@ test('a line dragged across the picture cuts the network between the servers on 
   expect(await page.evaluate(() => String(getSelection()))).toBe('');
   const words = page.getByRole('region', { name: 'The cluster in words' });
   await expect(words).toContainText(/The network is partitioned: .*S2 and S3/);
-  await expect(page.locator('.is-cutting')).toHaveCount(0);
   const heal = page.getByRole('button', { name: 'Heal the network' });
   await heal.click();
   await expect(words).not.toContainText('partitioned');

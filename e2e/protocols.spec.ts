@@ -6,7 +6,7 @@ import { accessibilityViolations } from './axe';
 import { chunkNamed } from './chunks.ts';
 import { emulateReducedMotion, expect, openPage, presetSettings, runPaletteCommand, test } from './helpers';
 
-test.use({ drawers: ['timeline', 'logs'] });
+test.use({ drawers: ['timeline'] });
 
 test('two-phase commit waits for its coordinator, and a link keeps what was done', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);

@@ -14,7 +14,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'logs'] });
+test.use({ drawers: ['timeline'] });
 
 /** Three servers; n2 votes for both candidates of term 1. */
 const NODES = ['n1', 'n2', 'n3'];

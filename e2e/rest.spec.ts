@@ -11,7 +11,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
 /** Runs in the page before anything else: counts requested and pending frames and timers. */
 function countWork(): void {

@@ -186,7 +186,7 @@ test.describe('on a screen of 1280 × 720', () => {
 
   test('take over, break something, return to the same step, and reload there', async ({ page }) => {
     // The cluster stays where it was, even for those who like to have all tools.
-    await presetSettings(page, { drawers: ['timeline', 'logs'] });
+    await presetSettings(page, { drawers: ['timeline'] });
     const said = await saidIn('leader-election', 'en');
     await openPage(page, '#story=leader-election&cue=requests');
     await expectStep(page, said[2], 2);

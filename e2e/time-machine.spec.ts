@@ -13,7 +13,7 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['timeline', 'logs'] });
+test.use({ drawers: ['timeline'] });
 
 test('steps, breakpoints and a loop by keyboard', async ({ page }) => {
   await openAt(page, quietRun(7, 5, 200), 600);

@@ -12,7 +12,7 @@ import {
 } from './helpers.ts';
 import { describeFocus } from './keyboard-access.ts';
 
-test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
 test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing needs a drag, what happens is said', async ({
   page,

@@ -128,7 +128,6 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'RecentOperations',
       'CurrentViolationBadge',
       'OpenPanel',
-      'LazyLogPane',
       'LazyExplanationPane',
       'WhyButton',
       'command-hooks',
@@ -177,7 +176,6 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   // needs.
   { name: 'links', test: modules('link-codec', 'saved-branches', 'run-address') },
   { name: 'background', test: modules('invariants/index', 'NewVersionPrompt') },
-  { name: 'log-table', test: modules('LogPane') },
   { name: 'explain', test: modules('ExplanationPane', 'Headline', 'StepAnnouncer') },
   // Loaded by pages that need some of the groups above before their first picture.
   { name: 'run-files', test: modules('parse-run-text', 'load-detected-protocol') },

@@ -103,7 +103,7 @@ export async function prerenderEmbedHtml(options: string, stage: Size): Promise<
 /** What cannot be seen, needs a script, or is below the first screen. */
 const REMOVED_SELECTORS = [
   '.unseen, .skip, .newer, .probe, canvas, .stage-elsewhere, .hit, .arcs, g:empty, [display=none], [visibility=hidden]',
-  '.log-pane, .client, .question__more, .embed__logs > *, .embed__track *',
+  '.client, .question__more, .embed__logs > *, .embed__track *',
   // Narrow frames have no room for these.
   '.embed__menus, .embed__open-text, .embed__address',
 ].join();

@@ -141,6 +141,5 @@ export function prefetchAddress(hash: string): void {
     loadTexts(language),
     preloadForAddress(hash),
     loadPageContent(route, hash, language),
-    route.page === 'play' && settings.drawers.includes('logs') && import('../views/LogPane'),
   ]);
 }

@@ -125,7 +125,8 @@ export interface OpenedLogReport {
 }
 
 export type StageSelection =
-  | { readonly type: 'server'; readonly id: ServerId }
+  /** `isByKey`: chosen by its number key. Such a selection outlasts the next action. */
+  | { readonly type: 'server'; readonly id: ServerId; readonly isByKey?: boolean }
   | { readonly type: 'message'; readonly key: number };
 
 /** The panels. At most one is open. */
@@ -139,10 +140,9 @@ const PANELS = [
   'ask',
   'summary',
   'partition',
-  /** Latency, loss and duplication of one or all links; one-way cuts and held messages. */
+  /** The exact numbers behind the sliders of `timing`, and single links. */
   'network',
   'machine',
-  'clients',
   'members',
   'options',
   'rules',
@@ -236,7 +236,7 @@ export interface UserSettings {
   readonly drawers: readonly Drawer[];
 }
 
-export const DRAWERS = ['timeline', 'inspector', 'logs', 'clients'] as const;
+export const DRAWERS = ['timeline', 'inspector', 'clients'] as const;
 export type Drawer = (typeof DRAWERS)[number];
 
 export const UI_SCALES = [0.75, 0.875, 1, 1.25, 1.5, 2, 2.5] as const;

@@ -5,7 +5,7 @@ const drawersOf = (saved: object) =>
   loadSettings({ storage: { getItem: () => JSON.stringify({ version: 1, ...saved }), setItem() {} } }).drawers;
 
 test('whoever had all tools gets every drawer, until they choose for themselves', () => {
-  expect(drawersOf({ allTools: true })).toEqual(['timeline', 'inspector', 'logs', 'clients']);
+  expect(drawersOf({ allTools: true })).toEqual(['timeline', 'inspector', 'clients']);
   expect(drawersOf({ allTools: false })).toEqual([]);
-  expect(drawersOf({ allTools: true, drawers: ['logs', 'unknown'] })).toEqual(['logs']);
+  expect(drawersOf({ allTools: true, drawers: ['logs', 'clients'] })).toEqual(['clients']);
 });

@@ -26,6 +26,7 @@ const PATHS = {
   ),
   search: <path d="M7 12A5 5 0 1 0 7 2a5 5 0 0 0 0 10ZM10.6 10.6 14 14" />,
   help: <path d="M5.5 5.6C5.5 4 6.6 3 8.1 3c1.5 0 2.6 1 2.6 2.4 0 2-2.6 2.2-2.6 4.2M8.1 12.3v.9" />,
+  sliders: <path d="M2 4.5h12M2 11.5h12M10.5 2v5M5.5 9v5" />,
   menu: <path d="M2 4h12M2 8h12M2 12h12" />,
   more: <path d="M3 8h.01M8 8h.01M13 8h.01" strokeWidth="2.6" />,
   close: <path d="m3.5 3.5 9 9M12.5 3.5l-9 9" />,

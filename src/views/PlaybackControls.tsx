@@ -1,66 +1,51 @@
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { formatInstant, formatPlaybackRate, useTexts } from '../i18n';
-import { PLAYBACK_RATES, useAppState, useAppStore } from '../store';
-import { Button, Icon, IconButton, MenuButton, type MenuItem, SegmentedControl } from '../ui';
+import { type TimeDirection, useAppState, useAppStore } from '../store';
+import { Icon, IconButton, MenuButton, type MenuItem } from '../ui';
 
-const SPEED_PRESETS: readonly number[] = [1 / 100, 1 / 20, 1 / 5, 1];
+/** The keys [ and ] also reach the speeds between and beyond these. 0: automatic. */
+const SPEEDS: readonly number[] = [0, 1 / 100, 1 / 20, 1 / 5, 1];
 
-/** Playback controls: back, play or pause, forward, time, speed, and jumps between key moments. */
-export function PlaybackControls() {
-  const store = useAppStore();
-  const texts = useTexts();
-  const { transport } = texts.app;
+/** Play or pause, the time and the speed. `hasSteps`: also one event back and forward. */
+export function PlaybackControls({ hasSteps = false }: { readonly hasSteps?: boolean }) {
+  const { transport } = useTexts().app;
   return (
     <fieldset className="transport" aria-label={transport.label}>
-      <IconButton
-        variant="outline"
-        tip="above-start"
-        label={transport.back}
-        hint={texts.keyName('ArrowLeft')}
-        icon={<Icon name="back" />}
-        onClick={() => store.stepEvent(-1)}
-      />
+      {hasSteps && <StepButton direction={-1} />}
       <PlayButton />
-      <IconButton
-        variant="outline"
-        tip="above"
-        label={transport.forward}
-        hint={texts.keyName('ArrowRight')}
-        icon={<Icon name="forward" />}
-        onClick={() => store.stepEvent(1)}
-      />
+      {hasSteps && <StepButton direction={1} />}
       <TimeReadout />
-      <SpeedControl />
-      <span className="transport__moments">
-        <IconButton
-          tip="above"
-          label={transport.previousMoment}
-          hint={texts.keyName('Shift+ArrowLeft')}
-          icon={<Icon name="previous" />}
-          onClick={() => store.stepMark(-1)}
-        />
-        <IconButton
-          tip="above"
-          label={transport.nextMoment}
-          hint={texts.keyName('Shift+ArrowRight')}
-          icon={<Icon name="next" />}
-          onClick={() => store.stepMark(1)}
-        />
-      </span>
+      <SpeedMenu />
     </fieldset>
   );
 }
 
-/** Play or pause, the time, and the speed as a menu. */
-export function BriefPlaybackControls() {
-  const texts = useTexts().app.transport;
-  const rate = useAppState((state) => (state.playback.auto ? 0 : state.playback.rate));
+/** On phones: one row, with the scrubber as its `children`. */
+export function MobilePlaybackControls({ children }: { readonly children: ReactNode }) {
+  const { transport } = useTexts().app;
   return (
-    <fieldset className="transport" aria-label={texts.label}>
+    <fieldset className="transport transport--narrow" aria-label={transport.label}>
+      <StepButton direction={-1} />
       <PlayButton />
-      <TimeReadout />
-      <SpeedMenu>{rate === 0 ? texts.auto : formatPlaybackRate(rate)}</SpeedMenu>
+      <StepButton direction={1} />
+      {children || <span />}
+      <SpeedMenu />
     </fieldset>
+  );
+}
+
+function StepButton({ direction }: { readonly direction: TimeDirection }) {
+  const store = useAppStore();
+  const texts = useTexts();
+  const name = direction < 0 ? 'back' : 'forward';
+  return (
+    <IconButton
+      tip="above-start"
+      label={texts.app.transport[name]}
+      hint={texts.keyName(direction < 0 ? 'ArrowLeft' : 'ArrowRight')}
+      icon={<Icon name={name} />}
+      onClick={() => store.stepEvent(direction)}
+    />
   );
 }
 
@@ -80,79 +65,25 @@ export function PlayButton({ tip = 'above-start' }: Pick<ComponentProps<typeof I
   );
 }
 
-export function SpeedControl() {
-  const store = useAppStore();
-  const texts = useTexts().app.transport;
-  const rate = useAppState((state) => state.playback.rate);
-  const auto = useAppState((state) => state.playback.auto);
-  // At automatic speed, the stored rate is not a choice of the user's.
-  const isShown = auto || SPEED_PRESETS.includes(rate);
-  const rates = isShown ? SPEED_PRESETS : [...SPEED_PRESETS, rate].sort((a, b) => a - b);
-  const choices = rates.map((value) => ({ value, label: formatPlaybackRate(value) }));
-  return (
-    <span className="transport__speed">
-      <SegmentedControl
-        label={texts.speed}
-        value={auto ? 0 : rate}
-        choices={[{ value: 0, label: texts.auto }, ...choices]}
-        onChange={(value) => (value === 0 ? store.setAuto(true) : store.setRate(value))}
-      />
-      <SpeedMenu />
-    </span>
-  );
-}
-
-/** The menu of all speeds. */
-function SpeedMenu({ children }: { readonly children?: string }) {
+function SpeedMenu() {
   const store = useAppStore();
   const texts = useTexts().app.transport;
   const rate = useAppState((state) => (state.playback.auto ? 0 : state.playback.rate));
+  const nameOf = (value: number) => (value === 0 ? texts.auto : formatPlaybackRate(value));
   const items = () =>
-    [0, ...PLAYBACK_RATES].map(
+    SPEEDS.map(
       (value): MenuItem => ({
         type: 'item',
         id: String(value),
-        label: value === 0 ? texts.auto : formatPlaybackRate(value),
+        label: nameOf(value),
         checked: value === rate,
         onSelect: () => (value === 0 ? store.setAuto(true) : store.setRate(value)),
       }),
     );
   return (
-    <MenuButton
-      hideArrow={children === undefined}
-      className={children === undefined ? 'button button--plain button--icon' : 'button button--plain'}
-      label={children === undefined ? texts.moreSpeeds : `${texts.speed} ${children}`}
-      items={items}
-    >
-      {children ?? <Icon name="more" />}
+    <MenuButton className="button button--plain" label={`${texts.speed} ${nameOf(rate)}`} items={items}>
+      {nameOf(rate)}
     </MenuButton>
-  );
-}
-
-/** On phones: one row, with the scrubber as its `children`. */
-export function MobilePlaybackControls({ children }: { readonly children: ReactNode }) {
-  const store = useAppStore();
-  const texts = useTexts().app.transport;
-  const playing = useAppState((state) => state.playback.playing);
-  const rate = useAppState((state) => (state.playback.auto ? 0 : state.playback.rate));
-  return (
-    <fieldset className="transport transport--narrow" aria-label={texts.label}>
-      <Button variant="plain" aria-label={texts.back} onClick={() => store.stepEvent(-1)}>
-        <Icon name="back" size={18} />
-      </Button>
-      <Button
-        variant={playing ? 'plain' : 'outline'}
-        aria-label={playing ? texts.pause : texts.play}
-        onClick={() => store.toggle()}
-      >
-        <Icon name={playing ? 'pause' : 'play'} size={18} />
-      </Button>
-      <Button variant="plain" aria-label={texts.forward} onClick={() => store.stepEvent(1)}>
-        <Icon name="forward" size={18} />
-      </Button>
-      {children || <span />}
-      <SpeedMenu>{rate === 0 ? texts.auto : formatPlaybackRate(rate)}</SpeedMenu>
-    </fieldset>
   );
 }
 

@@ -1,4 +1,4 @@
-/** The one row below a cluster that the reader can act on: crash, cut, write, go back, and a menu for the rest. */
+/** The one row below a cluster that the reader can act on: crash, cut, write, tune, go back, and a menu for the rest. */
 import './quick-actions.css';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Frame } from '../engine/trace/frame-types';
@@ -10,32 +10,8 @@ import { Button, Icon, MenuButton, type MenuItem } from '../ui';
 import { OperationInput } from './client/ClientPane';
 import { leaderOrCandidate } from './inspector/default-inspected-server';
 import { usePageLayout } from './layout/layout-hooks';
-import { SelectionActionBar } from './SelectionActionBar';
-import { COMMANDS_ON } from './StageContextMenu';
-import { useSelectedMessage } from './useSelectedMessage';
 
-export interface PartitionDrawMode {
-  /** The next drag across the stage partitions the network. */
-  readonly cutting: boolean;
-  readonly onCutting: (cutting: boolean) => void;
-}
-
-export function QuickActions(mode: PartitionDrawMode) {
-  const message = useSelectedMessage();
-  return (
-    <div className="few-box">
-      {message?.lostIn === null ? (
-        <div className="few">
-          <SelectionActionBar />
-        </div>
-      ) : (
-        <ClusterActions {...mode} />
-      )}
-    </div>
-  );
-}
-
-function ClusterActions(mode: PartitionDrawMode) {
+export function QuickActions() {
   const { few } = useTexts().app;
   const store = useAppStore();
   const selected = useAppState(({ view: { selection } }) => (selection?.type === 'server' ? selection.id : 0));
@@ -65,27 +41,39 @@ function ClusterActions(mode: PartitionDrawMode) {
   const target = selected || first;
   const otherDown = target === last ? beforeLast : last;
   const canGoBack = useUiCommand('toStart').enabled;
+  const isTuning = useAppState(({ view }) => view.panel === 'timing');
   return (
-    <fieldset className="few" aria-label={few.label}>
-      <div className="few__faults">
-        <CrashButton id={target} isFirst />
-        {otherDown !== undefined && <CrashButton id={otherDown} />}
-        <CutButton {...mode} />
-      </div>
-      <OperationInput />
-      <div className="few__rest">
-        <Button variant="plain" disabled={!canGoBack} onClick={() => store.goBack()}>
-          <Icon name="undo" />
-          <span className="few__word">{few.back}</span>
-        </Button>
-        <MoreMenu selected={selected} {...mode} />
-      </div>
-    </fieldset>
+    <div className="few-box">
+      <fieldset className="few" aria-label={few.label}>
+        <div className="few__faults">
+          <CrashButton id={target} isFirst />
+          {otherDown !== undefined && <CrashButton id={otherDown} />}
+          <CutButton />
+        </div>
+        <OperationInput />
+        <div className="few__rest">
+          <Button
+            aria-expanded={isTuning}
+            aria-label={few.timing}
+            onClick={() => store.showPanel(isTuning ? null : 'timing')}
+          >
+            <Icon name="sliders" />
+            <span className="few__long">{few.timing}</span>
+            <span className="few__short">{few.timingShort}</span>
+          </Button>
+          <Button variant="plain" aria-label={few.back} disabled={!canGoBack} onClick={() => store.goBack()}>
+            <Icon name="undo" />
+            <span className="few__long">{few.back}</span>
+          </Button>
+          <ClusterMenu />
+        </div>
+      </fieldset>
+    </div>
   );
 }
 
 /** Crashes a server, or restarts it if it is down. */
-function CrashButton({ id, isFirst = false }: { readonly id: number; readonly isFirst?: boolean }) {
+export function CrashButton({ id, isFirst = false }: { readonly id: number; readonly isFirst?: boolean }) {
   const { few } = useTexts().app;
   const { state, run } = useUiCommand(
     'crash',
@@ -98,50 +86,39 @@ function CrashButton({ id, isFirst = false }: { readonly id: number; readonly is
   );
 }
 
-/** Cuts the network by hand, or heals it. */
-function CutButton({ cutting, onCutting }: PartitionDrawMode) {
+/** Cuts off the leader, or heals the network. */
+function CutButton() {
+  const store = useAppStore();
   const { few } = useTexts().app;
   const heal = useUiCommand('heal');
-  const partition = useUiCommand('partition');
   const isNarrow = usePageLayout().form === 'narrow';
-  const heals = heal.enabled && !cutting;
-  const [name, short] = heals ? [few.heal, few.healShort] : [few.cut, few.cutShort];
-  const press = (isKey: boolean) => {
-    if (heals) heal.run();
-    // A keyboard cannot drag, so it chooses the sides in a panel.
-    else if (isKey && !cutting) partition.run();
-    else onCutting(!cutting);
-  };
+  const [name, short] = heal.enabled ? [few.heal, few.healShort] : [few.cut, few.cutShort];
+  const cut = () => store.act({ type: 'partition', groups: [[leaderOrCandidate(store.frame())]] });
   return (
-    <Button className="few__cut" aria-label={name} aria-pressed={cutting} onClick={({ detail }) => press(detail === 0)}>
+    <Button className="few__cut" aria-label={name} onClick={heal.enabled ? heal.run : cut}>
       {isNarrow ? short : name}
     </Button>
   );
 }
 
-/** All that can be done to the selected server, or else to the cluster. */
-function MoreMenu({ selected, onCutting }: PartitionDrawMode & { readonly selected: number }) {
+/** What else can be done to the cluster as a whole. */
+function ClusterMenu() {
   const store = useAppStore();
   const texts = useTexts();
   const { few } = texts.app;
   const loseMessage = useLoseMessage();
-  const items = (): MenuItem[] => {
-    const context = uiCommandContextOf(store);
-    const commands = (...ids: UiCommandId[]) => commandMenuItems(ids, context, texts);
-    const isCut = !commands('heal')[0].disabled;
-    return [
-      ...(selected === 0 ? [] : [...commands(...COMMANDS_ON.server, 'inspector'), { type: 'rule' } as const]),
-      { type: 'item', id: 'lose', label: few.lose, onSelect: loseMessage },
-      ...(isCut ? [{ type: 'item', id: 'cut', label: few.cutAgain, onSelect: () => onCutting(true) } as const] : []),
-      ...commands('alignTimers', 'addServer', 'restartAll'),
-      ...(selected === 0 ? [{ type: 'rule' } as const, ...commands('scenarios', 'ask')] : []),
-    ];
-  };
-  const name = selected === 0 ? few.more : texts.common.server(selected);
-  const label = selected === 0 ? few.more : texts.common.labelled(few.more, name);
+  const commands = (...ids: UiCommandId[]) => commandMenuItems(ids, uiCommandContextOf(store), texts);
+  const items = (): MenuItem[] => [
+    ...commands('rules', 'options'),
+    { type: 'rule' },
+    { type: 'item', id: 'lose', label: few.lose, onSelect: loseMessage },
+    ...commands('alignTimers', 'restartAll', 'addServer'),
+    { type: 'rule' },
+    ...commands('newCluster', 'scenarios'),
+  ];
   return (
-    <MenuButton className={selected === 0 ? 'button button--plain' : 'button'} label={label} items={items}>
-      {name}
+    <MenuButton className="button button--plain" label={few.more} items={items}>
+      {few.more}
     </MenuButton>
   );
 }

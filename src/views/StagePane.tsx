@@ -1,111 +1,100 @@
 import './stage-pane.css';
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useTexts } from '../i18n';
-import type { PointedMark } from '../picture/stage/pointer/pointed-mark';
 import type { StageView } from '../picture/stage/stage-view';
 import { useAppStore } from '../store';
 import { mentionsInCaption } from '../store/texts/caption-mentions';
+import type { Rect } from '../ui';
 import { LiveStage, type LiveStageProps } from './LiveStage';
-import { MarkMenu } from './MarkMenu';
+import { usePageLayout } from './layout/layout-hooks';
 import { NetworkSign } from './NetworkSign';
-import type { PartitionDrawMode } from './QuickActions';
 import { RaftGroupChooser } from './raft/RaftGroupChooser';
 import { useRaftGroups } from './raft/useRaftGroups';
-import type { StageContextMenuState } from './StageContextMenu';
+import { StageMenu, type StageMenuProps, type StageMenuState } from './StageMenu';
 import { CurrentViolationBadge } from './safety/CurrentViolationBadge';
 import { useCurrentClimaxTexts } from './useCurrentClimaxTexts';
 
-export interface StagePaneProps extends PartitionDrawMode, Pick<LiveStageProps, 'onPoint'> {
-  readonly onMenu: (menu: StageContextMenuState) => void;
+const COMMANDS: StageMenuProps['commands'] = {
+  server: [
+    'crash',
+    'freeze',
+    'expireTimer',
+    'isolate',
+    'refuse',
+    'readHere',
+    'membership',
+    'compact',
+    'wipe',
+    'inspector',
+  ],
+  message: ['drop', 'duplicate', 'deliver', 'inspector'],
+};
+
+export interface StagePaneProps extends Pick<LiveStageProps, 'onPoint'> {
   readonly view: Partial<StageView>;
+  /** False where the words below the stage tell of a broken guarantee. */
+  readonly hasViolationBadge?: boolean;
 }
 
 /** The stage of a cluster that the reader can act on. */
-export function StagePane({ cutting, onCutting, onMenu, onPoint, view }: StagePaneProps) {
+export function StagePane({ onPoint, view, hasViolationBadge = true }: StagePaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const states = useRaftGroups();
   const climax = useCurrentClimaxTexts();
   const named = useMemo(() => (climax?.sees == null ? undefined : mentionsInCaption(climax.sees)), [climax]);
-  const pane = useRef<HTMLElement>(null);
-  useCutFromOutside(pane, cutting);
-  useEffect(() => {
-    if (!cutting) return;
-    // On phones the reader may be at the logs or the client.
-    pane.current?.scrollIntoView({ block: 'nearest' });
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      event.stopPropagation();
-      onCutting(false);
-    };
-    document.addEventListener('keydown', onKey, true);
-    return () => document.removeEventListener('keydown', onKey, true);
-  }, [cutting, onCutting]);
+  const [menu, setMenu] = useState<StageMenuState | null>(null);
+  const placeBy = usePageLayout().form === 'narrow' ? atFoot : beside;
+  useSelectionEndsWithAction();
+  const point: LiveStageProps['onPoint'] = (mark, pressed) => {
+    onPoint?.(mark, pressed);
+    const target = store.getState().view.selection;
+    if (pressed && target) setMenu({ target, anchor: placeBy(pressed), isPassive: true });
+  };
   const openMenu: LiveStageProps['onMenu'] = (target, anchor) => {
     store.pick(target);
-    onMenu({ target, anchor });
-  };
-  const [pressed, setPressed] = useState<{ readonly mark: PointedMark; readonly anchor: DOMRect } | null>(null);
-  const point: LiveStageProps['onPoint'] = (mark, anchor) => {
-    onPoint?.(mark, anchor);
-    if (anchor !== undefined) setPressed(mark && { mark, anchor });
-  };
-  const cut = (groups: number[][]) => {
-    onCutting(false);
-    store.act({ type: 'partition', groups });
+    setMenu({ target, anchor: placeBy(anchor) });
   };
   return (
-    <section ref={pane} id="stage" className="stage-pane" aria-label={texts.app.regions.stage} tabIndex={-1}>
+    <section id="stage" className="stage-pane" aria-label={texts.app.regions.stage} tabIndex={-1}>
       <RaftGroupChooser groups={states} />
       <NetworkSign />
       <div className="stage-pane__picture">
-        <CurrentViolationBadge />
+        {hasViolationBadge && <CurrentViolationBadge />}
         <LiveStage
           view={{ subject: named, ...view }}
           onSelect={store.pick}
           onMenu={openMenu}
-          onCut={cutting ? cut : undefined}
-          onDragCut={cut}
-          onPoint={onPoint && !cutting ? point : undefined}
+          onDragCut={(groups) => store.act({ type: 'partition', groups })}
+          onPoint={onPoint && point}
         />
       </div>
-      {pressed && <MarkMenu {...pressed} onMore={onMenu} onClose={() => setPressed(null)} />}
+      {menu && <StageMenu state={menu} commands={COMMANDS} onClose={() => setMenu(null)} />}
     </section>
   );
 }
 
-/** How far outside the picture a cut may start, in pixels. */
-const CUT_MARGIN_PX = 60;
-const CONTROLS = 'a, button, input, select, textarea, label, [role="slider"], .stage-svg';
+/** About the size of a server's menu, in pixels. */
+const MENU = { width: 240, height: 350 };
 
-/** A cut may start outside the picture, which then takes over the drag. Meanwhile, nothing else can be dragged. */
-function useCutFromOutside(pane: RefObject<HTMLElement | null>, cutting: boolean): void {
-  useEffect(() => {
-    if (!cutting) return;
-    const onDown = (event: PointerEvent) => {
-      const box = pane.current?.getBoundingClientRect();
-      if (box === undefined || (event.target as Element).closest(CONTROLS) !== null) return;
-      const { clientX: x, clientY: y } = event;
-      if (
-        x < box.left - CUT_MARGIN_PX ||
-        x > box.right + CUT_MARGIN_PX ||
-        y < box.top - CUT_MARGIN_PX ||
-        y > box.bottom + CUT_MARGIN_PX
-      )
-        return;
-      event.stopPropagation();
-      pane.current?.querySelector('.stage-svg')?.dispatchEvent(new PointerEvent('pointerdown', event));
-    };
-    const prevent = (event: Event) => event.preventDefault();
-    // Dragging selected text would move it.
-    getSelection()?.removeAllRanges();
-    document.addEventListener('pointerdown', onDown, true);
-    document.addEventListener('selectstart', prevent);
-    document.addEventListener('dragstart', prevent);
-    return () => {
-      document.removeEventListener('pointerdown', onDown, true);
-      document.removeEventListener('selectstart', prevent);
-      document.removeEventListener('dragstart', prevent);
-    };
-  }, [pane, cutting]);
+const atFoot = (): Rect => ({ left: 0, top: window.innerHeight, width: 0, height: 0 });
+
+/** Beside a mark, and no lower than it, to stay clear of the sentence. */
+function beside({ left, top, width, height }: Rect): Rect {
+  const isLeft = left + width + MENU.width > window.innerWidth;
+  const x = isLeft ? left - MENU.width : left + width + 8;
+  return { left: x, top: Math.max(48, top + height - MENU.height), width: 0, height: 0 };
+}
+
+/** An open panel keeps the selection that it is about. So do the number keys, which are followed by more keys. */
+function useSelectionEndsWithAction(): void {
+  const store = useAppStore();
+  useEffect(
+    () =>
+      store.subscribe(({ session, view: { selection, panel } }, before) => {
+        const hasActed = session.run.actions.at(-1) !== before.session.run.actions.at(-1);
+        if (hasActed && panel === null && selection?.type === 'server' && !selection.isByKey) store.select(null);
+      }),
+    [store],
+  );
 }

@@ -12,7 +12,3 @@ export const minMobileLogHeight = (servers: number): number => COMPACT.head + MI
 
 /** The usual height of the logs on phones, in pixels. */
 export const mobileLogHeight = (servers: number): number => COMPACT.head + COMPACT.row * servers;
-
-/** The height of the logs in a drawer. Only phones leave out the title. */
-export const logPaneHeight = (servers: number, isCompact: boolean): number =>
-  isCompact ? mobileLogHeight(servers) : MIN_HEIGHTS.head + COMPACT.row * servers;

@@ -1,13 +1,12 @@
 import '../../views/layout/panes.css';
 import '../../activities/code-editor/code-editor.css';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import type { StageView } from '../../picture/stage/stage-view';
 import { useAppStore } from '../../store';
 import { TimelinePane } from '../../tools/TimelinePane';
 import { useFooterHeightCssVariable, usePageLayout } from '../../views/layout/layout-hooks';
 import { PlayButton } from '../../views/PlaybackControls';
 import { QuickActions } from '../../views/QuickActions';
-import type { StageContextMenuState } from '../../views/StageContextMenu';
 import { StagePane } from '../../views/StagePane';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 import { PlayerOverlays } from '../overlays/PlayerOverlays';
@@ -30,8 +29,6 @@ interface EditorAndClusterLayoutProps {
 /** A two-pane layout: the editor or task on one side, the cluster that runs it on the other. */
 export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
   const { className, page = 'write', title, header, view, isAsking = false, children } = props;
-  const [cutting, setCutting] = useState(false);
-  const [menu, setMenu] = useState<StageContextMenuState | null>(null);
   const store = useAppStore();
   // A panel would stay open over the next editor.
   useEffect(() => () => store.showPanel(null), [store]);
@@ -47,15 +44,12 @@ export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
         </section>
         <div className="story__pictures">
           <StagePane
-            cutting={cutting}
-            onCutting={setCutting}
-            onMenu={setMenu}
             onPoint={isClass ? undefined : () => undefined}
             // A class makes the servers' decisions itself, so the picture must not show them.
             view={{ ...view, isQuestion: isClass }}
           />
           {isAsking ? <div className="why" /> : <LazyExplanationPane brief />}
-          {isClass ? <QuickActions cutting={cutting} onCutting={setCutting} /> : <PlayButton tip="above-end" />}
+          {isClass ? <QuickActions /> : <PlayButton tip="above-end" />}
         </div>
       </main>
       {isClass && (
@@ -63,7 +57,7 @@ export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
           <TimelinePane low={!narrow} />
         </footer>
       )}
-      <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
+      <PlayerOverlays />
     </div>
   );
 }

@@ -21,7 +21,7 @@ beforeEach(async () => {
   root.render(
     <TextsProvider value={loadAllTextsSync('en')}>
       <StoreProvider value={store}>
-        <ActivePanel onDrawCut={() => undefined} onClose={() => store.showPanel(null)} />
+        <ActivePanel onClose={() => store.showPanel(null)} />
       </StoreProvider>
     </TextsProvider>,
   );
@@ -59,7 +59,8 @@ test('where one value is chosen once, the load of clients leads to a cluster tha
   const run = emptyRun('paxos', 7, 3);
   const options = { off: [], mode: 'one' };
   store.openRun({ ...run, config: { ...run.config, options } }, 0);
-  store.showPanel('clients');
+  store.act({ type: 'setClients', interval: 100_000 });
+  store.showPanel('timing');
   await vi.waitFor(() => expect(host.textContent).toContain('refuses every write after that'), 20_000);
   [...host.querySelectorAll('button')].find(({ textContent }) => textContent.includes('many values'))?.click();
   await vi.waitFor(() => expect(host.textContent).not.toContain('refuses'));

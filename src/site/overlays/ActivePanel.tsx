@@ -10,7 +10,6 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { BookmarksPanel } from '../../tools/bookmarks/BookmarksPanel';
 import { BranchesPanel } from '../../tools/branches/BranchesPanel';
 import { BreakpointsPanel } from '../../tools/breakpoints/BreakpointsPanel';
-import { ClientsPanel } from '../../tools/panels/ClientsPanel';
 import { ClockAndDiskPanel } from '../../tools/panels/ClockAndDiskPanel';
 import { GoToTimePanel } from '../../tools/panels/GoToTimePanel';
 import { HelpPanel } from '../../tools/panels/HelpPanel';
@@ -34,13 +33,11 @@ import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 import { SharePanel } from './SharePanel';
 
 export interface ActivePanelProps {
-  /** Turns on cut mode on the stage, if it has one. */
-  readonly onDrawCut?: () => void;
   readonly onClose: () => void;
 }
 
 /** The open panel. Sheets leave the cluster usable; help and palette are modal. */
-export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
+export function ActivePanel({ onClose }: ActivePanelProps) {
   const store = useAppStore();
   const { app } = useTexts();
   const { panels } = useTexts(DIALOG_TEXTS).app;
@@ -61,9 +58,7 @@ export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
   const title = panel === 'machine' ? panels.machine(server) : panel === 'why' ? app.regions.why : panels[panel];
   const frame = { title, closeLabel: app.close, onClose };
   // The key resets the form for a new cluster, which may lack the server or link that was chosen.
-  const body = (
-    <Content key={acts ? `${panel} ${cluster}` : panel} panel={panel} onClose={onClose} onDrawCut={onDrawCut} />
-  );
+  const body = <Content key={acts ? `${panel} ${cluster}` : panel} panel={panel} onClose={onClose} />;
   if (isModalPanel(panel)) {
     return (
       <Dialog {...frame} shape="wide">
@@ -91,7 +86,7 @@ interface ContentProps extends ActivePanelProps {
   readonly panel: Exclude<PanelId, 'palette'>;
 }
 
-function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
+function Content({ panel, onClose }: ContentProps): ReactNode {
   const { stage, protocolOverrides } = useTexts();
   const all = useTexts(DIALOG_TEXTS).legend;
   const kit = useAppState(({ session }) => session.trace.kit);
@@ -126,13 +121,11 @@ function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
     case 'help':
       return <HelpPanel />;
     case 'partition':
-      return <PartitionPanel onDrawCut={onDrawCut} onClose={onClose} />;
+      return <PartitionPanel onClose={onClose} />;
     case 'network':
       return <NetworkPanel />;
     case 'machine':
       return <ClockAndDiskPanel />;
-    case 'clients':
-      return <ClientsPanel />;
     case 'timing':
       return <TimingPanel />;
     case 'stops':

@@ -10,9 +10,9 @@ const Panels = lazyComponent<ActivePanelProps>(
 );
 
 /** The dialog or sheet that a command has opened. */
-export function OpenPanel({ onDrawCut }: Pick<ActivePanelProps, 'onDrawCut'>) {
+export function OpenPanel() {
   const store = useAppStore();
   // The header renders the command palette.
   const hasPanel = useAppState(({ view: { panel } }) => panel !== null && panel !== 'palette');
-  return hasPanel ? <Panels onDrawCut={onDrawCut} onClose={() => store.showPanel(null)} /> : null;
+  return hasPanel ? <Panels onClose={() => store.showPanel(null)} /> : null;
 }

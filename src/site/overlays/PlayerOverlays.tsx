@@ -1,23 +1,15 @@
-/** The overlays of an interactive cluster: context menu, notices, panels, and screen reader announcements. */
+/** The overlays of an interactive cluster: notices, panels, and screen reader announcements. */
 import '../../views/notices/notices.css';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import type { StageContextMenuState } from '../../views/StageContextMenu';
-import { StageContextMenu } from '../../views/StageContextMenu';
+import type { NoticeToastProps } from '../../views/notices/NoticeToast';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { OpenPanel } from './OpenPanel';
 
-interface OverlaysProps {
-  readonly menu: StageContextMenuState | null;
-  readonly onMenu: (menu: StageContextMenuState | null) => void;
-  readonly onCutting: (cutting: boolean) => void;
-}
-
-export function PlayerOverlays({ menu, onMenu, onCutting }: OverlaysProps) {
+export function PlayerOverlays({ tellsViolations = false }: NoticeToastProps) {
   return (
     <>
-      {menu === null ? null : <StageContextMenu state={menu} onClose={() => onMenu(null)} />}
-      <Notices />
-      <OpenPanel onDrawCut={() => onCutting(true)} />
+      <Notices tellsViolations={tellsViolations} />
+      <OpenPanel />
       <ScreenReaderText announces />
       <StepAnnouncer />
     </>
@@ -31,7 +23,7 @@ const StepAnnouncer = lazyComponent<object>(
 );
 
 /** The latest notice, and the progress of an export or import. */
-const Notices = lazyComponent<object>(
+const Notices = lazyComponent<NoticeToastProps>(
   async () => (await import('../../views/notices/NoticeToast')).NoticeToast,
   ({ children }) => <div className="notices">{children}</div>,
 );

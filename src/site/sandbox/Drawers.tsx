@@ -4,7 +4,6 @@ import { useFocusableScroll } from '../../ui';
 import { ClientPane } from '../../views/client/ClientPane';
 import { Inspector } from '../../views/inspector/Inspector';
 import { usePageLayout } from '../../views/layout/layout-hooks';
-import { LazyLogPane } from './LazyLogPane';
 import { DrawerBox, useTools } from './tools';
 
 const Diagram = lazyComponent<object>(
@@ -13,7 +12,7 @@ const Diagram = lazyComponent<object>(
 );
 
 /** From top to bottom. The timeline opens in the footer. */
-const SIDE_TOOLS = { diagram: Diagram, logs: LazyLogPane, inspector: Inspector, clients: ClientPane };
+const SIDE_TOOLS = { diagram: Diagram, inspector: Inspector, clients: ClientPane };
 
 type SideTool = keyof typeof SIDE_TOOLS;
 

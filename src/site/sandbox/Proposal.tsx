@@ -3,6 +3,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { ProposalId } from '../../i18n/situation-text-params';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { Button } from '../../ui';
 import { PROPOSALS, rehearse } from '../../views/raft/proposals';
 import { useSituation } from '../../views/why/useSituation';
 
@@ -11,9 +12,7 @@ const IDS = Object.keys(PROPOSALS) as ProposalId[];
 /** Situations that last until the reader does something. */
 const CALM = ['heartbeats', 'away', 'termClimbs', 'twoLeaders', 'tooFewUp', 'noMajority', 'brokenLink'];
 /** In real milliseconds. */
-const CALM_FOR = 5000;
-/** For how many heartbeat intervals a finding stands. */
-const FINDING_STANDS = 2.5;
+const CALM_FOR = 3000;
 
 /** What the reader has tried since the page was loaded. */
 const tried = new Set<ProposalId>();
@@ -22,11 +21,11 @@ const hasUsualRules = ({ options, clients }: Frame): boolean =>
   options.off.length === 0 && !options.preVote && !options.stickyLeader && !options.checkQuorum && clients.length > 0;
 
 export interface ProposalProps {
-  /** Gets the sentence that says what it showed, and null when that is over. */
+  /** Gets the sentence that says what it showed, and null once the reader acts again. */
   readonly onFinding: (finding: string | null) => void;
 }
 
-/** One line that proposes what to try next, once the cluster has been calm for a while. */
+/** A button that proposes what to try next, once the cluster has been calm for a while. */
 export function Proposal({ onFinding }: ProposalProps) {
   const store = useAppStore();
   const { common } = useTexts();
@@ -36,8 +35,8 @@ export function Proposal({ onFinding }: ProposalProps) {
   const [plan, setPlan] = useState<(ReturnType<typeof rehearse> & { readonly id: ProposalId }) | null>(null);
   const phase = useFrameSelector(
     useCallback(
-      ({ time, timing }: Frame) => {
-        if (plan?.run !== run || time > plan.end + FINDING_STANDS * timing.heartbeat) return 'none';
+      ({ time }: Frame) => {
+        if (plan?.run !== run) return 'none';
         return time < plan.end ? 'running' : 'found';
       },
       [plan, run],
@@ -62,7 +61,7 @@ export function Proposal({ onFinding }: ProposalProps) {
   const id = IDS.find((one) => !tried.has(one));
   if (id === undefined)
     return (
-      <a className="why__more" href="#puzzle=two-votes">
+      <a className="button button--outline" href="#puzzle=two-votes">
         {proposals.puzzles}
       </a>
     );
@@ -79,9 +78,5 @@ export function Proposal({ onFinding }: ProposalProps) {
     if (playback.playing) store.play();
     else store.playTo({ until: planned.end });
   };
-  return (
-    <button type="button" className="why__more" onClick={begin}>
-      {proposals[id][0]}
-    </button>
-  );
+  return <Button onClick={begin}>{proposals[id][0]}</Button>;
 }

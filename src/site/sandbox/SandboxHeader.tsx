@@ -5,7 +5,7 @@ import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import type { SandboxOrigin } from '../../store/route';
-import { Icon, MenuButton } from '../../ui';
+import { MenuButton } from '../../ui';
 import { useRuleNames } from '../../views/DisabledRulesNote';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
@@ -15,7 +15,6 @@ import { SearchButton } from '../shell/search/Search';
 import { SandboxBackLink } from './SandboxBackLink';
 import { SandboxOverflowMenu } from './SandboxOverflowMenu';
 import { useViewItems } from './tools';
-import { useIsProtocolInMenu, useProtocolItems } from './useProtocolItems';
 
 /** One row: the site, what is on stage, and the menus. */
 export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null }) {
@@ -25,22 +24,18 @@ export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null })
   const isNarrow = form === 'narrow';
   return (
     <HeaderFrame page="play" content="stage">
-      {form === 'wide' && back === null && <PageLinks page="play" />}
+      {!isNarrow && back === null && <PageLinks page="play" />}
       {back !== null && <SandboxBackLink back={back} />}
-      {back === null && isNarrow && <ProtocolButton />}
       <div className="head__space" />
-      {!isNarrow && <RunName />}
+      {(!isNarrow || back === null) && <RunName />}
       <RulesOff />
-      {!isNarrow && back === null && <ProtocolButton />}
       {!isNarrow && (
-        <>
-          <MenuButton className="button button--plain" label={label} items={views}>
-            {label}
-          </MenuButton>
-          <SearchButton />
-          <LanguageButton />
-        </>
+        <MenuButton className="button button--plain" label={label} items={views}>
+          {label}
+        </MenuButton>
       )}
+      <SearchButton />
+      {!isNarrow && <LanguageButton />}
       <SandboxOverflowMenu />
     </HeaderFrame>
   );
@@ -66,7 +61,7 @@ function RulesOff() {
   );
 }
 
-/** The name of a scenario or recording. A new cluster has none. */
+/** The name of a recording, or of the protocol and the scenario. A new cluster of Raft has none. */
 function RunName() {
   const recorded = useIsViewingRecording();
   const name = useScenarioName(useAppState((state) => state.session.scenario));
@@ -81,38 +76,8 @@ function RunName() {
       </a>
     );
   }
-  return name === null ? null : <span className="head__run">{isChanged ? app.header.changed(name) : name}</span>;
-}
-
-/** The menu of what to play with, and the name of the run. */
-function ProtocolButton() {
-  const { app, common, protocolOverrides } = useTexts();
-  const { id } = useAppState(({ session }) => session.trace.kit);
-  const names: Readonly<Record<string, string | undefined>> = app.header.protocols;
-  const recorded = useIsViewingRecording();
-  const hasCode = useAppState(({ session }) => session.run.config.code !== undefined);
-  const isOwn = recorded || hasCode;
-  const isTight = usePageLayout().form === 'narrow';
-  const items = useProtocolItems(isOwn ? '' : id);
-  const isListed = useIsProtocolInMenu();
-  if (isListed) return null;
-  if (isOwn && isTight) return <RunName />;
-  const name = isOwn ? app.header.protocol : (names[id] ?? protocolOverrides?.name ?? '');
-  const label = isOwn ? name : common.labelled(app.header.protocol, name);
-  if (!isTight) {
-    return (
-      <MenuButton className="button button--plain" label={label} items={items}>
-        {name}
-      </MenuButton>
-    );
-  }
-  return (
-    <MenuButton hideArrow className="head__protocol" label={label} items={items}>
-      <b>{name}</b>
-      <Icon name="chevron" size={12} />
-      <RunName />
-    </MenuButton>
-  );
+  const parts = [protocolOverrides?.name, name !== null && isChanged ? app.header.changed(name) : name].filter(Boolean);
+  return parts.length === 0 ? null : <span className="head__run">{parts.join(' · ')}</span>;
 }
 
 /** Shows that this is a recording, with its file name. */

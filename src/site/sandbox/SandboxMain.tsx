@@ -7,7 +7,7 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import type { SandboxOrigin } from '../../store/route';
 import { BreakpointBar } from '../../tools/breakpoints/BreakpointBar';
 import { TimelinePane, TimelinePicture } from '../../tools/TimelinePane';
-import { BriefPlaybackControls } from '../../views/PlaybackControls';
+import { PlaybackControls } from '../../views/PlaybackControls';
 import { QuickActions } from '../../views/QuickActions';
 import { StagePane, type StagePaneProps } from '../../views/StagePane';
 import { usePointing } from '../../views/usePointing';
@@ -15,23 +15,21 @@ import { CopyLinkButton } from './CopyLinkButton';
 import { SandboxWords } from './SandboxWords';
 import { DrawerBox } from './tools';
 
-interface SandboxMainProps extends StagePaneProps {
+interface SandboxMainProps extends Pick<StagePaneProps, 'view'> {
   /** Where the sandbox was opened from. */
   readonly back: SandboxOrigin | null;
   /** The step that was taken over. */
   readonly step?: Step;
 }
 
-export function SandboxMain({ back, step, ...stage }: SandboxMainProps) {
+export function SandboxMain({ back, step, view }: SandboxMainProps) {
   const recorded = useIsViewingRecording();
   const [pointed, point] = usePointing(useAppState(({ session }) => session.run));
   return (
     <main className={recorded ? 'sandbox sandbox--recorded' : 'sandbox'}>
-      <StagePane {...stage} onPoint={point} />
-      <SandboxWords back={back} step={step} cutting={stage.cutting} pointed={pointed} />
-      <div className="sandbox__actions">
-        {recorded ? <Recording /> : <QuickActions cutting={stage.cutting} onCutting={stage.onCutting} />}
-      </div>
+      <StagePane view={view} onPoint={point} hasViolationBadge={recorded} />
+      <SandboxWords back={back} step={step} pointed={pointed} />
+      <div className="sandbox__actions">{recorded ? <Recording /> : <QuickActions />}</div>
     </main>
   );
 }
@@ -56,7 +54,7 @@ export function TimeBar({ hasTimeline }: { readonly hasTimeline: boolean }) {
   return (
     <section className="time sandbox__time" aria-label={app.regions.time}>
       <BreakpointBar />
-      <BriefPlaybackControls />
+      <PlaybackControls />
       <TimelinePicture compact />
       <CopyLinkButton />
     </section>

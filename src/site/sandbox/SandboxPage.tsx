@@ -3,7 +3,7 @@ import './narrow.css';
 import './sandbox.css';
 import './task-bar.css';
 import '../../views/client/operations.css';
-import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useEffect } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Arrangement } from '../../picture/stage/stage-view';
 import { pictureOfRun } from '../../steps/step-stage';
@@ -29,7 +29,6 @@ import {
   usePageLayout,
 } from '../../views/layout/layout-hooks';
 import { SelectionActionBar } from '../../views/SelectionActionBar';
-import type { StageContextMenuState } from '../../views/StageContextMenu';
 import { PlayerOverlays } from '../overlays/PlayerOverlays';
 import { ChapterSandbox } from './ChapterSandbox';
 import { type ChapterSandboxSettings, IN_WORDS } from './chapter-sandbox-settings';
@@ -94,11 +93,7 @@ interface PanesProps {
 function Panes({ back, taken }: PanesProps) {
   const store = useAppStore();
   const narrow = usePageLayout().form === 'narrow';
-  const [menu, setMenu] = useState<StageContextMenuState | null>(null);
-  const [cutting, setCutting] = useState(false);
-  const kit = useAppState(({ session }) => session.trace.kit);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another protocol begins with its own task, not with a line to draw.
-  useEffect(() => setCutting(false), [kit]);
+  const isTuning = useAppState(({ view }) => view.panel === 'timing');
   const recorded = useIsViewingRecording();
   const isComparing = useAppState(isComparingBranches);
   const { open, arrangement } = useTools();
@@ -117,6 +112,7 @@ function Panes({ back, taken }: PanesProps) {
     'page--timeline': hasTimeline,
     'page--diagram': open.includes('diagram'),
     'page--beside': isComparing,
+    'page--tuning': isTuning,
   };
   const view = { expectsClient: taken === null && !recorded, ...taken?.view, arrangement };
   return (
@@ -128,21 +124,14 @@ function Panes({ back, taken }: PanesProps) {
           <ComparePane />
         </main>
       ) : (
-        <SandboxMain
-          back={back}
-          step={taken?.step}
-          view={view}
-          cutting={cutting}
-          onCutting={setCutting}
-          onMenu={setMenu}
-        />
+        <SandboxMain back={back} step={taken?.step} view={view} />
       )}
       {isComparing ? null : <Drawers />}
       <footer ref={foot} className="page__foot">
         {narrow && isComparing ? <SelectionActionBar /> : null}
         {narrow || isComparing ? <TimelinePane /> : <TimeBar hasTimeline={hasTimeline} />}
       </footer>
-      <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
+      <PlayerOverlays tellsViolations={!recorded && !isComparing} />
       <LogReport />
     </PageBox>
   );

@@ -1,14 +1,17 @@
 /** What stands between the stage and its buttons: one sentence, and below it what to try. */
 import { useEffect, useState } from 'react';
-import { BOOKMARK_TEXTS, EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { MILLISECOND } from '../../engine/sim';
+import { BOOKMARK_TEXTS, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
-import { useAppState, useAppStore } from '../../store';
+import { useAppState, useAppStore, useLatestViolation, violationsOf } from '../../store';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import type { SandboxOrigin } from '../../store/route';
 import { useBookmarkCaption } from '../../tools/bookmarks/useBookmarkCaption';
 import { markOverflowingTextRef, useFocusableScroll } from '../../ui';
+import type { BrokenGuaranteeProps } from '../../views/safety/BrokenGuarantee';
 import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
 import { useSelectedMessage } from '../../views/useSelectedMessage';
 import { LazyHeadline } from '../../views/why/LazyExplanationPane';
@@ -16,9 +19,16 @@ import { WhyButton } from '../../views/why/WhyButton';
 import { isDared } from './dare-origin';
 import { MentionedPanelButtons } from './MentionedPanelButtons';
 import type { ProposalProps } from './Proposal';
+import { useTools } from './tools';
 
 const Proposal = lazyComponent<ProposalProps>(
   async (language) => (await Promise.all([import('./Proposal'), EXPLANATION_TEXTS.load(language)]))[0].Proposal,
+  () => null,
+);
+
+const BrokenGuarantee = lazyComponent<BrokenGuaranteeProps>(
+  async (language) =>
+    (await Promise.all([import('../../views/safety/BrokenGuarantee'), NOTICE_TEXTS.load(language)]))[0].BrokenGuarantee,
   () => null,
 );
 
@@ -28,11 +38,10 @@ interface SandboxWordsProps {
   readonly back: SandboxOrigin | null;
   /** The step that was taken over. */
   readonly step?: Step;
-  readonly cutting: boolean;
 }
 
-export function SandboxWords({ back, step, cutting, pointed }: SandboxWordsProps) {
-  const { app, pages } = useTexts();
+export function SandboxWords({ back, step, pointed }: SandboxWordsProps) {
+  const { pages } = useTexts();
   const { told } = useTexts(BOOKMARK_TEXTS);
   const scroll = useFocusableScroll<HTMLDivElement>(pages.story.narration);
   useEffect(() => markOverflowingTextRef(scroll.ref.current), [scroll.ref]);
@@ -45,8 +54,11 @@ export function SandboxWords({ back, step, cutting, pointed }: SandboxWordsProps
   const isAtStep = useIsAtStep(step);
   const isAsked = useSelectedMessage() !== null || pointed !== null;
   const [finding, setFinding] = useState<string | null>(null);
+  const isLeaderCut = useIsJustCut();
   const stepSentence = step !== undefined && isAtStep && <SentenceText sentence={step.sentence} target="_blank" />;
-  const written = cutting ? app.hints.cut : !isAsked && (finding || bookmark || climax?.sees || stepSentence);
+  const { broken, isNow } = useBroken();
+  const brokenSentence = broken !== null && isNow && <BrokenGuarantee violation={broken} part="sentence" />;
+  const written = !isAsked && (finding || bookmark || climax?.sees || stepSentence || brokenSentence);
   return (
     <div className={hasTasks ? 'sandbox__words has-tasks' : 'sandbox__words'} {...scroll}>
       <section className={written ? 'told' : undefined} aria-label={written ? told : undefined} aria-live="polite">
@@ -59,7 +71,11 @@ export function SandboxWords({ back, step, cutting, pointed }: SandboxWordsProps
       </section>
       {!written && <LazyHeadline hasButtons pointed={pointed} inWords={isDared(back)} />}
       <div className="moment" aria-live="polite">
-        {(!hasTasks || isDared(back)) && task === undefined && <Proposal onFinding={setFinding} />}
+        {broken !== null && (
+          <BrokenGuarantee violation={broken} part={written && written === brokenSentence ? 'cause' : 'line'} />
+        )}
+        {isLeaderCut && broken === null && <CutHint />}
+        {(!hasTasks || isDared(back)) && task === undefined && broken === null && <Proposal onFinding={setFinding} />}
         {task !== undefined && (
           <>
             <p className="moment__tries">{task}</p>
@@ -69,6 +85,35 @@ export function SandboxWords({ back, step, cutting, pointed }: SandboxWordsProps
       </div>
     </div>
   );
+}
+
+/** The violation at which playback stands, or else the first so far: later ones may only follow from it. */
+function useBroken() {
+  const latest = useLatestViolation();
+  const first = useAppState(({ session }) => violationsOf(session.trace)[0]);
+  const isNow = useAppState(({ playback }) => !playback.playing && playback.time === latest?.at);
+  // A recording has its findings beside the stage.
+  const isTold = !useIsViewingRecording() && latest !== null;
+  return { broken: isTold ? (isNow ? latest : (first ?? latest)) : null, isNow };
+}
+
+/** Whether the reader's last action has cut off one server, as the button does. A drag names both sides. */
+function useIsJustCut(): boolean {
+  return useAppState(({ session: { run, undoable }, playback }) => {
+    const last = run.actions.at(-1);
+    const isCut = last?.action.type === 'partition' && last.action.groups.length === 1;
+    return undoable && isCut && playback.time < last.at + CUT_HINT_STAYS;
+  });
+}
+
+/** About as long as the others take to elect a leader. */
+const CUT_HINT_STAYS = 400 * MILLISECOND;
+
+/** Only a ring can be cut by a drag. */
+function CutHint() {
+  const { app, actions } = useTexts();
+  const isRing = useTools().arrangement === 'ring';
+  return isRing ? <p>{app.hints.cut}</p> : <MentionedPanelButtons task={actions.partition.label} />;
 }
 
 /**

@@ -78,7 +78,7 @@ const NOTHING = { current: null };
 const TOOLS: readonly Tool[] = [...DRAWERS, 'diagram'];
 
 /** Phones always have the scrubber, and show the inspector as a sheet. */
-const ON_PHONES: readonly Tool[] = ['logs', 'clients', 'diagram'];
+const ON_PHONES: readonly Tool[] = ['clients', 'diagram'];
 
 /** The tools, and how the stage is arranged. */
 export function useViewItems(): () => MenuItem[] {

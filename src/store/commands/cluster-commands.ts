@@ -115,7 +115,7 @@ const selectServer: UiCommand<'selectServer'> = {
     const { selection } = store.getState().view;
     const after = selection?.type === 'server' ? (selection.id % servers.length) + 1 : 1;
     const id = key === undefined ? after : Number(key);
-    if (servers[id - 1] !== undefined) store.select({ type: 'server', id });
+    if (servers[id - 1] !== undefined) store.select({ type: 'server', id, isByKey: true });
   },
 };
 

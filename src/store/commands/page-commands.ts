@@ -127,7 +127,6 @@ export const clientUiCommands = [
     },
   }),
   definePanelCommand('client', 'compose', 'write', ['clientRequest'], ['Shift+w']),
-  definePanelCommand('client', 'clients', 'clients', ['setClients']),
 ] as const;
 
 const THEMES: readonly UserSettings['theme'][] = ['auto', 'light', 'dark', 'projector'];
@@ -221,7 +220,7 @@ export const runUiCommands = [
     ),
   ),
   definePanelCommand('run', 'newCluster', 'newCluster'),
-  definePanelCommand('run', 'timing', 'timing', ['setTiming']),
+  definePanelCommand('run', 'timing', 'timing', ['setTiming', 'setNetwork', 'setClients']),
   plain(
     'run',
     'branchHere',

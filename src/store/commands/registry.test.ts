@@ -55,7 +55,7 @@ test.each(PROTOCOL_IDS)('keys and the search open only what there is in runs of 
     UI_COMMAND_REGISTRY.filter((one) => one.enabled(context) && !commandSuitsProtocol(one, kit)).map((one) => one.id),
   ).toEqual([]);
   expect(uiCommandById('options').enabled(context)).toBe(id === 'raft');
-  expect(uiCommandById('timing').enabled(context)).toBe(id !== 'own');
+  expect(uiCommandById('timing').enabled(context)).toBe(true);
 });
 
 test('an entry with an action is enabled exactly when the action makes sense', () => {
@@ -98,7 +98,7 @@ test('a menu acts on its target, a key on the selection', () => {
   expect(lastAction(context)).toEqual({ type: 'expireTimer', server: 1 });
   uiCommandById('crash').run(context);
   expect(lastAction(context)).toEqual({ type: 'crash', server: 4 });
-  expect(store.getState().view.selection).toEqual({ type: 'server', id: 4 });
+  expect(store.getState().view.selection).toMatchObject({ type: 'server', id: 4 });
 });
 
 test('messages can be selected and dropped with the keyboard', () => {

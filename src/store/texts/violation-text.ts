@@ -43,7 +43,7 @@ export function violationSentence(violation: Violation<string>, texts: SafetyTex
   return cause === null ? what : texts.safety.withCause(what, cause);
 }
 
-function whatBroke({ property, servers, proof }: Violation<string>, texts: SafetyTexts): string {
+export function whatBroke({ property, servers, proof }: Violation<string>, texts: SafetyTexts): string {
   const facts = proofFacts(proof.at(-1));
   if (proof.some(({ role }) => role === 'ledOn')) return texts.safety.bothLed(facts, servers);
   return propertyTextsOf(property, texts).broken(facts, servers);

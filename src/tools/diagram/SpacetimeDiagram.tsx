@@ -215,7 +215,6 @@ function DiagramTools({ driver, state }: DiagramToolsProps) {
   return (
     <fieldset className="diagram__tools" aria-label={texts.tools}>
       <IconButton
-        variant="outline"
         tip="start"
         label={texts.back}
         hint={keyName('Escape')}
@@ -236,32 +235,32 @@ function DiagramTools({ driver, state }: DiagramToolsProps) {
           icon={<ToolIcon d="M3 8h10M8 3v10" />}
           onClick={() => driver.zoomAtHead(0.5)}
         />
-        <Button onClick={() => driver.showAll()} title={keyName('0')}>
+        <Button variant="plain" onClick={() => driver.showAll()} title={keyName('0')}>
           {texts.whole}
         </Button>
-        <Button onClick={() => driver.centerPlayhead()}>{texts.here}</Button>
+        <Button variant="plain" onClick={() => driver.centerPlayhead()}>
+          {texts.here}
+        </Button>
       </span>
-      <Button
-        aria-pressed={isFolded}
-        disabled={folds === 0 && !isFolded}
-        onClick={() => driver.fold()}
-        title={keyName('Shift+f')}
-      >
-        {texts.fold(folds)}
-      </Button>
-      <span className="diagram__cones">
-        {(['past', 'future'] as const).map((side) => (
-          <Button
-            key={side}
-            aria-pressed={light[side]}
-            disabled={chosen === null}
-            onClick={() => driver.light(side)}
-            title={side === 'past' ? '<' : '>'}
-          >
-            {texts[side]}
-          </Button>
-        ))}
-      </span>
+      {(folds > 0 || isFolded) && (
+        <Button aria-pressed={isFolded} onClick={() => driver.fold()} title={keyName('Shift+f')}>
+          {texts.fold(folds)}
+        </Button>
+      )}
+      {chosen !== null && (
+        <span className="diagram__cones">
+          {(['past', 'future'] as const).map((side) => (
+            <Button
+              key={side}
+              aria-pressed={light[side]}
+              onClick={() => driver.light(side)}
+              title={side === 'past' ? '<' : '>'}
+            >
+              {texts[side]}
+            </Button>
+          ))}
+        </span>
+      )}
       <p className="diagram__hidden" role="status" title={note}>
         {note}
       </p>

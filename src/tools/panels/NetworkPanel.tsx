@@ -1,19 +1,21 @@
 import { useState } from 'react';
 import { directedLinkIndex } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppStore } from '../../store';
+import { protocolSupportsAction, useAppState, useAppStore } from '../../store';
 import { SelectField } from '../../ui';
 import { LinkQualityForm } from './LinkQualityForm';
 import { NetworkLinkMatrix } from './NetworkLinkMatrix';
+import { TimingForm } from './TimingForm';
 
 const ALL = 'all';
 
-/** Latency, loss and duplication for all links or one direction of a link, and which directions are cut or held. */
+/** The exact numbers of all links or one, those of the timers, and which directions are cut or held. */
 export function NetworkPanel() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;
   const words = texts.network;
   const { servers, network } = store.frame();
+  const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
   const [scope, setScope] = useState(ALL);
   const ids = servers.map(({ id }) => id);
   const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })));
@@ -38,6 +40,7 @@ export function NetworkPanel() {
           )
         }
       />
+      {hasTimers && <TimingForm />}
       <NetworkLinkMatrix />
     </div>
   );

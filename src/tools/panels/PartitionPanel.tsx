@@ -5,24 +5,17 @@ import { type PartitionVoterCount, partitionVoterCountsOf } from '../../picture/
 import { useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
 import { shallowEqual } from '../../store/shallow-equal';
-import { Button, Icon, SegmentedControl } from '../../ui';
-import { usePageLayout } from '../../views/layout/layout-hooks';
+import { Button, SegmentedControl } from '../../ui';
 import { membersPanelStateOf } from './members-panel-state';
 
 const SIDES = ['A', 'B', 'C'] as const;
 type Side = (typeof SIDES)[number];
 
-interface PartitionPanelProps {
-  readonly onDrawCut?: () => void;
-  readonly onClose: () => void;
-}
-
 /** Partitions the network without dragging: assigns each server to a side. */
-export function PartitionPanel({ onDrawCut, onClose }: PartitionPanelProps) {
+export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(DIALOG_TEXTS).app.partition;
-  const { form } = usePageLayout();
   const heal = useUiCommand('heal');
   const state = useFrameSelector(useCallback(membersPanelStateOf, []), shallowEqual);
   const [chosen, setSides] = useState<readonly Side[]>(() => sidesOf(store.frame().network.groups));
@@ -66,18 +59,6 @@ export function PartitionPanel({ onDrawCut, onClose }: PartitionPanelProps) {
         >
           {words.heal}
         </Button>
-        {form === 'wide' && onDrawCut !== undefined ? (
-          <Button
-            variant="plain"
-            icon={<Icon name="cut" />}
-            onClick={() => {
-              onClose();
-              onDrawCut();
-            }}
-          >
-            {words.draw}
-          </Button>
-        ) : null}
       </div>
     </div>
   );

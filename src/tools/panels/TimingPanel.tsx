@@ -1,44 +1,113 @@
-import { useState } from 'react';
-import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppStore } from '../../store';
-import { Button, NumberField } from '../../ui';
-import { formatNumberInput, MILLISECONDS_INPUT_RANGE, parseNumberInput } from './number-input';
+import { range } from 'd3';
+import { type AnyAction, MILLISECOND, SECOND } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import { DIALOG_TEXTS, formatDuration, formatNumber, useTexts } from '../../i18n';
+import { formatPercent } from '../../i18n/format-numbers';
+import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { shallowEqual } from '../../store/shallow-equal';
+import { Button } from '../../ui';
+import { leaderOrCandidate } from '../../views/inspector/default-inspected-server';
+import { CrashButton } from '../../views/QuickActions';
+import { Slider } from './Slider';
 
-const RANGE = { ...MILLISECONDS_INPUT_RANGE, min: 1 };
+/** Latency, timeouts and heartbeats share one scale, so that a thumb can be dragged past another. */
+const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 175, 200, 225, 250, 300, 400, 600, 900, 1500, 3000].map(
+  (milliseconds) => milliseconds * MILLISECOND,
+);
+/** In millionths. */
+const LOSSES = [...range(0, 50, 5), ...range(50, 101, 10)].map((percent) => percent * 10_000);
+/** Requests a second. */
+const LOADS = [0, 1, 2, 3, 5, 10, 20, 30, 50];
 
+const settingsOf = (frame: Frame) => ({
+  timing: frame.timing,
+  quality: frame.network.quality,
+  interval: frame.clients[0]?.interval,
+  mode: frame.options.mode ?? '',
+  leader: leaderOrCandidate(frame),
+});
+
+const formatRange = (min: number, max: number): string =>
+  `${formatNumber(min / MILLISECOND)}–${formatNumber(max / MILLISECOND)}\u00a0ms`;
+
+const latencyAround = (mean: number) => ({ min: Math.round((mean * 2) / 3), max: Math.round((mean * 4) / 3) });
+
+/** The longest timeout has to be above the shortest. */
+const timeoutsOf = ([min, max]: readonly number[]) => ({
+  electionMin: min,
+  electionMax: max > min ? max : min + MILLISECOND,
+});
+
+/** The sliders for what decides how a cluster behaves. */
 export function TimingPanel() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;
-  const words = texts.timing;
-  const { timing } = store.frame();
-  const [min, setMin] = useState(formatNumberInput(timing.electionMin, RANGE));
-  const [max, setMax] = useState(formatNumberInput(timing.electionMax, RANGE));
-  const [beat, setBeat] = useState(formatNumberInput(timing.heartbeat, RANGE));
-  const least = parseNumberInput(min, RANGE, texts.faults);
-  const most = parseNumberInput(max, RANGE, texts.faults);
-  const heartbeat = parseNumberInput(beat, RANGE, texts.faults);
-  const order = least.fault === null && most.fault === null && most.value <= least.value ? texts.faults.above : null;
-  const isFaulty = [least, most, heartbeat].some(({ fault }) => fault !== null) || order !== null;
+  const words = texts.sliders;
+  const { timing, quality, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
+  const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
+  // A thumb that is dragged back to where it was changes nothing.
+  const act = (action: AnyAction) => store.refusal(action) === null && store.act(action);
+  const mean = (quality.latency.min + quality.latency.max) / 2;
+  const latencyOf = (value: number) => (value === mean ? quality.latency : latencyAround(value));
+  const inVain = interval ? texts.clients.inVain[mode] : undefined;
+  const isNarrow = hasTimers && timing.electionMax - timing.electionMin <= 2 * mean && mean < timing.electionMin / 2;
   return (
-    <form
-      className="panel-stack"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isFaulty) return;
-        const next = { electionMin: least.value, electionMax: most.value, heartbeat: heartbeat.value };
-        store.act({ type: 'setTiming', timing: next });
-      }}
-    >
-      <p>{words.intro}</p>
-      <NumberField label={words.electionMin} unit="ms" text={min} fault={least.fault} onChange={setMin} />
-      <NumberField label={words.electionMax} unit="ms" text={max} fault={most.fault ?? order} onChange={setMax} />
-      <NumberField label={words.heartbeat} unit="ms" text={beat} fault={heartbeat.fault} onChange={setBeat} />
-      {!isFaulty && heartbeat.value >= least.value ? <p className="warning">{words.risky}</p> : null}
-      <div className="wrap">
-        <Button type="submit" variant="primary" disabled={isFaulty}>
-          {texts.apply}
-        </Button>
-      </div>
-    </form>
+    <div className="sliders">
+      <Slider
+        label={words.latency}
+        stops={TIMES}
+        values={[mean]}
+        format={([value]) => formatRange(latencyOf(value).min, latencyOf(value).max)}
+        onCommit={([value]) => act({ type: 'setNetwork', quality: { ...quality, latency: latencyOf(value) } })}
+      />
+      {hasTimers && (
+        <>
+          <Slider
+            label={texts.timing.range}
+            names={[texts.timing.electionMin, texts.timing.electionMax]}
+            stops={TIMES}
+            values={[timing.electionMin, timing.electionMax]}
+            format={(values) => formatRange(values[0], timeoutsOf(values).electionMax)}
+            onCommit={(values) => act({ type: 'setTiming', timing: { ...timing, ...timeoutsOf(values) } })}
+          />
+          <Slider
+            label={texts.timing.heartbeat}
+            stops={TIMES}
+            values={[timing.heartbeat]}
+            format={([value]) => formatDuration(value)}
+            onCommit={([heartbeat]) => act({ type: 'setTiming', timing: { ...timing, heartbeat } })}
+          />
+        </>
+      )}
+      <Slider
+        label={words.loss}
+        stops={LOSSES}
+        values={[quality.loss]}
+        format={([value]) => formatPercent(value)}
+        onCommit={([loss]) => act({ type: 'setNetwork', quality: { ...quality, loss } })}
+      />
+      {interval !== undefined && (
+        <Slider
+          label={words.load}
+          stops={LOADS}
+          values={[interval && SECOND / interval]}
+          format={([value]) => words.requests(Number(value.toPrecision(2)))}
+          onCommit={([value]) => act({ type: 'setClients', interval: value && Math.round(SECOND / value) })}
+        />
+      )}
+      {isNarrow && (
+        <p className="row apart">
+          {words.needsElection} <CrashButton id={leader} />
+        </p>
+      )}
+      {inVain !== undefined && (
+        <p className="warning">
+          {inVain} <Button onClick={() => store.newCluster(store.frame().servers.length)}>{texts.clients.usual}</Button>
+        </p>
+      )}
+      <Button variant="plain" onClick={() => store.showPanel('network')}>
+        {words.exact}
+      </Button>
+    </div>
   );
 }

@@ -1,16 +1,18 @@
 import { type FormEvent, useCallback, useId, useState } from 'react';
+import type { Operation } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
 import { unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { plainRead, readByHand, sendByHand } from '../../store/commands/send-by-hand';
-import { parseOperation } from '../../store/texts/operation-text';
+import { formatOperation, parseOperation } from '../../store/texts/operation-text';
 import { Button, Icon, IconButton, SelectField } from '../../ui';
 import { RecentOperations } from './RecentOperations';
 import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from './request-targets';
+import { useOrderedWrites } from './useOrderedWrites';
 
 const ROWS = 4;
 
-/** The latest operations of the clients, and how often they send more. */
+/** The latest operations of the clients. */
 export function ClientPane() {
   const texts = useTexts().app;
   const words = useTexts(CLIENT_TEXTS);
@@ -20,7 +22,6 @@ export function ClientPane() {
     <section className="client" aria-label={texts.regions.client}>
       <div className="client__head row apart">
         <h2>{texts.client.title}</h2>
-        {hasClients ? <LoadChooser /> : null}
         {hasClients ? (
           <IconButton
             label={words.more}
@@ -36,34 +37,15 @@ export function ClientPane() {
   );
 }
 
-/** Choices for the mean interval between the operations of a client, in virtual microseconds; 0: none. */
-const INTERVALS = [0, 1_000_000, 350_000, 100_000, 30_000];
-
-/** How often clients send operations by themselves. */
-function LoadChooser() {
-  const store = useAppStore();
-  const texts = useTexts(CLIENT_TEXTS);
-  const interval = useFrameSelector(useCallback((frame: Frame) => frame.clients[0]?.interval ?? 0, []));
-  const intervals = INTERVALS.includes(interval) ? INTERVALS : [...INTERVALS, interval];
-  return (
-    <SelectField
-      quiet
-      label={texts.load}
-      value={String(interval)}
-      choices={intervals.map((value) => ({ value: String(value), label: texts.loads(value) }))}
-      onChange={(value) => store.act({ type: 'setClients', interval: Number(value) })}
-    />
-  );
-}
-
 /** Shuffled, so that example values look random. */
 const DIGITS = [...'8359271460'];
 
 /** What an empty field sends: a value that this run has not seen yet. It is a word if earlier values were words. */
-function useExample(): string {
+function useExample(held: readonly Operation[]): string {
   const { suggestions } = useTexts().pages.hero;
   const { placeholder } = useTexts(CLIENT_TEXTS);
-  const said = valuesWrittenIn(useAppState(({ session }) => session.trace.run));
+  const sent = valuesWrittenIn(useAppState(({ session }) => session.trace.run));
+  const said = [...sent, ...held.flatMap((one) => (one.type === 'put' ? one.value : []))];
   const isInWords = said.some((value) => /^\p{L}{2,}$/u.test(value));
   const word = isInWords ? suggestions.find((one) => !said.includes(one)) : undefined;
   return word ?? placeholder.replace(/\d/, DIGITS.find((digit) => !said.includes(digit)) ?? unusedNumber(said, 10));
@@ -92,7 +74,8 @@ export function OperationInput() {
   const { operations } = useAppState(({ session }) => session.trace.kit);
   const id = useId();
   const targets = useRequestTargets();
-  const example = useExample();
+  const [held, sendInOrder] = useOrderedWrites();
+  const example = useExample(held);
   const [target, setTarget] = useTarget(targets.length);
   const [text, setText] = useState('');
   const [faulty, setFaulty] = useState(false);
@@ -103,8 +86,9 @@ export function OperationInput() {
     setFaulty(!isKnown);
     if (!isKnown) return;
     const isPlainRead = operation.type === 'get' && !/log\s*$/i.test(text);
-    if (sendByHand(store, isPlainRead ? plainRead(store, operation.key) : operation, requestTargetOf(target)))
-      setText('');
+    const meant = isPlainRead ? plainRead(store, operation.key) : operation;
+    const chosen = requestTargetOf(target);
+    if (chosen === null ? sendInOrder(meant) : sendByHand(store, meant, chosen)) setText('');
   };
   const read = () => {
     const chosen = requestTargetOf(target);
@@ -138,6 +122,9 @@ export function OperationInput() {
       </Button>
       <p id={`${id}-fault`} className="field__fault composer__fault" aria-live="polite">
         {faulty ? texts.badOperation(operations.length === 1) : ''}
+      </p>
+      <p className="quiet composer__fault" role="status">
+        {held.length === 0 || faulty ? '' : texts.held(held.map(formatOperation))}
       </p>
     </form>
   );

@@ -1,4 +1,4 @@
-import { useCallback } from 'react';
+import { useCallback, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { INSPECTOR_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
@@ -6,18 +6,24 @@ import { MessageInspector } from './MessageInspector';
 import { ServerInspector } from './ServerInspector';
 import './inspector.css';
 
-/** The full state of the selection, or else of the leader or a candidate. */
+/** The full state of what was selected last, or else of the leader or a candidate. */
 export function Inspector() {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const selection = useAppState((state) => state.view.selection);
   const leader = useFrameSelector(useCallback(leaderOf, []));
+  const config = useAppState(({ session }) => session.run.config);
+  // A selection ends with its action, but the reader wants to see what that did to the server.
+  const [last, setLast] = useState({ id: 0, config });
+  if (selection?.type === 'server' && (selection.id !== last.id || config !== last.config))
+    setLast({ id: selection.id, config });
+  const id = (last.config === config && last.id) || leader;
   return (
     <section className="inspector" aria-label={inspector}>
       {selection?.type === 'message' ? (
         <MessageInspector id={selection.key} />
-      ) : selection !== null || leader !== 0 ? (
-        <ServerInspector id={selection?.id ?? leader} />
+      ) : id !== 0 ? (
+        <ServerInspector id={id} />
       ) : (
         <div className="inspector__empty">
           <h2>{words.choose}</h2>

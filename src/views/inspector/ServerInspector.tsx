@@ -16,7 +16,7 @@ import { InspectorField } from './InspectorField';
 import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
 import { type ServerActionButton, useServerActionButtons } from './useServerActionButtons';
 
-/** A server: what it does, the actions on it, and all its state. */
+/** A server: what it does, and all its state. */
 export function ServerInspector({ id }: { readonly id: ServerId }) {
   const select = useCallback((frame: Frame) => inspectorServerStateOf(frame, id), [id]);
   const state = useFrameSelector(select, isSameInspectorServerState);
@@ -24,8 +24,8 @@ export function ServerInspector({ id }: { readonly id: ServerId }) {
   return (
     <>
       <Head state={state} />
-      <Buttons id={id} />
       <State state={state} />
+      <Buttons id={id} />
     </>
   );
 }
@@ -103,11 +103,12 @@ function Head({ state }: { readonly state: InspectorServerState }) {
   );
 }
 
+/** What a server's menu leaves out. */
 function Buttons({ id }: { readonly id: ServerId }) {
   const target = useMemo((): StageSelection => ({ type: 'server', id }), [id]);
   return (
     <div className="inspector__buttons">
-      {useServerActionButtons().map((button) => (
+      {useServerActionButtons(['transfer', 'machine']).map((button) => (
         <EntryButton key={button.id} button={button} target={target} />
       ))}
     </div>
@@ -126,19 +127,12 @@ function EntryButton({ button, target }: EntryButtonProps) {
   const { app, hints } = useTexts(INSPECTOR_TEXTS);
   const words = app.server.buttons;
   const act = () => {
-    // A server that the user acted on stays in view when it loses its leadership.
+    // The panel of its clock is about the selected server.
     store.select(target);
     run();
   };
-  const shown = id === 'freeze' && state === 1 ? 'play' : icon;
   return (
-    <Button
-      icon={<Icon name={shown} size={15} />}
-      disabled={!enabled}
-      title={hints[id]}
-      data-crash={id === 'crash' ? '' : undefined}
-      onClick={act}
-    >
+    <Button icon={<Icon name={icon} size={15} />} disabled={!enabled} title={hints[id]} onClick={act}>
       {words[word[state]]}
     </Button>
   );

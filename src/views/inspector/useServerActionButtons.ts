@@ -25,7 +25,7 @@ const BUTTONS: readonly ServerActionButton[] = [
 ];
 
 /** All that can be done to a server, as far as its protocol knows them. */
-export function useServerActionButtons(): readonly ServerActionButton[] {
+export function useServerActionButtons(only?: readonly UiCommandId[]): readonly ServerActionButton[] {
   const kit = useAppState(({ session }) => session.trace.kit);
-  return BUTTONS.filter(({ id }) => commandSuitsProtocol(uiCommandById(id), kit));
+  return BUTTONS.filter(({ id }) => (only?.includes(id) ?? true) && commandSuitsProtocol(uiCommandById(id), kit));
 }

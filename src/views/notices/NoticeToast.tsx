@@ -7,9 +7,14 @@ import { violationSentence } from '../../store/texts/violation-text';
 import { Button, Icon, IconButton } from '../../ui';
 import { NoticeBox } from './NoticeBox';
 
+export interface NoticeToastProps {
+  /** The page tells of a broken guarantee itself, so no notice does. */
+  readonly tellsViolations?: boolean;
+}
+
 /** The latest notice with its undo button, announced to screen readers. */
-export function NoticeToast() {
-  const notice = useAppState((state) => state.view.notice);
+export function NoticeToast({ tellsViolations }: NoticeToastProps) {
+  const notice = useAppState(({ view }) => (tellsViolations && view.notice?.type === 'broken' ? null : view.notice));
   return (
     <div className="notices" data-notice={notice?.type}>
       <div role="status">
@@ -30,7 +35,7 @@ function useLatestId(notice: Notice | null): Notice['id'] | undefined {
   return notice?.id ?? id;
 }
 
-/** Minor notices disappear this many milliseconds after playback continues. Undo is also in the menu. */
+/** Minor notices disappear this many milliseconds after playback continues. "Go back" undoes, too. */
 const MINOR_NOTICE_MS = 10_000;
 
 function NoticeCard({ notice }: { readonly notice: Notice }) {

@@ -6,7 +6,7 @@ import { pictureOfRun } from '../../../steps/step-stage';
 import { useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
-import type { StageContextMenuState } from '../../../views/StageContextMenu';
+import type { StageMenuState } from '../../../views/StageMenu';
 import { isUnnamedCluster } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import type { EmbedContextMenuProps } from './EmbedContextMenu';
@@ -52,7 +52,7 @@ export function InteractiveEmbedCluster() {
   const words = useTexts(EMBED_TEXTS);
   const { options, resting, player } = useEmbedState((state) => state);
   const view = useEmbedView();
-  const [menu, setMenu] = useState<StageContextMenuState | null>(null);
+  const [menu, setMenu] = useState<StageMenuState | null>(null);
   // Preloads the menu, so that it opens without delay.
   useEffect(() => void EmbedContextMenu.load(texts.language).catch(() => undefined), [texts.language]);
   const onMenu: LiveStageProps['onMenu'] = (target, anchor) => {

@@ -1,11 +1,28 @@
-import { StageContextMenu, type StageContextMenuProps } from '../../../views/StageContextMenu';
+import type { UiCommandId } from '../../../store';
+import { StageMenu, type StageMenuProps } from '../../../views/StageMenu';
 import { useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
 
-export type EmbedContextMenuProps = Pick<StageContextMenuProps, 'state' | 'onClose'>;
+export type EmbedContextMenuProps = Pick<StageMenuProps, 'state' | 'onClose'>;
 
-/** What the reader may do to a server or a message. */
+/** What the reader may do to a server or a message. An embed has no search, so nothing is left to that. */
 export function EmbedContextMenu(props: EmbedContextMenuProps) {
   const { allow } = useEmbedState(({ options }) => options);
-  return <StageContextMenu {...props} allows={(id) => isCommandPermitted(id, allow)} />;
+  const allowed = (...ids: UiCommandId[]) => ids.filter((id) => isCommandPermitted(id, allow));
+  const commands = {
+    server: allowed(
+      'crash',
+      'freeze',
+      'expireTimer',
+      'isolate',
+      'refuse',
+      'transfer',
+      'membership',
+      'compact',
+      'wipe',
+      'machine',
+    ),
+    message: allowed('drop', 'duplicate', 'deliver'),
+  };
+  return <StageMenu {...props} commands={commands} />;
 }

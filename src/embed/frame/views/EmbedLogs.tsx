@@ -3,7 +3,7 @@ import { LogTable } from '../../../picture/logs/LogTable';
 import { useAppState, useAppStore, useSettledFrame } from '../../../store';
 import { useSize } from '../../../ui';
 import { minMobileLogHeight, mobileLogHeight } from '../../../views/log-pane-height';
-import { useDecisionToShow } from '../../../views/useDecisionToShow';
+import { useDecisionToShow } from './useDecisionToShow';
 
 /** The logs of all servers, as wide as the embed. Rows are lower where views share a low frame. */
 export function EmbedLogs() {

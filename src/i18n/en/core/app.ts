@@ -20,9 +20,7 @@ export const appTexts = {
     servers: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
     rulesOff: (count: number) => (count === 1 ? '1 rule is off' : `${count} rules are off`),
     rulesOffHint: (ids: readonly string[]) => `This is no longer the whole protocol. Off: ${ids.join(', ')}.`,
-    newOf: (count: number) => `New cluster of ${count}`,
     protocol: 'Protocol',
-    ownLogs: 'Your own logs…',
     protocols: {
       raft: 'Raft',
       'two-phase-commit': 'Two-phase commit',
@@ -37,18 +35,12 @@ export const appTexts = {
     themes: { auto: 'System', light: 'Light', dark: 'Dark', projector: 'Projector' },
     help: 'Help and keys',
     menu: 'Menu',
-    groups: {
-      network: 'Clients and network',
-      servers: 'Servers and rules',
-      time: 'Time and branches',
-      more: 'More',
-    },
   },
 
   hints: {
     loss: (millionths: number) => `${formatPercent(millionths)} of messages get lost`,
     delay: (min: number, max: number) => `messages take ${formatDuration(min)} to ${formatDuration(max)}`,
-    cut: 'Draw a line between the servers, or a circle around one.',
+    cut: 'Drag a line through the ring to cut anywhere.',
   },
 
   transport: {
@@ -59,22 +51,22 @@ export const appTexts = {
     pause: 'Pause',
     speed: 'Speed: virtual time per real time',
     auto: 'Auto',
-    moreSpeeds: 'More speeds',
     previousMoment: 'Previous key moment',
     nextMoment: 'Next key moment',
     now: 'Current virtual time',
   },
 
-  /** The row of buttons that the sandbox shows at first. */
+  /** The row of buttons of free play. */
   few: {
     label: 'What you can do',
     crash: (id: number) => `Crash ${server(id)}`,
     restart: (id: number) => `Restart ${server(id)}`,
     cut: 'Cut the network',
-    cutAgain: 'Cut again',
     heal: 'Heal the network',
     cutShort: 'Cut',
     healShort: 'Heal',
+    timing: 'Timing and loss',
+    timingShort: 'Timing',
     more: 'More',
     why: 'Why?',
     lose: 'Lose a message',
@@ -90,7 +82,7 @@ export const appTexts = {
   /** What opens beside the stage. */
   tools: {
     label: 'Views',
-    names: { timeline: 'Timeline', inspector: 'Inspector', logs: 'Log table', clients: 'Clients', diagram: 'Diagram' },
+    names: { timeline: 'Timeline', inspector: 'Inspector', clients: 'Clients', diagram: 'Diagram' },
   },
 
   groups: {

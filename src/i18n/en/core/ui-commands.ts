@@ -64,7 +64,7 @@ export const uiCommandTexts = words({
   spreadTimers: { label: 'Time out one by one' },
   restartAll: { label: 'Restart all servers' },
   heal: { label: 'Heal the network' },
-  network: { label: 'Network and links…' },
+  network: { label: 'Exact numbers and links…', also: ['Network and links'] },
 
   selectMessage: { label: 'Select a message' },
   drop: { label: 'Drop the message' },
@@ -75,7 +75,6 @@ export const uiCommandTexts = words({
   readHere: { label: 'Read its own copy' },
   write: { label: 'Client write' },
   compose: { label: 'Write or read…' },
-  clients: { label: 'Client load…' },
   crashClient: {
     label: 'Crash or restart the client',
     states: ['Crash the client', 'Restart the client'],
@@ -103,8 +102,8 @@ export const uiCommandTexts = words({
   close: { label: 'Close' },
 
   undo: { label: 'Undo' },
-  newCluster: { label: 'New cluster…' },
-  timing: { label: 'Timing…' },
+  newCluster: { label: 'New cluster…', also: ['Protocol'] },
+  timing: { label: 'Timing and loss…', also: ['Latency', 'Client load'] },
   options: { label: 'Protocol options…' },
   rules: { label: 'Rules…', also: ['Break Raft'] },
   scenarios: { label: 'Scenarios…' },

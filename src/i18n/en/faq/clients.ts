@@ -24,7 +24,7 @@ export const faqTexts = {
     ask: 'How can a leader answer reads without asking anybody, and what is the risk?',
     answer:
       'With a lease. A majority has just answered its heartbeat, and by an extra rule these servers ignore vote requests until an election timeout has passed. Until then, no other leader can have changed anything. The risk is the clocks: if the leader’s runs too slowly, it trusts its lease for too long.',
-    tryIt: 'Select S1 and slow down its clock. When does it answer with an old value?',
+    tryIt: 'Open the Inspector of S1, and slow down its clock. When does it answer with an old value?',
     also: 'lease read, leader lease, clock drift, lease based read, clock skew, heartbeat lease, ntp, synchronized clocks, time jumps',
   },
   'charged-once': {

@@ -38,7 +38,7 @@ export const faqTexts = {
     ask: 'Why are election timeouts random?',
     answer:
       'If all servers waited equally long, they would often become candidates at once and vote for themselves, again and again. Random timeouts let one of them be first, and it usually has the votes before the next one wakes up. When there is a tie all the same, everybody draws a new timeout.',
-    tryIt: 'Open Timing in the menu, make all timeouts almost equal, then crash the leader.',
+    tryIt: 'Open “Timing and loss”, make all timeouts almost equal, then crash the leader.',
     also: 'randomized election timeout, split vote, random timer, 150-300ms, tie, two candidates at the same time, simultaneous candidates, same number of votes, draw',
   },
   'endless-elections': {
@@ -52,7 +52,7 @@ export const faqTexts = {
     ask: 'What if the election timeout is too short?',
     answer:
       'Raft stays correct, but it hardly gets anything done. Followers lose patience before the next heartbeat arrives and start elections, although the leader is fine. The timeout should be much longer than a heartbeat takes: ten times the round trip is a good start.',
-    tryIt: 'Open Timing in the menu, and make the election timeouts ten times as long. Does the leader stay?',
+    tryIt: 'Open “Timing and loss”, and make the election timeouts ten times as long. Does the leader stay?',
     also: 'election timeout too small, heartbeat interval, choose timeout, broadcastTime electionTimeout, too many elections, malfunction, gc pause, stop the world, spurious election, false failure detection',
   },
   'election-pause': {

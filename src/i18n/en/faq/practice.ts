@@ -60,7 +60,7 @@ export const faqTexts = {
     answer:
       'Measure the round trip between the two servers that are farthest apart. Heartbeats should come about that often, and the election timeout should be at least ten times as long, the same on all servers. etcd’s defaults, 100 ms and 1 s, are meant for one data centre; Kafka’s controllers wait 2 s by default, and Consul 5 s. In Consul, raise raft_multiplier; in ZooKeeper, syncLimit and initLimit, because tickTime also changes how long clients’ sessions last; for Kafka’s controllers, the quorum fetch timeout.',
     tryIt:
-      'Open Timing in the menu, and shorten the election timeouts. From when on does the leader change again and again?',
+      'Open “Timing and loss”, and shorten the election timeouts. From when on does the leader change again and again?',
     also: 'heartbeat-interval, election-timeout, multi region etcd, wan, cross datacenter, latency, data centers, raft_multiplier, controller.quorum.fetch.timeout.ms, tickTime, syncLimit, geo distributed, several data centres',
   },
   'quorum-lost': {

@@ -41,6 +41,7 @@ export const nonRaftProtocolTexts = {
   facets: { role: 'what they do', commit: 'what is decided', log: 'what they have stored' },
   timing: {
     intro: 'Whoever hears nothing for a while acts. How long it waits is random, between the shortest and the longest.',
+    range: 'Time to wait',
     electionMin: 'Shortest wait',
     electionMax: 'Longest wait',
     heartbeat: 'Repeat messages every',

@@ -92,12 +92,10 @@ export const clientTexts = {
   placeholder: 'x ← 8',
   read: 'Read',
   send: 'Send',
+  held: (operations: readonly string[]): string => `Next in line: ${operations.join(', ')}`,
   badOperation: (onlyWrites: boolean): string =>
     onlyWrites
       ? 'Write x ← 8 to set. Here, this protocol takes only writes.'
       : 'Write x ← 8 to set, x += 8 to append, x++ to add one, x:1→2 to compare and set, x? to read.',
   more: 'More operations and ways to read',
-  load: 'Load',
-  loads: (interval: number) =>
-    interval === 0 ? 'Only by hand' : `Up to one request every ${formatDuration(interval)}`,
 };

@@ -13,10 +13,9 @@ export const toolPanelTexts = {
     rules: 'Rules',
     scenarios: 'Scenarios',
     partition: 'Partition',
-    network: 'Network and links',
+    network: 'Exact numbers and links',
     machine: (id: number) => (id === 0 ? 'Clock and disk' : `Clock and disk of ${server(id)}`),
-    clients: 'Client load',
-    timing: 'Timing',
+    timing: 'Timing and loss',
     branches: 'Branches',
     bookmarks: 'Bookmarks',
     addToLecture: 'Add to a lecture',
@@ -42,7 +41,6 @@ export const toolPanelTexts = {
     sides: { A: 'A', B: 'B', C: 'C' },
     apply: 'Cut',
     heal: 'Heal the network',
-    draw: 'Draw the cut instead',
     majority: (side: string, shares: VoterCounts) => {
       const [old, next] = shares.map(({ granted, all }) => commonPhrases.share(granted, all));
       return `Side ${side} has ${next === undefined ? old : `${old} old and ${next} new voters`}: a majority.`;
@@ -84,8 +82,18 @@ export const toolPanelTexts = {
     noServer: 'Select a server first.',
   },
 
+  sliders: {
+    latency: 'Latency',
+    loss: 'Lost messages',
+    load: 'Client load',
+    requests: (perSecond: number) => (perSecond === 0 ? 'only by hand' : `up to ${perSecond} a second`),
+    needsElection: 'The range shows in the next election.',
+    exact: 'Exact numbers and links…',
+  },
+
   timing: {
     intro: 'Each election timeout is random, between the shortest and the longest.',
+    range: 'Election timeouts',
     electionMin: 'Shortest election timeout',
     electionMax: 'Longest election timeout',
     heartbeat: 'Heartbeat every',
@@ -100,9 +108,6 @@ export const toolPanelTexts = {
   },
 
   clients: {
-    intro:
-      'How often each client sends a request on its own. While it waits for a reply, it skips its turn. 0 means never.',
-    custom: 'Every',
     /** Explains why further requests are useless, by the mode that the protocol runs in. */
     inVain: {
       one: 'This cluster chooses one value, once, and refuses every write after that.',

@@ -130,6 +130,9 @@ export const safetyTexts = {
   properties,
   /** @param breaks when it breaks later, if that has been seen */
   holds: (breaks: number | null): string => (breaks === null ? 'holds' : `holds until ${formatInstant(breaks)}`),
+  broke: (name: string, at: number): string => `${name} broke at ${formatInstant(at)}.`,
+  rulesWereOff: (names: readonly string[]): string =>
+    `The cause: ${commonPhrases.list(names.map((name) => `“${name}”`))} ${names.length === 1 ? 'was' : 'were'} off.`,
   brokenAt: (at: number): string => `broken at ${formatInstant(at)}`,
   /** The notice about a promise that has only a name, because a reader wrote it. */
   broken: (promise: string): string => `This promise is broken: ${promise}.`,

@@ -1,6 +1,6 @@
 export const chapterCaptions = {
   tryIt:
-    'Under “Timing”, make the election timeout shorter. How short can it be before the leader changes again and again?',
+    'Under “Timing and loss”, make the election timeout shorter. How short can it be before the leader changes again and again?',
   parts: {
     short: 'Too short',
     long: 'Long enough',

@@ -1,5 +1,6 @@
 export const chapterCaptions = {
-  tryIt: 'Under “Timing”, make all timeouts almost equal, then crash the leader. How many terms pass without a winner?',
+  tryIt:
+    'Under “Timing and loss”, make all timeouts almost equal, then crash the leader. How many terms pass without a winner?',
   parts: { tie: 'A tie', again: 'And another', settled: 'Settled' },
   steps: {
     crash: {

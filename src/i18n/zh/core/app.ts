@@ -20,9 +20,7 @@ export const appTexts: typeof en = {
     servers: (count) => `${count} 个节点`,
     rulesOff: (count) => `${count} 条规则已关闭`,
     rulesOffHint: (ids) => `协议已经不完整。已关闭：${ids.join('、')}。`,
-    newOf: (count) => `新建 ${count} 个节点的集群`,
     protocol: '协议',
-    ownLogs: '打开你的日志…',
     protocols: {
       raft: 'Raft',
       'two-phase-commit': '两阶段提交',
@@ -37,13 +35,12 @@ export const appTexts: typeof en = {
     themes: { auto: '跟随系统', light: '浅色', dark: '深色', projector: '投影' },
     help: '帮助与快捷键',
     menu: '菜单',
-    groups: { network: '客户端与网络', servers: '节点与规则', time: '时间与分支', more: '更多' },
   },
 
   hints: {
     loss: (millionths: number) => `${formatPercent(millionths)} 的消息会丢失`,
     delay: (min: number, max: number) => `消息要走 ${formatDuration(min)} 至 ${formatDuration(max)}`,
-    cut: '在节点之间划一条线，或者圈住一个节点。',
+    cut: '在节点之间拖出一条线，想切哪里就切哪里。',
   },
 
   transport: {
@@ -54,7 +51,6 @@ export const appTexts: typeof en = {
     pause: '暂停',
     speed: '速度：虚拟时间与真实时间之比',
     auto: '自动',
-    moreSpeeds: '更多速度',
     previousMoment: '上一个关键时刻',
     nextMoment: '下一个关键时刻',
     now: '当前虚拟时间',
@@ -65,10 +61,11 @@ export const appTexts: typeof en = {
     crash: (id) => `让 ${server(id)} 宕机`,
     restart: (id) => `重启 ${server(id)}`,
     cut: '切断网络',
-    cutAgain: '再切一刀',
     heal: '恢复网络',
     cutShort: '切断',
     healShort: '恢复',
+    timing: '时间与丢包',
+    timingShort: '时间',
     more: '更多',
     why: '为什么？',
     lose: '丢掉一条消息',
@@ -80,7 +77,7 @@ export const appTexts: typeof en = {
 
   tools: {
     label: '视图',
-    names: { timeline: '时间线', inspector: '节点详情', logs: '日志表', clients: '客户端', diagram: '时空图' },
+    names: { timeline: '时间线', inspector: '节点详情', clients: '客户端', diagram: '时空图' },
   },
 
   groups: {

@@ -59,7 +59,7 @@ export const uiCommandTexts: typeof enActions = {
   spreadTimers: { label: '让大家依次超时' },
   restartAll: { label: '重启所有节点' },
   heal: { label: '全部恢复' },
-  network: { label: '网络与链路…' },
+  network: { label: '精确数值与链路…', also: ['网络与链路'] },
 
   selectMessage: { label: '选择消息' },
   drop: { label: '丢弃消息' },
@@ -70,7 +70,6 @@ export const uiCommandTexts: typeof enActions = {
   readHere: { label: '直接读它的副本' },
   write: { label: '客户端写入' },
   compose: { label: '写入或读取…' },
-  clients: { label: '客户端负载…' },
   crashClient: {
     label: '使客户端崩溃或重启',
     states: ['使客户端崩溃', '重启客户端'],
@@ -98,8 +97,8 @@ export const uiCommandTexts: typeof enActions = {
   close: { label: '关闭' },
 
   undo: { label: '撤销' },
-  newCluster: { label: '新建集群…' },
-  timing: { label: '时间参数…' },
+  newCluster: { label: '新建集群…', also: ['协议'] },
+  timing: { label: '时间与丢包…', also: ['延迟', '客户端负载'] },
   options: { label: '协议选项…' },
   rules: { label: '规则…', also: ['破坏 Raft'] },
   scenarios: { label: '场景…' },

@@ -61,7 +61,7 @@ export const faqTexts: typeof en = {
     ask: '跨机房部署时，心跳间隔和选举超时怎么设置？',
     answer:
       '先测出相距最远的两个节点之间的往返时间。心跳间隔设为大约这么长，选举超时至少是它的十倍，所有节点设置相同。etcd 的默认值（100 毫秒和 1 秒）适合单个机房；Kafka 控制器默认等 2 秒，Consul 等 5 秒。Consul 要调大 raft_multiplier，ZooKeeper 调 syncLimit 和 initLimit（调 tickTime 还会改变客户端的会话超时），Kafka 控制器调 quorum fetch timeout。',
-    tryIt: '在菜单的“时间参数”中把选举超时调短。到什么程度会开始反复选举？',
+    tryIt: '在“时间与丢包”中把选举超时调短。到什么程度会开始反复选举？',
     also: 'heartbeat-interval, election-timeout, 跨机房, 多机房, 异地, 跨地域, 网络延迟, 多数据中心, 跨数据中心, 选举超时设置, tickTime, syncLimit',
   },
   'quorum-lost': {

@@ -28,6 +28,7 @@ export const nonRaftProtocolTexts: typeof english = {
   facets: { role: '状态', commit: '已成定局的内容', log: '存储的内容' },
   timing: {
     intro: '太久没有听到消息的节点会自己行动。等多久是随机的，在最短与最长之间。',
+    range: '等待时间',
     electionMin: '最短等待',
     electionMax: '最长等待',
     heartbeat: '重发间隔',

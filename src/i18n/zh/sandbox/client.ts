@@ -60,11 +60,10 @@ export const clientTexts: typeof en = {
   placeholder: 'x ← 8',
   read: '读取',
   send: '发送',
+  held: (operations) => `排队等待发送：${operations.join('、')}`,
   badOperation: (onlyWrites) =>
     onlyWrites
       ? 'x ← 8 赋值。在这里，这个协议只接受写入。'
       : 'x ← 8 赋值，x += 8 追加，x++ 加一，x:1→2 比较并设置，x? 读取。',
   more: '更多操作与读取方式',
-  load: '负载',
-  loads: (interval) => (interval === 0 ? '不自动请求' : `每 ${formatChineseDuration(interval)}至多请求一次`),
 };

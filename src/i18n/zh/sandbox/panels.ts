@@ -12,10 +12,9 @@ export const toolPanelTexts: typeof en = {
     rules: '规则',
     scenarios: '场景',
     partition: '网络分区',
-    network: '网络与链路',
+    network: '精确数值与链路',
     machine: (id) => (id === 0 ? '时钟与磁盘' : `${server(id)} 的时钟与磁盘`),
-    clients: '客户端负载',
-    timing: '时间参数',
+    timing: '时间与丢包',
     branches: '分支',
     bookmarks: '书签',
     addToLecture: '加到课里',
@@ -41,7 +40,6 @@ export const toolPanelTexts: typeof en = {
     sides: { A: 'A', B: 'B', C: 'C' },
     apply: '切断',
     heal: '全部恢复',
-    draw: '在画面上划线',
     majority: (side, shares) => {
       const [old, next] = shares.map(({ granted, all }) => `${all} 个节点中的 ${granted} 个`);
       return `${side} 侧有${next === undefined ? ` ${old}` : `旧配置 ${old}、新配置 ${next}`}，是多数派。`;
@@ -83,8 +81,18 @@ export const toolPanelTexts: typeof en = {
     noServer: '请先选择一个节点。',
   },
 
+  sliders: {
+    latency: '消息延迟',
+    loss: '丢包率',
+    load: '客户端负载',
+    requests: (perSecond) => (perSecond === 0 ? '只手动发送' : `每秒最多 ${perSecond} 个`),
+    needsElection: '下一次选举时才看得出效果。',
+    exact: '精确数值与链路…',
+  },
+
   timing: {
     intro: '选举超时每次都在最短与最长之间随机选取。',
+    range: '选举超时',
     electionMin: '最短选举超时',
     electionMax: '最长选举超时',
     heartbeat: '心跳间隔',
@@ -99,8 +107,6 @@ export const toolPanelTexts: typeof en = {
   },
 
   clients: {
-    intro: '每个客户端自动发送请求的间隔。上一个请求还没有回复时，它就跳过这一次。填 0 就不发。',
-    custom: '每隔',
     inVain: { one: '这个集群只选定一个值，之后的写入都会被拒绝。' },
     usual: '新建能连续写入的集群',
   },

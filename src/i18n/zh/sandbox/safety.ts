@@ -71,6 +71,8 @@ export const safetyTexts: typeof en = {
   waiting: '正在加载检查程序…',
   properties,
   holds: (breaks) => (breaks === null ? '成立' : `成立，直到 ${formatInstant(breaks)}`),
+  broke: (name, at) => `“${name}”在 ${formatInstant(at)}被破坏。`,
+  rulesWereOff: (names) => `原因是关闭了${names.map((name) => `“${name}”`).join('、')}。`,
   brokenAt: (at) => `在 ${formatInstant(at)}被破坏`,
   broken: (promise) => `这条承诺没有守住：${promise}。`,
   bothLed: (f, servers) => `选举安全性被破坏：任期 ${f.term} 有不止一位领导者：${commonPhrases.servers(servers)}。`,

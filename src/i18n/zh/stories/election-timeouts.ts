@@ -1,7 +1,7 @@
 import type { chapterCaptions as en } from '../../en/stories/election-timeouts';
 
 export const chapterCaptions: typeof en = {
-  tryIt: '在“时间参数”中缩短选举超时。短到什么程度，领导者就会换个不停？',
+  tryIt: '在“时间与丢包”中缩短选举超时。短到什么程度，领导者就会换个不停？',
   parts: {
     short: '超时太短',
     long: '超时够长',

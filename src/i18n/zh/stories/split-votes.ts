@@ -1,7 +1,7 @@
 import type { chapterCaptions as en } from '../../en/stories/split-votes';
 
 export const chapterCaptions: typeof en = {
-  tryIt: '在“时间参数”里把选举超时的上下限调到几乎相同，再让领导者宕机。会白白过去几个任期？',
+  tryIt: '在“时间与丢包”里把选举超时的上下限调到几乎相同，再让领导者宕机。会白白过去几个任期？',
   parts: { tie: '平票', again: '再次平票', settled: '分出胜负' },
   steps: {
     crash: { say: '领导者 {dead} 宕机，剩下{left}个，是偶数。多数派仍是{all}个中的{majority}个：宕机的也算在总数里。' },

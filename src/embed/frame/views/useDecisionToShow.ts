@@ -1,7 +1,7 @@
-import type { DecisionView } from '../engine/trace/decision-evidence';
-import type { Frame } from '../engine/trace/frame-types';
-import { decisionToShow } from '../picture/stage/scene/decision-to-show';
-import { useAppState } from '../store';
+import type { DecisionView } from '../../../engine/trace/decision-evidence';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { decisionToShow } from '../../../picture/stage/scene/decision-to-show';
+import { useAppState } from '../../../store';
 
 /** The decision whose evidence a table of the logs marks: undefined while it plays. */
 export function useDecisionToShow(frame: Frame): DecisionView | null | undefined {

@@ -1,0 +1,27 @@
+import { useTexts } from '../i18n';
+import { type StageSelection, type UiCommandId, useAppStore } from '../store';
+import { uiCommandContextOf } from '../store/commands/command-hooks';
+import { commandMenuItems } from '../store/commands/command-menu-items';
+import { Menu, type Rect } from '../ui';
+
+export interface StageMenuState {
+  readonly target: StageSelection;
+  readonly anchor: Rect;
+  /** Opened by a click, it leaves the keys to the page. */
+  readonly isPassive?: boolean;
+}
+
+export interface StageMenuProps {
+  readonly state: StageMenuState;
+  readonly commands: Readonly<Record<StageSelection['type'], readonly UiCommandId[]>>;
+  readonly onClose: () => void;
+}
+
+/** The menu of a server or a message. */
+export function StageMenu({ state: { target, ...place }, commands, onClose }: StageMenuProps) {
+  const store = useAppStore();
+  const texts = useTexts();
+  const items = commandMenuItems(commands[target.type], uiCommandContextOf(store, target), texts);
+  const label = target.type === 'server' ? texts.common.server(target.id) : texts.groups.message;
+  return <Menu label={label} titled items={items} {...place} onClose={onClose} />;
+}
