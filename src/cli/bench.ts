@@ -24,7 +24,7 @@ import type { Trace } from '../engine/trace/trace-types';
 import { okResult } from '../engine/utils';
 import { chaosRun, faultFreeRun } from '../lab';
 import { parseCliFlags, printHelpIfAsked, printUsageError } from './arguments';
-import { twentiethMoveMs } from './board-benchmark';
+import { slowestHintMs, twentiethMoveMs } from './board-benchmark';
 import { profileCpu } from './cpu-profile';
 import { benchmarkFrameRate } from './frame-rate-benchmark';
 import { isSourceCheckout } from './package-info';
@@ -77,7 +77,7 @@ export async function main(argv: string[]): Promise<number> {
     chaos,
     elections,
     history,
-    board: { twentiethMoveMs: twentiethMoveMs() },
+    board: { twentiethMoveMs: twentiethMoveMs(), slowestHintMs: slowestHintMs() },
     timeGoesTo: isSourceCheckout() ? await whereTimeGoes() : 'not measured: only the sources tell',
     frames: frames.ok ? frames.value : 'not measured',
   };

@@ -1,8 +1,10 @@
-/** How long the board takes to answer a move: all that it computes before it draws. */
+/** How long the board takes to answer a move, which is all that it computes before it draws, and to find a hint. */
 import { median } from 'd3';
 import { builtInPuzzle } from '../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../activities/board/puzzle-state';
-import { parseMoves } from '../engine/board';
+import { movesOf, parseMoves, replay } from '../engine/board';
+import { adviseOnPuzzle } from '../engine/board/search/board-tasks';
+import { runGeneratorToEnd } from '../lab';
 import { puzzleTexts } from '../i18n/en/board/puzzles';
 
 /** Five servers that write, copy, and change their leader twice. */
@@ -20,4 +22,24 @@ export function twentiethMoveMs(): number {
     return performance.now() - started;
   });
   return Math.round((median(times) ?? 0) * 10) / 10;
+}
+
+/** The start, a detour, and a word that is safe on three servers. */
+const OPENINGS = ['', '21-32', 'w1-12-13'];
+
+/** The slowest hint in the built-in puzzles of three and four servers, in milliseconds of processor time. */
+export function slowestHintMs(): number {
+  const puzzles = Object.keys(puzzleTexts).flatMap((id) => builtInPuzzle(id, puzzleTexts, 'en') ?? []);
+  const times = puzzles
+    .filter(({ start }) => start.hosts.length <= 4)
+    .flatMap((puzzle) =>
+      OPENINGS.map((opening) => {
+        const moves = movesOf(replay(puzzle, parseMoves(opening)));
+        const started = process.cpuUsage();
+        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves });
+        const { user, system } = process.cpuUsage(started);
+        return (user + system) / 1000;
+      }),
+    );
+  return Math.round(Math.max(...times));
 }

@@ -1,5 +1,6 @@
 /** The positions of a game as steps, so that the stage plays a move like any other step. */
 import { type Position, type Puzzle, withheldSince } from '../../engine/board';
+import { majoritySize } from '../../engine/cluster-model';
 import type { StagePart } from '../../engine/trace/step-subject';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
@@ -18,7 +19,11 @@ export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPict
   // Behind the logs stands only the + of a leader.
   const without: StagePart[] = ['timers', 'clock', 'keys', 'verdicts', 'values', isElectionOnly ? 'logs' : 'tallies'];
   if (goal !== 'linearizability') without.push('client');
-  const usual: StepPicture = { arrangement: isElectionOnly ? 'ring' : 'rows', without };
+  // Where one answer makes a majority, a leader commits at once, and what it has noted decides nothing.
+  const { configuration, options } = start.hosts[0].server;
+  const needsNotes = majoritySize(configuration) > (options.off.includes('quorumHalf') ? 3 : 2);
+  const showsNext = !isElectionOnly && (needsNotes || options.off.includes('noConsistencyCheck'));
+  const usual: StepPicture = { arrangement: isElectionOnly ? 'ring' : 'rows', without, showsNext };
   return stepsOfLesson(lesson, { usual: () => usual }).find(({ line }) => line === task.line)?.picture ?? usual;
 }
 

@@ -50,9 +50,12 @@ const NO_HINTS: Hints = { hint: null, seen: 0, advice: null };
 function stateAfter(puzzle: Puzzle, game: Game, hints: Hints, from: readonly Position[] = []): PuzzleState {
   const end = positionOf(puzzle, game);
   const violation = winOf(puzzle, game);
-  const shown = violation && harmOf(violation, positionOf(puzzle, game.slice(0, -1)), end, puzzle.spelling);
+  const before = positionOf(puzzle, game.slice(0, -1));
+  const shown = violation && harmOf(violation, before, end, puzzle.spelling);
   const picture = pictureOfPuzzle(puzzle);
-  const steps = stepsOfPositions([...from, end, ...(shown?.playedOn ? [shown.playedOn.position] : [])], picture);
+  // A deleted word can be seen only while it goes, so a link to such a win plays its last move.
+  const way = from.length === 0 && shown?.harm.type === 'deleted' ? [before] : from;
+  const steps = stepsOfPositions([...way, end, ...(shown?.playedOn ? [shown.playedOn.position] : [])], picture);
   if (shown !== null && shown.harm.type !== 'lost' && shown.harm.type !== 'deleted') {
     // The red line below the picture names what is broken. A deleted word has a red mark of its own.
     const without = picture.without?.filter((part) => part !== 'verdicts');

@@ -157,6 +157,7 @@ test('a leader that waits says why, and never of a word that is committed', () =
   expect(told(play(raft, '12-w1-12-23')).at(-1)).toBe(
     'S2 wins term 2 with S3’s vote and copies “tea” to S3. It does not know yet that “tea” is committed.',
   );
+  expect(told(play(puzzleIn(en.longest), 'w1-21-23-w2-23-12')).at(-1)).not.toContain('does not know');
   expect(told(play(five, 'w1-12-54-53-w5-13-12-13-12')).at(-1)).toBe('S1 hears that S2 has “tea” and commits it.');
 });
 
@@ -182,8 +183,17 @@ test('only a candidate can ask for a vote', () => {
   });
 });
 
+/** Adds the index and the word of each entry that a server has committed since `before`. */
+function noteCommits(before: Position | null, { hosts }: Position, committed: Set<string>): void {
+  for (const { id, server } of hosts) {
+    const known = before?.hosts[id - 1].server.commitIndex ?? 0;
+    for (const entry of entriesBetween(server.log, known + 1, server.commitIndex))
+      committed.add(`${entry.index} ${wordOf(entry)}`);
+  }
+}
+
 /** Holds what a sentence would say against the cluster before and after its move. */
-function expectTrue({ outcome, hosts }: PlayedMove, before: Position): void {
+function expectTrue({ outcome, hosts }: PlayedMove, before: Position, committed: ReadonlySet<string>): void {
   if (!('from' in outcome)) {
     const host = hosts[outcome.server - 1];
     if (outcome.type === 'write') expect(wordsOf(host)).toEqual([...wordsOf(before.hosts[host.id - 1]), outcome.word]);
@@ -223,9 +233,8 @@ function expectTrue({ outcome, hosts }: PlayedMove, before: Position): void {
   if (!outcome.isMisled) expect(wordsOf(to)).toEqual(expect.arrayContaining([...outcome.confirmed]));
   if (outcome.waits === null) return;
   expect(from.server.commitIndex).toBeLessThan(from.server.matchIndex[to.id]);
-  const awaited = wordsOf(from, from.server.matchIndex[to.id]).at(-1);
-  const isCommitted = hosts.some((host) => wordsOf(host, host.server.commitIndex).includes(awaited ?? ''));
-  if (isCommitted) expect(outcome.waits.type).toBe('unaware');
+  const awaited = wordsOf(from, from.server.matchIndex[to.id]).at(-1) ?? null;
+  expect(outcome.waits.type === 'unaware').toBe(committed.has(`${from.server.matchIndex[to.id]} ${awaited}`));
 }
 
 type Banner = (played: PlayedMove) => boolean;
@@ -260,13 +269,16 @@ test('random moves can be made, are told truly, can be undone, and never break R
   fc.assert(
     fc.property(fc.constantFrom(...puzzles), fc.array(fc.nat(), { minLength: 10, maxLength: 30 }), (puzzle, picks) => {
       let game: Game = [];
+      const committed = new Set<string>();
+      noteCommits(null, puzzle.start, committed);
       for (const pick of picks) {
         const before = positionOf(puzzle, game);
         const state = stateOf(before);
         const moves = movesIn(puzzle, game);
         const longer = withMove(puzzle, game, moves[pick % moves.length]) ?? [];
         const played = longer[game.length];
-        expectTrue(played, before);
+        noteCommits(before, played, committed);
+        expectTrue(played, before, committed);
         expect(BANNERS[PUZZLES[puzzles.indexOf(puzzle)]?.id]?.(played) ?? true, played.lines.join()).toBe(true);
         for (const texts of [english, chinese]) expect(texts.outcome(played.outcome)).not.toMatch(/undefined|null|NaN/);
         expect([stateOf(before), stateOf(positionAt(played.run, before.time))]).toEqual([state, state]);

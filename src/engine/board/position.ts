@@ -7,7 +7,7 @@ import {
   type Microseconds,
   type Run,
   type ServerHost,
-  type ServerSummary,
+  createRaftCluster,
   simulateRaftRun,
   type Transition,
 } from '../sim';
@@ -75,11 +75,12 @@ export function playMove(from: Position, move: BoardMove, spelling: Spelling): S
 
 /** Whether any server has committed the entry so far, although all may have forgotten that. */
 export function wasCommitted({ run, time }: Position, entry: Entry): boolean {
-  const commits = (server: Pick<ServerSummary, 'log' | 'commitIndex'> | null) =>
-    server !== null && server.commitIndex >= entry.index && holdsEntry(server.log, entry);
-  let was = false;
-  simulateRaftRun(run, time, ({ before }, { hosts }) => {
-    was = commits(before) || hosts.some(({ server }) => commits(server));
+  let was = createRaftCluster(run).hosts.some(
+    ({ server }) => server.commitIndex >= entry.index && holdsEntry(server.log, entry),
+  );
+  // With a rule off, a commitIndex may come to cover another entry, so this goes by what was applied.
+  simulateRaftRun(run, time, ({ events }) => {
+    was ||= events.some((one) => one.type === 'apply' && one.entry.index === entry.index && holdsEntry(one.entry, entry));
     return !was;
   });
   return was;

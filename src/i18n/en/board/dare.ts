@@ -15,13 +15,13 @@ export interface Scope {
 }
 
 function scope({ servers, words, reads, actions }: Scope): string {
-  const kinds = {
-    restart: 'any restarts',
-    read: `at most ${counted(reads, 'read')}`,
-    wipe: 'at most one wiped disk',
-  };
-  const all = ['any talks between two', `at most ${counted(words, 'word')}`, ...actions.map((one) => kinds[one])];
-  return `${counted(servers, 'server')}, with ${list(all)}`;
+  const all = [
+    'talks',
+    actions.includes('restart') && 'restarts',
+    `at most ${counted(words, 'word')}`,
+    actions.includes('read') && `at most ${counted(reads, 'read')}`,
+  ];
+  return `${counted(servers, 'server')}, with ${list(all.filter((kind) => kind !== false))}`;
 }
 
 export const dareTexts = {

@@ -3,8 +3,12 @@ import type { dareTexts as english, Scope } from '../../en/board/dare';
 const grouped = (count: number): string => count.toLocaleString('zh-CN');
 
 function scope({ servers, words, reads, actions }: Scope): string {
-  const kinds = { restart: '任意重启', read: `最多读 ${reads} 次`, wipe: '最多清空一块磁盘' };
-  return [`${servers} 个节点`, '任意两两通信', `最多写 ${words} 个词`, ...actions.map((one) => kinds[one])].join('，');
+  return [
+    `${servers} 个节点`,
+    actions.includes('restart') ? '通信和重启不限' : '通信不限',
+    `最多写 ${words} 个词`,
+    ...(actions.includes('read') ? [`最多读 ${reads} 次`] : []),
+  ].join('，');
 }
 
 export const dareTexts: typeof english = {
