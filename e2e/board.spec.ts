@@ -38,6 +38,39 @@ test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticke
   await expect(page.getByText('1. Two votes (solved)')).toBeVisible();
 });
 
+test('the dare ends with her win against Raft, and a search that she can stop @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#puzzle=forgotten-vote&moves=12-32-c1');
+  await drag(page, 3, 1, 'S3 also asks S1 for its vote in term 1');
+  await expect(page.getByText('It can be done in three.')).toBeVisible();
+  await button(page, 'Try again').click();
+  await expect(page).toHaveURL(/#puzzle=forgotten-vote$/);
+  await page.goto('./#puzzle=raft');
+  await button(page, 'I give up').click();
+  await expect(sentence(page)).toHaveText('S3 asks for term 1, but S1 refuses: it has voted for S1.');
+  await button(page, 'Next').click();
+  await button(page, 'Try every game').click();
+  await expect(page.getByRole('row', { name: /^6 moves \d/ })).toBeVisible();
+  await button(page, 'Stop').click();
+  await expect(sentence(page)).toHaveText(/^No game of up to \w+ moves breaks Raft\.$/);
+  await expect(page.getByRole('link', { name: 'See the proof' })).toBeVisible();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await chooseFromMenu(page, 'Switch a rule off', 'One vote per term');
+  await expect(page.getByText('this harm takes at least two moves')).toBeVisible();
+});
+
+test('a sandboxed embed, which can start no worker, gives a hint from her position @slow', async ({ page }) => {
+  await page.goto('./#summary');
+  await page.evaluate(() => {
+    document.body.innerHTML =
+      '<iframe sandbox="allow-scripts" src="embed.html?challenge=puzzle-two-votes" width="640" height="580"></iframe>';
+  });
+  const frame = page.frameLocator('iframe');
+  for (const name of ['Let S2 ask', 'asks S1', 'Hint', 'Next hint', 'Next hint'])
+    await frame.getByRole('button', { name }).click();
+  await expect(frame.getByText('From here, you can win in one move.')).toBeVisible();
+});
+
 test('Figure 8 is solved by keys alone @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#puzzle=figure-8');
@@ -63,7 +96,7 @@ test('Figure 8 is solved by keys alone @slow', async ({ page }) => {
 test.describe('on a phone in Chinese', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, locale: 'zh-CN' });
 
-  test('Figure 8 is solved by touch, with a hint that leads back @slow', async ({ page }) => {
+  test('Figure 8 is solved by touch, with a hint on the way @slow', async ({ page }) => {
     await emulateReducedMotion(page);
     await page.goto('./#puzzle=figure-8');
     const talk = async (from: number, to: number) => {
@@ -72,7 +105,9 @@ test.describe('on a phone in Chinese', () => {
     await button(page, '向 S1 写入').tap();
     await talk(1, 2);
     await talk(1, 3);
-    for (const name of ['提示', '再提示', '再提示', '回到第 1 步']) await button(page, name).tap();
+    for (const name of ['提示', '再提示', '再提示']) await button(page, name).tap();
+    await expect(page.getByText('从这里再走 7 步就能赢。')).toBeVisible();
+    for (const name of ['悔一步', '悔一步']) await button(page, name).tap();
     await expect(page).toHaveURL(/moves=w1$/);
     await expect(sentence(page)).toHaveText('S1 收下“茶”。');
     await talk(3, 2);
@@ -86,6 +121,7 @@ test('a game opens in the editor, where a move appends its line, and is a puzzle
   await openPage(page, '#puzzle=anybody-leads&moves=w1-12');
   await chooseFromMenu(page, 'More', 'Open in the editor');
   await expect(page.locator('.cm-content')).toContainText('S1 sends heartbeats, only to S2');
+  await expect(page.getByText('does not win by the moves of the board. The puzzle can be won in three')).toBeVisible();
   await button(page, 'Next').click();
   await expect(button(page, 'Let S3 ask for a vote')).toBeVisible();
   await drag(page, 3, 2, 'S3 starts term 2, and asks S2 for its vote');

@@ -4,8 +4,8 @@ import { builtInPuzzle } from '../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../activities/board/puzzle-state';
 import { movesOf, parseMoves, replay } from '../engine/board';
 import { adviseOnPuzzle } from '../engine/board/search/board-tasks';
-import { runGeneratorToEnd } from '../lab';
 import { puzzleTexts } from '../i18n/en/board/puzzles';
+import { runGeneratorToEnd } from '../lab';
 
 /** Five servers that write, copy, and change their leader twice. */
 const NINETEEN_MOVES = 'w1-12-13-w1-14-15-42-43-w4-41-45-w4-43-32-35-w3-31-32-w3';
@@ -36,7 +36,7 @@ export function slowestHintMs(): number {
       OPENINGS.map((opening) => {
         const moves = movesOf(replay(puzzle, parseMoves(opening)));
         const started = process.cpuUsage();
-        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves });
+        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves, isDare: puzzle.isDare });
         const { user, system } = process.cpuUsage(started);
         return (user + system) / 1000;
       }),

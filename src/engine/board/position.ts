@@ -4,10 +4,10 @@ import { continueRun } from '../scenario-text/compile/compile-scenario';
 import type { ScenarioResult } from '../scenario-text/scenario-errors';
 import {
   advanceCluster,
+  createRaftCluster,
   type Microseconds,
   type Run,
   type ServerHost,
-  createRaftCluster,
   simulateRaftRun,
   type Transition,
 } from '../sim';
@@ -80,7 +80,9 @@ export function wasCommitted({ run, time }: Position, entry: Entry): boolean {
   );
   // With a rule off, a commitIndex may come to cover another entry, so this goes by what was applied.
   simulateRaftRun(run, time, ({ events }) => {
-    was ||= events.some((one) => one.type === 'apply' && one.entry.index === entry.index && holdsEntry(one.entry, entry));
+    was ||= events.some(
+      (one) => one.type === 'apply' && one.entry.index === entry.index && holdsEntry(one.entry, entry),
+    );
     return !was;
   });
   return was;

@@ -70,6 +70,8 @@ function* wayOn(puzzle: Puzzle, game: Game, positions: number): Generator<unknow
 export function* adviseOnPuzzle(input: {
   readonly text: string;
   readonly moves: readonly BoardMove[];
+  /** No earlier position has a win either. */
+  readonly isDare?: boolean;
 }): Generator<unknown, Advice, void> {
   const puzzle = puzzleIn(input.text);
   let game: Game = [];
@@ -80,7 +82,9 @@ export function* adviseOnPuzzle(input: {
   const { way, covered } = yield* wayOn(puzzle, game, HINT_POSITIONS);
   if (way !== null) return { type: 'way', moves: way };
   const canBeWon =
-    game.length > 0 && (puzzle.solution !== null || (yield* wayOn(puzzle, [], HINT_POSITIONS)).way !== null);
+    game.length > 0 &&
+    !input.isDare &&
+    (puzzle.solution !== null || (yield* wayOn(puzzle, [], HINT_POSITIONS)).way !== null);
   let [good, bad] = [0, game.length];
   while (canBeWon && bad - good > 1) {
     const middle = Math.ceil((good + bad) / 2);
