@@ -1,5 +1,6 @@
 import type { ServerId, Term } from '../cluster-model';
 import type { SimulatedCluster, Transition } from '../sim';
+import { BEFORE_THE_RUN, knownAtStart } from './known-at-start';
 import {
   addRecentItem,
   createProofStep,
@@ -49,10 +50,9 @@ export class ElectionSafetyCheck implements SafetyPropertyCheck {
 
   /** A run may start with leaders. */
   constructor(start?: SimulatedCluster) {
-    for (const { id: server, server: state } of start?.hosts ?? []) {
-      if (state.role !== 'leader') continue;
-      const term = state.currentTerm;
-      const step = createProofStep('elected', { at: 0, seq: 0 }, { server, term });
+    for (const { server, term, hasLed } of knownAtStart(start)) {
+      if (!hasLed) continue;
+      const step = createProofStep('elected', BEFORE_THE_RUN, { server, term });
       this.wins = addRecentItem(this.wins, { term, server, voters: [], step }, WINS);
       this.highest = Math.max(this.highest, term);
     }

@@ -1,5 +1,6 @@
 import { type Entry, entryAt, type Log, type ServerId, type Term } from '../cluster-model';
 import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
+import { BEFORE_THE_RUN, knownAtStart } from './known-at-start';
 import {
   createProofStep,
   createViolation,
@@ -26,7 +27,27 @@ interface Commitment {
 export class LeaderCompletenessCheck implements SafetyPropertyCheck {
   private last: Commitment | null = null;
   /** The latest election of each server; index 0 is S1. */
-  private elections: readonly (ProofStep | undefined)[] = [];
+  private elections: readonly (ProofStep | undefined)[];
+
+  /**
+   * What was committed before the run. Nobody knows in which term, but it was no later than that of the server that
+   * says so. So the leader of that term has it, too.
+   */
+  private readonly given: readonly Commitment[];
+
+  constructor(start?: SimulatedCluster) {
+    const known = knownAtStart(start);
+    this.given = known.flatMap(({ server, term, log, commitIndex }) => {
+      const entry = entryAt(log, commitIndex);
+      // In a recording, term 0 means unknown.
+      if (entry === null || entry.term === 0 || term < entry.term) return [];
+      return { ...BEFORE_THE_RUN, entry, term, server, before: null, isWhole: false };
+    });
+    const elections: ProofStep[] = [];
+    for (const { server, term, hasLed } of known)
+      if (hasLed) elections[server - 1] = createProofStep('electedWithout', BEFORE_THE_RUN, { server, term });
+    this.elections = elections;
+  }
 
   clone(): LeaderCompletenessCheck {
     return Object.assign(new LeaderCompletenessCheck(), this);
@@ -42,9 +63,13 @@ export class LeaderCompletenessCheck implements SafetyPropertyCheck {
       const elections = this.elections.slice();
       elections[server - 1] = createProofStep('electedWithout', transition, { server, term: after.currentTerm });
       this.elections = elections;
-      const lost = this.lostBy(after.log, after.currentTerm);
+      const lost =
+        this.lostBy(after.log, after.currentTerm) ??
+        this.given.find(({ term, entry }) => term <= after.currentTerm && !holds(after.log, entry)) ??
+        null;
       if (lost !== null) {
-        const text = `S${server} leads term ${after.currentTerm} without entry ${lost.entry.index}, committed in term ${lost.term}`;
+        const when = this.given.includes(lost) ? 'before the run' : `in term ${lost.term}`;
+        const text = `S${server} leads term ${after.currentTerm} without entry ${lost.entry.index}, committed ${when}`;
         return createViolation('leaderCompleteness', transition, [lost.server, server], text, this.proof(lost, server));
       }
     }
@@ -88,7 +113,8 @@ export class LeaderCompletenessCheck implements SafetyPropertyCheck {
   }
 
   private proof(lost: Commitment, leader: ServerId): ProofStep[] {
-    const { server, term, entry } = lost;
+    const { server, entry } = lost;
+    const term = this.given.includes(lost) ? 0 : lost.term;
     const facts = { index: entry.index, entryTerm: entry.term };
     const committed = createProofStep('committed', lost, { server, term, ...facts });
     const election = this.elections[leader - 1];

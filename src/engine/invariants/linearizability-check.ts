@@ -1,7 +1,9 @@
 import { entriesBetween, type Operation } from '../cluster-model';
 import type { SimulatedCluster, Transition } from '../sim';
+import { applyEntryToKeyValueStore, createKeyValueStore } from '../sim/key-value-store';
 import { type ClientHistoryChecker, createClientHistoryChecker } from './client-history-checker';
 import type { NonLinearizableHistory } from './key-linearizability-checker';
+import { BEFORE_THE_RUN, knownAtStart } from './known-at-start';
 import {
   createProofStep,
   createViolation,
@@ -40,17 +42,21 @@ export class LinearizabilityCheck implements SafetyPropertyCheck {
  * The history at the start of a run: the writes in the initial logs. Committed ones have completed, in log order; the
  * outcome of the others is unknown.
  */
-export function historyBefore({ hosts }: SimulatedCluster): ClientHistoryChecker {
+export function historyBefore(start: SimulatedCluster): ClientHistoryChecker {
   const history = createClientHistoryChecker();
-  const [{ server: furthest }] = hosts.toSorted((a, b) => b.server.commitIndex - a.server.commitIndex);
-  const done = entriesBetween(furthest.log, 1, furthest.commitIndex);
-  const later = hosts.flatMap(({ server: { log } }) => entriesBetween(log, furthest.commitIndex + 1, log.index));
-  [...done, ...new Set(later)].forEach(({ command }, i) => {
+  const known = knownAtStart(start);
+  const [{ log: furthest, commitIndex }] = known;
+  const done = entriesBetween(furthest, 1, commitIndex);
+  const later = known.flatMap(({ log }) => entriesBetween(log, commitIndex + 1, log.index));
+  const store = createKeyValueStore();
+  [...done, ...new Set(later)].forEach((entry, i) => {
+    const { command } = entry;
     if (command.type !== 'client' || command.client !== 0) return;
-    const asked = { at: 0, seq: 0, client: 0, serial: i + 1 };
+    const asked = { ...BEFORE_THE_RUN, client: 0, serial: i + 1 };
     history.note({ ...asked, type: 'invoke', operation: command.operation });
-    const value = i < done.length && command.operation.type === 'put' ? command.operation.value : null;
-    history.note({ ...asked, type: 'return', status: value === null ? 'unknown' : 'ok', value });
+    const answer = i < done.length ? applyEntryToKeyValueStore(store, entry) : null;
+    const status = answer === null ? 'unknown' : answer.ok ? 'ok' : 'fail';
+    history.note({ ...asked, type: 'return', status, value: answer?.value ?? null });
   });
   return history;
 }

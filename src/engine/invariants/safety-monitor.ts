@@ -48,10 +48,10 @@ export function createSafetyMonitor(start: SimulatedCluster, unproven: readonly 
     new ElectionSafetyCheck(start),
     new LeaderAppendOnlyCheck(),
     new LogMatchingCheck(start),
-    new LeaderCompletenessCheck(),
+    new LeaderCompletenessCheck(start),
   ];
   return new PropertyMonitor(
-    [...ofLogs, new StateMachineSafetyCheck()],
+    [...ofLogs, new StateMachineSafetyCheck(start)],
     new LinearizabilityCheck(historyBefore(start)),
     unproven,
   );

@@ -32,7 +32,7 @@ export type ProofStepRole =
   | 'ledOn'
   /** The server was elected without an entry that was committed then or later: `index`, of `entryTerm`. */
   | 'electedWithout'
-  /** The server committed the entry as leader. */
+  /** The server committed the entry as leader. With term 0, it knew from the start that the entry is committed. */
   | 'committed'
   /** The server changed or removed an entry of its own log while it was leader. */
   | 'overwrote'
@@ -129,7 +129,7 @@ export function isSameCommand(a: Command, b: Command): boolean {
 }
 
 /** Whether two commands are equal as far as they are known. */
-function isSameAsKnown(a: Command, b: Command): boolean {
+export function isSameAsKnown(a: Command, b: Command): boolean {
   return isUnknown(a) || isUnknown(b) || isSameCommand(a, b);
 }
 

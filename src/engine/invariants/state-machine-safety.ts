@@ -1,10 +1,12 @@
-import { type Entry, entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
-import type { Microseconds, Transition, TransitionNumber } from '../sim';
+import { type Entry, entriesBetween, entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
+import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
+import { BEFORE_THE_RUN, knownAtStart } from './known-at-start';
 import {
   addRecentItem,
   createProofStep,
   createViolation,
   findRecentItem,
+  isSameAsKnown,
   isSameCommand,
   NO_RECENT_ITEMS,
   type ProofStep,
@@ -32,6 +34,17 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   private last: Entry | null = null;
   /** From this index to `last`, the log is exactly what was applied. */
   private from: LogIndex = 1;
+
+  /** The highest index that was applied before the run. */
+  private readonly given: LogIndex;
+
+  constructor(start?: SimulatedCluster) {
+    const [furthest] = knownAtStart(start).sort((a, b) => b.lastApplied - a.lastApplied);
+    this.given = furthest?.lastApplied ?? 0;
+    if (furthest === undefined) return;
+    const { server, term, log, lastApplied } = furthest;
+    for (const entry of entriesBetween(log, 1, lastApplied)) this.remember({ ...BEFORE_THE_RUN, entry, server, term });
+  }
 
   clone(): StateMachineSafetyCheck {
     return Object.assign(new StateMachineSafetyCheck(), this);
@@ -65,18 +78,30 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   private apply(entry: Entry, server: ServerId, transition: Transition): AppliedEntry | 'forgotten' | null {
     const { last, from } = this;
     if (last === null || entry.index > last.index) {
-      if (last !== null && entry.previous !== last) this.from = entry.index;
-      this.last = entry;
-      this.applied = addRecentItem(this.applied, appliedIn(transition, entry, server), MAX_REMEMBERED_ENTRIES);
+      this.remember(appliedIn(transition, entry, server));
       return null;
     }
     const known = entry.index >= from ? entryAt(last, entry.index) : null;
     if (known === entry) return null;
     const first = findRecentItem(this.applied, (other) => other.entry.index === entry.index);
-    const command = first?.entry.command ?? known?.command;
-    return command === undefined || isSameCommand(command, entry.command) ? null : (first ?? 'forgotten');
+    const earlier = first?.entry ?? known;
+    if (earlier === null) return null;
+    const isSame =
+      entry.index <= this.given ? isGivenEntry(earlier, entry) : isSameCommand(earlier.command, entry.command);
+    return isSame ? null : (first ?? 'forgotten');
+  }
+
+  private remember(one: AppliedEntry): void {
+    const { entry } = one;
+    if (this.last !== null && entry.previous !== this.last) this.from = entry.index;
+    this.last = entry;
+    this.applied = addRecentItem(this.applied, one, MAX_REMEMBERED_ENTRIES);
   }
 }
+
+/** A table need not name its commands, so its entries are told apart by their terms, too. Term 0 means unknown. */
+const isGivenEntry = (given: Entry, other: Entry): boolean =>
+  given.term === 0 || other.term === 0 || (given.term === other.term && isSameAsKnown(given.command, other.command));
 
 function appliedIn({ at, seq, after }: Transition, entry: Entry, server: ServerId): AppliedEntry {
   return { entry, server, term: after?.currentTerm ?? 0, at, seq };

@@ -8,7 +8,7 @@ import type { DecisionAnswer } from '../raft';
 import type { KeyValueAnswer } from './key-value-store';
 import type { ClientCommandOf, HostStatus, ProtocolTypes } from './protocol-types';
 import type { RaftTypes } from './raft-types';
-import type { DurationRange, LinkQuality, Microseconds, ProbabilityPpm, Timing } from './run';
+import type { DurationRange, InitialServerState, LinkQuality, Microseconds, ProbabilityPpm, Timing } from './run';
 
 /** The number of a transition, from 1, in the total order. 0: the start of the run. */
 export type TransitionNumber = number;
@@ -34,6 +34,8 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
   flights: Flight<P>[];
   /** Messages waiting at the end of a held link, in order of arrival. */
   held: Flight<P>[];
+  /** The run's table, if a server starts crashed: that server has forgotten what the table says of it. */
+  readonly given?: readonly InitialServerState[];
   /** Decisions that somebody made for a server before they are due. Absent if there are none; replaced as a whole. */
   decided?: readonly DecidedFor[] | undefined;
   /** The election timeouts of servers that do not follow `timing`. Absent if there are none; replaced as a whole. */

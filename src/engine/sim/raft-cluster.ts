@@ -24,7 +24,8 @@ export function createRaftCluster(run: Run): SimulatedCluster {
   const logs = config.initial === null ? null : buildLogs(config.initial, root);
   const voters = initialVoters(config);
   const start = (id: number) => startHost(run, id, voters, root, logs?.[id - 1] ?? root);
-  return createCluster<RaftTypes>(config, config.timing, config.options, start);
+  const cluster = createCluster<RaftTypes>(config, config.timing, config.options, start);
+  return config.initial?.some(({ crashed }) => crashed) ? { ...cluster, given: config.initial } : cluster;
 }
 
 /** An independent copy that shares immutable parts. */

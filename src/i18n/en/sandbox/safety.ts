@@ -148,7 +148,9 @@ export const safetyTexts = {
     electedWithout: (f: ProofStepTextParams): string =>
       `${server(f.server)} was elected leader of term ${f.term} without ${entry(f)}`,
     committed: (f: ProofStepTextParams): string =>
-      `${server(f.server)}, leader of term ${f.term}, committed ${entry(f)}`,
+      f.term === 0
+        ? `${server(f.server)} knew from the start that ${entry(f)} is committed`
+        : `${server(f.server)}, leader of term ${f.term}, committed ${entry(f)}`,
     wiped: (f: ProofStepTextParams): string => `${server(f.server)} lost its disk`,
     overwrote: (f: ProofStepTextParams): string => `${server(f.server)}, leader of term ${f.term}, lost ${entry(f)}`,
     appended: (f: ProofStepTextParams): string => `${server(f.server)} stored ${entry(f)}`,

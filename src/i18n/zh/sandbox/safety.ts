@@ -81,7 +81,10 @@ export const safetyTexts: typeof en = {
     elected: (f) => `${server(f.server)} 当选为任期 ${f.term} 的领导者`,
     ledOn: (f) => `${server(f.server)} 原是领导者，改用任期 ${f.term} 后仍继续领导`,
     electedWithout: (f) => `${server(f.server)} 当选为任期 ${f.term} 的领导者，却没有${entry(f)}`,
-    committed: (f) => `任期 ${f.term} 的领导者 ${server(f.server)} 提交了${entry(f)}`,
+    committed: (f) =>
+      f.term === 0
+        ? `${server(f.server)} 一开始就知道已提交${entry(f)}`
+        : `任期 ${f.term} 的领导者 ${server(f.server)} 提交了${entry(f)}`,
     wiped: (f) => `${server(f.server)} 的磁盘被清空`,
     overwrote: (f) => `任期 ${f.term} 的领导者 ${server(f.server)} 丢失了${entry(f)}`,
     appended: (f) => `${server(f.server)} 的日志中有了${entry(f)}`,
