@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
+import { faultsOfDeck, partsOfDeck } from '../src/testing/teaching/deck-faults.ts';
 import { chooseFromMenu, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -100,4 +101,24 @@ test('one part is embedded in a post that has only the files of the embed', asyn
   await expect(reader.locator('.tour__sentence')).toContainText('Try an obvious rule');
   await reader.close();
   blog.close();
+});
+
+test('a PowerPoint file is well formed, and each slide links to the step that it shows', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.addInitScript(() => localStorage.setItem('raftarium.public-page', 'https://example.org/'));
+  await page.goto('./#teach');
+  await tick(page, 'On a majority?');
+  await chosen(page, 'Download').click();
+  const download = page.waitForEvent('download');
+  await button(page, 'PowerPoint').click();
+  const parts = partsOfDeck(readFileSync(await (await download).path()));
+  expect(faultsOfDeck(parts)).toEqual([]);
+
+  const linkOf = (slide: number) =>
+    /Target="https:\/\/example\.org\/(#[^"]+)"/.exec(parts[`ppt/slides/_rels/slide${slide}.xml.rels`])?.[1];
+  const slides = Object.keys(parts).filter((name) => /^ppt\/slides\/slide\d+\.xml$/.test(name));
+  expect(slides.filter((_, i) => linkOf(i + 1) === undefined)).toEqual([]);
+  await openPage(page, linkOf(2)?.replaceAll('&amp;', '&') ?? '');
+  const sentence = await page.locator('.tour__sentence').innerText();
+  expect(parts['ppt/slides/slide2.xml'].replace(/<[^>]*>/g, '')).toContain(sentence.slice(0, 20).replace(/\s/g, ' '));
 });

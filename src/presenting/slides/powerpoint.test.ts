@@ -1,7 +1,7 @@
-import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { storyOfLesson } from '../../steps/lesson-story';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { faultsOfDeck, partsOfDeck } from '../../testing/teaching/deck-faults';
 import { withOpeningsAndRules } from '../plan/part-slides';
 import { planOfStory } from '../plan/story-plan';
 import { deckStepsOf, liveUrlOf } from './deck-steps';
@@ -19,7 +19,7 @@ turn S2: Do you vote for S1?
 if Yes: S1 wins.
 S2 grants the vote
 go on
-> You refuse.
+> You **refuse**.
 go on
 note A secret.`;
 
@@ -27,21 +27,28 @@ async function filesOf(withNotes: boolean) {
   const { title, steps } = await planOfStory(storyOfLesson(lessonOrThrow(LESSON)), 'en', '');
   const picture = { png: new Uint8Array(8), description: 'S1, "candidate"' };
   const slides = deckStepsOf(steps, false).map(({ step }) => ({ step, picture, url: null }));
-  const zip = unzipSync(await powerPointOf(slides, { title, language: 'en', withNotes, linkLabel: '' }));
-  return Object.fromEntries(Object.entries(zip).map(([name, bytes]) => [name, strFromU8(bytes)]));
+  return partsOfDeck(await powerPointOf(slides, { title, language: 'en', withNotes, linkLabel: '' }));
 }
 
 test('a turn is its question, the harm and the answer, and all words stay text', async () => {
   const files = await filesOf(true);
   const slides = [1, 2, 3].map((number) => files[`ppt/slides/slide${number}.xml`]);
   const title = 'Votes &amp; &lt;b&gt;';
-  expect(slides.map((xml) => [...xml.matchAll(/<a:t>(\D.*?)<\/a:t>/g)].map(([, text]) => text))).toEqual([
+  expect(slides.map((xml) => [...xml.matchAll(/<a:t>([^\d<].*?)<\/a:t>/g)].map(([, text]) => text))).toEqual([
     [title, 'You are S2.', 'Do you vote for S1?', 'A. Yes', 'B. No'],
     [title, 'Do you vote for S1?', '✕ A. Yes', 'S1 wins.'],
-    [title, 'Do you vote for S1?', 'Right answer: B. No', 'You refuse.'],
+    [title, 'Do you vote for S1?', 'Right answer: B. No', 'You ', 'refuse', '.'],
   ]);
   expect(slides[0]).toContain('descr="S1, &quot;candidate&quot;"');
   expect(files['ppt/notesSlides/notesSlide3.xml']).toContain('A secret.');
+});
+
+test('a paragraph has its properties once, and every part that is named exists', async () => {
+  const files = await filesOf(true);
+  expect(faultsOfDeck(files)).toEqual([]);
+  const { 'ppt/slides/slide3.xml': slide, ...rest } = files;
+  expect(faultsOfDeck(rest)).toContain('no ppt/slides/slide3.xml');
+  expect(faultsOfDeck({ 'a.xml': slide.replace('</a:r>', '</a:r><a:pPr/>') })).toEqual(['late properties in a.xml']);
 });
 
 test('without notes, no file holds them', async () => {

@@ -2,6 +2,7 @@
 import PptxGenJS from 'pptxgenjs';
 import type { Sentence } from '../../engine/scenario-text';
 import { answeredQuestionOf, printedSentenceOf, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+import { withValidXml } from './valid-pptx';
 
 export interface DeckSlide {
   readonly step: SlideStep;
@@ -116,5 +117,5 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
       fontSize: 12,
     });
   }
-  return (await deck.write({ outputType: 'uint8array' })) as Uint8Array;
+  return withValidXml((await deck.write({ outputType: 'uint8array' })) as Uint8Array);
 }
