@@ -33,9 +33,6 @@ export interface LevelPlayer extends ExercisePlayer<LevelState> {
   takeBack(): void;
 }
 
-/** Playback goes this many virtual microseconds past a consequence, so that it is visible. */
-const CONSEQUENCE_MARGIN = 3000;
-
 export function createLevelPlayer(store: AppStore, level: BeAServerLevel): LevelPlayer {
   const { player, play } = createExerciseStage<LevelState>(store);
   /** Plays from the last of these answers to what follows it. */
@@ -45,7 +42,7 @@ export function createLevelPlayer(store: AppStore, level: BeAServerLevel): Level
     const last = made.at(-1);
     const consequence = last?.isRight === false ? consequenceOfMistake(level, answers) : null;
     const due = consequence === null ? nextPendingLevelDecision(level, answers) : null;
-    const end = consequence === null ? level.until : consequence.at + CONSEQUENCE_MARGIN;
+    const end = consequence?.at ?? level.until;
     const state = { run, answers, made, due, consequence };
     play(
       last ? decisionStep(level, run, last.due) : clusterStep(level, run, level.from),

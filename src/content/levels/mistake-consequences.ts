@@ -14,7 +14,7 @@ interface Delay {
 }
 
 export type MistakeConsequence = {
-  /** When the consequence becomes visible. */
+  /** Where playback stops, because the consequence can be seen. */
   readonly at: Microseconds;
 } & (
   | { readonly type: 'broken'; readonly violation: Violation }
@@ -31,19 +31,22 @@ const MIN_NOTICEABLE_DELAY = 15 * MILLISECOND;
 /** Playback waits at most this long for a delayed event: there is nothing more to see. */
 const MAX_SHOWN_DELAY = 400 * MILLISECOND;
 
+/** Playback goes this far past a consequence, so that its effects have begun. */
+const MARGIN = 3 * MILLISECOND;
+
 /** @param answers the last one is wrong */
 export function consequenceOfMistake(level: BeAServerLevel, answers: LevelAnswers): MistakeConsequence {
   const since = answers[answers.length - 1].at;
   const end = level.until + SECOND;
   const wrong = levelRunWithAnswers(level, answers);
   const [violation] = findViolations(wrong, end);
-  if (violation !== undefined) return { type: 'broken', at: violation.at, violation };
+  if (violation !== undefined) return { type: 'broken', at: lastSightOf(violation, wrong), violation };
   const right = progressOf(levelRunWithAnswers(level, answers.slice(0, -1)), since, end);
   const now = progressOf(wrong, since, end);
   const lateness = (usual: Microseconds, late: Microseconds | null = null) =>
     late !== null && late - usual <= MIN_NOTICEABLE_DELAY
       ? null
-      : { usual, late, at: Math.min(late ?? end, usual + MAX_SHOWN_DELAY) };
+      : { usual, late, at: Math.min(late ?? end, usual + MAX_SHOWN_DELAY) + MARGIN };
   if (right.leader !== null) {
     const late = lateness(right.leader.at, now.leader?.at);
     if (late !== null) return { type: 'leader', server: right.leader.server, ...late };
@@ -55,6 +58,16 @@ export function consequenceOfMistake(level: BeAServerLevel, answers: LevelAnswer
     }
   }
   return { type: 'none', at: level.until };
+}
+
+/** Shortly after a violation, but before one of its servers changes the log or the role that shows it. */
+function lastSightOf({ at: broken, servers }: Violation, run: Run): Microseconds {
+  let last = broken + MARGIN;
+  simulateRaftRun(run, last, ({ at, server, before, after }) => {
+    const changes = before?.log !== after?.log || before?.role !== after?.role;
+    if (at > broken && changes && server !== null && servers.includes(server)) last = Math.min(last, at - 1);
+  });
+  return last;
 }
 
 interface Progress {

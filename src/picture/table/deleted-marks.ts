@@ -138,7 +138,9 @@ function placeBesideRow(
     const bottom = scene.note === null ? viewBox.y + viewBox.height : scene.note.y - (scene.note.lines * line) / 2;
     const room = (!isOuter ? table.gap : side < 0 ? edge - viewBox.y : bottom - edge) - skipped;
     const isTaken = taken.some((other) => Math.abs(other - edge - (side * table.gap) / 2) < table.gap / 2);
-    const height = isTaken ? 0 : Math.min(usual, room - 2 * MARGIN);
+    // What a wrong answer has deleted is the subject, so it is drawn even where it touches the rows.
+    const least = scene.view.isHarm ? MIN_HEIGHT : 0;
+    const height = isTaken ? 0 : Math.max(least, Math.min(usual, room - 2 * MARGIN));
     return { y: edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2), height };
   });
   return greatest(places, ({ height }) => Math.min(height, usual * 0.8)) ?? places[0];
