@@ -9,9 +9,12 @@ import { serverNotesAt } from './server-notes';
 export function ChallengeDescription({
   situation,
   frame,
+  wordOf = (command) => command,
 }: {
   readonly situation: ChallengeInstance;
   readonly frame: Frame;
+  /** Set if the picture shows words in place of commands. */
+  readonly wordOf?: ((command: string) => string) | undefined;
 }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { common } = useTexts();
@@ -23,7 +26,7 @@ export function ChallengeDescription({
         const entries = entriesBetween(log, base + 1, log.index).map(({ index, term, command }) =>
           common.labelled(
             term === 0 ? String(index) : contents.choices.entry(index, term),
-            logCommandLabel(command, contents.emptyEntry),
+            wordOf(logCommandLabel(command, contents.emptyEntry)),
           ),
         );
         return (

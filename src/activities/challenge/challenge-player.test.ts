@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { createChallengePlayer } from './challenge-player';
+import { withOwnValues } from './entry-words';
 
 async function begin(id: string, variant = 1, reduced = false) {
   const challenge = await findChallenge(id)?.load();
@@ -60,7 +61,7 @@ test('it plays how a choice can happen in a separate run', async () => {
   player.watch(made);
   pass(7500);
   expect(now()).toEqual(['revealed', made?.until]);
-  expect(store.getState().session.run).toBe(made?.run);
+  expect(store.getState().session.run).toBe(made && withOwnValues(made.run));
 });
 
 test('it asks again, while it plays and after the outcome, and stops when disposed', async () => {

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
-import { challengeInstanceOf, findChallenge } from '../../content/challenges';
-import { questionStep } from './challenge-steps';
+import { CHALLENGES, challengeInstanceOf, findChallenge } from '../../content/challenges';
+import { entriesBetween } from '../../engine/cluster-model';
+import { frameAt } from '../../engine/trace/frame-at';
+import { challengeListTexts } from '../../i18n/en/challenges/contents';
+import { traceOfStep } from '../../steps/step-stage';
+import { outcomeSteps, questionStep } from './challenge-steps';
 
 async function picturesOf(id: string) {
   const challenge = await findChallenge(id)?.load();
@@ -32,4 +36,27 @@ test.each([
   ['everybody-off', 3],
 ])('%s draws only %s of its five servers', async (id, count) => {
   for (const { focus } of await picturesOf(id)) expect(new Set(focus?.servers).size).toBe(count);
+});
+
+test.each(CHALLENGES.map(({ id }) => id))('in %s, entries that are drawn as words have a word each', async (id) => {
+  const challenge = await findChallenge(id)?.load();
+  if (challenge === undefined) throw new Error(`there is no challenge ${id}`);
+  for (const variant of [1, 2, 3]) {
+    const situation = challengeInstanceOf(challenge, variant);
+    const steps = outcomeSteps({ ...challenge, situation }, situation.play);
+    const { without = [] } = steps[0].picture ?? {};
+    if (!without.includes('keys') || without.includes('logs')) return;
+    const logs = steps.flatMap((step) => frameAt(traceOfStep(step), step.time).servers.map(({ log }) => log));
+    const writes = logs
+      .flatMap((log) => entriesBetween(log, 1, log.index))
+      .flatMap(({ command }) =>
+        command.type === 'client' && command.operation.type === 'put' ? { ...command, ...command.operation } : [],
+      );
+    const requests = new Set(writes.map(({ client, serial }) => `${client} ${serial}`));
+    const words = new Set(writes.map(({ value }) => challengeListTexts.values[Number(value) - 1] ?? value));
+    expect(words.size).toBe(requests.size);
+    // A choice that names a command would not follow a changed value.
+    const namesCommands = /←/.test(JSON.stringify(situation.parts));
+    expect(namesCommands && steps[0].run !== situation.play.run).toBe(false);
+  }
 });

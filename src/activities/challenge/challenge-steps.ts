@@ -5,11 +5,12 @@ import { coreTopicOf } from '../../content/core-topics';
 import { TOURS } from '../../content/tours/catalogue';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import type { RuleId } from '../../engine/raft';
-import { type AnyProtocolTypes, isServerToServerPacket, SECOND } from '../../engine/sim';
+import { type AnyProtocolTypes, type AnyRun, isServerToServerPacket, SECOND } from '../../engine/sim';
 import { recentHistory } from '../../picture/stage/scene/recent-history';
 import type { StagePart } from '../../picture/stage/stage-view';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
 import { pictureOfRun, traceOfStep } from '../../steps/step-stage';
+import { withOwnValues } from './entry-words';
 
 export interface PosedChallenge extends Omit<Challenge, 'draw'> {
   readonly situation: ChallengeInstance;
@@ -66,6 +67,8 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
   };
 }
 
+const drawnRun = (run: AnyRun, { without }: StepPicture) => (without?.includes('keys') ? withOwnValues(run) : run);
+
 const leavingOut = (picture: StepPicture, ...parts: StagePart[]): StepPicture => ({
   ...picture,
   without: [...(picture.without ?? []), ...parts],
@@ -93,7 +96,7 @@ const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boo
 export function questionStep(posed: PosedChallenge): Step {
   const { run, instant } = posed.situation;
   const picture = pictureOf(posed);
-  const step = { id: 'question', run, time: instant, sentence: SILENCE };
+  const step = { id: 'question', run: drawnRun(run, picture), time: instant, sentence: SILENCE };
   return {
     ...step,
     picture: { ...(needsCounts(posed) ? picture : leavingOut(picture, 'tallies')), isQuestion: true },
@@ -105,8 +108,9 @@ export function questionStep(posed: PosedChallenge): Step {
 const LONGEST_WITH_MESSAGES = 2 * SECOND;
 
 /** The first and the last picture of a stretch that shows the answer. */
-export function outcomeSteps(posed: PosedChallenge, { run, from, until }: RunSegment): [Step, Step] {
+export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }: RunSegment): [Step, Step] {
   const picture = pictureOf(posed);
+  const run = drawnRun(played, picture);
   const hidden: StagePart[] = needsCounts(posed) || RULES_THAT_COUNT.includes(posed.situation.rule) ? [] : ['tallies'];
   if (until - from > LONGEST_WITH_MESSAGES) hidden.push('messages');
   const question = questionStep(posed);

@@ -160,7 +160,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
             selection={null}
             onSelect={part?.form === 'one' && part.choices[0].type === 'server' ? pick : undefined}
           />
-          {!isRevealed && <ChallengeDescription situation={situation} frame={frame} />}
+          {!isRevealed && <ChallengeDescription situation={situation} frame={frame} wordOf={picture.wordOf} />}
           <ScreenReaderText announces={phase === 'running'} />
         </>
       ),

@@ -24,10 +24,10 @@ export const challengeTexts = {
   'figure-8': {
     ask: {
       overwritten:
-        'Entry {entry}, of term {old}, is on {holders} servers. Now the leader, {leader}, is cut off and crashes, and {last} runs first.',
+        'Entry {entry}, of term {old}, is on {holders} servers. The leader, {leader}, crashes before it copies any more, and {last} runs first.',
       committed:
         'Entry {entry}, of term {old}, is on {holders} servers. Next, {leader} copies a new entry to a majority and crashes, and {last} runs first.',
-      off: 'A rule is off: copies of old entries count. Entry {entry} is on {holders} servers. Now {leader} is cut off and crashes, and {last} runs first.',
+      off: 'A rule is off: copies of old entries count. Entry {entry} is on {holders} servers. {leader} crashes before it copies any more, and {last} runs first.',
     },
     parts: {
       committed: 'Does {leader} take entry {entry} for committed right now',

@@ -1,0 +1,39 @@
+/** Where a challenge hides keys, an entry is drawn as the word for its value. Different entries need different words. */
+import type { Operation } from '../../engine/cluster-model';
+import type { AnyRun, RecordedAction, Run } from '../../engine/sim';
+
+const known = new WeakMap<AnyRun, AnyRun>();
+
+/** The same course, but every entry of the table and every repeated write has a value of its own. */
+export function withOwnValues(run: AnyRun): AnyRun {
+  const changed = known.get(run) ?? renumbered(run as Run);
+  known.set(run, changed);
+  return changed;
+}
+
+const writtenBy = ({ action }: RecordedAction) =>
+  action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : null;
+
+function renumbered(run: Run): Run {
+  const written = run.actions.map(writtenBy);
+  let last = 0;
+  const freshWrite = (key: string): Operation => {
+    do last++;
+    while (written.includes(String(last)));
+    return { type: 'put', key, value: String(last) };
+  };
+  const ofTable: Record<string, Operation> = {};
+  const commandOf = (term: number, i: number) => {
+    ofTable[`${i} ${term}`] ??= freshWrite('x');
+    return ofTable[`${i} ${term}`];
+  };
+  const initial = run.config.initial?.map((state) => ({
+    ...state,
+    commands: state.commands ?? state.log.map(commandOf),
+  }));
+  const actions = run.actions.map(({ at, action }, i) => {
+    const isRepeated = action.type === 'clientRequest' && written[i] !== null && written.indexOf(written[i]) < i;
+    return { at, action: isRepeated ? { ...action, operation: freshWrite(action.operation.key) } : action };
+  });
+  return last === 0 ? run : { ...run, actions, config: { ...run.config, initial: initial ?? null } };
+}
