@@ -7,7 +7,7 @@ import {
 } from '../scenario-text/syntax/line-kinds';
 
 /**
- * A text without the lecturer's notes and marking guides. Above a scene's first step such a line is a table row, and
+ * A text without the lecturer's notes and marking guides, also those that `//` has disabled. Above a scene's first step such a line is a table row, and
  * stays. In a text with an error, it is more likely a misplaced note, and goes.
  */
 export function withoutNoteLines(text: string, hasError = false): string {
@@ -15,7 +15,9 @@ export function withoutNoteLines(text: string, hasError = false): string {
   return text.replace(/^.*$/gm, (typed) => {
     const line = withUsualMarks(typed);
     isInStep = beginsStep(line) || (isInStep && !SCENE_LINE.test(line) && !SECOND_CASE_LINE.test(line));
-    const keyword = isInStep || hasError ? stepLineOf(line)?.keyword : undefined;
+    const disabled = /^\/\/[/\s]*(.*)/.exec(line)?.[1];
+    const isNoRow = isInStep || hasError || disabled !== undefined;
+    const keyword = isNoRow ? stepLineOf(withUsualMarks(disabled ?? line))?.keyword : undefined;
     return keyword === 'note' || keyword === 'marking' ? '' : typed;
   });
 }

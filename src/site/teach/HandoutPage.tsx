@@ -30,6 +30,7 @@ import { importLinkCodec } from '../../store';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Button, Checkbox } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { NotesWarning } from './NotesWarning';
 
 interface HandoutContent {
   readonly texts: TeachPageTexts;
@@ -70,11 +71,12 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
     solutions: fields.get('solutions') !== '0',
     isSmall: fields.get('small') === '1',
   };
-  if (book !== undefined) return <Handout {...book} {...options} />;
+  if (book !== undefined) return <Handout {...book} {...options} address={lecture} />;
   return <PageLoadingFallback failed={failed} retry={retry} />;
 }
 
 interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
+  readonly address: string;
   readonly solutions: boolean;
   /** All steps, and not only the key steps. */
   readonly isWhole: boolean;
@@ -82,7 +84,8 @@ interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'>
   readonly isSmall: boolean;
 }
 
-function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWhole, isSmall }: HandoutProps) {
+function Handout(props: HandoutProps) {
+  const { texts, lecture, address, source, plan, notes, slides, solutions, isWhole, isSmall } = props;
   const title = plan?.title ?? lecture.notFound;
   useEffect(() => {
     document.title = `${title} · Raftarium`;
@@ -166,6 +169,7 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isWho
             </Button>
           </>
         )}
+        <NotesWarning lecture={address} />
       </div>
       <PageHeading>{title}</PageHeading>
       {plan === null ? null : (

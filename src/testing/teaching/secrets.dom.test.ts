@@ -88,6 +88,16 @@ test('a secret in any spelling reaches no outlet', async () => {
   );
 });
 
+test.each(['// note', '//备注', '、、 marking:', '  /// - Note'])(
+  '%j, which is disabled, reaches no outlet',
+  async (start) => {
+    const lesson = compileLesson(`${start} ${SECRET}\nservers 3\n> One.\n${start} ${SECRET}\n// A comment.`);
+    assert(lesson.ok, 'it is a lesson');
+    const outlets = JSON.stringify(await outletsOf(lesson.value));
+    expect([outlets.includes(SECRET), outlets.includes('A comment.')]).toEqual([false, true]);
+  },
+);
+
 test('the link of a text with an error loses a note above the first step, too', () => {
   expect(opened(addressOfExample(`servers 3\n- note: ${SECRET}\n> One.`, null, true))).not.toContain(SECRET);
 });

@@ -70,6 +70,8 @@ export const teachPageTexts = {
   licenceAbout:
     'Texts, pictures and code are under the MIT licence: copy them, change them, print them, sell them. Keep the notice “Copyright 2026 The Raftarium authors”.',
   withNotes: 'With notes',
+  addressHasNotes: 'The address of this page holds your notes, and a browser may print it.',
+  withoutNotes: 'Open it without them, for students',
   withSolutions: 'With solutions',
   twelveSteps: 'Twelve steps a page, not six',
   asSlides: 'Slides, one a page',

@@ -71,6 +71,8 @@ export const teachPageTexts: typeof english = {
   licenceAbout:
     '文字、图片和代码都采用 MIT 许可证：可以复制、修改、打印，也可以用来赚钱，只要保留“Copyright 2026 The Raftarium authors”这行声明。',
   withNotes: '附上备注',
+  addressHasNotes: '本页的网址里有你的备注，浏览器打印时也可能印出网址。',
+  withoutNotes: '打开不含备注的版本，发给学生',
   withSolutions: '附答案',
   twelveSteps: '每页十二步（默认六步）',
   asSlides: '幻灯片，每页一张',

@@ -1,0 +1,28 @@
+import { linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
+import { decodeLecture, encodeLecture, withoutSpeakerNotes } from '../../engine/share/lecture-file';
+import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
+
+/** The lecture as an address spells it, and the same without notes. Null if it has none. */
+function spellingsOf(source: LectureAddress['source'] | undefined): readonly [string, string] | null {
+  if (source?.type === 'own') {
+    const bare = linkWithoutSpeakerNotes(source.run);
+    return bare === source.run ? null : [source.run, bare];
+  }
+  const read = source?.type === 'named' ? decodeLecture(source.steps) : null;
+  if (source?.type !== 'named' || !read?.ok) return null;
+  const bare = encodeLecture(withoutSpeakerNotes(read.value));
+  return bare === encodeLecture(read.value) ? null : [source.steps, bare];
+}
+
+/** A page for students whose address holds the lecturer's notes says so, and links to one that does not. */
+export function NotesWarning({ lecture }: { readonly lecture: string }) {
+  const texts = useTexts(TEACH_PAGE_TEXTS);
+  const spellings = spellingsOf(parseLectureAddress(lecture)?.source);
+  if (spellings === null) return null;
+  return (
+    <p className="handout__warning">
+      {texts.addressHasNotes} <a href={window.location.hash.replace(...spellings)}>{texts.withoutNotes}</a>
+    </p>
+  );
+}
