@@ -1,7 +1,7 @@
 /** Finds likely mistakes in a lesson. The lesson still plays, so they are reported as notes, not as errors. */
 import { closestSpelling } from '../spelling-suggestions';
 import { harmlessOptionsIn } from './compile/harmless-options';
-import { excerpt, type ScenarioError, type ScenarioProblem } from './scenario-errors';
+import { excerpt, type ScenarioError } from './scenario-errors';
 import type { Lesson, ReadingNote } from './scenario-types';
 import { WORD_PLACEHOLDER } from './syntax/lesson-words';
 import { stepLineOf } from './syntax/line-kinds';
@@ -43,14 +43,25 @@ export const wrappedSentencesIn = (lines: readonly string[]): ReadingNote[] =>
     i > 0 && continues(lines[i - 1], text) ? { type: 'wrapped', line: i + 1, text: excerpt(text) } : [],
   );
 
+/** Whether a line that causes an error is the rest of the option above it. */
+function continuesOption(lines: readonly string[], line: number): boolean {
+  const [above = '', text = '', below = ''] = [lines[line - 2], lines[line - 1], lines[line]];
+  if (optionOf(above) === null || text === '' || isProse(text) || isComment(text)) return false;
+  return optionOf(below) !== null || (!endsSentence(above) && above.length > LONG_LINE);
+}
+
 /** A better error for a line that cannot be read because it continues a wrapped sentence; otherwise null. */
-export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError): ScenarioProblem | null {
+export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError): ScenarioError | null {
+  const wrapped = (line: number) => ({ type: 'wrapped', line, text: excerpt(lines[line - 1]) }) as const;
+  if (continuesOption(lines, error.line)) return wrapped(error.line);
+  // The rest of an option that reads like an action has ended the list of options.
+  if (error.type === 'strayOption' && continuesOption(lines, error.line - 1)) return wrapped(error.line - 1);
   const [above = '', line = ''] = [lines[error.line - 2], lines[error.line - 1]];
   const isLikeNoLine =
-    (error.type === 'unsayable' || (error.type === 'unknownLine' && error.hint === null)) &&
+    (error.type === 'unsayable' || (error.type === 'unknownLine' && (error.hint === null || error.isSentence))) &&
     isProse(above) &&
     !endsSentence(above);
-  return !isProse(line) && (isLikeNoLine || continues(above, line)) ? { type: 'wrapped', text: excerpt(line) } : null;
+  return !isProse(line) && (isLikeNoLine || continues(above, line)) ? wrapped(error.line) : null;
 }
 
 /** A word in braces. `{a}` and `{S1}` do not match, because they are more likely sets. */

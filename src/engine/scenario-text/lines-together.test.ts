@@ -161,3 +161,9 @@ describe('in random texts', () => {
     fc.assert(property, { numRuns: runsOf(200) });
   });
 });
+
+test.each(['nobody', 'S3'])('servers that time out together, only to %s, do not vote for each other', (audience) => {
+  const table = 'S1: 1, term 3\nS2: 1, term 1\nS3: 1, term 1, down';
+  const [{ run, end }] = lessonOrThrow(`${table}\nS1 and S2 time out, only to ${audience}`).scenes;
+  expect(clusterFacts(run, end).roles).toBe('c4 c2 down');
+});

@@ -64,6 +64,8 @@ export type ScenarioProblem =
         | 'sameStepName'
         | 'oneDetour'
         | 'timeInLine'
+        | 'aboveTable'
+        | 'allIncludes'
         | 'wrapped';
       readonly text: string;
     }

@@ -239,9 +239,14 @@ export class ExchangeRunner {
     const hears = this.servers.audienceOf(senders, only);
     const isAboutAll = type === 'goOn' || this.recorder.isLegacy;
     const isOwn = ({ from, to }: Packet) => isAboutAll || senders.includes(from) || senders.includes(to);
+    // Servers that time out together hear each other only if the line names them. Rivals for one term are let through,
+    // as they always were: they just refuse each other.
+    const areApart = only?.length === 0 || new Set(senders.map(this.servers.termOf)).size > 1;
+    const isNamed = this.servers.audienceOf([], type === 'timeout' && areApart && !isAboutAll ? only : null);
+    const isToRival = (packet: Packet) => senders.includes(packet.to) && !isAnswer(packet) && !isNamed(packet.to);
     return (packet) =>
       isServerToServerPacket(packet)
-        ? isOwn(packet) && (!hears(packet.to) || (lost.includes('replies') && isAnswer(packet)))
+        ? isOwn(packet) && (!hears(packet.to) || isToRival(packet) || (lost.includes('replies') && isAnswer(packet)))
         : lost.includes('answer') && isAnswer(packet) && (isAboutAll || (type !== 'request' && type !== 'retry'));
   }
 }

@@ -12,12 +12,12 @@ export function carryOutLink(line: LinkInstruction, recorder: RunRecorder, serve
   const { change } = line;
   const { cluster } = recorder;
   const pairs = (senders: readonly ServerId[], receivers: readonly ServerId[]) =>
-    senders.flatMap((from) =>
-      receivers.map((to) => (from === to ? refuse({ type: 'namedTwice', server: servers.name(to) }) : { from, to })),
-    );
+    senders.flatMap((from) => receivers.flatMap((to) => (from === to ? [] : { from, to })));
   const [senders, receivers] = [servers.ids(line.from), servers.ids(line.to)];
   const links = [...pairs(senders, receivers), ...(line.isBothWays ? pairs(receivers, senders) : [])];
-  const ends = { server: servers.name(senders[0]), other: servers.name(receivers[0]) };
+  // In `cut S1 to all`, S1 is among the receivers, and has no link to itself.
+  const [first = refuse({ type: 'namedTwice', server: servers.name(senders[0]) })] = links;
+  const ends = { server: servers.name(first.from), other: servers.name(first.to) };
 
   if (change === 'drop' || change === 'duplicate' || change === 'deliver') {
     const flights = allMessagesInFlight(cluster).filter(

@@ -16,7 +16,9 @@ import { subjectOf } from '../syntax/sentences';
 import { normalize } from '../syntax/typography';
 import { highestTermOf } from '../tables/assumed-terms';
 import { initialStatesOf } from '../tables/table';
+import { arithmeticNotesIn } from './arithmetic-notes';
 import { InstructionRunner, startsFromSending } from './carry-out';
+import { DecisionNotes } from './decision-notes';
 import { judgeOption } from './judge-turn';
 import { RunRecorder } from './run-recorder';
 import { highestIndexIn } from './step-subject';
@@ -116,12 +118,13 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   const isTimed = isExact || types.includes('waitUntil');
   const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(told)];
   const runner = new InstructionRunner(recorder, names, isExact);
-  const notes = [...scene.notes];
+  const notes = [...scene.notes, ...arithmeticNotesIn(scene, linesOfScene(scene))];
+  const decisions = new DecisionNotes(recorder, names);
   const play = (lines: readonly NumberedInstruction[]) => {
-    for (const { line, instruction } of lines) {
+    for (const [i, { line, instruction }] of lines.entries()) {
       later.shift();
       atLine(line, () => {
-        runner.carryOut(instruction);
+        decisions.watch(lines, i, () => runner.carryOut(instruction));
         if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.exchanges.goHalfWay();
       });
       notes.push(...runner.notes.splice(0).map((note) => ({ ...note, line })));
@@ -154,6 +157,7 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   });
   const { unaskedLosses, now: end } = recorder;
   const run = recorder.finish();
+  notes.push(...decisions.notesAt(run, end, buttons.length > 0 || figure.sandbox || told.some(({ goal }) => goal)));
   // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
     if (halfWay === null) return now;

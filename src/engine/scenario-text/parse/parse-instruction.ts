@@ -115,7 +115,13 @@ function commandOf(text: string, names: readonly string[]): Instruction | null {
   const link = linkOf(text, names);
   if (link) return link;
   const cut = /^cut (?:off )?(.+)$/i.exec(text);
-  if (cut) return { type: 'cut', groups: cut[1].split('|').map(many) };
+  if (cut) {
+    const sides = cut[1].split('|');
+    const others = sides.map((side) => side.trim()).filter((side) => !meansAll(names, side));
+    if (others.length > 0 && others.length < sides.length)
+      refuse({ type: 'allIncludes', text: excerpt(others.join(' | ')) });
+    return { type: 'cut', groups: sides.map(many) };
+  }
   const wait = new RegExp(`^wait (until )?${DURATION}$`, 'i').exec(text);
   if (wait) {
     const duration = durationOf(wait[2], wait[3]);

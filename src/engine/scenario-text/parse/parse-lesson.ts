@@ -47,8 +47,8 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
     return reader.finish();
   });
   if (!read.ok) {
-    const { error } = read;
-    return atLine(error.line, () => refuse(wrappedSentenceAt(lines, error) ?? error));
+    const error = wrappedSentenceAt(lines, read.error) ?? read.error;
+    return atLine(error.line, () => refuse(error));
   }
   const notes = [...wrappedSentencesIn(lines), ...strayPlaceholdersIn(lines, reader.wordLine)];
   const scenes = read.value.scenes.map((scene, i, all) => {

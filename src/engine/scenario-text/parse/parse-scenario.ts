@@ -175,7 +175,11 @@ export class SceneReader {
     } else if (VIEW_LINE.test(text)) {
       (this.step?.views ?? this.views).push({ line, text });
     } else if (text !== '') {
+      const [above] = this.tableLines.length === 0 ? this.setup : [];
       this.addSetting({ line, text });
+      // A heading such as "Before the crash" reads like a line that makes something happen.
+      if (above && this.tableLines.length > 0)
+        atLine(above.line, () => refuse({ type: 'aboveTable', text: excerpt(above.text) }));
       if (this.hasBegun) refuse({ type: 'lateSetup' });
     }
   }

@@ -84,7 +84,7 @@ function describeProblem(problem: ScenarioProblem): string {
           : `A cluster has at most nine servers, and this one has ${problem.count}.`;
     case 'unknownLine':
       if (problem.hint !== null) return `“${problem.text}” is not understood. Such a line reads “${problem.hint}”.`;
-      return `“${problem.text}” is not understood. ${problem.isSentence ? 'A sentence begins with “>”.' : 'A text cannot say that: there is no such line.'}`;
+      return `“${problem.text}” is not understood. ${problem.isSentence ? 'A sentence begins with “>”.' : 'No known line is like it.'}`;
     case 'unsayable':
       return `A text cannot say “${problem.text}”. ${UNSAYABLE[problem.topic]}`;
     case 'clockRate':
@@ -129,6 +129,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.text}” is not understood. Try “until S2 answers” or “until entry 3 commits”.`;
     case 'lateSetup':
       return 'Servers and options come before the first thing that happens. The line “scene” begins another cluster.';
+    case 'aboveTable':
+      return `“${problem.text}” stands above the servers. If it is a heading, begin it with “#”. If it should happen, put it below them.`;
+    case 'allIncludes':
+      return `“all” includes ${problem.text}. Leave it out: “cut ${problem.text}” cuts these off from the rest.`;
     case 'wrapped':
       return describeWrapped(problem.text);
     case 'strayOption':
@@ -262,6 +266,12 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
     `${text} does not lead and knows no leader, so it turns the request away. To make it the leader, write “elect ${text}” first.`,
   unknownStep: (text, hint) => `There is no step “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
   moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
+  neverDecided: (text) =>
+    `${text} never gets to decide this. A decision applies to what comes next, so put it before the line that brings it about.`,
+  decidedLate: (text) =>
+    `${text} decides this the next time, not for the line above. If you mean that line, put the decision before it.`,
+  appendsText: (text, key) => `“${text}” appends text: 5 and 1 make 51. To add one, write ${key}++.`,
+  storesText: (text, key) => `“${text}” stores these characters, and calculates nothing. To add one, write ${key}++.`,
   cross: (text) => `“${text}” marks this option as right. Leave the box of a wrong option empty.`,
   wrapped: describeWrapped,
   placeholder: (text) =>

@@ -76,7 +76,7 @@ function describeProblem(problem: ScenarioProblem): string {
           : `集群最多 9 个节点，这里是 ${problem.count} 个。`;
     case 'unknownLine':
       if (problem.hint !== null) return `看不懂“${problem.text}”。可以这样写：“${problem.hint}”。`;
-      return `看不懂“${problem.text}”。${problem.isSentence ? '解说的句子要以“>”开头。' : '文本里没有这种写法，这件事写不出来。'}`;
+      return `看不懂“${problem.text}”。${problem.isSentence ? '解说的句子要以“>”开头。' : '找不到相近的写法。'}`;
     case 'unsayable':
       return `“${problem.text}”在文本里写不出来。${UNSAYABLE[problem.topic]}`;
     case 'clockRate':
@@ -121,6 +121,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return `看不懂“${problem.text}”。可以写“直到 S2 回复”或“直到条目 3 提交”。`;
     case 'lateSetup':
       return '节点和选项要写在第一个动作之前。要换一个集群，先写一行“场景”。';
+    case 'aboveTable':
+      return `“${problem.text}”写在了节点前面。如果是标题，请以“#”开头；如果是要发生的事，请移到节点后面。`;
+    case 'allIncludes':
+      return `“全部”已经包含 ${problem.text}。去掉它就行：“隔离 ${problem.text}”会把这些节点和其余节点分开。`;
     case 'wrapped':
       return describeWrapped(problem.text);
     case 'strayOption':
@@ -252,6 +256,10 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   knowsNoLeader: (text) => `${text} 不是领导者，也不知道谁是，所以拒绝了请求。想让它当领导者，先写“${text} 当选”。`,
   unknownStep: (text, hint) => `没有“${text}”这一步。${hint === undefined ? '' : `是不是 ${hint}？`}`,
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
+  neverDecided: (text) => `${text} 一直没有机会做这个决定。决定只对之后的事起作用，请把它写在引出它的那一行前面。`,
+  decidedLate: (text) => `${text} 下一次才会这样决定，管不到上一行。如果指的是上一行，请把决定写在它前面。`,
+  appendsText: (text, key) => `“${text}”是在末尾追加文字：5 接上 1 是 51。要加一，请写 ${key}++。`,
+  storesText: (text, key) => `“${text}”只会原样存下这几个字符，不做计算。要加一，请写 ${key}++。`,
   cross: (text) => `打了“${text}”的选项被当作正确答案。错误选项的方框请留空。`,
   wrapped: describeWrapped,
   placeholder: (text) => `“${text}”会原样显示。只有句子和命令里的 {word} 会被替换，而且前面要有“读者的词 茶”这样一行。`,

@@ -1,0 +1,65 @@
+/** A line such as `S2 refuses the vote` decides what comes next. Authors often take it for a report of what has been. */
+import type { DecisionId } from '../../raft';
+import { MILLISECOND, type Microseconds, type Run, simulateRaftRun } from '../../sim';
+import type { Instruction, InstructionOf, NumberedInstruction, ReadingNote } from '../scenario-types';
+import type { RunRecorder } from './run-recorder';
+
+const SENDS_ENTRIES = ['request', 'retry', 'heartbeats', 'copy'] as const;
+
+/** The lines that lead to a decision. */
+const OCCASIONS: Partial<Record<DecisionId, readonly Instruction['type'][]>> = {
+  grantVote: ['timeout', 'askVote', 'elect'],
+  acceptEntries: SENDS_ENTRIES,
+  keepEntries: SENDS_ENTRIES,
+  commitEntries: SENDS_ENTRIES,
+};
+
+/** Messages that are under way when a scene ends have arrived by then. */
+const AFTER_THE_END = 100 * MILLISECOND;
+
+interface Dictated {
+  readonly line: number;
+  readonly decision: InstructionOf<'decide'>['decision'];
+  readonly server: string;
+  /** It follows a line that would have led to it, and that is over. */
+  readonly isLate: boolean;
+  isReplaced: boolean;
+}
+
+export class DecisionNotes {
+  private readonly recorder: RunRecorder;
+  private readonly names: readonly string[];
+  private readonly dictated: Dictated[] = [];
+
+  constructor(recorder: RunRecorder, names: readonly string[]) {
+    this.recorder = recorder;
+    this.names = names;
+  }
+
+  /** Carries out one of the lines of a step, and remembers it if it decides. */
+  watch(lines: readonly NumberedInstruction[], i: number, carryOut: () => void): void {
+    const { line, instruction } = lines[i];
+    const { cluster, isQuiet } = this.recorder;
+    const before = cluster.decided ?? [];
+    carryOut();
+    if (instruction.type !== 'decide') return;
+    const { decision } = instruction;
+    const id = cluster.decided?.find((one) => one.decision === decision)?.server ?? 0;
+    const replaced = before.find((one) => one.server === id && one.decision.type === decision.type)?.decision;
+    for (const one of this.dictated) one.isReplaced ||= one.decision === replaced;
+    const previous = lines.slice(0, i).findLast((one) => one.instruction.type !== 'decide')?.instruction.type;
+    const isLate = isQuiet && (OCCASIONS[decision.type] ?? []).some((type) => type === previous);
+    this.dictated.push({ line, decision, server: this.names[id - 1] ?? `S${id}`, isLate, isReplaced: false });
+  }
+
+  /** @param goesOn the reader moves on from the end of the scene, and may yet bring a decision about */
+  notesAt(run: Run, end: Microseconds, goesOn: boolean): ReadingNote[] {
+    const isOpen = this.recorder.cluster.decided !== undefined && !goesOn;
+    const atEnd = isOpen ? simulateRaftRun(run, end) : null;
+    const open = (atEnd?.flights.length ? simulateRaftRun(run, end + AFTER_THE_END) : atEnd)?.decided ?? [];
+    return this.dictated.flatMap(({ line, decision, server: text, isLate, isReplaced }): ReadingNote[] => {
+      if (isReplaced || open.some((one) => one.decision === decision)) return [{ type: 'neverDecided', line, text }];
+      return isLate ? [{ type: 'decidedLate', line, text }] : [];
+    });
+  }
+}
