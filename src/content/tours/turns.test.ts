@@ -29,12 +29,23 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     { roles: 'down f2 l2 f2 f2', terms: '111 112 112 112 112', answers: 'tea / ?', broken: LOST },
     { terms: '111 111 111 111 111', answers: 'tea / ' },
   ],
-  'turn-append': [{ values: 'cake cake honey', commits: '3 3 3', broken: 'logMatching' }, { terms: '1133 1133 112' }],
-  'turn-append-2': [{ values: 'tea cake cake', commits: '2 2 2', broken: 'logMatching' }, { terms: '1 111 11' }],
+  'turn-append': [
+    { values: 'cake cake honey', commits: '3 3 3', broken: 'logMatching stateMachineSafety' },
+    { terms: '1133 1133 112' },
+  ],
+  'turn-append-2': [
+    { values: 'tea cake cake', commits: '2 2 2', broken: 'logMatching stateMachineSafety' },
+    { terms: '1 111 11' },
+  ],
   'turn-delete': [
     { roles: 'down f4 l4', words: 'milk jam tea / milk jam / milk jam cake honey', answers: 'tea', broken: LOST },
     { words: 'milk jam tea / milk jam / milk jam tea' },
-    { words: 'milk jam tea / milk jam / milk tea', values: 'jam - tea', commits: '2 0 2' },
+    {
+      words: 'milk jam tea / milk jam / milk tea',
+      values: 'jam - tea',
+      commits: '2 0 2',
+      broken: 'stateMachineSafety',
+    },
   ],
   'turn-delete-2': [
     { roles: 'down l2 f2', words: 'jam cake tea / jam cake / jam', broken: LOST },
