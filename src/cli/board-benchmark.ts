@@ -31,12 +31,12 @@ const OPENINGS = ['', '21-32', 'w1-12-13'];
 export function slowestHintMs(): number {
   const puzzles = Object.keys(puzzleTexts).flatMap((id) => builtInPuzzle(id, puzzleTexts, 'en') ?? []);
   const times = puzzles
-    .filter(({ start }) => start.hosts.length <= 4)
+    .filter(({ start, isDare }) => start.hosts.length <= 4 && !isDare)
     .flatMap((puzzle) =>
       OPENINGS.map((opening) => {
         const moves = movesOf(replay(puzzle, parseMoves(opening)));
         const started = process.cpuUsage();
-        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves, isDare: puzzle.isDare });
+        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves });
         const { user, system } = process.cpuUsage(started);
         return (user + system) / 1000;
       }),

@@ -1,5 +1,5 @@
 /** The hints of a puzzle, in their order: the author's words, how many moves remain, and a move. */
-import { type Advice, type BoardMove, formatMoves } from '../../engine/board';
+import { type Advice, type BoardMove, formatMoves, type Puzzle } from '../../engine/board';
 
 export type Hint =
   | { readonly type: 'words'; readonly text: string }
@@ -21,9 +21,10 @@ export interface Hints {
 const hintOf = (advice: Advice): Hint =>
   advice.type === 'way' ? { type: 'distance', moves: advice.moves.length } : advice;
 
-/** @param written the author's hints */
-export function nextHint({ hint, seen, advice }: Hints, written: readonly string[]): Hints {
-  const read = hint?.type === 'none' ? 0 : seen;
+/** Where no way is known, the author's hints begin again. */
+export function nextHint({ hint, seen, advice }: Hints, { task, isDare }: Puzzle): Hints {
+  const written = task.hints ?? [];
+  const read = hint?.type === 'none' || (isDare && seen === written.length) ? 0 : seen;
   if (read < written.length) return { hint: { type: 'words', text: written[read] }, seen: read + 1, advice };
   if (advice === null) return { hint: { type: 'searching' }, seen, advice };
   if (advice.type === 'way' && (hint?.type === 'distance' || hint?.type === 'move'))

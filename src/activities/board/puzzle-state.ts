@@ -89,7 +89,7 @@ export function puzzleReducer(state: PuzzleState, action: PuzzleAction): PuzzleS
       return { ...earlier, clip: { steps: stepsOfPositions(positions, pictureOfPuzzle(puzzle)), isRewind: true } };
     }
     case 'hint':
-      return { ...state, ...nextHint(state, puzzle.task.hints ?? []) };
+      return { ...state, ...nextHint(state, puzzle) };
     case 'advice':
       return action.game === game ? { ...state, ...withAdvice(state, action.advice) } : state;
     case 'pick': {

@@ -8,7 +8,7 @@ import { useBoardTask } from './useBoardTask';
 /** Finds a way on from her position, once she has asked for a hint there. */
 export function useAdvice(state: PuzzleState, dispatch: (action: PuzzleAction) => void): void {
   const { puzzle, game } = state;
-  const input = needsAdvice(state) ? { text: puzzle.lesson.text, moves: movesOf(game), isDare: puzzle.isDare } : null;
+  const input = needsAdvice(state) && !puzzle.isDare ? { text: puzzle.lesson.text, moves: movesOf(game) } : null;
   const { output, hasFailed } = useBoardTask('adviseOnPuzzle', input);
   const isWaiting = state.hint?.type === 'searching';
   useEffect(() => {

@@ -1,5 +1,6 @@
 /** A cluster between two moves. Every move is carried out by the scenario compiler, on the one simulator. */
 import type { Entry } from '../cluster-model';
+import { knownAtStart } from '../invariants/known-at-start';
 import { continueRun } from '../scenario-text/compile/compile-scenario';
 import type { ScenarioResult } from '../scenario-text/scenario-errors';
 import {
@@ -75,8 +76,8 @@ export function playMove(from: Position, move: BoardMove, spelling: Spelling): S
 
 /** Whether any server has committed the entry so far, although all may have forgotten that. */
 export function wasCommitted({ run, time }: Position, entry: Entry): boolean {
-  let was = createRaftCluster(run).hosts.some(
-    ({ server }) => server.commitIndex >= entry.index && holdsEntry(server.log, entry),
+  let was = knownAtStart(createRaftCluster(run)).some(
+    ({ log, commitIndex }) => commitIndex >= entry.index && holdsEntry(log, entry),
   );
   // With a rule off, a commitIndex may come to cover another entry, so this goes by what was applied.
   simulateRaftRun(run, time, ({ events }) => {

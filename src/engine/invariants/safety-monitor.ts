@@ -41,20 +41,18 @@ export interface SafetyMonitor {
 
 /**
  * @param start the cluster before its first transition
- * @param unproven the properties that a recording contains too little to check
+ * @param unproven the properties to leave out, such as those that a recording contains too little to check
  */
 export function createSafetyMonitor(start: SimulatedCluster, unproven: readonly PropertyId[] = []): SafetyMonitor {
-  const ofLogs = [
-    new ElectionSafetyCheck(start),
-    new LeaderAppendOnlyCheck(),
-    new LogMatchingCheck(start),
-    new LeaderCompletenessCheck(start),
+  const all: [PropertyId, SafetyPropertyCheck][] = [
+    ['electionSafety', new ElectionSafetyCheck(start)],
+    ['leaderAppendOnly', new LeaderAppendOnlyCheck()],
+    ['logMatching', new LogMatchingCheck(start)],
+    ['leaderCompleteness', new LeaderCompletenessCheck(start)],
+    ['stateMachineSafety', new StateMachineSafetyCheck(start)],
   ];
-  return new PropertyMonitor(
-    [...ofLogs, new StateMachineSafetyCheck(start)],
-    new LinearizabilityCheck(historyBefore(start)),
-    unproven,
-  );
+  const checks = all.flatMap(([property, check]) => (unproven.includes(property) ? [] : check));
+  return new PropertyMonitor(checks, new LinearizabilityCheck(historyBefore(start)), unproven);
 }
 
 /** The first violation of each property in a run up to a time, in order; at most `most` of them. */

@@ -92,24 +92,16 @@ export interface SafetyPropertyCheck {
   clone(): SafetyPropertyCheck;
 }
 
-const NOTHING = {
-  server: null,
-  client: null,
-  term: 0,
-  other: null,
-  index: 0,
-  entryTerm: 0,
-  operation: null,
-  value: null,
-} as const;
-
 /** A step of a proof. Omitted fields do not apply. */
 export function createProofStep(
   role: ProofStepRole,
   { at, seq }: Pick<Transition, 'at' | 'seq'>,
   facts: Partial<ProofStep>,
 ): ProofStep {
-  return { ...NOTHING, ...facts, role, at, seq };
+  // Field by field is much faster than spreading, and the board's search makes a step for every vote.
+  const { server = null, client = null, term = 0, other = null, index = 0, entryTerm = 0 } = facts;
+  const { operation = null, value = null } = facts;
+  return { server, client, term, other, index, entryTerm, operation, value, role, at, seq };
 }
 
 /** @param proof in any order */

@@ -28,7 +28,7 @@ export type Advice =
     };
 
 /** How many positions a hint looks at. That is enough for Figure 8 with three servers, from its start. */
-const HINT_POSITIONS = 20_000;
+const HINT_POSITIONS = 30_000;
 /** For the author's solution, and for each earlier position that she might go back to. */
 const SIDE_POSITIONS = { known: 8000, earlier: 1500 };
 
@@ -70,8 +70,6 @@ function* wayOn(puzzle: Puzzle, game: Game, positions: number): Generator<unknow
 export function* adviseOnPuzzle(input: {
   readonly text: string;
   readonly moves: readonly BoardMove[];
-  /** No earlier position has a win either. */
-  readonly isDare?: boolean;
 }): Generator<unknown, Advice, void> {
   const puzzle = puzzleIn(input.text);
   let game: Game = [];
@@ -82,9 +80,7 @@ export function* adviseOnPuzzle(input: {
   const { way, covered } = yield* wayOn(puzzle, game, HINT_POSITIONS);
   if (way !== null) return { type: 'way', moves: way };
   const canBeWon =
-    game.length > 0 &&
-    !input.isDare &&
-    (puzzle.solution !== null || (yield* wayOn(puzzle, [], HINT_POSITIONS)).way !== null);
+    game.length > 0 && (puzzle.solution !== null || (yield* wayOn(puzzle, [], HINT_POSITIONS)).way !== null);
   let [good, bad] = [0, game.length];
   while (canBeWon && bad - good > 1) {
     const middle = Math.ceil((good + bad) / 2);

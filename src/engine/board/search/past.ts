@@ -4,8 +4,9 @@
  */
 import { type Entry, entryAt, type Log, type ServerId, type Term } from '../../cluster-model';
 import type { PropertyId } from '../../invariants';
+import { knownAtStart } from '../../invariants/known-at-start';
 import type { PuzzleGoal } from '../../scenario-text/scenario-types';
-import type { ServerHost, Transition } from '../../sim';
+import type { SimulatedCluster, Transition } from '../../sim';
 
 /** Each part is null if the goal does not depend on it. */
 export interface Past {
@@ -20,11 +21,9 @@ export interface Past {
   readonly history: string | null;
 }
 
-export function pastAtStart(hosts: readonly ServerHost[], goal: PuzzleGoal): Past {
+export function pastAtStart(start: SimulatedCluster, goal: PuzzleGoal): Past {
   const ifFor = <T>(property: PropertyId, part: T) => (goal === 'anything' || goal === property ? part : null);
-  const leaders = hosts.flatMap(({ id, server }) =>
-    server.role === 'leader' ? { server: id, term: server.currentTerm } : [],
-  );
+  const leaders = knownAtStart(start).filter(({ hasLed }) => hasLed);
   return {
     leaders: ifFor('electionSafety', leaders),
     logs: ifFor('logMatching', []),

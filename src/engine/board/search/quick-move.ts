@@ -124,9 +124,9 @@ class QuickMove implements EffectSink {
   }
 
   private result(): QuickPosition {
-    const { origin, goal, words, reads, wipes } = this.from;
+    const { origin, words, reads, wipes } = this.from;
     const { cluster, monitor, past, isWon } = this;
-    return { origin, goal, hosts: cluster.hosts, monitor, past, time: cluster.time, words, reads, wipes, isWon };
+    return { origin, hosts: cluster.hosts, monitor, past, time: cluster.time, words, reads, wipes, isWon };
   }
 
   /** A host that may be changed. The others are shared with the earlier state. */
@@ -156,7 +156,7 @@ class QuickMove implements EffectSink {
   }
 
   private observe(host: ServerHost | null, before: Transition['before'], events: readonly TransitionEvent[]): void {
-    const { cluster, from } = this;
+    const { cluster } = this;
     const transition: Transition = {
       seq: cluster.time,
       at: cluster.time,
@@ -171,8 +171,7 @@ class QuickMove implements EffectSink {
       before,
       after: host && summaryOf(host),
     };
-    for (const { property } of this.monitor.observe(transition, cluster))
-      this.isWon ||= from.goal === 'anything' || from.goal === property;
+    if (this.monitor.observe(transition, cluster).length > 0) this.isWon = true;
     this.past = pastAfter(this.past, transition);
   }
 

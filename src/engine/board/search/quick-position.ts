@@ -1,4 +1,5 @@
 /** A position as the search holds it: the servers and the safety checks, without a run. */
+import { SAFETY_PROPERTY_IDS } from '../../invariants/property-ids';
 import { createSafetyMonitor, type SafetyMonitor } from '../../invariants/safety-monitor';
 import type { PuzzleGoal } from '../../scenario-text/scenario-types';
 import {
@@ -15,8 +16,8 @@ import { type Past, pastAfter, pastAtStart } from './past';
 export interface QuickPosition {
   /** Where the search began. It has the network and the options, which no move changes. */
   readonly origin: SimulatedCluster;
-  readonly goal: PuzzleGoal;
   readonly hosts: readonly ServerHost[];
+  /** It checks only what the goal asks to break. */
   readonly monitor: SafetyMonitor;
   readonly past: Past;
   readonly time: Microseconds;
@@ -29,13 +30,16 @@ export interface QuickPosition {
 
 export function quickPositionAt({ run, time }: Position, goal: PuzzleGoal): QuickPosition {
   const origin = createRaftCluster(run);
-  const monitor = createSafetyMonitor(origin);
-  let past = pastAtStart(origin.hosts, goal);
+  const monitor = createSafetyMonitor(
+    origin,
+    goal === 'anything' ? [] : SAFETY_PROPERTY_IDS.filter((id) => id !== goal),
+  );
+  let past = pastAtStart(origin, goal);
   advanceCluster(origin, run, time, (transition) => {
     monitor.observe(transition, origin);
     past = pastAfter(past, transition);
   });
-  return { origin, goal, hosts: origin.hosts, monitor, past, time, words: [], reads: 0, wipes: 0, isWon: false };
+  return { origin, hosts: origin.hosts, monitor, past, time, words: [], reads: 0, wipes: 0, isWon: false };
 }
 
 /** Whether the servers differ only in what they have stored and heard, so that their names do not matter. */

@@ -103,6 +103,11 @@ describe('the key of a position', () => {
   });
 });
 
+test('what the table has committed can be lost', () => {
+  const text = 'without last-term-comparison\nS1: 1 1 1\nS2: 1 2 |\nS3: 1 2 |\n> Win.\ngoal leader-completeness';
+  expect(formatMoves(search(text, 3).way ?? [])).toMatch(/^12(-12)?$/);
+});
+
 describe.each(PUZZLES.filter(({ id }) => id !== 'raft' && id !== 'figure-8-five'))('the puzzle $id', ({ id }) => {
   test('is won by the search in as many moves as its solution, and in no fewer', () => {
     const puzzle = puzzleIn(en[id]);
