@@ -10,7 +10,9 @@ const STAGE = '[data-server="1"]';
 /** Typed by route, so that a new page has to be listed. Each address comes with something that only that page shows. */
 export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: string, selector: string])[]>> = {
   home: [['#home', `.hero ${STAGE}`]],
-  learn: [['#learn', 'a[href^="#story="]']],
+  learn: [['#learn', '.contents__picture .stage-svg']],
+  games: [['#games', 'a[href^="#puzzle="]']],
+  reference: [['#reference', 'a[href="#story=paxos"]']],
   story: randomSample(CHAPTERS, 3).map(({ id }) => [`#story=${id}`, '.tour__sentence']),
   play: [
     ['#play', STAGE],

@@ -114,7 +114,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'lazy-lecture-components',
       'LazyNextStepLink',
       'OpeningPicture',
-      'ChaptersPage',
+      'StoryPage',
     ),
   },
   { name: 'reader', test: modules('LessonScene', 'ReaderControls') },

@@ -1,7 +1,6 @@
 /** What a reader of the tours can answer. */
 
 import { type ChapterStepRef, chapterStepRef as step } from './faq/faq-types';
-import type { LevelId } from './levels/level-ids';
 
 export interface CoreTopic {
   readonly id: 'elections' | 'logs' | 'safety' | 'clients' | 'growth';
@@ -58,20 +57,3 @@ export const CORE_CHALLENGE_IDS: readonly string[] = CORE_TOPICS.flatMap(({ chal
 
 export const coreTopicOf = (challenge: string): CoreTopic | undefined =>
   CORE_TOPICS.find(({ challenges }) => challenge in challenges);
-
-interface Exercises {
-  readonly challenges: readonly string[];
-  readonly levels: readonly LevelId[];
-}
-
-export const TOUR_EXERCISES: Readonly<Record<string, Exercises>> = {
-  tour: { challenges: ['first-candidate', 'whose-answer', 'healing'], levels: ['first-vote', 'own-election'] },
-  'tour-2': {
-    challenges: ['wrong-next-index', 'long-log', 'figure-8'],
-    levels: ['conflicting-entries', 'stale-log'],
-  },
-  'tour-3': {
-    challenges: ['twice', 'stale-read', 'safe-read', 'slow-votes', 'snapshot-gap', 'joint-majority'],
-    levels: [],
-  },
-};

@@ -2,7 +2,7 @@
 
 export interface PuzzleEntry {
   readonly id: string;
-  /** The step that teaches the rule, as `TOUR/STEP`. The part with that step offers the puzzle at its end. */
+  /** The step that teaches the rule, as `TOUR/STEP`. */
   readonly taughtAt?: string;
 }
 
@@ -35,9 +35,3 @@ export const findPuzzle = (id: string): (PuzzleEntry & { readonly id: PuzzleId }
 /** The first puzzle that is not solved, after this one if any is given. */
 export const nextPuzzleOf = (solved: object, after?: string): PuzzleId | undefined =>
   PUZZLES.slice(PUZZLES.findIndex(({ id }) => id === after) + 1).find(({ id }) => !(id in solved))?.id;
-
-/** The puzzles whose rules these steps of a tour teach. */
-export const puzzlesTaughtIn = (tour: string, stepIds: readonly string[]): PuzzleId[] =>
-  PUZZLES.flatMap((puzzle) =>
-    'taughtAt' in puzzle && stepIds.some((step) => puzzle.taughtAt === `${tour}/${step}`) ? puzzle.id : [],
-  );

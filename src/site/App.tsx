@@ -220,9 +220,13 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'home':
       return <PAGES.home key={route.run} sent={route.run} />;
     case 'learn':
-      return <PAGES.learn place={null} />;
+      return <PAGES.learn />;
+    case 'games':
+      return <PAGES.games />;
+    case 'reference':
+      return <PAGES.reference />;
     case 'story':
-      return <PAGES.learn place={route} />;
+      return <PAGES.story link={route} />;
     case 'questions':
       return <PAGES.questions id={route.question} />;
     case 'embed':
@@ -244,7 +248,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'levels':
       return <PAGES.levels />;
     case 'server':
-      return <PAGES.server id={route.level} tour={route.tour} />;
+      return <PAGES.server id={route.level} />;
     case 'lecture':
       return <PAGES.lecture address={route.address} />;
     case 'teach':

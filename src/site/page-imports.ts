@@ -53,7 +53,6 @@ const page =
     return component;
   };
 
-const learn = page(async () => (await import('./chapters/ChaptersPage')).ChaptersPage);
 const challenges = page(
   async () => (await import('./challenges/ChallengesPage')).ChallengesPage,
   [CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS],
@@ -65,8 +64,13 @@ const teach = page(
 
 export const PAGE_IMPORTS = {
   home: page(async () => (await import('./home/HomePage')).HomePage),
-  learn,
-  story: learn,
+  learn: page(async () => (await import('./book/ContentsPage')).ContentsPage, [PROGRESS_TEXTS, CHAPTER_LIST_TEXTS]),
+  story: page(async () => (await import('./chapters/StoryPage')).StoryPage),
+  games: page(async () => (await import('./games/GamesPage')).GamesPage, [PROGRESS_TEXTS, PUZZLE_TEXTS]),
+  reference: page(
+    async () => (await import('./reference/ReferencePage')).ReferencePage,
+    [PROGRESS_TEXTS, CHAPTER_LIST_TEXTS],
+  ),
   play: page(async () => (await import('./sandbox/SandboxPage')).SandboxPage, [INSPECTOR_TEXTS]),
   example: page(
     async () => (await import('./example/ExamplePage')).ExamplePage,

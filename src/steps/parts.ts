@@ -26,7 +26,7 @@ export interface PartSentence<S extends Step> {
 }
 
 /** Says it beside the picture of the neighbouring step. */
-function stepSaying<S extends Step>({ type, id, title, text, at }: PartSentence<S>): S {
+export function stepSaying<S extends Step>({ type, id, title, text, at }: PartSentence<S>): S {
   const spans: Sentence['spans'] =
     type === 'opening' ? [{ text: title, bold: true }, { text: '\n' }, { text }] : [{ text, bold: true }];
   return {
@@ -41,23 +41,30 @@ function stepSaying<S extends Step>({ type, id, title, text, at }: PartSentence<
   };
 }
 
-/** For parts that stand alone: each begins with its title and its opening, and ends with its rule, if it has them. */
-export function withOpenings<S extends Step>(
-  steps: readonly S[],
-  stepOf: (sentence: PartSentence<S>) => S = stepSaying,
-): readonly S[] {
+type StepMaker<S extends Step> = (sentence: PartSentence<S>) => S;
+
+/** Each part that has a rule ends with it. */
+export function withRules<S extends Step>(steps: readonly S[], stepOf: StepMaker<S> = stepSaying): readonly S[] {
   const parts = partsOf(steps);
   return steps.flatMap((at) => {
-    const { id, title = '', steps: own = [] } = parts.find((part) => part.steps.includes(at)) ?? {};
-    const { opening, rule } = own.at(0)?.teaching ?? {};
-    const begun =
-      at === own[0] && opening
-        ? [
-            { ...stepOf({ type: 'opening', id: `${id}-opening`, title, text: opening, at }), part: title },
-            { ...at, part: undefined },
-          ]
-        : [at];
-    if (at !== own.at(-1) || !rule) return begun;
-    return [...begun, { ...stepOf({ type: 'rule', id: `${id}-closing`, title, text: rule, at }), part: undefined }];
+    const part = parts.find((one) => one.steps.at(-1) === at);
+    const text = part?.steps[0].teaching?.rule;
+    if (part === undefined || !text) return at;
+    return [
+      at,
+      { ...stepOf({ type: 'rule', id: `${part.id}-closing`, title: part.title, text, at }), part: undefined },
+    ];
+  });
+}
+
+/** For parts that stand alone: each begins with its title and its opening, and ends with its rule, if it has them. */
+export function withOpenings<S extends Step>(steps: readonly S[], stepOf: StepMaker<S> = stepSaying): readonly S[] {
+  return withRules(steps, stepOf).flatMap((at) => {
+    const { part: title, teaching: { opening: text } = {} } = at;
+    if (title === undefined || !text) return at;
+    return [
+      { ...stepOf({ type: 'opening', id: `${at.id}-opening`, title, text, at }), part: title },
+      { ...at, part: undefined },
+    ];
   });
 }

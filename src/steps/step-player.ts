@@ -59,9 +59,13 @@ export interface StepPlayerOptions {
   readonly drivesPlayback?: () => boolean;
 }
 
-/** What a reader's press on Next does. During a move it only finishes that move, so no question passes unseen. */
-export function pressNext(player: StepPlayer): boolean {
-  if (player.position().goal === null) return player.next();
+/**
+ * What a reader's press on Next does. During a move it only finishes that move, so no question passes unseen.
+ *
+ * @param isEnd the reader leaves the steps here, although more follow
+ */
+export function pressNext(player: StepPlayer, isEnd = false): boolean {
+  if (player.position().goal === null) return !isEnd && player.next();
   player.finish();
   return true;
 }

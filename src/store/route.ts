@@ -19,8 +19,8 @@ export interface ChallengeLink {
   readonly challenge: string;
   /** From 1; NaN if the link has something else. */
   readonly variant: number;
-  /** The tour among whose exercises it is opened. */
-  readonly tour?: string | undefined;
+  /** As in `PuzzleLink`. */
+  readonly from?: string | undefined;
 }
 
 /** A puzzle, and a game of it. */
@@ -30,14 +30,12 @@ export interface PuzzleLink {
   readonly run?: string | undefined;
   /** Read in engine/board/move-list-format.ts. */
   readonly moves?: string | undefined;
-  /** The step of a tour at which the reader goes on, as `STORY/STEP`. */
+  /** Where the reader goes on: `STORY/STEP`, or `summary`. */
   readonly from?: string | undefined;
-  /** The tour among whose exercises it is opened. */
-  readonly tour?: string | undefined;
 }
 
 export interface PracticeLink {
-  /** Their keys, as in activities/progress/path.ts; none for what is due. */
+  /** Their keys, as in activities/progress/exercises.ts; none for what is due. */
   readonly exercises: readonly string[];
 }
 
@@ -63,6 +61,9 @@ export type Route =
   /** `run`: one that a friend sent, as in links; null: the reader's own. */
   | { readonly page: 'home'; readonly run: string | null }
   | { readonly page: 'learn' }
+  /** The section Play. Free play has the address `#play`. */
+  | { readonly page: 'games' }
+  | { readonly page: 'reference' }
   | ({ readonly page: 'story' } & ChapterLink)
   /** `question`: null for the list. */
   | { readonly page: 'questions'; readonly question: string | null }
@@ -77,14 +78,14 @@ export type Route =
   | ({ readonly page: 'challenge' } & ChallengeLink)
   | ({ readonly page: 'puzzle' } & PuzzleLink)
   | ({ readonly page: 'practise' } & PracticeLink)
-  /** The written question of a part. `from`: the step at which the reader goes on. Both are `TOUR/STEP`. */
+  /** The written question of a part, which is `TOUR/STEP`. `from`: as in `PuzzleLink`. */
   | { readonly page: 'explain'; readonly part: string; readonly from: string | undefined }
   /** "Raft on one page". `place`: a line or the glossary; empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
   /** The list of the levels of "Be a server". */
   | { readonly page: 'levels' }
   /** `level`: null for the first that is not passed. */
-  | { readonly page: 'server'; readonly level: string | null; readonly tour?: string | undefined }
+  | { readonly page: 'server'; readonly level: string | null }
   /** `lecture`: the one to edit, of those on this device; null for all. */
   | { readonly page: 'teach'; readonly lecture: string | null }
   /** A course outline for students: what to read, answer and try. */
@@ -111,8 +112,7 @@ const SANDBOX_PARAMETERS = ['play', 'run', 'scenario', 'servers', 'seed', 't'];
 export function parseRoute(hash: string): Route | null {
   const text = hash.startsWith('#') ? hash.slice(1) : hash;
   if (text === '' || text === 'home') return { page: 'home', run: null };
-  if (text === 'learn') return { page: 'learn' };
-  if (text === 'levels') return { page: 'levels' };
+  if (text === 'learn' || text === 'games' || text === 'reference' || text === 'levels') return { page: text };
   if (text === 'teach') return { page: 'teach', lecture: null };
   if (text === 'questions') return { page: 'questions', question: null };
   if (/^embed(&|$)/.test(text)) return { page: 'embed', link: text === 'embed' ? null : `#${text.slice(6)}` };
@@ -126,12 +126,11 @@ export function parseRoute(hash: string): Route | null {
       stepId: fields.get('cue') ?? undefined,
     };
   if (fields.get('challenges') === '') return { page: 'challenges', variant: readVariant(fields.get('v')) };
-  const tour = /^[\w-]+$/.exec(fields.get('tour') ?? '')?.[0];
-  const from = /^[\w-]+\/[\w-]+$/.exec(fields.get('from') ?? '')?.[0];
+  const from = /^([\w-]+\/[\w-]+|summary)$/.exec(fields.get('from') ?? '')?.[0];
   const puzzle = fields.get('puzzle');
   if (puzzle !== null) {
     const [run, moves] = ['run', 'moves'].map((name) => fields.get(name) ?? undefined);
-    return { page: 'puzzle', puzzle, run, moves, from, tour };
+    return { page: 'puzzle', puzzle, run, moves, from };
   }
   if (fields.has('practise') || fields.has('practice') || fields.get('quiz') === 'mistakes')
     return { page: 'practise', exercises: fields.get('practise')?.match(/[^,]+/g) ?? [] };
@@ -140,8 +139,8 @@ export function parseRoute(hash: string): Route | null {
   const place = fields.get('summary');
   if (place !== null) return { page: 'summary', place };
   const challenge = fields.get('challenge');
-  if (challenge !== null) return { page: 'challenge', challenge, variant: variantOf(fields.get('v') ?? '1'), tour };
-  if (fields.has('server')) return { page: 'server', level: fields.get('server') || null, tour };
+  if (challenge !== null) return { page: 'challenge', challenge, variant: variantOf(fields.get('v') ?? '1'), from };
+  if (fields.has('server')) return { page: 'server', level: fields.get('server') || null };
   const room = fields.get('class');
   if (room !== null) return { page: 'class', code: room, desk: fields.get('key'), groups: fields.has('groups') };
   const written = fields.get('write');
@@ -186,16 +185,20 @@ export function stepAddress(place: string): string {
   return chapterAddress({ chapter, stepId });
 }
 
-export function puzzleAddress({ puzzle, run, moves, from, tour }: PuzzleLink): string {
-  const fields = Object.entries({ puzzle, run, moves, from, tour }).filter(([, value]) => value);
+/** @param place where a reader goes on: `summary`, or as for `stepAddress` */
+export const placeAddress = (place: string): string => (place === 'summary' ? summaryAddress() : stepAddress(place));
+
+export function puzzleAddress({ puzzle, run, moves, from }: PuzzleLink): string {
+  const fields = Object.entries({ puzzle, run, moves, from }).filter(([, value]) => value);
   return `#${fields.map((field) => field.join('=')).join('&')}`;
 }
 
 export const practiceAddress = (exercises: readonly string[] = []): string =>
   exercises.length === 0 ? '#practise' : `#practise=${exercises.join()}`;
 
-export const explainAddress = (part: string, from?: string): string =>
-  `#explain=${part}${from === undefined ? '' : `&from=${from}`}`;
+const fromField = (from: string | undefined) => (from === undefined ? '' : `&from=${from}`);
+
+export const explainAddress = (part: string, from?: string): string => `#explain=${part}${fromField(from)}`;
 
 /** The same step in a lecture. */
 export const chapterLectureAddress = (link: ChapterLink): string => chapterAddress(link).replace('story=', 'lecture=');
@@ -221,10 +224,8 @@ export function challengeListAddress(variant: number | null): string {
   return variant === null ? '#challenges' : `#challenges&v=${variant}`;
 }
 
-const tourField = (tour: string | undefined) => (tour === undefined ? '' : `&tour=${tour}`);
-
-export function challengeAddress({ challenge, variant, tour }: ChallengeLink): string {
-  return `#challenge=${challenge}&v=${variant}${tourField(tour)}`;
+export function challengeAddress({ challenge, variant, from }: ChallengeLink): string {
+  return `#challenge=${challenge}&v=${variant}${fromField(from)}`;
 }
 
 /** A quiz whose questions depend on what the reader has answered. */
@@ -237,7 +238,7 @@ export const summaryAddress = (place = ''): string =>
 export const exampleAddress = (text: string, stepId: string | null = null): string =>
   `#example&${new URLSearchParams({ text, ...(stepId !== null && { cue: stepId }) })}`;
 
-export const levelAddress = (level: string, tour?: string): string => `#server=${level}${tourField(tour)}`;
+export const levelAddress = (level: string): string => `#server=${level}`;
 
 /** The address of the place from which the sandbox was opened. */
 export function sandboxOriginAddress(back: SandboxOrigin): string {

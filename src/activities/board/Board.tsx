@@ -28,8 +28,6 @@ interface BoardProps {
   readonly notice?: string;
   /** The address of the step that teaches the rule. */
   readonly lessonAddress?: string;
-  /** The address of the written question about that rule. */
-  readonly questionAddress?: string;
   /** For the end of the dare: the puzzles that she has solved, each with its moves if they were kept. */
   readonly wins?: Readonly<Record<string, string>>;
   /** Where the main button leads at the end. By default it starts over. */
@@ -57,7 +55,7 @@ export function Board(props: BoardProps) {
 }
 
 function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: () => void }) {
-  const { state, dispatch, isFirst, notice, lessonAddress, questionAddress, end, children, layOut } = props;
+  const { state, dispatch, isFirst, notice, lessonAddress, end, children, layOut } = props;
   const texts = useTexts(BOARD_TEXTS);
   const { puzzle, game, clip, win, pick, hint } = state;
   const { hosts } = positionOf(puzzle, game);
@@ -145,8 +143,6 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
           {again !== null && `${texts.picked(Number(pick), again.first)} `}
           {puzzle.moral && <SentenceText sentence={puzzle.moral} target="_blank" />}{' '}
           {lessonAddress && <a href={lessonAddress}>{texts.seeInTour}</a>}
-          {lessonAddress && questionAddress && ' · '}
-          {questionAddress && <a href={questionAddress}>{texts.explainIt}</a>}
         </p>
       )}
     </BoardScene>

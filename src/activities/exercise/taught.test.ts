@@ -1,9 +1,8 @@
-/** An exercise that a tour lists uses only what has been taught by the end of that tour. */
+/** A main challenge of a tour uses only what has been taught by the end of that tour. */
 import { describe, expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
 import { variantToPractise } from '../../content/challenges/self-test';
-import { TOUR_EXERCISES } from '../../content/core-topics';
 import { allLevelDecisions } from '../../content/levels/judge-decisions';
 import type { LevelId } from '../../content/levels/level-ids';
 import { findLevel } from '../../content/levels/levels';
@@ -90,6 +89,16 @@ async function wordsOfLevel(id: LevelId): Promise<string> {
     ...wordsDrawnIn(steps),
   ].join('\n');
 }
+
+/** The challenges and levels that were made for the readers of each tour. */
+const TOUR_EXERCISES: Readonly<Record<string, { challenges: readonly string[]; levels: readonly LevelId[] }>> = {
+  tour: { challenges: ['first-candidate', 'whose-answer', 'healing'], levels: ['first-vote', 'own-election'] },
+  'tour-2': { challenges: ['wrong-next-index', 'long-log', 'figure-8'], levels: ['conflicting-entries', 'stale-log'] },
+  'tour-3': {
+    challenges: ['twice', 'stale-read', 'safe-read', 'slow-votes', 'snapshot-gap', 'joint-majority'],
+    levels: [],
+  },
+};
 
 describe.each(TOURS)('$id', ({ id: tour }) => {
   const { challenges, levels } = TOUR_EXERCISES[tour];

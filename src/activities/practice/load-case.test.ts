@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { caseKeysOf, PRACTICE_RULES } from '../../content/practice-rules';
 import { LANGUAGES, PUZZLE_TEXTS } from '../../i18n';
 import type { Step } from '../../steps/step';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { builtInPuzzle } from '../board/load-puzzle';
-import { loadStory } from '../chapter/load-story';
-import { EXERCISES } from '../progress/path';
+import { EXERCISES, findExercise } from '../progress/exercises';
 import { loadPuzzleCase, loadTurnCase } from './load-case';
 import { otherCaseOf } from './other-case';
 
@@ -26,17 +26,35 @@ test('another case has other names, rows and words, and keeps the reader’s wor
   expect(otherCaseOf(text, 2, 'en')).toContain('> Q lacks “honey”.');
 });
 
-describe('a return is another case with the same answer', () => {
+const RULES = LANGUAGES.flatMap((language) =>
+  PRACTICE_RULES.flatMap((rule) =>
+    caseKeysOf(rule).length > 0 ? { id: rule.id, keys: caseKeysOf(rule), language } : [],
+  ),
+);
+
+test.each(sampleUnlessFull(RULES, 6))(
+  'the cases of $id share their $language words, and differ in the answer',
+  async ({ keys, language }) => {
+    const cases = await Promise.all(keys.map((key) => loadTurnCase(language, findExercise(key)!, 1)));
+    const wordsOf = ([{ sentence, question }]: readonly Step[]) =>
+      [sentence, question?.sentence, ...(question?.options ?? [])].map((one) => one?.text).join(' ');
+    expect(new Set(cases.map(wordsOf)).size).toBe(1);
+    expect(new Set(cases.map(([{ question }]) => question?.options.findIndex(({ correct }) => correct)))).toEqual(
+      new Set([0, 1]),
+    );
+  },
+);
+
+describe('a return is another case', () => {
   test.each(sampleUnlessFull(casesOf('turn'), 12))('$key in $language, case $number', async (one) => {
-    const { language, number, part, id } = one;
-    const original = (await loadStory(language, part.tour))?.steps.find((step) => step.id === id);
+    const { language, number } = one;
     const [asked, answer] = await loadTurnCase(language, one, number);
     const [askedNext] = await loadTurnCase(language, one, number + 1);
-    const rightOption = (step?: Step) => step?.question?.options.findIndex(({ correct }) => correct);
-    const detours = Object.values(asked.question?.turn?.detours ?? {});
-    expect(rightOption(asked)).toBe(rightOption(original));
-    expect(detours).toHaveLength((original?.question?.options.length ?? 0) - 1);
-    expect(new Set([original, asked, askedNext].map((step) => String(step?.run.config.names))).size).toBe(3);
+    const { options = [], turn } = asked.question ?? {};
+    const detours = Object.values(turn?.detours ?? {});
+    expect(Object.keys(turn?.detours ?? {})).toEqual(options.flatMap(({ correct }, i) => (correct ? [] : `${i}`)));
+    expect(detours).toHaveLength(options.length - 1);
+    expect(asked.run.config.names).not.toEqual(askedNext.run.config.names);
     for (const { sentence } of [asked, answer, ...detours]) expect(sentence.text).not.toMatch(/S\d|\{word\}/);
   });
 

@@ -1,26 +1,56 @@
 /** Makes the case in which a turn or a puzzle returns. */
+import { ruleOfExercise } from '../../content/practice-rules';
 import { findPuzzle } from '../../content/puzzles';
 import type { Puzzle } from '../../engine/board';
 import { compileLesson } from '../../engine/scenario-text';
 import { joinExcerpts } from '../../engine/scenario-text/excerpt';
-import { type Language, PUZZLE_TEXTS } from '../../i18n';
-import { stepsOfLesson, type TextStep } from '../../steps/scenario-steps';
+import { type Language, PROGRESS_TEXTS, PUZZLE_TEXTS } from '../../i18n';
+import { stepsOfLesson } from '../../steps/scenario-steps';
+import { plainSentence, type Step } from '../../steps/step';
 import { puzzleOfText } from '../board/load-puzzle';
-import { STORY_CACHE } from '../chapter/load-story';
-import type { Exercise } from '../progress/path';
+import { PARSED_TOURS } from '../chapter/load-lesson';
+import type { Exercise } from '../progress/exercises';
 import { otherCaseOf } from './other-case';
 
 /** The question and its answer. @param number of the case, from 1 */
-export async function loadTurnCase(language: Language, { id, part }: Exercise, number: number) {
-  const tour = await STORY_CACHE.load(language, part.tour);
-  const all = (tour?.steps ?? []) as readonly TextStep[];
-  const index = all.findIndex((step) => step.id === id);
-  const steps = all.slice(index, index + 2).flatMap(({ line }) => line ?? []);
-  const text = tour?.lesson?.text ?? '';
-  const lesson = compileLesson(otherCaseOf(joinExcerpts(id, [{ text, steps }]), number, language));
+export async function loadTurnCase(language: Language, { id, key }: Exercise, number: number) {
+  const [textId, stepId] = id.split('/');
+  const [{ text, scenes }, words] = await Promise.all([
+    PARSED_TOURS.load(language, textId),
+    PROGRESS_TEXTS.load(language),
+  ]);
+  const all = scenes.flatMap(({ steps }) => steps);
+  const index = all.findIndex(({ name }) => name === stepId);
+  const steps = all.slice(index, index + 2).map(({ line }) => line);
+  const lesson = compileLesson(otherCaseOf(joinExcerpts(stepId, [{ text, steps }]), number, language));
   if (!lesson.ok) throw new Error(`Line ${lesson.error.line} of case ${number} of ${id} is faulty.`);
-  const told: readonly TextStep[] = stepsOfLesson(lesson.value).slice(-2);
-  return told.map((step) => ({ ...step, invites: undefined, usualWord: undefined }));
+  const [asked, answer] = stepsOfLesson(lesson.value)
+    .slice(-2)
+    .map((step): Step => ({ ...step, invites: undefined, usualWord: undefined }));
+  const rule = ruleOfExercise(key);
+  const options = rule?.cases[id];
+  const shared = rule && words.cases[rule.id];
+  return [options && shared ? inSharedWords(asked, options, shared, words.yesAndNo) : asked, answer];
+}
+
+/** Asks a turn as all cases of its rule are asked. `chosen` are the two of its options that mean Yes and No. */
+function inSharedWords(
+  step: Step,
+  chosen: readonly number[],
+  [says, asks]: readonly string[],
+  labels: readonly string[],
+): Step {
+  const { options = [], turn } = step.question ?? {};
+  const detours = chosen.flatMap((option, i) => (turn?.detours[option] ? [[i, turn.detours[option]]] : []));
+  return {
+    ...step,
+    sentence: plainSentence(says),
+    question: {
+      sentence: plainSentence(asks),
+      options: chosen.map((option, i) => ({ ...plainSentence(labels[i]), correct: options[option].correct })),
+      turn: { detours: Object.fromEntries(detours) },
+    },
+  };
 }
 
 /** @param number of the case, from 1 */

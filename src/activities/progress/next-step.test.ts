@@ -1,4 +1,6 @@
+import { range } from 'd3';
 import { expect, test } from 'vitest';
+import { BOOK } from '../../content/book';
 import {
   challengeInstanceOf,
   EMPTY_CHALLENGE_PROGRESS,
@@ -9,17 +11,9 @@ import type { SavedAnswers } from '../../content/challenges/challenge-progress';
 import { currentSelfTest, finishedSelfTests, selfTest } from '../../content/challenges/self-test';
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { parseWorksheet, type WorksheetItem } from '../../content/challenges/worksheet-items';
-import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, TOUR_EXERCISES } from '../../content/core-topics';
-import { STEP_COUNTS } from '../../content/step-counts';
-import { TOURS } from '../../content/tours/catalogue';
+import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf } from '../../content/core-topics';
 import { loadStory } from '../chapter/load-story';
 import { nextStepOf } from './next-step';
-import type { ReadingProgress } from './reading-progress';
-
-const read = (tours: number): ReadingProgress => ({
-  last: TOURS[tours - 1]?.id ?? null,
-  places: Object.fromEntries(TOURS.slice(0, tours).map(({ id }) => [id, { cue: 'end', step: STEP_COUNTS[id].steps }])),
-});
 
 const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: readonly string[] = []) =>
   items.reduce(
@@ -27,29 +21,34 @@ const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: r
     { ...EMPTY_CHALLENGE_PROGRESS, answers },
   ).answers;
 
-const readUpTo = ({ places }: ReadingProgress, id: string, stepId: string): ReadingProgress => ({
-  last: id,
-  places: { ...places, [id]: { cue: stepId, step: 6 } },
-});
+/** Where she goes on who has read the parts with these numbers, and has stopped at these places, the last one latest. */
+function next(numbers: readonly number[], stops: readonly string[], answers: SavedAnswers = {}): string {
+  const places = stops.map((stop) => stop.split('/'));
+  return nextStepOf({
+    answers,
+    reading: {
+      last: places.at(-1)?.[0] ?? null,
+      places: Object.fromEntries(places.map(([id, cue]) => [id, { cue, step: 2 }])),
+    },
+    practice: { read: Object.fromEntries(numbers.map((n) => [BOOK[n - 1].key, 0])), attempts: {}, explanations: {} },
+  }).address;
+}
 
-test('the way leads through the tours and a test to further chapters', () => {
-  expect([0, 1, 2].map((tours) => nextStepOf(read(tours), {}).address)).toEqual([
-    '#story=tour',
-    '#story=tour-2',
-    '#story=tour-3',
-  ]);
-  const all = read(3);
-  expect(nextStepOf(all, {})).toMatchObject({ type: 'test', answered: 0 });
-  expect(nextStepOf(all, answer({}, selfTest(0, {}).slice(0, 4)))).toMatchObject({ type: 'test', answered: 4 });
+test('the way leads through the parts, the summary and the test to the puzzles', () => {
+  expect(next([], [])).toBe('#story=tour');
+  expect(next([1], ['tour/timer'])).toBe('#story=tour&cue=timer');
+  expect(next(range(1, 8), ['tour/end'])).toBe('#story=tour-2&cue=entries');
+  expect(next(range(1, 10), ['tour/end', 'tour-2/index'])).toBe('#story=tour-2&cue=repair');
+  expect(next(range(1, 20), ['tour-3/end'])).toBe('#summary');
+  expect(next(range(1, 20), ['tour-3/end'], answer({}, selfTest(0, {}).slice(0, 4)))).toBe('#quiz=core');
   const tested = answer({}, selfTest(0, {}), ['long-log', 'stale-read']);
   expect(currentSelfTest(tested)).toEqual(selfTest(1, {}));
-  expect(nextStepOf(all, tested).address).toBe('#story=leader-crashes');
+  expect(next(range(1, 20), ['tour-3/end'], tested)).toBe('#games');
+  expect(next(range(2, 20), ['tour-3/end'], tested)).toBe('#story=tour&cue=server');
 });
 
-test('a chapter goes on where it was left, unless it was looked up from a tour', () => {
-  expect(nextStepOf(readUpTo(read(1), 'split-votes', 'tie'), {}).address).toBe('#story=split-votes&cue=tie');
-  const touring = readUpTo(read(1), 'tour-2', 'alone');
-  expect(nextStepOf(readUpTo(touring, 'split-votes', 'tie'), {}).address).toBe('#story=tour-2&cue=alone');
+test('a chapter that she has looked up does not move her place in the book', () => {
+  expect(next(range(1, 8), ['tour/end', 'tour-2/alone', 'split-votes/tie'])).toBe('#story=tour-2&cue=alone');
 });
 
 test('a test of an earlier version goes on if it was begun, and stays finished', () => {
@@ -85,11 +84,6 @@ test('each test has ten new questions on all topics, and six tests meet every ch
   expect(finishedSelfTests(answers)).toBe(SELF_TESTS);
   const met = [0, 1, 2, 3, 4, 5].flatMap((number) => selfTest(number, {})).map(({ id }) => id);
   expect(new Set(met)).toEqual(new Set(CORE_CHALLENGE_IDS));
-});
-
-test.each(TOURS)('$id teaches its exercises', ({ id }) => {
-  const teachers = TOUR_EXERCISES[id].challenges.map((one) => coreTopicOf(one)?.challenges[one].chapter);
-  expect(new Set(teachers)).toEqual(new Set([id]));
 });
 
 test.each(CORE_TOPICS.flatMap(({ challenges }) => Object.entries(challenges)))(

@@ -1,4 +1,6 @@
 /** What the reader has read, tried and explained, with the dates. Kept in localStorage if available. Never throws. */
+import { BOOK } from '../../content/book';
+import { exerciseKeysOf, type PracticeRule, ruleOfExercise } from '../../content/practice-rules';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord } from '../../engine/utils';
 import { loadFromStorage, saveToStorage } from '../../store/browser-storage';
@@ -22,10 +24,12 @@ export interface Explanation {
 export interface PracticeRecord {
   /** When she first finished each part, by `TOUR/STEP` of its first step; 0 if that is not known. */
   readonly read: Readonly<Record<string, number>>;
-  /** By `turn/TOUR/STEP`, `puzzle/ID` or `challenge/ID`. */
+  /** By the key of an exercise, or by `rule/ID`. */
   readonly attempts: Readonly<Record<string, Attempts>>;
   /** By part. */
   readonly explanations: Readonly<Record<string, Explanation>>;
+  /** When she last finished a round of practice. */
+  readonly practisedAt?: number;
 }
 
 export function loadPractice(): PracticeRecord {
@@ -39,11 +43,32 @@ export function changePractice(change: (record: PracticeRecord) => PracticeRecor
   return saveToStorage('localStorage', KEY, JSON.stringify({ version: PRACTICE_VERSION, ...change(loadPractice()) }));
 }
 
+/**
+ * How she has fared with a rule. Older records and files know only exercises: then a miss stands for the rule, or else
+ * the exercise that is due first.
+ */
+export function attemptsOfRule(rule: PracticeRule, { attempts }: PracticeRecord): Attempts | undefined {
+  const own: Attempts | undefined = attempts[`rule/${rule.id}`];
+  const tried = exerciseKeysOf(rule).flatMap((key) => attempts[key] ?? []);
+  const miss = tried.find(({ result, at }) => result === 'wrong' && at > (own?.at ?? -1));
+  return miss ?? own ?? tried.sort((a, b) => (a.due ?? Infinity) - (b.due ?? Infinity) || 0).at(0);
+}
+
+/** Counts for the exercise, and for its rule. */
 export function saveAttempt(exercise: string, result: AttemptResult): void {
+  const [rule, now] = [ruleOfExercise(exercise), Date.now()];
   changePractice((record) => ({
     ...record,
-    attempts: { ...record.attempts, [exercise]: withAttempt(record.attempts[exercise], result, Date.now()) },
+    attempts: {
+      ...record.attempts,
+      [exercise]: withAttempt(record.attempts[exercise], result, now),
+      ...(rule && { [`rule/${rule.id}`]: withAttempt(attemptsOfRule(rule, record), result, now) }),
+    },
   }));
+}
+
+export function saveFinishedRound(): void {
+  changePractice((record) => ({ ...record, practisedAt: Date.now() }));
 }
 
 /** @param kind of exercise */
@@ -56,7 +81,7 @@ export function forgetAttempts(kind: string): void {
 
 /** The last step of a part marks it as read. Call this before the reading position moves, which the migration trusts. */
 export function saveTourStep(tour: string, stepId: string): void {
-  const part = TOUR_OUTLINE.find((one) => one.tour === tour && one.steps.at(-1) === stepId);
+  const part = BOOK.find((one) => one.tour === tour && one.steps.findLast((id) => !one.asides.includes(id)) === stepId);
   changePractice((record) => (part ? { ...record, read: { [part.key]: Date.now(), ...record.read } } : record));
 }
 
@@ -84,7 +109,7 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
 
 const isAttempts = (value: unknown): value is Attempts =>
   isRecord(value) &&
-  [value.count, value.at, value.rights, value.due === null ? 0 : value.due].every(isCount) &&
+  [value.count, value.at, value.rights, value.due === null ? 0 : value.due, value.missedAt ?? 0].every(isCount) &&
   RESULTS.some((result) => result === value.result);
 
 const isExplanation = (value: unknown): value is Explanation =>
@@ -103,4 +128,5 @@ export const practiceOf = (saved: Readonly<Record<string, unknown>>): PracticeRe
   read: validEntries(saved.read, isCount),
   attempts: validEntries(saved.attempts, isAttempts),
   explanations: validEntries(saved.explanations, isExplanation),
+  ...(isCount(saved.practisedAt) && { practisedAt: saved.practisedAt }),
 });

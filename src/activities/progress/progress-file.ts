@@ -65,6 +65,8 @@ function joined<Value>(
 
 /** The later attempt counts. Of two different explanations, both texts are kept. */
 const merged = (own: PracticeRecord, other: PracticeRecord): PracticeRecord => ({
+  ...other,
+  ...own,
   read: joined(own.read, other.read, Math.min),
   attempts: joined(own.attempts, other.attempts, (a, b) => (b.at > a.at ? b : a)),
   explanations: joined(own.explanations, other.explanations, (a, b) => {

@@ -1,5 +1,5 @@
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { useChallengeProgress } from '../challenge/progress-store';
+import { getChallengeProgressStore, useChallengeProgress } from '../challenge/progress-store';
 import { loadPractice, type PracticeRecord } from './practice-record';
 import { loadReadingProgress, type ReadingProgress } from './reading-progress';
 import { solvedPuzzles } from './solved-puzzles';
@@ -12,8 +12,12 @@ export interface Progress {
   readonly practice: PracticeRecord;
 }
 
+export const loadProgress = (answers = getChallengeProgressStore().getState().answers): Progress => ({
+  answers,
+  reading: loadReadingProgress(),
+  puzzles: solvedPuzzles(),
+  practice: loadPractice(),
+});
+
 /** Read from storage in each render. */
-export function useProgress(): Progress {
-  const { answers } = useChallengeProgress();
-  return { answers, reading: loadReadingProgress(), puzzles: solvedPuzzles(), practice: loadPractice() };
-}
+export const useProgress = (): Progress => loadProgress(useChallengeProgress().answers);

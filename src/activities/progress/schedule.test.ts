@@ -13,12 +13,14 @@ function dueDays(...attempts: (readonly [day: number, result: AttemptResult])[])
   });
 }
 
-test('an exercise returns after one, three and seven days, and then no more', () => {
-  expect(dueDays([0, 'right'], [1, 'right'], [4, 'right'], [11, 'right'])).toEqual([1, 4, 11, null]);
+test('a rule returns after one, three, seven and fourteen days, and then no more', () => {
+  expect(dueDays([0, 'right'], [1, 'right'], [4, 'right'], [11, 'right'], [25, 'right'])).toEqual([1, 4, 11, 25, null]);
 });
 
-test('a miss is due at once, and the intervals begin anew', () => {
-  expect(dueDays([0, 'right'], [1, 'right'], [4, 'wrong'], [4, 'right'], [5, 'right'])).toEqual([1, 4, 4, 5, 8]);
+test('a miss is due at once, and the intervals begin anew on the next day', () => {
+  expect(dueDays([0, 'right'], [1, 'right'], [4, 'wrong'], [4, 'right'], [5, 'right'], [6, 'right'])).toEqual([
+    1, 4, 4, 5, 6, 9,
+  ]);
 });
 
 test('a right answer before its time changes nothing, and a skipped exercise waits a day', () => {

@@ -1,18 +1,23 @@
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { nextStepOf } from './next-step';
-import { openStageOf, titleOfPart } from './path';
-import { useProgress } from './progress';
+import { placeAddress } from '../../store/route';
+import { titleOfPart } from '../../store/texts/part-title';
+import { wayOnAfter } from './way-on';
 
-/** Where the main button leads after an exercise: to what is left to do in the parts that she has read, or else on. */
-export function useWayOn(): { readonly label: string; readonly address: string } {
-  const { language } = useTexts();
-  const { next: words, stages } = useTexts(PROGRESS_TEXTS);
-  const progress = useProgress();
-  const stage = openStageOf(progress);
-  if (stage !== undefined) {
-    const title = titleOfPart(stage.part, language);
-    return { label: words.stage(stages[stage.type].task, title), address: stage.address };
-  }
-  const { type, address } = nextStepOf(progress.reading, progress.answers);
-  return { label: type === 'test' ? words.test : words.readOn, address };
+interface Link {
+  readonly label: string;
+  readonly address: string;
+}
+
+/** For an exercise that was opened from the book: where it leads when it is done, and when she skips it. */
+export function useWayOn(key: string, from: string | undefined): { readonly end: Link; readonly skip: Link } | null {
+  const { language, pages } = useTexts();
+  const words = useTexts(PROGRESS_TEXTS).next;
+  if (from === undefined) return null;
+  const { address, isExercise, isBack, part } = wayOnAfter(key, from);
+  const title = part === undefined ? pages.summary : titleOfPart(part, language);
+  const back = part === undefined ? pages.backToStory : words.backTo(title);
+  return {
+    end: { label: isBack ? back : isExercise ? words.oneMore : words.goOn(title), address },
+    skip: { label: isBack ? pages.story.back : words.skip, address: placeAddress(from) },
+  };
 }

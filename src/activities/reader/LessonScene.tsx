@@ -24,6 +24,8 @@ interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
   readonly picture?: ReactNode;
   /** Writes the sentence, for a page that explains its words. */
   readonly Words?: ComponentType<{ readonly sentence: Sentence }>;
+  /** Above the sentence. */
+  readonly above?: ReactNode;
   /** Below the sentence. */
   readonly children?: ReactNode;
 }
@@ -41,7 +43,8 @@ const MarkSentence = lazyComponent<MarkSentenceProps>(
   ({ usual }) => usual,
 );
 
-export function LessonScene({ player, view, word, onWord, picture, Words = PlainWords, children }: LessonSceneProps) {
+export function LessonScene(props: LessonSceneProps) {
+  const { player, view, word, onWord, picture, Words = PlainWords, above, children } = props;
   const { app, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
@@ -80,6 +83,7 @@ export function LessonScene({ player, view, word, onWord, picture, Words = Plain
         </div>
       )}
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
+        {above}
         <p
           className={`tour__sentence${isLong ? ' is-long' : ''}`}
           data-longest={longest}

@@ -15,6 +15,8 @@ interface ReaderControlsProps {
   readonly autoplay: Autoplay;
   /** What follows the last step. */
   readonly end: { readonly label: string; go(): void };
+  /** `end` follows already this step. */
+  readonly isEnd?: boolean;
   /** Shown at the end of the row, unless a question's answers need the space. */
   readonly children?: ReactNode;
 }
@@ -26,7 +28,7 @@ export const focusNext = (): void =>
 export const useToldIndex = (player: StepPlayer): number =>
   toldStepIndex(useSyncExternalStore(player.subscribe, player.position));
 
-export function ReaderControls({ player, autoplay, end, children }: ReaderControlsProps) {
+export function ReaderControls({ player, autoplay, end, isEnd = false, children }: ReaderControlsProps) {
   const { story } = useTexts().pages;
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
@@ -34,7 +36,7 @@ export function ReaderControls({ player, autoplay, end, children }: ReaderContro
   const { next, voice } = player.steps[index];
   const labels = { next: story.next, back: story.back, ...voice?.labels };
   const sequel = sequelOf(player.steps, position);
-  const isLast = index + 1 === player.steps.length && sequel === null;
+  const isLast = isEnd || (index + 1 === player.steps.length && sequel === null);
   const inTurn = voice?.isForeign
     ? { takeBack: `↶ ${labels.back}`, second: labels.next, recap: labels.next }
     : { takeBack: texts.takeBack, second: texts.secondCase, recap: labels.next };
@@ -64,7 +66,7 @@ export function ReaderControls({ player, autoplay, end, children }: ReaderContro
               <Button
                 variant={isOpen ? 'plain' : 'primary'}
                 className="controls__next"
-                onClick={() => pressNext(player) || end.go()}
+                onClick={() => pressNext(player, isEnd) || end.go()}
               >
                 {isLast ? end.label : isOpen ? skip : sequel ? inTurn[sequel] : (next ?? labels.next)}
               </Button>

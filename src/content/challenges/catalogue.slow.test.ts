@@ -128,11 +128,10 @@ test('challenges and tasks have titles in all languages, and every text belongs 
   }
 });
 
-test('every chapter but the first ends with a challenge of its own', () => {
-  const [first, ...named] = CHAPTERS.map(({ challenge }) => challenge);
+test('every chapter but the first ends with challenges that exist', () => {
+  const [first, ...named] = CHAPTERS.map(({ challenges }) => challenges);
   expect(first).toBeUndefined();
-  expect(named.filter((id) => findChallenge(id ?? '') === null)).toEqual([]);
-  expect(new Set(named).size).toBe(named.length);
+  expect(named.flat().filter((id) => findChallenge(id ?? '') === null)).toEqual([]);
 });
 
 test('the loop notices a text that is missing, and a placeholder without a fact', () => {

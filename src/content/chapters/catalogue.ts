@@ -4,8 +4,8 @@ import type { Chapter } from './chapter-types';
 export interface ChapterCatalogueEntry {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
-  /** The id of the challenge that follows the chapter, if it has taught enough for one. */
-  readonly challenge?: string;
+  /** The ids of the challenges that its end offers. */
+  readonly challenges?: readonly string[];
   /** Rejects if loading fails. */
   load(): Promise<{ readonly chapter: Chapter }>;
   /** The id of its texts, if it differs from `id`: a rewritten chapter and its released version share `id`. */
@@ -35,7 +35,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   },
   {
     id: 'majorities',
-    challenge: 'minority-leader',
+    challenges: ['minority-leader'],
     load: () => import('./scripts/two-sides'),
     captions: 'two-sides',
     released: {
@@ -43,37 +43,57 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
       load: () => import('./scripts/majorities'),
     },
   },
-  { id: 'terms-and-roles', challenge: 'rocket-term', load: () => import('./scripts/terms-and-roles') },
-  { id: 'leader-election', challenge: 'first-candidate', load: () => import('./scripts/leader-election') },
-  { id: 'split-votes', challenge: 'near-tie', load: () => import('./scripts/split-votes') },
-  { id: 'log-replication', challenge: 'whose-answer', load: () => import('./scripts/log-replication') },
-  { id: 'consistency-check', challenge: 'wrong-next-index', load: () => import('./scripts/consistency-check') },
-  { id: 'repairing-logs', challenge: 'possible-followers', load: () => import('./scripts/repairing-logs') },
-  { id: 'election-restriction', challenge: 'short-log', load: () => import('./scripts/election-restriction') },
-  { id: 'earlier-terms', challenge: 'figure-8', load: () => import('./scripts/earlier-terms') },
-  { id: 'partition', challenge: 'healing', load: () => import('./scripts/partition') },
-  { id: 'leader-crashes', challenge: 'twice', load: () => import('./scripts/leader-crashes') },
-  { id: 'reads', challenge: 'stale-read', load: () => import('./scripts/reads') },
-  { id: 'snapshots', challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },
-  { id: 'members', challenge: 'joint-majority', load: () => import('./scripts/members') },
-  { id: 'staying-calm', challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
-  { id: 'many-groups', challenge: 'many-groups', load: () => import('./scripts/many-groups') },
-  { id: 'where-raft-stands', challenge: 'deposed-leader', load: () => import('./scripts/where-raft-stands') },
+  { id: 'terms-and-roles', challenges: ['rocket-term'], load: () => import('./scripts/terms-and-roles') },
+  { id: 'leader-election', challenges: ['first-candidate'], load: () => import('./scripts/leader-election') },
+  { id: 'split-votes', challenges: ['near-tie'], load: () => import('./scripts/split-votes') },
+  { id: 'log-replication', challenges: ['whose-answer'], load: () => import('./scripts/log-replication') },
+  { id: 'consistency-check', challenges: ['wrong-next-index'], load: () => import('./scripts/consistency-check') },
+  { id: 'repairing-logs', challenges: ['possible-followers'], load: () => import('./scripts/repairing-logs') },
+  { id: 'election-restriction', challenges: ['short-log'], load: () => import('./scripts/election-restriction') },
+  { id: 'earlier-terms', challenges: ['figure-8'], load: () => import('./scripts/earlier-terms') },
+  { id: 'partition', challenges: ['healing'], load: () => import('./scripts/partition') },
+  { id: 'leader-crashes', challenges: ['twice'], load: () => import('./scripts/leader-crashes') },
+  { id: 'reads', challenges: ['stale-read'], load: () => import('./scripts/reads') },
+  { id: 'snapshots', challenges: ['snapshot-gap'], load: () => import('./scripts/snapshots') },
+  { id: 'members', challenges: ['joint-majority'], load: () => import('./scripts/members') },
+  {
+    id: 'staying-calm',
+    challenges: ['minority-leader', 'rocket-term', 'half-deaf'],
+    load: () => import('./scripts/staying-calm'),
+  },
+  { id: 'many-groups', challenges: ['many-groups'], load: () => import('./scripts/many-groups') },
+  { id: 'where-raft-stands', challenges: ['deposed-leader'], load: () => import('./scripts/where-raft-stands') },
   // Practice.
-  { id: 'slow-disks', challenge: 'slow-heartbeats', load: () => import('./scripts/slow-disks') },
-  { id: 'election-timeouts', challenge: 'go-worldwide', load: () => import('./scripts/election-timeouts') },
-  { id: 'lost-quorum', challenge: 'everybody-off', load: () => import('./scripts/lost-quorum') },
-  { id: 'replacing-servers', challenge: 'leaving-early', load: () => import('./scripts/replacing-servers') },
-  { id: 'what-clients-do', challenge: 'repeated-network', load: () => import('./scripts/what-clients-do') },
-  { id: 'cluster-size', challenge: 'forgotten-vote', load: () => import('./scripts/cluster-size') },
+  { id: 'slow-disks', challenges: ['slow-heartbeats'], load: () => import('./scripts/slow-disks') },
+  { id: 'election-timeouts', challenges: ['go-worldwide'], load: () => import('./scripts/election-timeouts') },
+  { id: 'lost-quorum', challenges: ['everybody-off'], load: () => import('./scripts/lost-quorum') },
+  { id: 'replacing-servers', challenges: ['leaving-early'], load: () => import('./scripts/replacing-servers') },
+  { id: 'what-clients-do', challenges: ['repeated-network'], load: () => import('./scripts/what-clients-do') },
+  { id: 'cluster-size', challenges: ['forgotten-vote'], load: () => import('./scripts/cluster-size') },
   // Other protocols.
-  { id: 'two-phase-commit', challenge: 'who-waits', load: () => import('./scripts/two-phase-commit') },
-  { id: 'paxos', challenge: 'which-value', load: () => import('./scripts/paxos') },
-  { id: 'zab', challenge: 'last-words', load: () => import('./scripts/zab') },
-  { id: 'viewstamped-replication', challenge: 'next-in-line', load: () => import('./scripts/viewstamped-replication') },
+  {
+    id: 'two-phase-commit',
+    challenges: ['all-or-none', 'who-waits', 'back-again', 'three-writes'],
+    load: () => import('./scripts/two-phase-commit'),
+  },
+  {
+    id: 'paxos',
+    challenges: ['who-promises', 'which-value', 'close-race', 'what-is-kept'],
+    load: () => import('./scripts/paxos'),
+  },
+  {
+    id: 'zab',
+    challenges: ['who-leads', 'last-words', 'what-is-cut', 'which-number'],
+    load: () => import('./scripts/zab'),
+  },
+  {
+    id: 'viewstamped-replication',
+    challenges: ['next-in-line', 'half-sent', 'all-at-once'],
+    load: () => import('./scripts/viewstamped-replication'),
+  },
   {
     id: 'same-trouble',
-    challenge: 'what-is-kept',
+    challenges: ['what-is-kept'],
     load: () => import('./scripts/same-trouble'),
     together: true,
   },

@@ -10,7 +10,6 @@ import {
   tryItTextAtStep,
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { CORE_CHAPTERS } from '../../store/texts/syllabus';
 import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
 import { findContradictedClaims } from '../../testing/teaching/find-false-caption-claims';
 import { findScenario } from '../scenarios';
@@ -195,7 +194,9 @@ for (const chapter of chapters) {
           ({ position }) =>
             (words.steps[position.step.id].predict ?? english.steps[position.step.id].predict) !== undefined,
         );
-        const isCore = newest.includes(chapter) && CORE_CHAPTERS.some(({ id }) => id === chapter.id);
+        const isCore =
+          newest.includes(chapter) &&
+          CHAPTERS.findIndex(({ id }) => id === chapter.id) <= CHAPTERS.findIndex(({ id }) => id === 'partition');
         expect(isCore ? [1, 2] : [0]).toContain(asking.length);
         for (const { position, at } of asking) {
           const { question = '', options = [], right = -1 } = words.steps[position.step.id].predict ?? {};

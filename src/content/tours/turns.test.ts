@@ -127,6 +127,20 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     { roles: 'f1 f1 f1 f1', members: '1234 134 1234 1234', flying: '' },
     { roles: 'f1 f1 f1 f1', members: '134 134 134 134', commits: '1 2 1 1' },
   ],
+  'new-term': [
+    { roles: 'down f3 l3', votes: '1 3 3' },
+    { roles: 'down f3 c3', flying: '' },
+  ],
+  fits: [
+    { terms: '1133 113 1133', answers: 'tea' },
+    { terms: '1133 113 113', answers: '?' },
+  ],
+  'nothing-new': [{ answers: '?' }, { roles: 'l1 f1 down', answers: 'tea' }],
+  'new-number': [
+    { commits: '0 3 2', values: '- jam tea' },
+    { commits: '0 2 2', values: '- tea tea', flying: '' },
+  ],
+  'both-lists': [{ commits: '2 1 1 1 1' }, { commits: '1 1 1 1 1', flying: '' }],
 };
 
 const factsOf = ({ run, time }: Step) => factsAt(run as Run, time);
@@ -141,7 +155,9 @@ function optionsOf([asking, answer]: StepPair) {
 const casesIn = (steps: readonly Step[]) =>
   steps.flatMap((step, i) => (step.question?.turn ? { id: step.id, asked: [step, steps[i + 1]] as StepPair } : []));
 
-const toursIn = (language: string) => TOURS.map(({ id }) => stepsOfLesson(lessonOrThrow(tourText(id, language))));
+/** The tours, and last the cases for practice. */
+const toursIn = (language: string) =>
+  [...TOURS.map(({ id }) => id), 'practice'].map((id) => stepsOfLesson(lessonOrThrow(tourText(id, language))));
 const TOLD = { en: toursIn('en'), zh: toursIn('zh') };
 
 describe.each(['en', 'zh'] as const)('in %s', (language) => {

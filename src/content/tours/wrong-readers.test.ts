@@ -8,6 +8,7 @@ import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { tourText } from '../../testing/teaching/tour-helpers';
+import { isAside } from '../book';
 import { TOURS } from './catalogue';
 
 const tours = TOURS.slice(1).map(({ id }) => ({
@@ -96,7 +97,16 @@ const PATTERNS: Readonly<Record<string, (turn: Asked) => number | null>> = {
   'the last answer again': ({ before }) => before?.right ?? null,
 };
 
-describe.each(tours)('in $id', ({ parts }) => {
+/** Each tour as embeds and lectures have it, and as the book does. */
+const readings = tours.flatMap(({ id, parts }) => [
+  { id, parts },
+  {
+    id: `${id} without asides`,
+    parts: parts.map((part) => ({ ...part, steps: part.steps.filter((step) => !isAside(id, step.id)) })),
+  },
+]);
+
+describe.each(readings)('in $id', ({ parts }) => {
   const asked = parts.flatMap(({ steps }) =>
     turnsIn(steps).reduce<Asked[]>((earlier, { question }) => {
       const options = question?.options ?? [];

@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react';
 import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
 import { type ChallengePlayer, createChallengePlayer } from '../../activities/challenge/challenge-player';
 import type { PosedChallenge } from '../../activities/challenge/challenge-steps';
-import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
+import { getChallengeProgressStore, useChallengeProgress } from '../../activities/challenge/progress-store';
 import {
   type ChallengeAnswers,
   type ChallengePoll,
@@ -19,6 +19,8 @@ import {
 } from '../../activities/exercise/ExerciseFrame';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import { saveAttempt } from '../../activities/progress/practice-record';
+import { useWayOn } from '../../activities/progress/useWayOn';
+import { exerciseAddress } from '../../activities/progress/way-on';
 import {
   type Challenge,
   challengeInstanceOf,
@@ -34,7 +36,6 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { ExercisePage } from './ExercisePage';
 import { usePresentAsLectureShortcut } from './useLectureItems';
-import { useTourExercise } from './useTourExercise';
 
 interface ChallengeProps {
   readonly challenge: Challenge;
@@ -67,13 +68,13 @@ function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidenc
 }
 
 /** The title of a challenge, and the usual buttons after its result. */
-function useSurroundings({ challenge: { id }, variant }: ChallengeProps, tour?: string) {
+function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const following = CHALLENGE_IDS.at(CHALLENGE_IDS.indexOf(id) + 1);
   const other = (variant % MAX_CHALLENGE_VARIANTS) + 1;
   return {
     title: contents.titles[id as keyof typeof contents.titles],
-    another: linkTo(contents.another, challengeAddress({ challenge: id, variant: other, tour })),
+    another: linkTo(contents.another, challengeAddress({ challenge: id, variant: other })),
     end: following
       ? linkTo(contents.next, challengeAddress({ challenge: following, variant }))
       : linkTo(contents.all, '#challenges'),
@@ -83,8 +84,8 @@ function useSurroundings({ challenge: { id }, variant }: ChallengeProps, tour?: 
 export interface ChallengePageProps extends ChallengeProps {
   /** The address names an unknown variant. */
   readonly lost: boolean;
-  /** The tour among whose exercises it was opened. */
-  readonly tour?: string | undefined;
+  /** The step of the book or of a chapter to which it leads back. */
+  readonly from?: string | undefined;
 }
 
 export function ChallengePage(props: ChallengePageProps) {
@@ -93,31 +94,32 @@ export function ChallengePage(props: ChallengePageProps) {
 }
 
 function PlayedPage(props: ChallengePageProps & Played) {
-  const { challenge, variant, lost, tour, player } = props;
+  const { challenge, variant, lost, from, player } = props;
   const { id } = challenge;
   const { pages } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const { title, end, another } = useSurroundings(props, tour);
-  const inTour = useTourExercise(tour, id);
+  const { title, end, another } = useSurroundings(props);
+  const wayOn = useWayOn(`challenge/${id}`, from);
+  const { answers } = useChallengeProgress();
   const exercise = useChallenge({
     ...props,
-    end: inTour?.end ?? end,
-    another: inTour?.address ? linkTo(another.label, inTour.address) : another,
+    end: wayOn ? linkTo(wayOn.end.label, wayOn.end.address) : end,
+    another: from ? linkTo(another.label, exerciseAddress(`challenge/${id}`, from, answers)) : another,
     onResult: (prediction) => saveAnswer(props, prediction),
   });
   usePageTitle(pages.titles.story(title));
   useEffect(
-    () => replaceAddressUnlessNavigated(challengeAddress({ challenge: id, variant, tour })),
-    [id, variant, tour],
+    () => replaceAddressUnlessNavigated(challengeAddress({ challenge: id, variant, from })),
+    [id, variant, from],
   );
   const label = contents.number(CHALLENGE_IDS.indexOf(id) + 1, CHALLENGE_IDS.length);
   const isWide = usePageLayout().form === 'wide';
-  const offersPath = isWide && tour === undefined && player.state().phase === 'revealed' && hasReadChapters();
+  const offersPath = isWide && from === undefined && player.state().phase === 'revealed' && hasReadChapters();
   return (
     <ExercisePage
       page="challenge"
       title={title}
-      list={inTour?.list ?? { label, address: '#challenges' }}
+      list={wayOn?.skip ?? { label, address: '#challenges' }}
       place={{ challenge: id, variant }}
       exercise={exercise}
       fault={lost ? contents.noVariant : null}

@@ -16,17 +16,14 @@ import { levelAddress, withSandboxOrigin } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { ExercisePage } from '../activity/ExercisePage';
-import { useTourExercise } from '../activity/useTourExercise';
 
 interface ServerPageProps {
   /** Null: the first one that is not passed. */
   readonly id: string | null;
-  /** The tour among whose exercises it was opened. */
-  readonly tour?: string | undefined;
 }
 
 /** "Be a server": the reader decides for S3, and the simulator plays the others. */
-export function BeAServerPage({ id, tour }: ServerPageProps) {
+export function BeAServerPage({ id }: ServerPageProps) {
   const layout = useMeasuredPageLayout();
   const [open] = useState(() =>
     LEVELS.find((level) => !passedLevels(getChallengeProgressStore().getState()).has(level.id)),
@@ -34,12 +31,12 @@ export function BeAServerPage({ id, tour }: ServerPageProps) {
   const level = findLevel(id ?? '') ?? (id === null ? open : undefined) ?? LEVELS[0];
   return (
     <PageLayoutProvider value={layout}>
-      <PlayedLevel key={level.id} level={level} tour={tour} isLost={id !== null && level.id !== id} />
+      <PlayedLevel key={level.id} level={level} isLost={id !== null && level.id !== id} />
     </PageLayoutProvider>
   );
 }
 
-interface LevelProps extends Pick<ServerPageProps, 'tour'> {
+interface LevelProps {
   readonly level: BeAServerLevel;
   /** The address names no level. */
   readonly isLost: boolean;
@@ -51,15 +48,14 @@ function PlayedLevel(props: LevelProps) {
   return player && <LevelPage {...props} player={player} />;
 }
 
-function LevelPage({ level, isLost, tour, player }: LevelProps & { readonly player: LevelPlayer }) {
+function LevelPage({ level, isLost, player }: LevelProps & { readonly player: LevelPlayer }) {
   const words = useTexts(LEVEL_TEXTS);
   const title = words.titles[level.id];
   usePageTitle(`${title} · ${words.title}`);
   const number = LEVELS.indexOf(level) + 1;
   const next = LEVELS.at(number);
-  const inTour = useTourExercise(tour, level.id);
   const end = next === undefined ? linkTo(words.all, '#levels') : linkTo(words.next, levelAddress(next.id));
-  const exercise = useLevel(level, player, inTour?.end ?? end);
+  const exercise = useLevel(level, player, end);
   const { phase, consequence, run } = player.state();
   const link = phase === 'revealed' ? runAddress({ run, time: level.from }) : null;
   const challenge = levelChallengeId(level.id);
@@ -73,7 +69,7 @@ function LevelPage({ level, isLost, tour, player }: LevelProps & { readonly play
     <ExercisePage
       page="server"
       title={title}
-      list={inTour?.list ?? { label: words.place(number, LEVELS.length), address: '#levels' }}
+      list={{ label: words.place(number, LEVELS.length), address: '#levels' }}
       place={{ challenge, variant: 1 }}
       exercise={{ ...exercise, items: [...exercise.items, ...open] }}
       fault={isLost ? words.lost : null}

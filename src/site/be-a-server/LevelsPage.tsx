@@ -8,7 +8,6 @@ import { levelAddress } from '../../store/route';
 import { Icon } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { OpeningPicture } from '../shell/OpeningPicture';
 import { PageShell } from '../shell/PageShell';
 
@@ -20,7 +19,6 @@ export function LevelsPage() {
   usePageTitle(`${words.title} · Raftarium`);
   return (
     <PageShell page="levels">
-      <SiteSectionLinks page="levels" />
       <main className="page-body challenges">
         <OpeningPicture page="levels">
           <div className="intro">

@@ -16,7 +16,6 @@ import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import type { ChallengeLink } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
-import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
 import { PageShell } from '../shell/PageShell';
 import type { ChallengeListProps } from './ChallengeList';
@@ -37,7 +36,7 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
   const { challenges } = useTexts().pages.titles;
   usePageTitle(book !== undefined && 'List' in book ? challenges : null);
   const variant = place === null || Number.isNaN(place.variant) ? 1 : Math.min(place.variant, MAX_CHALLENGE_VARIANTS);
-  const shown = { variant, tour: place?.tour, lost: place !== null && Number.isNaN(place.variant) };
+  const shown = { variant, from: place?.from, lost: place !== null && Number.isNaN(place.variant) };
   if (book !== undefined && 'Page' in book) {
     return (
       <PageLayoutProvider value={layout}>
@@ -47,7 +46,6 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
   }
   return (
     <PageShell page="challenges">
-      <SiteSectionLinks page="challenges" />
       {book === undefined ? (
         <PageLoadingFallback failed={failed} retry={retry} />
       ) : (

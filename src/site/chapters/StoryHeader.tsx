@@ -1,7 +1,7 @@
 /** The header of the reader: where the reader is, Take over, and one menu for all else. */
 import { useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
-import { type ChapterListTexts, TOUR_TEXTS, useTexts } from '../../i18n';
+import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddChapterStepToLecture } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
@@ -14,7 +14,6 @@ import {
   handoutAddress,
 } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
-import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
 import { MenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { HeaderFrame } from '../shell/PageHeader';
@@ -27,7 +26,6 @@ interface StoryHeaderProps {
   readonly story: Story;
   /** With the current step. */
   readonly link: ChapterLink;
-  readonly contents: ChapterListTexts;
   readonly player: StepPlayer;
   readonly autoplay: Autoplay;
   /** The chapter that tells more of this part. */
@@ -49,22 +47,18 @@ export function StoryHeader(props: StoryHeaderProps) {
   );
 }
 
-/** The name of the part, which opens the list of parts and of the other stories. */
-function PartMenu({ story, player, contents }: StoryHeaderProps) {
-  const texts = useTexts().pages.story;
+/** The name of the part, which opens the list of parts. */
+function PartMenu({ story, player }: StoryHeaderProps) {
+  const { story: texts, reference } = useTexts().pages;
   const parts = partItems(player);
   const part = parts.find(({ checked }) => checked)?.label;
-  const chapters = CHAPTER_SYLLABUS.map(({ id }, i) => ({
-    ...linkItem(id, texts.chapter(i + 1, contents[id].title), chapterAddress({ chapter: id, stepId: null })),
-    checked: id === story.id,
-  }));
   const items = (): MenuItem[] => [
     ...parts,
     ...(parts.length > 0 ? [{ type: 'rule' } as const] : []),
-    { type: 'group', id: 'chapters', label: texts.chooseChapter, items: chapters },
-    linkItem('all', texts.chapters, '#learn'),
+    linkItem('contents', texts.contents, '#learn'),
+    ...(story.lesson ? [] : [linkItem('reference', reference, '#reference')]),
   ];
-  const label = [story.title, part].filter(Boolean).join(' / ') || texts.chapters;
+  const label = [story.title, part].filter(Boolean).join(' / ') || texts.contents;
   return (
     <MenuButton className="button button--plain reader__place" label={label} items={items}>
       {story.title && part && <span className="reader__title">{`${story.title} / `}</span>}

@@ -8,11 +8,11 @@ import { useFirstChoice } from '../../activities/progress/useFirstChoice';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
 import { runToTakeOver } from '../../activities/reader/take-over';
-import type { SideBySideRun } from '../../content/chapters';
-import { isTour, TOURS } from '../../content/tours/catalogue';
+import { partEndingAt } from '../../content/book';
+import { findChapter, type SideBySideRun } from '../../content/chapters';
+import { isTour } from '../../content/tours/catalogue';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
-import { withOpenings } from '../../steps/parts';
 import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';
 import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -24,10 +24,8 @@ import {
   chapterAddress,
   chapterLectureAddress,
   replaceAddressUnlessNavigated,
-  summaryAddress,
 } from '../../store/route';
 import { storedWord, storeWord } from '../../store/stored-keys';
-import { endsCore, nextChapterOf } from '../../store/texts/syllabus';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -36,8 +34,10 @@ import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
-import { PartOffers } from './PartOffers';
+import { ExerciseMenu, PartOffers, PartRule, usePreloadedEnding } from './lazy-ending';
+import { type Reading, readingOf, stepsToRead } from './reading';
 import { StoryHeader } from './StoryHeader';
+import { wayAfterChapter, wayBackTo, waysAfterPart } from './story-end';
 
 interface StoryReaderProps {
   readonly story: Story;
@@ -51,14 +51,20 @@ export const preloadFirstPicture = ({ steps }: Story, language: Language) =>
   Promise.allSettled([LAZY_COMPARISONS.Runs.load(language), LAZY_PROTOCOL_TEXT_ADAPTER.load(language)]);
 
 export function StoryReader(props: StoryReaderProps) {
+  const reading = readingOf(props.story, props.link);
+  return <Steps key={'part' in reading ? reading.part.key : reading.type} {...props} reading={reading} />;
+}
+
+function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
   const { story, link } = props;
   const store = useAppStore();
+  const { openings } = useTexts(TOUR_TEXTS);
   const [word, setWord] = useState(storedWord);
-  const steps = useMemo(() => {
-    const all = stepsWithWord(story, word);
-    // In a tour, each part follows from the one before it.
-    return story.id === null ? withOpenings(all) : all;
-  }, [story, word]);
+  const [reading] = useState(props.reading);
+  const steps = useMemo(
+    () => stepsToRead(reading, story, stepsWithWord(story, word), openings),
+    [reading, story, word, openings],
+  );
   const wanted = link.stepId === null ? 0 : steps.findIndex(({ id }) => id === link.stepId);
   const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, { first: Math.max(0, wanted) }));
   useLayoutEffect(() => player?.retell(steps), [player, steps]);
@@ -70,6 +76,7 @@ export function StoryReader(props: StoryReaderProps) {
 }
 
 interface PlayedStoryProps extends StoryReaderProps {
+  readonly reading: Reading;
   readonly player: StepPlayer;
   /** The index of the step in the address; -1 if there is no such step. */
   readonly wanted: number;
@@ -77,53 +84,65 @@ interface PlayedStoryProps extends StoryReaderProps {
   readonly onWord: (word: string) => void;
 }
 
-function PlayedStory({ story, link, contents, player, wanted, word, onWord }: PlayedStoryProps) {
-  const { pages } = useTexts();
+function PlayedStory({ story, link, contents, reading, player, wanted, word, onWord }: PlayedStoryProps) {
+  const { language, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
   const layout = usePageLayout();
   const autoplay = useAutoplay(player);
-  const index = toldStepIndex(usePositionInAddress(link, player, wanted));
+  const index = toldStepIndex(usePositionInAddress(story, link, player, wanted));
   const step = player.steps[index];
-  const here = { ...link, stepId: step.id, from: undefined };
-  const end = useEnd(story, player, contents);
+  const here = { ...link, stepId: story.id === null ? step.id : (step.standsAt ?? step.id), from: undefined };
+  const words = { language, pages, texts, contents };
+  const endedPart = partEndingAt(`${story.id}/${step.id}`);
+  const afterPart = endedPart && waysAfterPart(endedPart, words);
+  const wayBack = link.from === `${story.id}/${step.id}` ? undefined : wayBackTo(link.from, words);
+  const wayOn = afterPart?.end ?? wayBack ?? (story.id === null ? undefined : wayAfterChapter(story.id, words));
+  const address = wayOn?.address;
+  const leave = useCallback(() => {
+    if (address === undefined) player.goTo(0);
+    else window.location.assign(address);
+  }, [address, player]);
+  const end = { label: wayOn?.label ?? (step.voice?.isForeign ? '↺' : texts.startAgain), go: leave };
   const takeOver = useTakeOver(story, player);
+  const isEnd = endedPart !== undefined;
   const keys = useMemo(
     () => ({
-      next: () => pressNext(player) || end.go(),
+      next: () => pressNext(player, isEnd) || leave(),
       back: player.back,
       first: () => player.goTo(0),
       last: () => player.goTo(player.steps.length - 1),
     }),
-    [player, end],
+    [player, isEnd, leave],
   );
   const swipes = useCallback((element: HTMLElement) => listenToSwipes(element, keys), [keys]);
   useChapterKeys(keys);
+  usePreloadedEnding(player.steps.slice(index, index + 4).some(({ id }) => partEndingAt(`${story.id}/${id}`)));
   useFirstChoice(player, (stepId, result) => isTour(story.id) && saveAttempt(`turn/${story.id}/${stepId}`, result));
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
-  const tour = TOURS.find(({ id }) => id === story.id);
   // A wrong answer to a challenge links to a step of a story. If that story is already finished, the step offers a link
   // back to where the reader had got to.
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
-  const isLookedUp = wasFinished && index === wanted && index > 0 && index + 1 < player.steps.length;
-  const linkTo = (place: string | undefined, label: (title: string) => string, from?: string) => {
-    const [chapter, stepId = null] = place?.split('/') ?? [];
-    if (!Object.hasOwn(contents, chapter) || step.voice?.isForeign) return undefined;
-    return { label: label(contents[chapter].title), address: chapterAddress({ chapter, stepId, from }) };
-  };
-  const more = linkTo(chapterOfPart(player.steps, index), texts.chapter, tour && `${tour.id}/${step.id}`);
-  const wayBack = link.from === `${story.id}/${step.id}` ? undefined : linkTo(link.from, texts.backTo);
   const isLast = index + 1 === player.steps.length;
+  const isLookedUp = wasFinished && index === wanted && !step.part && !isLast && !isEnd && !step.question;
+  const [chapter, stepId = null] = chapterOfPart(player.steps, index)?.split('/') ?? [];
+  const more =
+    Object.hasOwn(contents, chapter) && !step.voice?.isForeign
+      ? { label: texts.chapter(contents[chapter].title), address: chapterAddress({ chapter, stepId }) }
+      : undefined;
+  const challenges = isLast ? challengesAfter(story, reading) : [];
+  const skip = afterPart?.skip && <a href={afterPart.skip.address}>{afterPart.skip.label}</a>;
   const isNarrow = layout.form === 'narrow';
   const source = step.source && <StepSource source={step.source} />;
   const [isLost] = useState(wanted < 0);
   const mayTakeOver = !isChapter || (knowsRoles(step) && step.together === undefined);
   return (
-    <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
+    <div
+      className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour${endedPart?.line ? ' has-rule' : ''}`}
+    >
       <StoryHeader
         story={story}
         link={here}
-        contents={contents}
         player={player}
         autoplay={autoplay}
         more={more}
@@ -137,27 +156,27 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
           onWord={onWord}
           picture={isChapter ? <ChapterPicture player={player} onOpen={takeOver} /> : undefined}
           Words={isChapter ? ChapterWords : step.voice?.isForeign ? undefined : TourWords}
+          above={endedPart?.line && <PartRule line={endedPart.line} />}
         >
           {isChapter && isLost && index === 0 && <p role="status">{pages.story.noSuchStep}</p>}
-          {isChapter && <ChapterTask id={link.chapter} step={step} isLast={isLast} />}
+          {isChapter && <ChapterTask step={step} />}
           {isNarrow && source}
-          {wayBack && (
+          {wayBack && !isLast && (
             <a className="button" href={wayBack.address}>
               {wayBack.label}
             </a>
           )}
           {isLookedUp && !wayBack && <LazyNextStepLink className="button" />}
-          {tour && <PartOffers tour={tour.id} player={player} />}
-          {tour?.offersSummary && isLast && (
-            <a className="button" href={summaryAddress()}>
-              {pages.summary}
-            </a>
+          {endedPart && <PartOffers part={endedPart} contents={contents} />}
+          {isNarrow && skip}
+          {challenges.length > 0 && (
+            <ExerciseMenu exercises={challenges} from={link.from ?? `${story.id}/${step.id}`} />
           )}
         </LessonScene>
       </main>
       <footer>
-        <ReaderControls player={player} autoplay={autoplay} end={end}>
-          {!isNarrow && (more ? <a href={more.address}>{more.label}</a> : source)}
+        <ReaderControls player={player} autoplay={autoplay} end={end} isEnd={isEnd}>
+          {!isNarrow && (skip ?? (more ? <a href={more.address}>{more.label}</a> : source))}
         </ReaderControls>
       </footer>
       <ScreenReaderText announces={false} />
@@ -170,7 +189,14 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
 const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
   steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
 
-function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: number) {
+/** The challenges that the last step offers. Those of a deeper chapter stand at the end of its part. */
+function challengesAfter({ id }: Story, reading: Reading): readonly string[] {
+  if (reading.type === 'asides') return reading.part.afterAsides ?? [];
+  const ids = reading.type === 'chapter' ? findChapter(id ?? '')?.challenges : undefined;
+  return (ids ?? []).map((challenge) => `challenge/${challenge}`);
+}
+
+function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepPlayer, wanted: number) {
   const { chapter, run, from } = link;
   const position = useSyncExternalStore(player.subscribe, player.position);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a link may lead to the same step once more.
@@ -178,31 +204,15 @@ function usePositionInAddress(link: ChapterLink, player: StepPlayer, wanted: num
     if (wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
   }, [link, wanted, player]);
   useEffect(() => {
-    const { id: stepId } = player.steps[position.index];
+    const { id: stepId, standsAt: cue = stepId } = player.steps[position.index];
     // Progress is not saved if the reader came by a link from a tour, only to look something up.
     if (run === undefined && from === undefined) {
-      if (isTour(chapter)) saveTourStep(chapter, stepId);
-      saveReadingStep(chapter, { cue: stepId, step: position.index + 1 });
+      if (isTour(chapter)) saveTourStep(chapter, cue);
+      saveReadingStep(chapter, { cue, step: steps.findIndex(({ id }) => id === cue) + 1 });
     }
     replaceAddressUnlessNavigated(chapterAddress({ chapter, run, stepId, from }));
-  }, [chapter, run, from, player, position.index]);
+  }, [chapter, run, from, steps, player, position.index]);
   return position;
-}
-
-/** Where the last step leads. */
-function useEnd({ id, steps }: Story, player: StepPlayer, contents: ChapterListTexts) {
-  const { pages } = useTexts();
-  const { startAgain } = useTexts(TOUR_TEXTS);
-  return useMemo(() => {
-    const { next, voice } = steps[steps.length - 1];
-    const to = (label: string, address: string) => ({ label, go: () => window.location.assign(address) });
-    if (id === null) return { label: voice?.isForeign ? '↺' : startAgain, go: () => player.goTo(0) };
-    const chapter = endsCore(id) ? null : nextChapterOf(id);
-    if (chapter === null)
-      return isTour(id) || endsCore(id) ? to(pages.summary, summaryAddress()) : to(pages.story.finish, '#learn');
-    const usual = isTour(id) ? contents[chapter].title : pages.story.nextChapter;
-    return to(next ?? usual, chapterAddress({ chapter, stepId: null }));
-  }, [id, steps, player, contents, pages, startAgain]);
 }
 
 /** Opens the sandbox with the cluster on stage, with that of the step's task, or with one of several side by side. */
@@ -216,7 +226,8 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
     const step = stepToTakeOver(player.steps, here);
     const { group = 1 } = step === here ? store.getState().session : step;
     const time = Math.max(0, (step === here ? store.time() : step.time) + (beside?.shift ?? 0));
-    const back = story.id === null ? null : { chapter: story.id, stepId: here.id, ...(group > 1 && { group }) };
+    const back =
+      story.id === null ? null : { chapter: story.id, stepId: here.standsAt ?? here.id, ...(group > 1 && { group }) };
     const open = () => continueInSandbox(beside ? { run: beside.run, time } : runToTakeOver(story, step, time), back);
     preloadSandbox(language)
       .catch(() => undefined)

@@ -1,7 +1,7 @@
 /** What a chapter adds to the reader: figures, glossary terms, sources, and things to try. */
 import { Fragment, useMemo, useRef, useSyncExternalStore } from 'react';
 import { ChapterFigures } from '../../activities/chapter/ChapterFigures';
-import { findChapter, type SideBySideRun } from '../../content/chapters';
+import type { SideBySideRun } from '../../content/chapters';
 import type { Sentence } from '../../engine/scenario-text';
 import { useTexts } from '../../i18n';
 import { SentenceText } from '../../steps/SentenceText';
@@ -9,7 +9,6 @@ import { type Step, showsStage } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { type StageSelection, useAppStore } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { challengeAddress } from '../../store/route';
 import { splitCaption } from '../../store/texts/caption-mentions';
 import { LiveStage } from '../../views/LiveStage';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -99,26 +98,13 @@ function ServerName({ id }: { readonly id: number }) {
   );
 }
 
-interface ChapterTaskProps {
-  /** The chapter's id. */
-  readonly id: string;
-  readonly step: Step;
-  readonly isLast: boolean;
-}
-
-/** What to try after taking over, and at the end the chapter's challenge. */
-export function ChapterTask({ id, step, isLast }: ChapterTaskProps) {
+/** What to try after taking over. */
+export function ChapterTask({ step }: { readonly step: Step }) {
   const texts = useTexts().pages.story;
   if (!knowsRoles(step) || step.tryIt === undefined) return null;
-  const challenge = isLast ? findChapter(id)?.challenge : undefined;
   return (
     <p className="try">
-      <strong>{texts.tryIt}</strong> {step.tryIt}{' '}
-      {challenge !== undefined && (
-        <a href={challengeAddress({ challenge, variant: 1 })} title={texts.challengeHint}>
-          {texts.challenge}
-        </a>
-      )}
+      <strong>{texts.tryIt}</strong> {step.tryIt}
     </p>
   );
 }

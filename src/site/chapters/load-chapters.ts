@@ -1,45 +1,26 @@
-/** Loads a story with its reader, or the list of all. */
+/** Loads a story with its reader. */
 
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
 import { isTour } from '../../content/tours/catalogue';
-import {
-  CHAPTER_LIST_TEXTS,
-  createLazyCache,
-  type Language,
-  PROGRESS_TEXTS,
-  STEP_QUESTION_TEXTS,
-  TOUR_TEXTS,
-} from '../../i18n';
+import { CHAPTER_LIST_TEXTS, createLazyCache, STEP_QUESTION_TEXTS, TOUR_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import type { ChapterLink } from '../../store/route';
 
 const OWN = 'run=';
 
-/** The key of a link in `CHAPTERS_PAGE_CACHE`; empty for the list, and for a story that does not exist. */
-export function chaptersPageKey(link: ChapterLink | null): string {
-  if (link === null) return '';
+/** The key of a link in `CHAPTERS_PAGE_CACHE`; empty for a story that does not exist. */
+export function chaptersPageKey(link: ChapterLink): string {
   return link.run === undefined ? storyKeyOf(link.chapter, link.stepId) : OWN + link.run;
 }
 
+/** Null if there is no such story. */
 export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') => {
-  const [contents, current, List] = await Promise.all([
-    CHAPTER_LIST_TEXTS.load(language),
-    key === '' ? null : loadReader(language, key),
-    key === '' ? loadList(language) : null,
-  ]);
-  return { contents, current, List: current === null ? (List ?? (await loadList(language))) : null };
-});
-
-async function loadList(language: Language) {
-  const [{ ChapterList }] = await Promise.all([import('./ChapterList'), PROGRESS_TEXTS.load(language)]);
-  return ChapterList;
-}
-
-async function loadReader(language: Language, key: string) {
+  if (key === '') return null;
   const isOwn = key.startsWith(OWN);
-  const [story, { StoryReader, preloadFirstPicture }] = await Promise.all([
+  const [story, { StoryReader, preloadFirstPicture }, contents] = await Promise.all([
     isOwn ? loadOwnStory(key.slice(OWN.length)) : STORY_CACHE.load(language, key),
     import('./StoryReader'),
+    CHAPTER_LIST_TEXTS.load(language),
     TOUR_TEXTS.load(language),
     STEP_QUESTION_TEXTS.load(language),
     // Before the first caption, which would be read aloud again if its words were marked later.
@@ -47,8 +28,8 @@ async function loadReader(language: Language, key: string) {
   ]);
   if (story === null) return null;
   await preloadFirstPicture(story, language);
-  return { story, Reader: StoryReader };
-}
+  return { story, contents, Reader: StoryReader };
+});
 
 async function loadOwnStory(link: string) {
   const [{ decodeRun }, { storyOfRun }] = await Promise.all([

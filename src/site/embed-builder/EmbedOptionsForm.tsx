@@ -25,7 +25,7 @@ import {
 } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { SERVER_COUNT_RANGE } from '../../store';
-import { chapterNumberOf, TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
+import { TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
 import { Button, Checkbox, FieldGroup, NumberField, SelectField, TextField } from '../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import {
@@ -203,9 +203,7 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
   const contents = useTexts(CHAPTER_LIST_TEXTS);
   const { story } = draft;
   const choices = TOUR_AND_CHAPTERS.flatMap(({ id, together }) =>
-    together
-      ? []
-      : { value: id, label: `${chapterNumberOf(id) === 0 ? '' : `${chapterNumberOf(id)}. `}${contents[id].title}` },
+    together ? [] : { value: id, label: contents[id].title },
   );
   // A link may name one that is no longer listed.
   const isListed = choices.some(({ value }) => value === story) || contents[story] === undefined;

@@ -99,7 +99,7 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
 /** The links to the tour, to what is due or to where the reader left off, and to this cluster in the sandbox. */
 function WaysOn() {
   const store = useAppStore();
-  const { hero: texts, list } = useTexts().pages;
+  const { hero: texts, tour } = useTexts().pages;
   const openSandbox = () => {
     // The link opens the cluster as it is now, including what the user did.
     const taken = { run: withOneKey(store.getState().session.run as Run), time: store.time() };
@@ -113,7 +113,7 @@ function WaysOn() {
         <LazyNextStepLink className="button button--primary" />
       ) : (
         <a className="button button--primary" href={TOUR_ADDRESS}>
-          {list.tour.title}
+          {tour.title}
         </a>
       )}
       <Button variant="plain" onClick={openSandbox}>

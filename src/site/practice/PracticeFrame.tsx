@@ -19,7 +19,7 @@ interface PracticeFrameProps {
   readonly children: ReactNode;
 }
 
-/** The reader's frame, with a header whose title leads back to the path. */
+/** The reader's frame, with a header whose title leads back to the contents. */
 export function PracticeFrame({ page, title, place, action, children }: PracticeFrameProps) {
   const layout = useMeasuredPageLayout();
   const { more } = useTexts(TOUR_TEXTS);

@@ -1,57 +1,71 @@
-/** Five minutes of what is due, one exercise a screen. */
+/** Five minutes of the rules that are due, one exercise a screen. */
 import { useEffect, useState } from 'react';
-import { dueExercises, nextDueTime, sessionOf } from '../../activities/progress/due-exercises';
-import { type Exercise, findExercise, titleOfPart } from '../../activities/progress/path';
-import { saveAttempt } from '../../activities/progress/practice-record';
-import { useProgress } from '../../activities/progress/progress';
-import { type AttemptResult, daysUntil } from '../../activities/progress/schedule';
-import { useWayOn } from '../../activities/progress/useWayOn';
+import { type Exercise, findExercise } from '../../activities/progress/exercises';
+import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
+import {
+  daysToNextRound,
+  drawExercise,
+  hasPractisedToday,
+  todaysRound,
+} from '../../activities/progress/practice-round';
+import { loadProgress, useProgress } from '../../activities/progress/progress';
+import type { AttemptResult } from '../../activities/progress/schedule';
+import { useNextStep } from '../../activities/progress/useNextStep';
+import { ruleOfExercise } from '../../content/practice-rules';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { type PracticeLink, practiceAddress, replaceAddressUnlessNavigated, stepAddress } from '../../store/route';
+import { titleOfPart } from '../../store/texts/part-title';
 import { Button } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { Buttons, PracticeFrame } from './PracticeFrame';
 import { PractisedExercise } from './PractisedExercise';
 
-interface Session {
+interface Round {
   readonly queue: readonly Exercise[];
   /** Of the exercises so far, by their places in the queue. */
   readonly results: readonly AttemptResult[];
   readonly place: number;
+  /** The link has named its exercises, so it is not the round of the day. */
+  readonly isNamed: boolean;
 }
 
-const begin = (queue: readonly Exercise[]): Session => ({ queue, results: [], place: 0 });
-
-/** A missed exercise comes once more at the end. After a second miss, it waits for the next session. */
-function withResult(session: Session, result: AttemptResult): Session {
-  const { queue, results, place } = session;
-  if (place < results.length) return session;
-  const returns = result === 'wrong' && queue.indexOf(queue[place]) === place;
-  return { place, results: [...results, result], queue: returns ? [...queue, queue[place]] : queue };
+/** A missed rule comes once more at the end, in another case if it has one. After a second miss, it waits. */
+function withResult(round: Round, result: AttemptResult, again?: Exercise): Round {
+  const { queue, results, place } = round;
+  if (place < results.length) return round;
+  const rule = ruleOfExercise(queue[place].key);
+  const isAskedOnce = queue.filter(({ key }) => ruleOfExercise(key) === rule).length === 1;
+  const returns = result === 'wrong' && isAskedOnce && again?.kind === 'turn';
+  return { ...round, results: [...results, result], queue: returns ? [...queue, again] : queue };
 }
 
-/** Each link begins a session. If it names no exercise that exists, the session has what is due. */
+/** Each link begins a round. If it names no exercise that exists, the round has what is due. */
 export function PracticePage({ link }: { readonly link: PracticeLink }) {
   const [opened, setOpened] = useState({ link, count: 0 });
   if (opened.link !== link) setOpened({ link, count: opened.count + 1 });
-  return <PracticeSession key={opened.count} exercises={link.exercises} />;
+  return <PracticeRound key={opened.count} exercises={link.exercises} />;
 }
 
-function PracticeSession({ exercises }: PracticeLink) {
+function PracticeRound({ exercises }: PracticeLink) {
   const texts = useTexts(PROGRESS_TEXTS).practice;
   const { next } = useTexts().pages.story;
-  const progress = useProgress();
-  const beginDue = () => begin(sessionOf(dueExercises(progress)));
-  const [session, setSession] = useState(() => {
+  const [round, setRound] = useState((): Round => {
     const named = [...new Set(exercises)].flatMap((key) => findExercise(key) ?? []);
-    return named.length > 0 ? begin(named) : beginDue();
+    const isNamed = named.length > 0;
+    return { queue: isNamed ? named : todaysRound(loadProgress()), results: [], place: 0, isNamed };
   });
-  const { queue, results, place } = session;
+  const { queue, results, place } = round;
   const exercise = queue.at(place);
   const isOpen = exercise !== undefined && place === results.length;
-  const go = () => {
+  const onResult = (result: AttemptResult) => {
+    const rule = ruleOfExercise(queue[place].key);
+    const again = rule && drawExercise(rule, loadProgress());
+    setRound((before) => withResult(before, result, again));
+  };
+  const goOn = () => setRound((before) => ({ ...withResult(before, 'skipped'), place: before.place + 1 }));
+  const skip = () => {
     if (isOpen) saveAttempt(exercise.key, 'skipped');
-    setSession({ ...withResult(session, 'skipped'), place: place + 1 });
+    goOn();
   };
   return (
     <PracticeFrame
@@ -61,7 +75,7 @@ function PracticeSession({ exercises }: PracticeLink) {
       action={
         isOpen &&
         exercise.kind !== 'turn' && (
-          <Button variant="plain" onClick={go}>
+          <Button variant="plain" onClick={skip}>
             {texts.notToday}
           </Button>
         )
@@ -69,13 +83,14 @@ function PracticeSession({ exercises }: PracticeLink) {
     >
       <HasNavigatedProvider value={true}>
         {exercise === undefined ? (
-          <SessionEnd session={session} onMore={() => setSession(beginDue())} />
+          <RoundEnd round={round} />
         ) : (
           <PractisedExercise
             key={place}
             exercise={exercise}
-            onResult={(result) => setSession((before) => withResult(before, result))}
-            end={{ label: next, go }}
+            onResult={onResult}
+            // A written question gives its result and goes on with one press.
+            end={{ label: next, go: exercise.kind === 'written' ? goOn : skip }}
           />
         )}
       </HasNavigatedProvider>
@@ -83,25 +98,25 @@ function PracticeSession({ exercises }: PracticeLink) {
   );
 }
 
-/** What is still due, and where to read up on what she missed. */
-function SessionEnd({ session: { queue, results }, onMore }: { readonly session: Session; onMore(): void }) {
+/** When to come back, and where to read up on what she missed. */
+function RoundEnd({ round: { queue, results, isNamed } }: { readonly round: Round }) {
   const { language } = useTexts();
   const texts = useTexts(PROGRESS_TEXTS).practice;
   const progress = useProgress();
-  const wayOn = useWayOn();
-  const due = dueExercises(progress).length;
-  const later = nextDueTime(progress);
+  const nextStep = useNextStep();
+  const days = daysToNextRound(progress);
   const missed = [...new Set(queue.filter((_, i) => results[i] === 'wrong').map(({ part }) => part))];
-  // The main button may lead to the same turns again.
-  useEffect(() => replaceAddressUnlessNavigated(practiceAddress()), []);
-  const comingBack = later === undefined ? '' : texts.comesBack(daysUntil(later, Date.now()));
+  const isTodays = !isNamed && queue.length > 0;
+  useEffect(() => {
+    if (isTodays) saveFinishedRound();
+    replaceAddressUnlessNavigated(practiceAddress());
+  }, [isTodays]);
+  const isDone = queue.length > 0 || hasPractisedToday(progress);
   return (
     <>
       <main id="narration" className="practice-end" tabIndex={-1}>
-        <PageHeading className="tour__sentence">
-          {due > 0 ? texts.stillDue(due) : queue.length > 0 ? texts.over : texts.nothing}
-        </PageHeading>
-        {due === 0 && <p>{queue.length > 0 ? comingBack : `${texts.about}${comingBack}`}</p>}
+        <PageHeading className="tour__sentence">{isDone ? texts.over : texts.nothing}</PageHeading>
+        <p>{`${isDone ? '' : texts.about}${days === undefined ? '' : texts.comesBack(days)}`}</p>
         {missed.length > 0 && (
           <p className="wrap">
             {texts.readAgain}
@@ -114,9 +129,8 @@ function SessionEnd({ session: { queue, results }, onMore }: { readonly session:
         )}
       </main>
       <Buttons>
-        {due > 0 && <Button onClick={onMore}>{texts.more}</Button>}
-        <a className="button button--primary controls__next" href={wayOn.address}>
-          {wayOn.label}
+        <a className="button button--primary controls__next" href={nextStep.address}>
+          {nextStep.label}
         </a>
       </Buttons>
     </>

@@ -1,15 +1,15 @@
-/** A turn, a puzzle or a challenge, in a case that the reader has not just seen. */
-import { type ReactNode, useCallback, useEffect, useEffectEvent, useReducer, useState } from 'react';
+/** An exercise, in a case that the reader has not just seen. */
+import { type ReactNode, useCallback, useReducer, useState } from 'react';
 import { Board } from '../../activities/board/Board';
 import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { loadPuzzleCase, loadTurnCase } from '../../activities/practice/load-case';
-import type { Exercise } from '../../activities/progress/path';
+import type { Exercise } from '../../activities/progress/exercises';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { useProgress } from '../../activities/progress/progress';
 import type { AttemptResult } from '../../activities/progress/schedule';
-import { saveSolvedPuzzle } from '../../activities/progress/solved-puzzles';
 import { useFirstChoice } from '../../activities/progress/useFirstChoice';
+import { usePuzzleResult } from '../../activities/progress/usePuzzleResult';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
 import { findChallenge } from '../../content/challenges';
@@ -31,6 +31,7 @@ import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { storePlayback } from '../../store/playback/store-playback';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
+import { WrittenQuestion } from './WrittenQuestion';
 
 interface ExerciseProps {
   readonly exercise: Exercise;
@@ -57,6 +58,18 @@ async function loadCase(language: Language, exercise: Exercise, number: number) 
 
 /** Give it a `key`: the case is chosen when it mounts. */
 export function PractisedExercise(props: ExerciseProps) {
+  const { exercise, onResult, end } = props;
+  if (exercise.kind !== 'written') return <PractisedCase {...props} />;
+  const onMarked = (share: number) => {
+    const result = share > 0.5 ? 'right' : 'wrong';
+    saveAttempt(exercise.key, result);
+    onResult(result);
+    end.go();
+  };
+  return <WrittenQuestion part={exercise.part} isFromMemory end={{ label: end.label, go: onMarked }} />;
+}
+
+function PractisedCase(props: ExerciseProps) {
   const { exercise, onResult, end } = props;
   const { answers, practice } = useProgress();
   const [number] = useState(
@@ -115,19 +128,7 @@ function PlayedTurn({ exercise, onResult, end, player }: ExerciseProps & { reado
 
 function PractisedPuzzle({ exercise, onResult, end, puzzle }: ExerciseProps & { readonly puzzle: Puzzle }) {
   const [state, dispatch] = useReducer(puzzleReducer, puzzle, (first) => openPuzzle(first, []));
-  const [wasShownMove, setShownMove] = useState(false);
-  if (state.hint?.type === 'move' && !wasShownMove) setShownMove(true);
-  const save = useEffectEvent(() => {
-    // A solution that the hints have dictated comes back tomorrow.
-    const result = wasShownMove ? 'skipped' : 'right';
-    saveSolvedPuzzle(exercise.id, state.game.length);
-    saveAttempt(exercise.key, result);
-    onResult(result);
-  });
-  const isWon = state.win !== null;
-  useEffect(() => {
-    if (isWon) save();
-  }, [isWon]);
+  usePuzzleResult(exercise.id, state, onResult);
   return (
     <Board
       state={state}

@@ -7,7 +7,7 @@ import { positionOf, textOfGame } from '../../engine/board';
 import { encodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
-import { exampleAddress, type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
+import { exampleAddress, type PuzzleLink, puzzleAddress } from '../../store/route';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -19,10 +19,12 @@ interface PuzzleHeaderProps {
   readonly link: PuzzleLink;
   readonly state: PuzzleState;
   readonly title: string;
+  /** Leads back into the book, if she came from there. */
+  readonly skip?: { readonly label: string; readonly address: string } | undefined;
   readonly onStartOver: () => void;
 }
 
-export function PuzzleHeader({ link, state: { puzzle, game }, title, onStartOver }: PuzzleHeaderProps) {
+export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onStartOver }: PuzzleHeaderProps) {
   const texts = useTexts(BOARD_TEXTS);
   const tour = useTexts(TOUR_TEXTS);
   const all = useTexts(PUZZLE_TEXTS);
@@ -48,7 +50,6 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, onStartOver
     downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'txt');
   };
   const others = (): MenuItem[] => [
-    ...(link.from ? [linkItem('back', texts.backToTour, stepAddress(link.from))] : []),
     item(texts.startOver, onStartOver, game.length === 0),
     item(texts.saveMoves, saveMoves, game.length === 0),
     linkItem('editor', texts.openInEditor, exampleAddress(textOfGame(puzzle, game))),
@@ -64,6 +65,11 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, onStartOver
         <span>{title}</span>
       </MenuButton>
       <div className="head__space" />
+      {skip && (
+        <a className="button button--plain" href={skip.address}>
+          {skip.label}
+        </a>
+      )}
       {!isNarrow && <LanguageButton />}
       <MenuButton className="button button--plain button--icon" label={tour.more} items={others} hideArrow>
         <Icon name="more" size={18} />

@@ -5,21 +5,14 @@ import { builtInPuzzle, puzzleOfText } from '../../activities/board/load-puzzle'
 import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
 import { saveWonGame, wonGames } from '../../activities/board/won-games';
 import { PuzzleRow } from '../../activities/progress/PuzzleRow';
-import { findExercise } from '../../activities/progress/path';
-import { saveAttempt } from '../../activities/progress/practice-record';
-import { saveSolvedPuzzle, solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { usePuzzleResult } from '../../activities/progress/usePuzzleResult';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
 import { formatMoves, movesOf, type Puzzle, parseMoves, winOf } from '../../engine/board';
 import { decodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
-import {
-  explainAddress,
-  type PuzzleLink,
-  puzzleAddress,
-  replaceAddressUnlessNavigated,
-  stepAddress,
-} from '../../store/route';
+import { type PuzzleLink, puzzleAddress, replaceAddressUnlessNavigated, stepAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -89,26 +82,15 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
     onMoves(moves);
     replaceAddressUnlessNavigated(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);
+  // A won game that somebody has sent her is not her solution.
+  const ownId = isFromLink || link.run !== undefined ? null : link.puzzle;
+  usePuzzleResult(ownId, state);
   useEffect(() => {
-    // A won game that somebody has sent her is not her solution.
-    if (win === null || isFromLink || link.run !== undefined) return;
-    saveSolvedPuzzle(link.puzzle, game.length);
-    saveAttempt(`puzzle/${link.puzzle}`, 'right');
-  }, [win, isFromLink, link, game]);
-  useEffect(() => {
-    if (win !== null && !isFromLink && link.run === undefined) saveWonGame(link.puzzle, formatMoves(movesOf(game)));
-  }, [win, isFromLink, link, game]);
-  const part = link.run === undefined ? findExercise(`puzzle/${link.puzzle}`)?.part : undefined;
-  const wayOn = useWayOn();
-  const to = (label: string, address: string) => ({ label, go: () => window.location.assign(address) });
+    if (win !== null && ownId !== null) saveWonGame(ownId, formatMoves(movesOf(game)));
+  }, [win, ownId, game]);
+  const wayOn = useWayOn(`puzzle/${link.puzzle}`, link.from);
   const next = link.run === undefined ? nextPuzzleOf(solvedPuzzles(), link.puzzle) : undefined;
-  const nextAddress = next && puzzleAddress({ puzzle: next });
-  const wayBack = link.from && stepAddress(link.from);
-  const endOf = () => {
-    if (wayBack) return to(texts.backToTour, wayBack);
-    if (link.tour !== undefined) return to(wayOn.label, wayOn.address);
-    return nextAddress ? to(texts.nextPuzzle, nextAddress) : undefined;
-  };
+  const end = wayOn?.end ?? (next && { label: texts.nextPuzzle, address: puzzleAddress({ puzzle: next }) });
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
@@ -116,6 +98,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           link={link}
           state={state}
           title={title}
+          skip={wayOn?.skip}
           onStartOver={() => dispatch({ type: 'back', moves: 0 })}
         />
         <Board
@@ -124,9 +107,8 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           isFirst={link.puzzle === PUZZLES[0].id}
           notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
           lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
-          questionAddress={part && link.tour === undefined ? explainAddress(part.key, link.from) : undefined}
           wins={puzzle.isDare ? wonGames(Object.keys(solvedPuzzles())) : undefined}
-          end={endOf()}
+          end={end && { label: end.label, go: () => window.location.assign(end.address) }}
           layOut={(scene, controls) => (
             <>
               <main>
@@ -136,9 +118,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
               <footer>{controls}</footer>
             </>
           )}
-        >
-          {wayBack && win === null && layout.form !== 'narrow' && <a href={wayBack}>{texts.backToTour}</a>}
-        </Board>
+        />
       </div>
     </PageLayoutProvider>
   );

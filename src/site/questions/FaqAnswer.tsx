@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import type { FaqListTexts } from '../../i18n/faq-text-loaders';
-import { chapterAddress } from '../../store/route';
+import { listedAddressOf } from '../../store/texts/syllabus';
 import { Button, Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
@@ -72,7 +72,7 @@ export function FaqAnswer({ contents, question, words, ...run }: AnsweredProps) 
             {contents.again}
           </Button>
           {run.onOtherWay && <Button onClick={otherWay}>{run.isSafeWay ? contents.harm : contents.safeWay}</Button>}
-          {'chapter' in question.at ? <a href={chapterAddress(question.at)}>{contents.chapter}</a> : null}
+          {'chapter' in question.at ? <a href={listedAddressOf(question.at)}>{contents.chapter}</a> : null}
         </div>
         {run.children}
       </section>

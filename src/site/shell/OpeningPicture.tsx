@@ -2,7 +2,7 @@ import './opening-picture.css';
 import type { ReactNode } from 'react';
 import type { ChapterStepRef } from '../../content/faq/faq-types';
 import { useTexts } from '../../i18n';
-import { chapterAddress } from '../../store/route';
+import { listedAddressOf } from '../../store/texts/syllabus';
 import { StepStill } from './StepStill';
 
 /** The step of a chapter that each page opens with. */
@@ -18,7 +18,7 @@ interface OpeningPictureProps {
   readonly children: ReactNode;
 }
 
-/** The top of a page: its words beside a still, which leads to its chapter. */
+/** The top of a page: its words beside a still, which leads to where it is taught. */
 export function OpeningPicture({ page, children }: OpeningPictureProps) {
   const step = OPENING_STEPS[page];
   return (
@@ -29,7 +29,7 @@ export function OpeningPicture({ page, children }: OpeningPictureProps) {
           <StepStill {...step} />
         </div>
         <figcaption>
-          <a href={chapterAddress(step)}>{useTexts().pages.openings[page]}</a>
+          <a href={listedAddressOf(step)}>{useTexts().pages.openings[page]}</a>
         </figcaption>
       </figure>
     </div>

@@ -14,7 +14,7 @@ interface PageHeaderProps {
   readonly page: PageId;
   /** The id of the element that the page is about; its heading if there is none. */
   readonly content?: string;
-  /** On phones, between name and menu. */
+  /** On phones, between name and menu, in place of the links to the sections. */
   readonly title?: ReactNode;
   /** The commands of the sandbox work here. */
   readonly sandbox?: boolean;
@@ -27,6 +27,7 @@ export function PageHeader({ page, content, title, sandbox }: PageHeaderProps) {
     <HeaderFrame page={page} content={content} sandbox={sandbox}>
       {form === 'narrow' ? (
         <>
+          {title === undefined && <PageLinks page={page} />}
           <span className="head__title">{title}</span>
           <SearchButton />
           <PageMenu />
@@ -93,11 +94,11 @@ function Name({ page }: { readonly page: PageId }) {
 
 export function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
   const texts = useTexts().pages;
-  const here = sectionOfPage(page)?.id;
+  const here = sectionOfPage(page)?.pages[0];
   return (
     <nav className="pages" aria-label={texts.nav}>
-      {siteSections().map(({ id, pages }) => (
-        <a key={id} href={`#${pages[0]}`} aria-current={id === here ? 'page' : undefined}>
+      {siteSections().map(({ pages: [id] }) => (
+        <a key={id} href={`#${id}`} aria-current={id === here ? 'page' : undefined}>
           {texts[id]}
         </a>
       ))}

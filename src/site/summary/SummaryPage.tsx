@@ -6,13 +6,13 @@ import { findSummaryLine, type KnownLine, SUMMARY_PARTS } from '../../content/su
 import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
-import { chapterAddress, replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
+import { replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
+import { listedAddressOf } from '../../store/texts/syllabus';
 import { SummaryLines } from '../../tools/summary/SummaryLines';
 import { Button } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { PageShell } from '../shell/PageShell';
 import { SummaryFigure } from './SummaryFigure';
@@ -28,7 +28,6 @@ export function SummaryPage({ link }: SummaryPageProps) {
   usePageTitle(useTexts().pages.titles.story(useTexts(SUMMARY_TEXTS).title));
   return (
     <PageShell page="summary">
-      <SiteSectionLinks page="summary" />
       <Summary link={link} />
     </PageShell>
   );
@@ -104,7 +103,7 @@ function Glossary() {
           .sort(([, one], [, other]) => one.name.localeCompare(other.name, language))
           .map(([id, { name, says }]) => (
             <li key={id} className="summary-line">
-              <a href={chapterAddress(TERMS_IN_TOURS[id] ?? GLOSSARY_TERMS[id])}>
+              <a href={listedAddressOf(TERMS_IN_TOURS[id] ?? GLOSSARY_TERMS[id])}>
                 <strong>{name}</strong>
               </a>{' '}
               {says}

@@ -1,5 +1,6 @@
 import { useChallengeProgress } from '../../activities/challenge/progress-store';
 import { NextStepLink } from '../../activities/progress/NextStepLink';
+import { BOOK } from '../../content/book';
 import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
 import { answerTo } from '../../content/challenges/self-test';
 import { type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
@@ -11,12 +12,12 @@ import { hasReadChapters } from '../../store/stored-keys';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 
-/** The step that teaches a challenge; beyond the core, the chapter that ends with it. */
+/** The step that teaches a challenge; beyond the core, the part or the chapter that offers it. */
 function lessonOf(challenge: string): ChapterLink | undefined {
-  const chapter = CHAPTERS.find((entry) => entry.challenge === challenge)?.id;
-  return (
-    coreTopicOf(challenge)?.challenges[challenge] ?? (chapter === undefined ? undefined : { chapter, stepId: null })
-  );
+  const part = BOOK.find(({ offered }) => offered?.includes(`challenge/${challenge}`));
+  const chapter = part?.tour ?? CHAPTERS.findLast(({ challenges }) => challenges?.includes(challenge))?.id;
+  const offeredAt = chapter === undefined ? undefined : { chapter, stepId: part?.ending ?? null };
+  return coreTopicOf(challenge)?.challenges[challenge] ?? offeredAt;
 }
 
 /** The score by topic, where to learn each mistake, and what to do next. */

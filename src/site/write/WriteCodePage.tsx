@@ -11,7 +11,6 @@ import { USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-c
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { PageHeader } from '../shell/PageHeader';
 import { CodeExercisePage } from './CodeExercisePage';
 import { loadCodeDrafts } from './code-drafts';
@@ -36,7 +35,6 @@ export function WriteCodePage({ id, code }: WriteCodePageProps) {
       ) : exercise === null ? (
         <div className={className}>
           <PageHeader page="write" />
-          <SiteSectionLinks page="write" />
           <ExerciseList isLost={id !== null} />
         </div>
       ) : (

@@ -1,8 +1,12 @@
 /** The titles of places on this page, for links that lead there. */
 
+import { findPart } from '../../content/book';
 import { FAQ_TOPICS } from '../../content/faq';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LAB_TEXTS, type Language, SCENARIO_TEXTS } from '../../i18n';
 import { loadFaqTexts } from '../../i18n/faq-text-loaders';
+import { stepAddress } from '../route';
+import { titleOfPart } from './part-title';
+import { REPLACED_CHAPTERS } from './syllabus';
 
 type Titles = Readonly<Record<string, string>>;
 
@@ -31,11 +35,16 @@ export interface TitledLink {
   readonly title: string;
 }
 
-/** Rejects if a title cannot be fetched. */
+/** A chapter that is no longer listed gives way to its part. Rejects if a title cannot be fetched. */
 export function loadLinkTitles(language: Language, addresses: readonly string[]): Promise<readonly TitledLink[]> {
+  const listed = addresses.map((address) =>
+    address.replace(/^story=(.*)/, (_, id) => `story=${REPLACED_CHAPTERS[id] ?? id}`),
+  );
   return Promise.all(
-    addresses.map(async (address) => {
+    [...new Set(listed)].map(async (address) => {
       const [kind, id] = address.split('=') as [PlaceKind, string];
+      const part = findPart(id);
+      if (part !== undefined) return { kind, address: stepAddress(id), title: titleOfPart(part, language) };
       return { kind, address: `#${address}`, title: (await TITLES[kind](language, id)) ?? id };
     }),
   );

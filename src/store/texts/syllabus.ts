@@ -1,60 +1,60 @@
-/** All chapters in the order in which they are read. */
+/** The chapters that the site lists, and what stands for those that it does not. */
 
+import { BOOK, type PartKey } from '../../content/book';
 import { CHAPTERS, type ChapterCatalogueEntry } from '../../content/chapters/catalogue';
-import { STEP_COUNTS } from '../../content/step-counts';
 import { isTour, TOURS } from '../../content/tours/catalogue';
 import type { ChapterListTexts } from '../../i18n';
+import { type ChapterLink, chapterAddress, stepAddress } from '../route';
 
-/** Retired chapters, each with its replacement. Their links still work, but they are not listed. */
-const REPLACED: Readonly<Record<string, string>> = { 'where-raft-stands': 'two-phase-commit' };
+/** The reference's chapters by subject. Those after `deeper` are read one after the other. */
+export const CHAPTER_SUBJECTS = {
+  deeper: BOOK.flatMap(({ deeper }) => deeper?.[0] ?? []),
+  running: [
+    'staying-calm',
+    'many-groups',
+    'slow-disks',
+    'lost-quorum',
+    'replacing-servers',
+    'what-clients-do',
+    'cluster-size',
+  ],
+  protocols: ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication', 'same-trouble'],
+} as const satisfies Record<string, readonly string[]>;
+
+/** Chapters that only repeat a part of the book, or another chapter. Their addresses work, but nothing lists them. */
+export const REPLACED_CHAPTERS: Readonly<Record<string, PartKey | 'two-phase-commit' | undefined>> = {
+  majorities: 'tour/five',
+  'terms-and-roles': 'tour/raft',
+  'leader-election': 'tour/raft',
+  'split-votes': 'tour/what-if',
+  partition: 'tour/five',
+  'consistency-check': 'tour-2/append',
+  'election-timeouts': 'tour-3/timeouts',
+  'where-raft-stands': 'two-phase-commit',
+};
+
+/** The address of a step, or of what has replaced its chapter. */
+export function listedAddressOf(link: ChapterLink): string {
+  const replacement = REPLACED_CHAPTERS[link.chapter];
+  return replacement === undefined ? chapterAddress(link) : stepAddress(replacement);
+}
 
 export type SyllabusChapter = Pick<ChapterCatalogueEntry, 'id' | 'together'>;
 
-export const CHAPTER_SYLLABUS: readonly SyllabusChapter[] = CHAPTERS.filter(({ id }) => !(id in REPLACED));
+const isListed = ({ id }: SyllabusChapter) => REPLACED_CHAPTERS[id] === undefined;
 
-/** All that can be presented or embedded. */
+export const CHAPTER_SYLLABUS: readonly SyllabusChapter[] = CHAPTERS.filter(isListed);
+
+/** All that is offered to present or to embed. */
 export const TOUR_AND_CHAPTERS: readonly SyllabusChapter[] = [...TOURS, ...CHAPTER_SYLLABUS];
 
-/** What everybody needs of Raft: the chapters up to network partitions. */
-export const CORE_CHAPTERS: readonly SyllabusChapter[] = CHAPTER_SYLLABUS.slice(
-  0,
-  CHAPTER_SYLLABUS.findIndex(({ id }) => id === 'partition') + 1,
-);
-
-export const endsCore = (id: string): boolean => id === CORE_CHAPTERS[CORE_CHAPTERS.length - 1].id;
-
-/** An estimate: to watch a step, read its caption, and think about it. */
-const SECONDS_A_STEP = 25;
-/** Steps of tours take less time, since each is a single clause. Those of the first tour are the easiest. */
-const secondsAStepOf = (id: string): number => (id === TOURS[0].id ? 9 : isTour(id) ? 14 : SECONDS_A_STEP);
-
-/** The time to decide in a turn, besides reading its two steps. */
-const SECONDS_A_TURN = 10;
-
-export function readingMinutesOf({ id }: SyllabusChapter): number {
-  const { steps, turns = 0 } = STEP_COUNTS[id];
-  return Math.ceil((steps * secondsAStepOf(id) + turns * SECONDS_A_TURN) / 60);
-}
-
-function neighbourOf(id: string, by: -1 | 1): string | undefined {
-  const all = isTour(id) ? TOURS : CHAPTER_SYLLABUS;
-  return all[all.findIndex((one) => one.id === id) + by]?.id;
-}
-
-/** The chapter after a chapter, or the tour after a tour, or null. */
-export function nextChapterOf(id: string): string | null {
-  if (id in REPLACED) return REPLACED[id];
-  return neighbourOf(id, 1) ?? null;
-}
-
-/** What comes before and after this chapter in a lecture. */
+/** What comes before and after this tour or chapter in a lecture. */
 export function adjacentChapters(id: string, contents: ChapterListTexts) {
-  const next = nextChapterOf(id);
+  const all = isTour(id) ? TOURS : CHAPTERS;
+  const place = all.findIndex((one) => one.id === id);
+  const next = all.slice(place + 1).find(isListed)?.id;
   return {
-    before: neighbourOf(id, -1),
-    next: next === null ? undefined : { id: next, title: contents[next].title },
+    before: all.slice(0, Math.max(0, place)).findLast(isListed)?.id,
+    next: next === undefined ? undefined : { id: next, title: contents[next].title },
   };
 }
-
-/** Its number in the list, from 1; 0 if it is not listed. */
-export const chapterNumberOf = (id: string): number => CHAPTER_SYLLABUS.findIndex((chapter) => chapter.id === id) + 1;

@@ -13,7 +13,7 @@ const TAPS = { restart: 'restart it', read: 'read from it', wipe: 'wipe its disk
 export const boardTexts = {
   ...moveTexts,
   dare: dareTexts,
-  title: 'Break it',
+  title: 'Puzzles',
   notRaft: 'Not Raft',
   firstGesture: (from: string, to: string): string => `Drag from ${from} to ${to}, or tap one and then the other.`,
   gesture: (canWrite: boolean, actions: readonly ServerAction[]): string =>
@@ -51,10 +51,8 @@ export const boardTexts = {
   picked: (own: number, right: number): string =>
     own === right ? `Right: move ${right}.` : `You chose move ${own}, but it is move ${right}.`,
   seeInTour: 'See it in the tour',
-  explainIt: 'Explain it',
   nextPuzzle: 'Next puzzle',
   playAgain: 'Play again',
-  backToTour: 'Back to the tour',
   saveMoves: 'Save your moves as text',
   openInEditor: 'Open in the editor',
   openInFreePlay: 'Open in free play',

@@ -23,7 +23,7 @@ export const figureTexts = {
   write: 'Write',
   cut: 'Cut off',
   heal: 'Heal',
-  open: 'Open in the sandbox',
+  open: 'Open in free play',
   noStep: (step: string, last: number): string =>
     `There is no step ${step}. ${last === 0 ? 'The text has no steps.' : `The last one is ${last}.`}`,
 };

@@ -29,7 +29,7 @@ export const homePageTexts = {
   suggestions: ['plums', 'figs', 'salt', 'rice'],
   word: 'A word',
   tell: 'Tell them',
-  sandbox: 'Open the sandbox',
+  sandbox: 'Open in free play',
   stage: 'A live cluster',
   play: 'Play',
   pause: 'Pause',

@@ -165,5 +165,5 @@ export const levelTexts = {
   },
   takeBack: 'Take it back',
   next: 'Next level',
-  open: 'Open this run in the sandbox',
+  open: 'Open this run in free play',
 };

@@ -9,6 +9,7 @@ export const siteSearchTexts = {
   kinds: {
     term: 'Word',
     question: 'Question',
+    part: 'Part',
     chapter: 'Chapter',
     scenario: 'Scenario',
     rule: 'Rule',
@@ -18,12 +19,19 @@ export const siteSearchTexts = {
     page: 'Page',
     command: 'Command',
   },
-  /** What else people type for chapters, scenarios and experiments. */
+  /** What else people type for parts, chapters, scenarios and experiments. */
+  parts: {
+    'tour/raft': 'leader election, election, how a leader is chosen, terms and roles',
+    'tour/what-if': 'split votes, tie, leader failure',
+    'tour/five': 'network partitions, split brain',
+    'tour/kept': 'majorities, odd number of servers',
+    'tour-2/append': 'log consistency, consistency check',
+    'tour-3/timeouts': 'election timeouts',
+  },
   chapters: {
     'two-phase-commit': '2PC, 3PC, three-phase commit',
     zab: 'ZAB, ZooKeeper, epoch, zxid',
     'viewstamped-replication': 'VR, VSR, view change, view-number, op-number, commit-number',
-    'leader-election': 'election, how a leader is chosen',
     'election-restriction':
       'can a follower with a longer log lose, longest log wins the election, up-to-date log, who can become leader, which candidate wins, compare the logs of candidates, eligible',
     'staying-calm': 'flapping, jitter, unstable network, needless elections',
@@ -88,13 +96,13 @@ export const siteSearchTexts = {
     },
     practise: {
       title: 'Practise',
-      text: 'Five minutes of what is due, your mistakes first.',
+      text: 'Five minutes of the rules that you have read, your mistakes first.',
       also: 'practice, my mistakes, wrong answers, missed turns, review, spaced repetition',
     },
     learn: {
-      title: 'My progress',
-      text: 'The path through Raft: what is done, what went wrong, what is next.',
-      also: 'progress, continue, go on',
+      title: 'Contents and progress',
+      text: 'The parts of the book, and which of them you have read.',
+      also: 'my progress, progress, continue, go on',
     },
     teach: {
       title: 'Teach with it',
@@ -106,10 +114,10 @@ export const siteSearchTexts = {
       text: 'Type a table of logs. Can it happen, who can win, which entries are safe?',
       also: 'is this log configuration possible, log table, exercise, exam, scenario, type logs, whiteboard, .raft',
     },
-    server: {
-      title: 'Be a server',
-      text: 'Vote, append and commit yourself, and see what a mistake breaks.',
-      also: 'game, play a server, decide, levels, simulator',
+    games: {
+      title: 'Play',
+      text: 'Free play, the puzzles, and your own example.',
+      also: 'puzzles, puzzle, game, games, break it, free play, sandbox, simulator',
     },
     write: {
       title: 'Write a rule of Raft',

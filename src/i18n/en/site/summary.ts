@@ -8,7 +8,7 @@ export const summaryTexts = {
   whole: 'The whole page, with figures and glossary',
   whatIfNot: 'What if not?',
   withRule: 'With the rule',
-  inSandbox: 'Open this run in the sandbox',
+  inSandbox: 'Open this run in free play',
   inTour: 'See it in the tour',
   figure: 'Figure',
   inThePaper: 'The tours and the paper',

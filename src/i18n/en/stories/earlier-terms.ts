@@ -78,7 +78,7 @@ export const chapterCaptions = {
       ask: 'Ask what this means for a client that was told “done”.',
     },
     'off-broken': {
-      say: 'On {leader}, entry {entry} sets x to {value}. On {old}, it had set x to {before}! You can explain Figure 8 now. Next: what if two leaders are alive?',
+      say: 'On {leader}, entry {entry} sets x to {value}. On {old}, it had set x to {before}! You can explain Figure 8 now.',
     },
   },
 };

@@ -46,7 +46,7 @@ export const chapterCaptions = {
       say: '{leader} gives {actor} what it missed. Entries only ever travel one way: from the leader to the others.',
     },
     compare: {
-      say: 'But which log is newer? Take those of Figure 7. {candidate} asks for votes; its log ends with entry {last}, of term {lastTerm}.',
+      say: 'Which log is newer? Take those of Figure 7. {candidate} asks for votes; its log ends with entry {last}, of term {lastTerm}.',
       ask: 'Quick votes for the audience: newer or older? Most get the last one wrong, because there the longer log loses.',
     },
     longer: {
@@ -65,7 +65,7 @@ export const chapterCaptions = {
       say: '{actor}’s log is longer: {own} entries against {theirs}. But it ends in term {ownTerm}, and {theirTerm} is newer. {actor} votes yes.',
     },
     result: {
-      say: '{leader} wins with {votes} of {all} votes. You can explain why no leader lacks a committed entry. But is an entry on a majority always committed?',
+      say: '{leader} wins with {votes} of {all} votes. You can explain why no leader lacks a committed entry.',
     },
   },
 };

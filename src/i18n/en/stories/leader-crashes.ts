@@ -89,7 +89,7 @@ export const chapterCaptions = {
       ask: 'Ask what a bank would say to a payment that is carried out again. Then show the serial number.',
     },
     'answer-once': {
-      say: 'x is {value}, as it should be: with serial numbers, asking again is safe. You can explain what a crash does to a write. What about reads?',
+      say: 'x is {value}, as it should be: with serial numbers, asking again is safe. You can explain what a crash does to a write.',
     },
   },
 };

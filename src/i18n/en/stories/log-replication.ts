@@ -68,7 +68,7 @@ export const chapterCaptions = {
       say: 'All {all} servers have applied the entry: x is {value} everywhere. Same log, same order, same state.',
     },
     direct: {
-      say: 'The next write is {command}. By now the client knows who leads, and goes straight to {leader}.',
+      say: 'The next write is {command}. The client knows who leads, and goes straight to {leader}.',
     },
     round: {
       say: 'Done in {took}\u00a0ms: one round trip to a majority, no more. The leader does not wait for the slowest.',
@@ -85,7 +85,7 @@ export const chapterCaptions = {
       ask: 'Ask what a server would get that ran x++ before x←1. It would get 1, and disagree with the others.',
     },
     counted: {
-      say: 'x is {value}, though no entry says so: each server runs the whole log, in order. You can explain a write now. What if a follower misses one?',
+      say: 'x is {value}, though no entry says so: each server runs the whole log, in order.',
     },
   },
 };

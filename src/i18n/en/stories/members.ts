@@ -89,7 +89,7 @@ export const chapterCaptions = {
       say: '{actor} follows {leader}’s log and deletes entry {entry}, which {was} had committed. With the rule off, committed entries get lost.',
     },
     'early-rule': {
-      say: 'The cure, found in 2015: before it changes the members, {other} must commit an entry of its own term. Next: can one server upset them all?',
+      say: 'The cure, found in 2015: before it changes the members, {other} must commit an entry of its own term.',
     },
   },
 };

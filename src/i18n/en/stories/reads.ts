@@ -104,7 +104,7 @@ export const chapterCaptions = {
       ask: 'Ask whether anybody would notice this in production. Rarely, and that is the trouble.',
     },
     'off-consul': {
-      say: 'Consul’s “default” reads risk this for a moment. Now you can choose. But does the log grow for ever?',
+      say: 'Consul’s “default” reads risk this for a moment. Now you can choose.',
     },
   },
 };

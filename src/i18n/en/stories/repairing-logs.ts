@@ -52,7 +52,7 @@ export const chapterCaptions = {
       ask: 'Ask: entries were deleted. Had anybody been promised them? No: none of them was ever committed.',
     },
     commit: {
-      say: 'All {all} logs are equal, and entry {last} is committed. You can explain Figure 7: the leader always wins. So who may lead?',
+      say: 'All {all} logs are equal, and entry {last} is committed. You can explain Figure 7: the leader always wins.',
     },
   },
 };

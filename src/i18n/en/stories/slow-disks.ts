@@ -41,7 +41,7 @@ export const chapterCaptions = {
       ask: 'Ask which of the two is a cure, and which only hides the trouble.',
     },
     quick: {
-      say: 'Now a write takes {ms} ms. etcd and ZooKeeper both want a fast disk that they share with nobody. But how many elections are normal?',
+      say: 'Now a write takes {ms} ms. etcd and ZooKeeper both want a fast disk that they share with nobody.',
     },
   },
 };

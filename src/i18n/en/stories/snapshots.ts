@@ -62,7 +62,7 @@ export const chapterCaptions = {
       say: '{actor}’s log has the snapshot’s last entry, {index}. So it keeps what comes after, entry {kept}, and drops only what came before.',
     },
     late: {
-      say: 'The same snapshot again! {actor} has everything up to entry {known}, and just says yes. You can explain snapshots. What if a server is gone for good?',
+      say: 'The same snapshot again! {actor} has everything up to entry {known}, and just says yes. You can explain snapshots.',
     },
   },
 };

@@ -108,7 +108,7 @@ export const lectureEditorTexts = {
   text: 'Text',
   changeCluster: 'Change the cluster',
   clusterChanged: 'The step is now an example of your own, which begins with these logs.',
-  noTable: 'This cluster cannot be written as a table of logs. Change it in the sandbox, and add that moment.',
+  noTable: 'This cluster cannot be written as a table of logs. Change it in free play, and add that moment.',
   addQuestion: 'Add a question of your own',
   addText: 'Add a title or text',
   newTitle: 'A title',

@@ -43,7 +43,7 @@ export const userProtocolTexts = {
   hunt: 'Find what goes wrong',
   stop: 'Stop',
   play: 'Play it',
-  sandbox: 'Open in the sandbox',
+  sandbox: 'Open in free play',
   share: 'Copy link',
   shared: 'Link copied',
   save: 'Save as file',

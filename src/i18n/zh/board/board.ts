@@ -7,7 +7,7 @@ const TAPS = { restart: '重启', read: '读取', wipe: '清空磁盘' };
 export const boardTexts: typeof english = {
   ...moveTexts,
   dare: dareTexts,
-  title: '攻破它',
+  title: '谜题',
   notRaft: '不是 Raft',
   firstGesture: (from, to) => `从 ${from} 拖到 ${to}，或者先点一个，再点另一个。`,
   gesture: (canWrite, actions) =>
@@ -41,10 +41,8 @@ export const boardTexts: typeof english = {
   pick: '加上这条规则，你的哪一步最先走不一样？',
   picked: (own, right) => (own === right ? `对，是第 ${right} 步。` : `你选了第 ${own} 步，其实是第 ${right} 步。`),
   seeInTour: '去导览里看看',
-  explainIt: '你来解释',
   nextPuzzle: '下一题',
   playAgain: '再玩一次',
-  backToTour: '回到导览',
   saveMoves: '把走法存为文本',
   openInEditor: '在编辑器中打开',
   openInFreePlay: '在沙盒中打开',

@@ -10,6 +10,7 @@ export const siteSearchTexts: typeof en = {
   kinds: {
     term: '术语',
     question: '问题',
+    part: '小节',
     chapter: '章节',
     scenario: '场景',
     rule: '规则',
@@ -19,11 +20,18 @@ export const siteSearchTexts: typeof en = {
     page: '页面',
     command: '命令',
   },
+  parts: {
+    'tour/raft': '领导者选举, 选举, 选主, 任期与角色',
+    'tour/what-if': '选票瓜分, 平票',
+    'tour/five': '脑裂',
+    'tour/kept': '多数派, 奇数个节点',
+    'tour-2/append': '日志一致性, 一致性检查',
+    'tour-3/timeouts': '选举超时',
+  },
   chapters: {
     'two-phase-commit': '三阶段提交',
     zab: 'ZAB 协议',
     'viewstamped-replication': '视图切换, 视图变更',
-    'leader-election': '选举, 选主',
     'election-restriction': '日志更长的节点会落选吗, 日志最长就能当选吗, 谁能当选, 比较日志新旧',
     'staying-calm': '频繁选主, 抖动, 网络不稳定',
     'slow-disks': '重新选主',
@@ -84,13 +92,13 @@ export const siteSearchTexts: typeof en = {
     },
     practise: {
       title: '复习',
-      text: '花五分钟做到期的题，错题优先。',
+      text: '花五分钟复习读过的规则，错题优先。',
       also: '错题, 错题本, 我的错题, 练习, 间隔重复',
     },
     learn: {
-      title: '我的进度',
-      text: '学习路线：完成了什么，错在哪里，接下来做什么。',
-      also: '进度, 继续学习',
+      title: '目录',
+      text: '全书的各个小节，以及你读过哪些。',
+      also: '我的进度, 进度, 继续学习',
     },
     teach: {
       title: '用来教学',
@@ -102,10 +110,10 @@ export const siteSearchTexts: typeof en = {
       text: '输入一张日志表：可能发生吗，谁能当选，哪些条目安全？',
       also: '这种日志可能出现吗, 日志表, 习题, 考题, 场景, 输入日志, .raft',
     },
-    server: {
-      title: '你来当节点',
-      text: '由你投票、追加和提交，看看决定错了会怎样。',
-      also: '游戏, 扮演节点, 闯关, 关卡, 决定',
+    games: {
+      title: '动手',
+      text: '沙盒、谜题，还有你自己的例子。',
+      also: '谜题, 游戏, 闯关, 沙盒, 模拟器',
     },
     write: {
       title: '自己写一条 Raft 规则',

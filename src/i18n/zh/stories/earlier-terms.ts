@@ -61,7 +61,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：对一个已经收到“写入成功”的客户端，这意味着什么？',
     },
     'off-broken': {
-      say: '{leader} 应用自己的条目 {entry}：x 是 {value}；在 {old} 上却是 {before}。图 8 难不倒你了。要是新旧领导者都没有宕机呢？',
+      say: '{leader} 应用自己的条目 {entry}：x 是 {value}；在 {old} 上却是 {before}。图 8 难不倒你了。',
     },
   },
 };

@@ -51,7 +51,7 @@ export const chapterCaptions: typeof en = {
       say: '{actor} 的日志更长（{own} 条对 {theirs} 条），但最后的任期 {ownTerm} 比 {theirTerm} 旧：它投赞成票。',
     },
     result: {
-      say: '{leader} 以{all}票中的{votes}票当选。现在你能解释，为什么领导者不会缺少已提交的条目。可是，条目到了多数派就算提交吗？',
+      say: '{leader} 以{all}票中的{votes}票当选。现在你能解释，为什么领导者不会缺少已提交的条目。',
     },
   },
 };

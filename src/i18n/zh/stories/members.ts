@@ -83,7 +83,7 @@ export const chapterCaptions: typeof en = {
       say: '{actor} 以 {leader} 的日志为准，删除了 {was} 已提交的条目 {entry}。规则一关，已提交的也会丢。',
     },
     'early-rule': {
-      say: '补救办法在 2015 年公布：{other} 要先提交一个本任期的条目，才能变更成员。接下来：一个节点能搅乱整个集群吗？',
+      say: '补救办法在 2015 年公布：{other} 要先提交一个本任期的条目，才能变更成员。',
     },
   },
 };

@@ -96,7 +96,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：在生产环境里能发现这种错误吗？很少能，麻烦就在这里。',
     },
     'off-consul': {
-      say: '刚换领导者时，Consul 的 default 模式就是这样。可日志会一直变长吗？',
+      say: '刚换领导者时，Consul 的 default 模式就是这样。',
     },
   },
 };

@@ -29,6 +29,6 @@ export const chapterCaptions: typeof en = {
       say: '更好的办法是移交领导权：{leader} 的磁盘快，在任期 {leaderTerm} 接任；磁盘慢的 {old} 只当跟随者。',
       ask: '问听众：哪个办法治本，哪个只是掩盖问题？',
     },
-    quick: { say: '现在写入只要 {ms} 毫秒。etcd 和 ZooKeeper 都建议使用独占的快盘。那么，多久选举一次才算正常？' },
+    quick: { say: '现在写入只要 {ms} 毫秒。etcd 和 ZooKeeper 都建议使用独占的快盘。' },
   },
 };

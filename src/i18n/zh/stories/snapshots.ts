@@ -47,7 +47,7 @@ export const chapterCaptions: typeof en = {
       say: '{actor} 的日志里有快照的最后条目 {index}，所以保留它后面的条目 {kept}，只丢弃前面的。',
     },
     late: {
-      say: '同一个快照又来了！{actor} 知道直到条目 {known} 都已提交，直接回复成功。快照你也会讲了。要是节点坏了，得换新的呢？',
+      say: '同一个快照又来了！{actor} 知道直到条目 {known} 都已提交，直接回复成功。快照你也会讲了。',
     },
   },
 };

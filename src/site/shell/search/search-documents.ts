@@ -1,9 +1,10 @@
 /** Everything that the search finds, in one language. */
 
+import { BOOK } from '../../../content/book';
 import { FAQ_TOPICS } from '../../../content/faq';
 import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';
-import { LEVEL_IDS } from '../../../content/levels/level-ids';
 import { SUMMARY_PARTS, type SummaryPartId } from '../../../content/summary/summary-lines';
+import { TERMS_IN_TOURS } from '../../../content/summary/terms-in-tours';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import {
@@ -13,8 +14,8 @@ import {
   INSPECTOR_TEXTS,
   LAB_TEXTS,
   type Language,
-  LEVEL_TEXTS,
   loadTexts,
+  PROGRESS_TEXTS,
   SCENARIO_TEXTS,
   SUMMARY_TEXTS,
   USER_FUNCTION_TEXTS,
@@ -24,13 +25,15 @@ import { GLOSSARY_TEXTS, loadFaqTexts } from '../../../i18n/faq-text-loaders';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
-import { chapterAddress, levelAddress, scenarioAddress, summaryAddress } from '../../../store/route';
-import { CHAPTER_SYLLABUS } from '../../../store/texts/syllabus';
+import { scenarioAddress, stepAddress, summaryAddress } from '../../../store/route';
+import { titleOfPart } from '../../../store/texts/part-title';
+import { CHAPTER_SYLLABUS, listedAddressOf } from '../../../store/texts/syllabus';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 
 export type SearchDocumentKind =
   | 'term'
   | 'question'
+  | 'part'
   | 'chapter'
   | 'scenario'
   | 'rule'
@@ -74,7 +77,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     { hints },
     speak,
     search,
-    levels,
+    { book },
     written,
     summary,
     { listedScenariosOf },
@@ -93,7 +96,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     INSPECTOR_TEXTS.load(language),
     LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
     SEARCH_TEXTS.load(language),
-    LEVEL_TEXTS.load(language),
+    PROGRESS_TEXTS.load(language),
     USER_FUNCTION_TEXTS.load(language),
     SUMMARY_TEXTS.load(language),
     import('../../../content/scenario-registry'),
@@ -109,9 +112,21 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
   return [
     ...Object.entries(terms)
       .filter(([id]) => !(id in TERMS_WITH_QUESTION))
-      .map(([id, { name, forms, says }]) => made('term', id, chapterAddress(GLOSSARY_TERMS[id]), name, says, forms)),
+      .map(([id, { name, forms, says }]) =>
+        made('term', id, listedAddressOf(TERMS_IN_TOURS[id] ?? GLOSSARY_TERMS[id]), name, says, forms),
+      ),
     ...Object.entries(questions).map(([id, { ask, answer, also }]) =>
       made('question', id, `#question=${id}`, ask, answer, also.split(', ')),
+    ),
+    ...BOOK.map((part) =>
+      made(
+        'part',
+        part.key,
+        stepAddress(part.key),
+        `${part.number}. ${titleOfPart(part, language)}`,
+        book.parts[part.key],
+        namesIn(search.parts, part.key),
+      ),
     ),
     ...CHAPTER_SYLLABUS.map(({ id }) =>
       made('chapter', id, `#story=${id}`, chapters[id].title, chapters[id].about, namesIn(search.chapters, id)),
@@ -147,7 +162,6 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     ...Object.entries(challenges.titles as Titles).map(([id, title]) =>
       made('challenge', id, `#challenge=${id}`, title, ''),
     ),
-    ...LEVEL_IDS.map((id) => made('challenge', `server-${id}`, levelAddress(id), levels.titles[id], levels.title)),
     ...USER_FUNCTION_EXERCISES.map(({ id }) =>
       made('challenge', exerciseChallengeId(id), `#write=${id}`, written.exercises[id].title, written.title),
     ),

@@ -16,6 +16,7 @@ interface IndexedDocument extends SearchDocument {
 const BOOST_BY_KIND: Readonly<Record<SearchDocumentKind, number>> = {
   term: 0.8,
   question: 1.15,
+  part: 1.05,
   chapter: 1.05,
   scenario: 0.9,
   rule: 0.75,

@@ -181,14 +181,14 @@ describe.each(['en', 'zh-CN'] as const)('on the page in %s', (language) => {
     expect(lost.map(({ kind, id, title }) => `${kind}:${id} “${title}”`)).toEqual([]);
   });
 
-  test('the chapter on elections is among the first for its word', () => {
+  test('the part on elections is among the first for its word', () => {
     for (const query of ['选举', 'election'])
       expect(
         indexes[language]
           .find(query)
           .slice(0, 3)
           .map(({ id }) => id),
-      ).toContain('leader-election');
+      ).toContain('tour/raft');
   });
 
   test.each([

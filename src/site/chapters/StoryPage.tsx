@@ -5,37 +5,33 @@ import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import type { ChapterLink } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
 import { CHAPTERS_PAGE_CACHE, chaptersPageKey } from './load-chapters';
 
-interface LearnPageProps {
-  readonly place: ChapterLink | null;
-}
-
-/** A chapter, or the list of all. */
-export function ChaptersPage({ place }: LearnPageProps) {
+/** A tour, a chapter or a typed lesson. */
+export function StoryPage({ link }: { readonly link: ChapterLink }) {
   const layout = useMeasuredPageLayout();
-  const { data: book, failed, retry } = useLocalizedResource(CHAPTERS_PAGE_CACHE, chaptersPageKey(place));
-  const { learn } = useTexts().pages.titles;
-  usePageTitle(book !== undefined && book.current === null ? learn : null);
-  if (book?.current && place !== null) {
+  const key = chaptersPageKey(link);
+  const { data, failed, retry } = useLocalizedResource(CHAPTERS_PAGE_CACHE, key);
+  const { story, titles } = useTexts().pages;
+  usePageTitle(data === null ? titles.learn : null);
+  if (data) {
     return (
       <PageLayoutProvider value={layout}>
-        <book.current.Reader
-          key={chaptersPageKey(place)}
-          story={book.current.story}
-          link={place}
-          contents={book.contents}
-        />
+        <data.Reader key={key} story={data.story} link={link} contents={data.contents} />
       </PageLayoutProvider>
     );
   }
   return (
-    <PageShell page="learn">
-      {book === undefined || book.List === null ? (
+    <PageShell page="story">
+      {data === undefined ? (
         <PageLoadingFallback failed={failed} retry={retry} />
       ) : (
-        <book.List contents={book.contents} fault={place !== null} />
+        <main className="page-body">
+          <PageHeading>{story.noChapter}</PageHeading>
+          <a href="#learn">{story.contents}</a>
+        </main>
       )}
     </PageShell>
   );

@@ -1,0 +1,108 @@
+/** Students over several days. */
+import { range } from 'd3';
+import { expect, test } from 'vitest';
+import { BOOK } from '../../content/book';
+import { exerciseKeysOf, PRACTICE_RULES, ruleOfExercise } from '../../content/practice-rules';
+import { giveEachTestADevice, goToDay, readParts } from '../../testing/teaching/reader-device';
+import { loadTurnCase } from '../practice/load-case';
+import { EXERCISES, type Exercise } from './exercises';
+import { loadPractice, saveAttempt, saveFinishedRound } from './practice-record';
+import { drawExercise, dueRules, todaysRound } from './practice-round';
+import { loadProgress } from './progress';
+import { saveSolvedPuzzle } from './solved-puzzles';
+
+giveEachTestADevice();
+
+const rulesIn = (round: readonly Exercise[]) => round.map(({ key }) => ruleOfExercise(key)?.id);
+
+/** Reads the whole book, and decides rightly in all its turns but these. */
+function readAll(missed: readonly string[] = []) {
+  readParts(...BOOK.map(({ key }) => key));
+  for (const { kind, key, id, isAside } of EXERCISES)
+    if (kind === 'turn' && !isAside && id.startsWith('tour')) saveAttempt(key, missed.includes(id) ? 'wrong' : 'right');
+}
+
+/** Does the round of a day, all of it rightly. */
+function practise(day: number) {
+  goToDay(day);
+  const round = todaysRound(loadProgress());
+  for (const { key } of round) saveAttempt(key, 'right');
+  saveFinishedRound();
+  return round;
+}
+
+test('fifteen rules have all turns, core challenges and puzzles among them, each once', () => {
+  const keys = PRACTICE_RULES.flatMap(exerciseKeysOf);
+  const isRuled = ({ kind, key }: Exercise) => kind !== 'written' || keys.includes(key);
+  expect(PRACTICE_RULES).toHaveLength(15);
+  expect(keys.sort()).toEqual(
+    EXERCISES.filter(isRuled)
+      .map(({ key }) => key)
+      .sort(),
+  );
+});
+
+test('a rule is due on the day after a part that teaches it was read', () => {
+  readParts('tour-2/repair');
+  expect(todaysRound(loadProgress())).toEqual([]);
+  goToDay(2);
+  expect(rulesIn(todaysRound(loadProgress()))).toEqual(['conflict']);
+});
+
+test('whoever misses Figure 8 meets it first until she was right on two later days', () => {
+  readAll(['tour-2/turn-count']);
+  goToDay(2);
+  expect(dueRules(loadProgress())).toHaveLength(15);
+  const [second, fourth, eighth] = [2, 4, 8].map(practise);
+  expect([second, fourth, eighth].map((round) => rulesIn(round)[0] === 'own-term')).toEqual([true, true, false]);
+  expect([second[0].id, fourth[0].id].sort()).toEqual(['tour-2/turn-count', 'tour-2/turn-count-2']);
+  expect(new Set(rulesIn([...second, ...fourth, ...eighth])).size).toBe(15);
+});
+
+test('a round takes five minutes, and there is one a day', () => {
+  readAll();
+  const seconds = { turn: 30, challenge: 60, puzzle: 120, written: 120 };
+  for (const day of range(2, 30)) {
+    expect(practise(day).reduce((sum, { kind }) => sum + seconds[kind], 0)).toBeLessThanOrEqual(300);
+    expect(todaysRound(loadProgress())).toEqual([]);
+  }
+  const met = Object.keys(loadPractice().attempts);
+  for (const kind of ['written', 'puzzle', 'challenge']) expect(met.join()).toContain(`${kind}/`);
+  expect(EXERCISES.filter(({ key, isAside }) => isAside && met.includes(key))).toEqual([]);
+});
+
+test('a puzzle that she has solved never returns, unless the hints dictated its moves', () => {
+  const [oneVote] = PRACTICE_RULES;
+  readParts('tour/raft');
+  saveAttempt('written/tour/raft', 'right');
+  goToDay(2);
+  saveAttempt('puzzle/two-votes', 'skipped');
+  goToDay(3);
+  saveAttempt('written/tour/raft', 'right');
+  expect(drawExercise(oneVote, loadProgress())?.key).toBe('puzzle/two-votes');
+  goToDay(2);
+  saveSolvedPuzzle('two-votes', 2);
+  saveAttempt('puzzle/two-votes', 'right');
+  expect(drawExercise(oneVote, loadProgress())?.key).toBe('written/tour/raft');
+});
+
+test('whoever repeats her last right answer for a sentence is caught in at least ten rules', async () => {
+  readAll();
+  const remembered = new Map<string, string | undefined>();
+  const caught = new Set<string | undefined>();
+  for (const day of range(2, 40)) {
+    goToDay(day);
+    for (const exercise of todaysRound(loadProgress())) {
+      const rule = ruleOfExercise(exercise.key)?.id;
+      if (exercise.kind === 'turn' && !caught.has(rule)) {
+        const [{ sentence, question }] = await loadTurnCase('en', exercise, 1);
+        const asked = `${sentence.text} ${question?.sentence?.text}`;
+        const right = question?.options.find(({ correct }) => correct)?.text;
+        if ((remembered.get(asked) ?? right) !== right) caught.add(rule);
+        remembered.set(asked, right);
+      }
+      saveAttempt(exercise.key, 'right');
+    }
+  }
+  expect(caught.size).toBeGreaterThanOrEqual(10);
+});

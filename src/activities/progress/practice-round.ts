@@ -1,0 +1,96 @@
+/** Which rules are due, and which exercise asks for each of them. */
+import { latestAnswerOf } from '../../content/challenges/challenge-progress';
+import { caseKeysOf, exerciseKeysOf, PRACTICE_RULES, type PracticeRule } from '../../content/practice-rules';
+import { type Exercise, findExercise } from './exercises';
+import { attemptsOfRule } from './practice-record';
+import type { Progress } from './progress';
+import { type Attempts, daysAfter, daysUntil, isMissed, withAttempt } from './schedule';
+
+/** Whether her latest answer was wrong, if it is older than the practice record. */
+const wasMissedEarlier = ({ kind, id, key }: Exercise, { practice, answers }: Progress): boolean =>
+  kind === 'challenge' && !(key in practice.attempts) && latestAnswerOf(id, answers)?.right === false;
+
+/** The rule's exercises that she has tried, or whose part she has read. A puzzle that she knows never returns. */
+function exercisesFor(rule: PracticeRule, progress: Progress): readonly Exercise[] {
+  const { attempts, read } = progress.practice;
+  const all = exerciseKeysOf(rule).flatMap((key) => findExercise(key) ?? []);
+  const isKnown = ({ kind, id, key }: Exercise) =>
+    kind === 'puzzle' && id in progress.puzzles && attempts[key]?.result !== 'skipped';
+  const hasMet = (one: Exercise) =>
+    one.key in attempts || wasMissedEarlier(one, progress) || (!one.isAside && one.part.key in read);
+  // Whoever has decided in one of a part's turns can decide in the others.
+  const begun = all.filter((one) => one.kind === 'turn' && !one.isAside && hasMet(one)).map(({ part }) => part);
+  const isCase = (one: Exercise) => caseKeysOf(rule).includes(one.key);
+  return all.filter((one) => !isKnown(one) && (hasMet(one) || (isCase(one) && begun.includes(one.part))));
+}
+
+function attemptsOf(rule: PracticeRule, progress: Progress): Attempts | undefined {
+  const isOldMiss =
+    !(`rule/${rule.id}` in progress.practice.attempts) &&
+    exercisesFor(rule, progress).some((one) => wasMissedEarlier(one, progress));
+  return isOldMiss ? withAttempt(undefined, 'wrong', 0) : attemptsOfRule(rule, progress.practice);
+}
+
+/** Null: never. A rule that she has not tried is due on the day after she read a part that teaches it. */
+function dueTimeOf(rule: PracticeRule, progress: Progress): number | null {
+  const exercises = exercisesFor(rule, progress);
+  if (exercises.length === 0) return null;
+  const attempts = attemptsOf(rule, progress);
+  if (attempts !== undefined) return attempts.due;
+  return daysAfter(Math.min(...exercises.map(({ part }) => progress.practice.read[part.key])), 1);
+}
+
+const scheduleOf = (progress: Progress) =>
+  PRACTICE_RULES.flatMap((rule) => {
+    const due = dueTimeOf(rule, progress);
+    return due === null ? [] : { rule, due, isMissed: isMissed(attemptsOf(rule, progress)) };
+  });
+
+/** The rules that she has missed first, and then what has waited longest. */
+export const dueRules = (progress: Progress, now = Date.now()): readonly PracticeRule[] =>
+  scheduleOf(progress)
+    .filter(({ due }) => due <= now)
+    .sort((a, b) => Number(b.isMissed) - Number(a.isMissed) || a.due - b.due)
+    .map(({ rule }) => rule);
+
+/** In how many days the next round is due, after today's; undefined if nothing ever is. */
+export function daysToNextRound(progress: Progress, now = Date.now()): number | undefined {
+  const days = scheduleOf(progress).map(({ due }) => daysUntil(due, now));
+  return days.length === 0 ? undefined : Math.max(1, Math.min(...days));
+}
+
+/**
+ * The exercise that asks for a rule next: the one that she has not met for longest. Its cases take turns with its other
+ * exercises, and a missed rule gets a case.
+ */
+export function drawExercise(rule: PracticeRule, progress: Progress): Exercise | undefined {
+  const { attempts } = progress.practice;
+  const all = exercisesFor(rule, progress);
+  const own = attemptsOf(rule, progress);
+  const wantsCase = own === undefined || isMissed(own) || own.rights === 0 || own.rights % 2 === 1;
+  const wanted = all.filter(({ key }) => caseKeysOf(rule).includes(key) === wantsCase);
+  const pool = wanted.length > 0 ? wanted : all;
+  // Of those that she has never met, each rule begins with another, so that a round is not all challenges.
+  const shift = PRACTICE_RULES.findIndex(({ id }) => id === rule.id) % Math.max(1, pool.length);
+  const metAt = ({ key }: Exercise) => attempts[key]?.at ?? -1;
+  return [...pool.slice(shift), ...pool.slice(0, shift)].sort((a, b) => metAt(a) - metAt(b)).at(0);
+}
+
+/** Estimates, with the time to watch the outcome. */
+const SECONDS: Readonly<Record<Exercise['kind'], number>> = { turn: 30, challenge: 60, puzzle: 120, written: 120 };
+const ROUND_SECONDS = 300;
+
+export const hasPractisedToday = ({ practice: { practisedAt } }: Progress, now = Date.now()): boolean =>
+  practisedAt !== undefined && daysUntil(now, practisedAt) === 0;
+
+/** An exercise for each of the first due rules that fit into five minutes. There is one round a day. */
+export function todaysRound(progress: Progress, now = Date.now()): readonly Exercise[] {
+  if (hasPractisedToday(progress, now)) return [];
+  let left = ROUND_SECONDS;
+  return dueRules(progress, now).flatMap((rule) => {
+    const exercise = drawExercise(rule, progress);
+    if (exercise === undefined || SECONDS[exercise.kind] > left) return [];
+    left -= SECONDS[exercise.kind];
+    return exercise;
+  });
+}

@@ -1,0 +1,26 @@
+import { PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { titleOfPart } from '../../store/texts/part-title';
+import { nextStepOf } from './next-step';
+import { useProgress } from './progress';
+
+/** The dark button that leads on through the book from where the reader is. */
+export function useNextStep(): { readonly label: string; readonly address: string } {
+  const { language, pages } = useTexts();
+  const words = useTexts(PROGRESS_TEXTS).next;
+  const next = nextStepOf(useProgress());
+  const labelOf = () => {
+    switch (next.type) {
+      case 'begin':
+        return words.begin;
+      case 'part':
+        return words.goOn(titleOfPart(next.part, language));
+      case 'summary':
+        return words.goOn(pages.summary);
+      case 'test':
+        return words.finishTest(next.answered + 1);
+      case 'games':
+        return words.goOn(pages.puzzles);
+    }
+  };
+  return { label: labelOf(), address: next.address };
+}

@@ -1,0 +1,42 @@
+/** The map of the book names only what exists, and leaves nothing out. */
+import { expect, test } from 'vitest';
+import { CHAPTER_SUBJECTS, CHAPTER_SYLLABUS } from '../store/texts/syllabus';
+import { BOOK, readingMinutesOf } from './book';
+import { CHALLENGES } from './challenges/catalogue';
+import { findChapter } from './chapters/catalogue';
+import { PUZZLES } from './puzzles';
+import { STEP_IDS } from './step-ids';
+
+test.each(BOOK)('$key names its own steps, and steps of its deeper chapter', ({ steps, thumbnail, asides, deeper }) => {
+  expect(steps).toEqual(expect.arrayContaining([thumbnail[0], ...asides]));
+  const [chapter, ...range] = deeper ?? [];
+  if (chapter !== undefined) expect(STEP_IDS[chapter].split(' ')).toEqual(expect.arrayContaining(range));
+});
+
+test('the first tour has one end, and each later part has its own', () => {
+  expect(BOOK.flatMap(({ number, ending }) => (ending ? [] : number))).toEqual([1, 2, 3, 4, 5, 6]);
+  expect(BOOK).toHaveLength(19);
+});
+
+test('every challenge and every puzzle is offered by a part, or by a chapter of the reference', () => {
+  const ofParts = BOOK.flatMap(({ exercises, offered = [], afterAsides = [] }) => [
+    ...exercises,
+    ...offered,
+    ...afterAsides,
+  ]);
+  const ofChapters = [...CHAPTER_SUBJECTS.running, ...CHAPTER_SUBJECTS.protocols]
+    .flatMap((id) => findChapter(id)?.challenges ?? [])
+    .map((id) => `challenge/${id}`);
+  expect(new Set([...ofParts, ...ofChapters].filter((key) => !key.startsWith('written/')))).toEqual(
+    new Set([...CHALLENGES.map(({ id }) => `challenge/${id}`), ...PUZZLES.map(({ id }) => `puzzle/${id}`)]),
+  );
+});
+
+test('the reference has each listed chapter once', () => {
+  expect(Object.values(CHAPTER_SUBJECTS).flat().sort()).toEqual(CHAPTER_SYLLABUS.map(({ id }) => id).sort());
+});
+
+test('the first tour takes twelve minutes at most, and the book 65', () => {
+  expect(readingMinutesOf(BOOK.slice(0, 7))).toBeLessThanOrEqual(12);
+  expect(readingMinutesOf(BOOK)).toBeLessThanOrEqual(65);
+});

@@ -1,0 +1,179 @@
+/** The book: the parts of the three tours, and what each of them leads to. */
+import type { SummaryLineId } from './summary/summary-lines';
+import { type OutlinedPart, TOUR_OUTLINE } from './tour-outline';
+import { TOURS } from './tours/catalogue';
+
+interface PartPlan {
+  /** The step whose picture stands for the part, and the only servers that it draws. */
+  readonly thumbnail: readonly [step: string, ...servers: number[]];
+  /** The line of the summary as which its rule is shown. Without one, the story runs on into the next part. */
+  readonly line?: SummaryLineId;
+  /** The main exercises, in their order, as `puzzle/ID`, `challenge/ID` or `written`. */
+  readonly exercises?: readonly string[];
+  /** Further ones, likewise. */
+  readonly offered?: readonly string[];
+  /** A chapter, with the first and the last of its steps that add something. */
+  readonly deeper?: readonly [chapter: string, first: string, last?: string];
+  /** Steps that the book passes over, and offers at the part's end. */
+  readonly asides?: readonly string[];
+  /** The challenges that need those steps. */
+  readonly afterAsides?: readonly string[];
+}
+
+const challenges = (...ids: string[]) => ids.map((id) => `challenge/${id}`);
+const puzzles = (...ids: string[]) => ids.map((id) => `puzzle/${id}`);
+const withAnswers = (...turns: string[]) => turns.flatMap((turn) => [turn, `${turn}-answer`]);
+
+const PLANS = {
+  'tour/server': { thumbnail: ['disagree'] },
+  'tour/raft': { thumbnail: ['leader'] },
+  'tour/ready': { thumbnail: ['replicate'] },
+  'tour/what-if': { thumbnail: ['down', 1] },
+  'tour/lacks': { thumbnail: ['wins'] },
+  'tour/five': { thumbnail: ['two-leaders'] },
+  // The first tour has one end, which offers what belongs to all its parts.
+  'tour/kept': {
+    thumbnail: ['same'],
+    exercises: puzzles('two-votes', 'anybody-leads'),
+    offered: [
+      ...challenges('whose-answer', 'first-candidate', 'near-tie', 'healing', 'four-or-five'),
+      ...puzzles('half'),
+    ],
+    deeper: ['replicated-state', 'list', 'plums'],
+  },
+  'tour-2/entries': { thumbnail: ['differ', 1, 2], line: 'apply', deeper: ['log-replication', 'direct'] },
+  'tour-2/append': {
+    thumbnail: ['check', 1, 2],
+    line: 'check',
+    exercises: ['written'],
+    offered: [...challenges('possible-followers'), ...puzzles('just-append')],
+  },
+  'tour-2/repair': {
+    thumbnail: ['steps-back', 1, 2],
+    line: 'conflict',
+    offered: challenges('legal-logs', 'wrong-next-index', 'repeated-network'),
+    deeper: ['repairing-logs', 'logs'],
+    asides: ['append-only'],
+  },
+  'tour-2/longest': {
+    thumbnail: ['shorter', 1, 2],
+    line: 'up-to-date',
+    offered: [...challenges('short-log', 'long-log'), ...puzzles('longest', 'last-term-only')],
+    deeper: ['election-restriction', 'compare'],
+  },
+  'tour-2/on-majority': {
+    thumbnail: ['counted'],
+    line: 'commit',
+    exercises: puzzles('figure-8'),
+    offered: [...challenges('figure-8', 'silent-leader'), ...puzzles('figure-8-five')],
+    deeper: ['earlier-terms', 'a', 'e-safe'],
+  },
+  'tour-2/completeness': {
+    thumbnail: ['overlap'],
+    line: 'leader-completeness',
+    exercises: ['written'],
+    offered: [...challenges('safe-to-apply'), ...puzzles('old-leader')],
+    asides: ['through-later', 'slow-confirmation', 'replaced', 'late-commit'],
+    afterAsides: challenges('deposed-leader'),
+  },
+  'tour-2/disk': {
+    thumbnail: ['voted-for', 2],
+    line: 'on-disk',
+    offered: [
+      ...challenges('forgotten-vote', 'lost-tail'),
+      ...puzzles('forgotten-term', 'forgotten-vote', 'wiped-disk'),
+    ],
+  },
+  'tour-3/no-answer': {
+    thumbnail: ['answer-lost', 1],
+    line: 'serial',
+    offered: challenges('same-number', 'twice'),
+    deeper: ['leader-crashes', 'before-crash'],
+  },
+  'tour-3/read': {
+    thumbnail: ['written'],
+    line: 'read',
+    exercises: puzzles('stale-read'),
+    offered: challenges('safe-read', 'stale-read'),
+    deeper: ['reads', 'log-ask'],
+  },
+  'tour-3/timeouts': {
+    thumbnail: ['too-short'],
+    line: 'timing',
+    offered: challenges('slow-votes', 'slow-heartbeats', 'go-worldwide'),
+  },
+  'tour-3/grows': {
+    thumbnail: ['snapshot', 1, 2],
+    line: 'snapshot',
+    offered: challenges('snapshot-gap', 'everybody-off'),
+    deeper: ['snapshots', 'tail'],
+  },
+  'tour-3/swap': {
+    thumbnail: ['two-majorities'],
+    line: 'joint',
+    exercises: ['written'],
+    offered: [...challenges('joint-majority'), ...puzzles('raft')],
+    deeper: ['members', 'one-learn'],
+    asides: [
+      ...['first-change', 'second-change', 'leave', 'leaves-early', 'undone', 'again'],
+      ...['leave-again', 'leads-on', 'steps-down'],
+      ...withAnswers('turn-members-2', 'turn-members-3', 'turn-members-4'),
+    ],
+    afterAsides: challenges('leaving-early'),
+  },
+} satisfies Record<string, PartPlan>;
+
+export type PartKey = keyof typeof PLANS;
+
+export interface BookPart extends OutlinedPart, PartPlan {
+  readonly key: PartKey;
+  /** From 1. */
+  readonly number: number;
+  readonly exercises: readonly string[];
+  readonly asides: readonly string[];
+  /** The id of the step at which the reader chooses how to go on; none if the story runs on. */
+  readonly ending?: string;
+}
+
+export const writtenKeyOf = ({ key }: Pick<BookPart, 'key'>): string => `written/${key}`;
+
+export const BOOK: readonly BookPart[] = TOUR_OUTLINE.map((outlined, i) => {
+  const key = outlined.key as PartKey;
+  const { exercises = [], asides = [], ...plan }: PartPlan = PLANS[key];
+  const endsTour = TOUR_OUTLINE.at(i + 1)?.tour !== outlined.tour;
+  return {
+    ...outlined,
+    ...plan,
+    key,
+    number: i + 1,
+    exercises: exercises.map((one) => (one === 'written' ? writtenKeyOf({ key }) : one)),
+    asides,
+    ending: plan.line ? `${outlined.steps[0]}-closing` : endsTour ? outlined.steps.at(-1) : undefined,
+  };
+});
+
+export const findPart = (key: string): BookPart | undefined => BOOK.find((part) => part.key === key);
+
+export const partWithStep = (tour: string, stepId: string | null): BookPart | undefined =>
+  BOOK.find((part) => part.tour === tour && (part.steps.includes(stepId ?? '') || part.ending === stepId));
+
+/** @param place `TOUR/STEP` */
+export const partEndingAt = (place: string | undefined): BookPart | undefined =>
+  BOOK.find(({ tour, ending }) => ending !== undefined && place === `${tour}/${ending}`);
+
+export const isAside = (tour: string, stepId: string | null): boolean =>
+  partWithStep(tour, stepId)?.asides.includes(stepId ?? '') === true;
+
+/** Where the book goes on after a part: the key of the next one, or `summary`. */
+export const placeAfter = ({ number }: BookPart): string => BOOK.at(number)?.key ?? 'summary';
+
+/** Estimates. A step is one clause, and those of the first tour are the easiest. A turn also takes time to decide. */
+const SECONDS = { firstTour: 9, step: 14, turn: 10 };
+
+/** The time to read these parts, without their asides. */
+export function readingMinutesOf(parts: readonly BookPart[]): number {
+  const secondsOf = ({ tour, steps, turns, asides }: BookPart) =>
+    (steps.length - asides.length) * (tour === TOURS[0].id ? SECONDS.firstTour : SECONDS.step) +
+    turns.filter((turn) => !asides.includes(turn)).length * SECONDS.turn;
+  return Math.max(1, Math.round(parts.reduce((sum, part) => sum + secondsOf(part), 0) / 60));
+}

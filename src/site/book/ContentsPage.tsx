@@ -1,0 +1,136 @@
+/** The contents of the book. */
+import './contents.css';
+import type { ReactNode } from 'react';
+import { NextStepLink } from '../../activities/progress/NextStepLink';
+import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
+import { todaysRound } from '../../activities/progress/practice-round';
+import { type Progress, useProgress } from '../../activities/progress/progress';
+import { isLastChapterStep } from '../../activities/progress/reading-progress';
+import { BOOK, type BookPart, readingMinutesOf } from '../../content/book';
+import { isTour, TOURS } from '../../content/tours/catalogue';
+import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { chapterAddress, practiceAddress, stepAddress, summaryAddress } from '../../store/route';
+import { titleOfPart } from '../../store/texts/part-title';
+import { Icon } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { PageShell } from '../shell/PageShell';
+import { PartThumbnail } from './PartThumbnail';
+
+export function ContentsPage() {
+  const { pages } = useTexts();
+  const words = useTexts(PROGRESS_TEXTS);
+  const progress = useProgress();
+  return (
+    <PageShell page="learn" className="contents-page">
+      <main className="page-body contents">
+        <div className="contents__head">
+          <div className="intro">
+            <PageHeading>{words.book.title}</PageHeading>
+            <p>{words.book.about}</p>
+          </div>
+          <NextStepLink className="button button--primary" />
+          {todaysRound(progress).length > 0 && (
+            <a className="button button--plain" href={practiceAddress()}>
+              {words.practice.offer}
+            </a>
+          )}
+        </div>
+        {TOURS.map(({ id }, i) => (
+          <Tour key={id} id={id} number={i + 1} progress={progress}>
+            {i + 1 === TOURS.length && (
+              <>
+                <Tile href={summaryAddress()} when={words.book.atTheEnd} title={pages.summary}>
+                  {words.book.summary}
+                </Tile>
+                <Tile href="#games" when={words.book.anyTime} title={pages.puzzles}>
+                  {words.games.puzzles}
+                </Tile>
+              </>
+            )}
+          </Tour>
+        ))}
+        <footer className="stack quiet">
+          <BegunChapters progress={progress} />
+          <p className="wrap">
+            {words.file.about} <ProgressFileButtons />
+          </p>
+        </footer>
+      </main>
+    </PageShell>
+  );
+}
+
+interface TourProps {
+  readonly id: string;
+  readonly number: number;
+  readonly progress: Progress;
+  /** Further tiles. */
+  readonly children: ReactNode;
+}
+
+function Tour({ id, number, progress, children }: TourProps) {
+  const { book } = useTexts(PROGRESS_TEXTS);
+  const { title } = useTexts(CHAPTER_LIST_TEXTS)[id];
+  return (
+    <section className="contents__tour">
+      <header className="contents__tile">
+        <p>{book.tour(number)}</p>
+        <h2 className="voice">{title}</h2>
+        <p>{book.tours[number - 1]}</p>
+      </header>
+      {BOOK.filter(({ tour }) => tour === id).map((part) => (
+        <Part key={part.key} part={part} isRead={part.key in progress.practice.read} />
+      ))}
+      {children}
+    </section>
+  );
+}
+
+function Part({ part, isRead }: { readonly part: BookPart; readonly isRead: boolean }) {
+  const { language } = useTexts();
+  const { book } = useTexts(PROGRESS_TEXTS);
+  return (
+    <a className="contents__part" href={stepAddress(part.key)}>
+      <PartThumbnail part={part} />
+      <h3 className="voice">
+        <span className="quiet">{part.number}</span> {titleOfPart(part, language)}
+      </h3>
+      <span className="contents__mark">
+        {isRead && <Icon name="check" size={18} />}
+        <span className={isRead ? 'unseen' : undefined}>
+          {isRead ? book.read : book.minutes(readingMinutesOf([part]))}
+        </span>
+      </span>
+      <p>{book.parts[part.key]}</p>
+    </a>
+  );
+}
+
+function Tile({ href, when, title, children }: Readonly<Record<'href' | 'when' | 'title' | 'children', string>>) {
+  return (
+    <a className="contents__tile" href={href}>
+      <p>{when}</p>
+      <h2 className="voice">{title}</h2>
+      <p>{children}</p>
+    </a>
+  );
+}
+
+function BegunChapters({ progress: { reading } }: { readonly progress: Progress }) {
+  const { book } = useTexts(PROGRESS_TEXTS);
+  const titles = useTexts(CHAPTER_LIST_TEXTS);
+  const begun = Object.entries(reading.places).filter(
+    ([id, place]) => Object.hasOwn(titles, id) && !isTour(id) && !isLastChapterStep(id, place),
+  );
+  if (begun.length === 0) return null;
+  return (
+    <p className="flow">
+      {book.begun}
+      {begun.map(([chapter, { cue }]) => (
+        <a key={chapter} href={chapterAddress({ chapter, stepId: cue })}>
+          {titles[chapter].title}
+        </a>
+      ))}
+    </p>
+  );
+}

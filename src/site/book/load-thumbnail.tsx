@@ -1,0 +1,34 @@
+import { loadSceneWith } from '../../activities/chapter/load-lesson';
+import { findPart } from '../../content/book';
+import type { StagePart } from '../../engine/trace/step-subject';
+import type { Language } from '../../i18n';
+import { StageDrawing } from '../../picture/stage/Stage';
+import type { StageTexts } from '../../picture/stage/stage-types';
+import type { Step } from '../../steps/step';
+import { stillOfStep } from '../../steps/step-stage';
+
+/** A ring needs a desktop's width to put each log beside its server. */
+const SIZES = { ringWithLogs: { width: 1000, height: 520 }, other: { width: 640, height: 360 } };
+
+/** Too small to be read here. */
+const LEFT_OUT: readonly StagePart[] = ['captions', 'indexes', 'clock', 'verdicts'];
+
+/** Plays only the scene of a part's thumbnail. Returns a function that draws it without captions and emphasis. */
+export async function loadThumbnail(language: Language, key: string) {
+  const { tour, thumbnail } = findPart(key)!;
+  const [stepId, ...servers] = thumbnail;
+  const step = (await loadSceneWith(language, tour, stepId)).find(({ id }) => id === stepId);
+  if (step?.picture === undefined) throw new Error(`There is no step ${tour}/${stepId}.`);
+  const { picture, about } = step;
+  // Only a close-up has room for the client.
+  const client = servers.length > 0 && about?.client === true;
+  const without: StagePart[] = [...(picture.without ?? []), ...LEFT_OUT, ...(client ? [] : (['client'] as const))];
+  const plain: Step = {
+    ...step,
+    about: { ...about, servers: about?.disk ? about.servers : undefined, cells: undefined },
+    picture: { ...picture, without, focus: servers.length > 0 ? { servers, client } : null },
+  };
+  const still = stillOfStep(plain, [plain]);
+  const size = picture.arrangement === 'ring' && !without.includes('logs') ? SIZES.ringWithLogs : SIZES.other;
+  return (texts: StageTexts) => <StageDrawing {...still} texts={texts} size={size} />;
+}

@@ -1,0 +1,43 @@
+import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
+import { exerciseAddress } from '../../activities/progress/way-on';
+import { findPart } from '../../content/book';
+import { CHALLENGE_LIST_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
+import { titleOfPart } from '../../store/texts/part-title';
+import { MenuButton, type MenuItem } from '../../ui';
+import { linkItem } from '../shell/site-menu';
+
+export interface ExerciseMenuProps {
+  /** Their keys. */
+  readonly exercises: readonly string[];
+  /** The step to which they lead back, as `STORY/STEP`. */
+  readonly from: string;
+}
+
+/** The exercises that a part or a chapter offers quietly. */
+export function ExerciseMenu({ exercises, from }: ExerciseMenuProps) {
+  const { language } = useTexts();
+  const texts = useTexts(TOUR_TEXTS);
+  const challenges: Readonly<Record<string, string>> = useTexts(CHALLENGE_LIST_TEXTS).titles;
+  const puzzles: Readonly<Record<string, string>> = useTexts(PUZZLE_TEXTS);
+  const { answers } = useChallengeProgress();
+  const ofKind = (kind: string, titleOf: (id: string) => string) =>
+    exercises
+      .filter((key) => key.startsWith(`${kind}/`))
+      .map((key) => linkItem(key, titleOf(key.slice(kind.length + 1)), exerciseAddress(key, from, answers)));
+  const items = (): MenuItem[] => {
+    const written = ofKind('written', (id) => titleOfPart(findPart(id)!, language));
+    return [
+      ...ofKind('challenge', (id) => texts.predict(challenges[id])),
+      ...ofKind('puzzle', (id) => texts.puzzle(puzzleTitleOf(puzzles[id]))),
+      ...(written.length > 1
+        ? [{ type: 'group', id: 'written', label: texts.explainIt, items: written } as const]
+        : written.map((item) => ({ ...item, label: texts.explainIt }))),
+    ];
+  };
+  return (
+    <MenuButton className="button button--plain" label={texts.exercises} items={items}>
+      {texts.exercises}
+    </MenuButton>
+  );
+}

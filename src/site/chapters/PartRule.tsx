@@ -1,0 +1,37 @@
+import type { BookPart } from '../../content/book';
+import { SUMMARY_PARTS, type SummaryPartId } from '../../content/summary/summary-lines';
+import { SUMMARY_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
+import { summaryAddress } from '../../store/route';
+
+/** The sections of the summary that the paper's Figure 2 has. */
+const FIGURE_2: readonly SummaryPartId[] = ['state', 'messages', 'all', 'follower', 'candidate', 'leader'];
+
+/** How many of the lines before it show where a rule stands. */
+const NEIGHBOURS = 3;
+
+/** Above the rule of a part: its place in the summary. */
+export function PartRule({ line }: Required<Pick<BookPart, 'line'>>) {
+  const summary = useTexts(SUMMARY_TEXTS);
+  const { pages } = useTexts();
+  const { figure2 } = useTexts(TOUR_TEXTS);
+  const sections = Object.keys(SUMMARY_PARTS) as SummaryPartId[];
+  const section = sections.find((one) => SUMMARY_PARTS[one].some(({ id }) => id === line)) ?? sections[0];
+  const ids = SUMMARY_PARTS[section].map(({ id }) => id);
+  return (
+    <div className="part-rule">
+      <p className="row apart">
+        <strong>{summary.parts[section]}</strong>
+        <a href={summaryAddress(line)}>{FIGURE_2.includes(section) ? figure2 : pages.summary}</a>
+      </p>
+      <ul>
+        {ids
+          .slice(0, ids.indexOf(line))
+          .slice(-NEIGHBOURS)
+          .map((id) => (
+            <li key={id}>{summary.lines[id].name}</li>
+          ))}
+      </ul>
+      <h2>{summary.lines[line].name}</h2>
+    </div>
+  );
+}

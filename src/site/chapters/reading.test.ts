@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { loadStory } from '../../activities/chapter/load-story';
+import { BOOK } from '../../content/book';
+import { LANGUAGES, TOUR_TEXTS } from '../../i18n';
+import { readingOf, stepsToRead } from './reading';
+
+async function idsAt(chapter: string, stepId: string | null, from?: string) {
+  const story = (await loadStory('en', chapter))!;
+  const steps = stepsToRead(readingOf(story, { chapter, stepId, from }), story, story.steps, {
+    [chapter]: 'The scene.',
+  });
+  return steps.map(({ id }) => id);
+}
+
+test('the book passes over asides, and ends each later part with its rule', async () => {
+  expect((await idsAt('tour-3', null)).slice(-5)).toEqual([
+    'one-at-a-time',
+    'turn-members',
+    'turn-members-answer',
+    'end',
+    'swap-closing',
+  ]);
+  expect((await idsAt('tour', null)).filter((id) => id.endsWith('-closing'))).toEqual([]);
+});
+
+test('a link to an aside shows it in its place, and the end of a part shows only its asides', async () => {
+  expect((await idsAt('tour-2', 'append-only')).join()).toContain('guess,append-only,piece');
+  expect(await idsAt('tour-2', 'append-only', 'tour-2/repair-closing')).toEqual(['append-only']);
+});
+
+test('a deeper chapter has only what is new, after a sentence that sets its scene', async () => {
+  expect(await idsAt('replicated-state', 'list-opening', 'tour/end')).toEqual([
+    'list-opening',
+    'list',
+    'race',
+    'plums',
+  ]);
+  expect(await idsAt('replicated-state', 'list')).toContain('one');
+});
+
+test.each(LANGUAGES)('every deeper chapter and every aside has its words in %s', async (language) => {
+  const { openings, asides } = await TOUR_TEXTS.load(language);
+  expect(Object.keys(openings)).toEqual(BOOK.flatMap(({ deeper }) => deeper?.[0] ?? []));
+  expect(Object.keys(asides)).toEqual(BOOK.flatMap((part) => (part.asides.length > 0 ? part.key : [])));
+});

@@ -1,0 +1,70 @@
+/** Which steps of a story a link shows. Embeds and lectures always have all of them. */
+import { type BookPart, isAside, partEndingAt, partWithStep } from '../../content/book';
+import { isTour } from '../../content/tours/catalogue';
+import { stepSaying, withOpenings, withRules } from '../../steps/parts';
+import { plainSentence, type Step, type Story } from '../../steps/step';
+import type { ChapterLink } from '../../store/route';
+
+export type Reading =
+  /** A typed lesson, or a whole chapter. */
+  | { readonly type: 'own' | 'chapter' }
+  /** A tour without its asides; or with them, for a link that names one. */
+  | { readonly type: 'book' | 'whole-tour' }
+  /** What the end of a part offers. */
+  | { readonly type: 'asides' | 'deeper'; readonly part: BookPart };
+
+export function readingOf({ id }: Pick<Story, 'id'>, { stepId, from }: ChapterLink): Reading {
+  if (id === null) return { type: 'own' };
+  const part = partEndingAt(from);
+  if (!isTour(id)) return part?.deeper?.[0] === id ? { type: 'deeper', part } : { type: 'chapter' };
+  if (!isAside(id, stepId)) return { type: 'book' };
+  return part !== undefined && part === partWithStep(id, stepId) ? { type: 'asides', part } : { type: 'whole-tour' };
+}
+
+/** @param openings for each deeper chapter, the sentence that sets its scene */
+export function stepsToRead(
+  reading: Reading,
+  { id }: Pick<Story, 'id'>,
+  steps: readonly Step[],
+  openings: Readonly<Record<string, string>>,
+): readonly Step[] {
+  const tour = id ?? '';
+  switch (reading.type) {
+    case 'own':
+      return withOpenings(steps);
+    case 'chapter':
+      return steps;
+    case 'book':
+      return withEndings(
+        tour,
+        steps.filter((step) => !isAside(tour, step.id)),
+      );
+    case 'whole-tour':
+      return withEndings(tour, steps);
+    case 'asides':
+      return steps.filter((step) => reading.part.asides.includes(step.id));
+    case 'deeper': {
+      const [, first, last] = reading.part.deeper ?? [];
+      const [start, end] = [first, last].map((name) => steps.findIndex((step) => step.id === name));
+      const [at, ...rest] = steps.slice(start, end < 0 ? undefined : end + 1);
+      const opening = stepSaying({ type: 'opening', id: `${at.id}-opening`, title: '', text: '', at });
+      return [
+        { ...opening, sentence: plainSentence(openings[tour]), tryIt: undefined },
+        { ...at, part: undefined },
+        ...rest,
+      ];
+    }
+  }
+}
+
+/** Adds the rules of the parts that end with one. Beside its rule, a picture is nobody's turn, and has less room. */
+const withEndings = (tour: string, steps: readonly Step[]): readonly Step[] =>
+  withRules(steps, (rule) => ({
+    ...stepSaying(rule),
+    sentence: plainSentence(rule.text),
+    picture: rule.at.picture && {
+      ...rule.at.picture,
+      you: undefined,
+      without: [...(rule.at.picture.without ?? []), 'client', 'verdicts'],
+    },
+  })).filter(({ id, standsAt }) => standsAt === undefined || partEndingAt(`${tour}/${id}`));

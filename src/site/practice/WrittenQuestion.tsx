@@ -1,0 +1,122 @@
+/** The written question of a part. The reader answers in her own words, and then marks her answer herself. */
+import { type ReactNode, useMemo, useState } from 'react';
+import { STORY_CACHE } from '../../activities/chapter/load-story';
+import { loadPractice, saveExplanation } from '../../activities/progress/practice-record';
+import type { BookPart } from '../../content/book';
+import { PROGRESS_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { Stage } from '../../picture/stage/Stage';
+import type { Step } from '../../steps/step';
+import { stillOfStep } from '../../steps/step-stage';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
+import { Button, Checkbox } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { Buttons } from './PracticeFrame';
+
+interface WrittenQuestionProps {
+  readonly part: BookPart;
+  /** She does not see an earlier answer, and this one does not replace it. */
+  readonly isFromMemory?: boolean;
+  /** The button after marking. It gets the share of the points that she has made. */
+  readonly end: { readonly label: string; go(share: number): void };
+  /** Beside the main button, until she compares. */
+  readonly children?: ReactNode;
+}
+
+export function WrittenQuestion(props: WrittenQuestionProps) {
+  const { data: tour, failed, retry } = useLocalizedResource(STORY_CACHE, props.part.tour);
+  return tour ? <Answer {...props} steps={tour.steps} /> : <PageLoadingFallback failed={failed} retry={retry} />;
+}
+
+type WithSteps = WrittenQuestionProps & { readonly steps: readonly Step[] };
+
+function Answer({ part, steps, isFromMemory = false, end, children }: WithSteps) {
+  const texts = useTexts(PROGRESS_TEXTS).explain;
+  const { exercise, marking = [] } = steps.find(({ id }) => id === part.steps[0])?.teaching ?? {};
+  const [earlier] = useState(() => loadPractice().explanations[part.key]);
+  const [{ text, ticked }, setAnswer] = useState(() => {
+    const { text = '', ticked = null } = isFromMemory ? {} : (earlier ?? {});
+    return { text, ticked };
+  });
+  const [isMarking, setMarking] = useState(ticked !== null && text.trim() !== '');
+  const [isKept, setKept] = useState(true);
+  const save = (answer: { text: string; ticked: typeof ticked }) => {
+    setAnswer(answer);
+    if (!isFromMemory || !earlier?.text) setKept(saveExplanation(part.key, answer));
+  };
+  const tick = (point: number, isMade: boolean) =>
+    save({ text, ticked: marking.flatMap((_, i) => ((i === point ? isMade : ticked?.includes(i)) ? i : [])) });
+  const compare = () => {
+    save({ text, ticked: ticked ?? [] });
+    setMarking(true);
+  };
+  return (
+    <>
+      <main id="narration" className={`explanation${isMarking ? ' is-marking' : ''}`} tabIndex={-1}>
+        {!isMarking && <PartPicture part={part} steps={steps} />}
+        <PageHeading id="written-question" className="tour__sentence is-long">
+          {exercise}
+        </PageHeading>
+        {isMarking ? (
+          <>
+            <blockquote translate="no">{text}</blockquote>
+            <fieldset className="stack" tabIndex={-1} ref={focusOnMount}>
+              <legend>{texts.tick}</legend>
+              {marking.map((point, i) => (
+                <Checkbox key={point} label={point} checked={!!ticked?.includes(i)} onChange={(is) => tick(i, is)} />
+              ))}
+            </fieldset>
+          </>
+        ) : (
+          <textarea
+            className="input"
+            rows={4}
+            aria-labelledby="written-question"
+            placeholder={texts.invitation}
+            value={text}
+            onChange={({ target }) => save({ text: target.value, ticked })}
+          />
+        )}
+        <p role="status">{isKept ? '' : texts.notKept}</p>
+      </main>
+      <Buttons>
+        {isMarking ? (
+          <>
+            <Button variant="plain" onClick={() => setMarking(false)}>
+              {texts.rewrite}
+            </Button>
+            <Button
+              variant="primary"
+              className="controls__next"
+              onClick={() => end.go((ticked?.length ?? 0) / marking.length)}
+            >
+              {end.label}
+            </Button>
+          </>
+        ) : (
+          <>
+            {children}
+            <Button variant="primary" className="controls__next" disabled={text.trim() === ''} onClick={compare}>
+              {texts.compare}
+            </Button>
+          </>
+        )}
+      </Buttons>
+    </>
+  );
+}
+
+const focusOnMount = (element: HTMLElement | null) => element?.focus({ preventScroll: true });
+
+/** The key step before the part's conclusion. It shows the problem, and gives less away. */
+function PartPicture({ part, steps }: Pick<WithSteps, 'part' | 'steps'>) {
+  const { stage, app } = useTexts();
+  const still = useMemo(() => {
+    const step = steps.filter(({ id, isKey }) => isKey && part.steps.includes(id)).at(-2) ?? steps[0];
+    return stillOfStep(step, [step]);
+  }, [part, steps]);
+  return (
+    <section className="tour__stage" aria-label={app.regions.stage}>
+      <Stage {...still} texts={stage} />
+    </section>
+  );
+}

@@ -1,0 +1,44 @@
+/** A reader's device with its storage and its calendar, for tests without a DOM. */
+import { afterEach, beforeEach, vi } from 'vitest';
+import { getChallengeProgressStore } from '../../activities/challenge/progress-store';
+import { saveTourStep } from '../../activities/progress/practice-record';
+import { saveReadingStep } from '../../activities/progress/reading-progress';
+import { BOOK } from '../../content/book';
+
+export const stored = new Map<string, string>();
+
+export const goToDay = (day: number) => vi.setSystemTime(new Date(2027, 0, 10 + day, 15));
+
+export function changeDevice() {
+  stored.clear();
+  getChallengeProgressStore().clear();
+}
+
+/** Each test of the file gets a new device, on day 1. */
+export function giveEachTestADevice() {
+  beforeEach(() => {
+    vi.stubGlobal('window', {
+      localStorage: {
+        getItem: (key: string) => stored.get(key) ?? null,
+        setItem: (key: string, text: string) => stored.set(key, text),
+        removeItem: (key: string) => stored.delete(key),
+      },
+    });
+    goToDay(1);
+    changeDevice();
+  });
+  afterEach(() => {
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  });
+}
+
+/** Goes through the steps of these parts, without answering. */
+export function readParts(...keys: readonly string[]) {
+  for (const { tour, steps, asides } of BOOK.filter(({ key }) => keys.includes(key))) {
+    for (const [i, cue] of steps.filter((id) => !asides.includes(id)).entries()) {
+      saveTourStep(tour, cue);
+      saveReadingStep(tour, { cue, step: i + 1 });
+    }
+  }
+}
