@@ -2,7 +2,7 @@
 
 /** The length of each tour and chapter, for lists that do not load them. */
 export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number; readonly turns?: number }>> = {
-  tour: { steps: 70, turns: 2 },
+  tour: { steps: 73, turns: 2 },
   'tour-2': { steps: 123, turns: 15 },
   'tour-3': { steps: 90, turns: 12 },
   'replicated-state': { steps: 12 },

@@ -4,7 +4,7 @@
 export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   [
     'tour',
-    'server word remembers dies copies survives misses disagree consensus users raft followers timer candidate term own-vote asks votes leader only-one heartbeats calm ready request log unsafe replicate confirm committed value answer learns lost enough what-if down silence tie both-ask split random first lacks refused majority never wins catches-up goes-on returns repaired lacks-2 lacks-2-answer five apart elect two-leaders milk stuck other-side commits heals steps-down overwritten kept same available waits odds end',
+    'server word remembers dies copies survives misses disagree consensus users raft followers timer candidate term own-vote asks votes leader only-one heartbeats calm ready request log unsafe replicate confirm committed value answer learns lost enough machines what-if down silence tie both-ask split random first lacks refused majority never wins catches-up goes-on returns repaired lacks-2 lacks-2-answer five apart elect two-leaders milk stuck other-side commits heals steps-down overwritten three-roles roles kept same available waits odds end',
   ],
   [
     'tour-2',

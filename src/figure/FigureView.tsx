@@ -109,7 +109,12 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
     else if (state.index < player.steps.length - 1 || state.sequel) player.next();
   };
   const height = Math.max(
-    ...lesson.scenes.map((scene) => stageHeightOf(scene.table.rows.length, scene.figure.arrangement)),
+    ...lesson.scenes.map(({ table, figure, steps }) =>
+      stageHeightOf(
+        table.rows.length,
+        steps.some(({ view }) => view.arrangement === 'roles') ? 'roles' : figure.arrangement,
+      ),
+    ),
   );
   const { step, isLooping, refusal } = state;
   const told = useMemo(() => describe(step, player.steps, texts), [step, player, texts]);

@@ -30,7 +30,7 @@ export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
 /** In pixels. It depends on neither the width nor the step, so the page around a figure stays put. */
 export function stageHeightOf(servers: number, arrangement: Arrangement): number {
   if (arrangement === 'rows') return 40 + servers * (servers > 5 ? 56 : 68);
-  return servers > 5 ? 480 : servers > 3 ? 400 : 320;
+  return servers > 5 ? 480 : servers > 3 || arrangement === 'roles' ? 400 : 320;
 }
 
 export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts: StageTexts) {

@@ -99,6 +99,8 @@ interface StepQuestionProps {
   readonly player: StepPlayer;
   /** The options are about to be disabled, and lose the focus. */
   readonly onAnswered?: () => void;
+  /** The sentence above asks the question, so its answers stand alone. */
+  readonly isAsked?: boolean;
   /** What follows the question, such as the button that goes on. `isOpen`: the reader has yet to answer. */
   readonly children?: (isOpen: boolean) => ReactNode;
 }
@@ -107,8 +109,8 @@ interface StepQuestionProps {
  * Stands below the sentence of any player. At a step that asks, it offers the options, and a choice plays on; at the step
  * after it, it marks the answer. Next skips the question.
  */
-export function StepQuestion({ player, onAnswered, children }: StepQuestionProps) {
-  const question = useQuestion(player, onAnswered);
+export function StepQuestion({ player, onAnswered, isAsked = false, children }: StepQuestionProps) {
+  const question = useQuestion(player, isAsked, onAnswered);
   const box = useRef<HTMLFieldSetElement>(null);
   const openId = question?.onChoose ? question.id : null;
   // The focus leaves Next, which now skips, so that whoever reads by Enter stops here. Tab reaches the first answer.
@@ -116,6 +118,8 @@ export function StepQuestion({ player, onAnswered, children }: StepQuestionProps
     const fieldset = box.current;
     const isReading = document.hasFocus() && document.activeElement?.matches('body, .controls__next');
     if (openId === null || onAnswered === undefined || fieldset === null || !isReading) return;
+    // Browsers would also outline it for a reader who has touched no key.
+    fieldset.toggleAttribute('data-by-keyboard', document.activeElement?.matches(':focus-visible') === true);
     fieldset.focus({ preventScroll: true });
     return () => {
       if (document.activeElement === fieldset) onAnswered();
@@ -129,7 +133,11 @@ export function StepQuestion({ player, onAnswered, children }: StepQuestionProps
   );
 }
 
-function useQuestion(player: StepPlayer, onAnswered?: () => void): (QuestionOptionsProps & { id: string }) | null {
+function useQuestion(
+  player: StepPlayer,
+  isAsked: boolean,
+  onAnswered?: () => void,
+): (QuestionOptionsProps & { id: string }) | null {
   const { index, goal, turn } = useSyncExternalStore(player.subscribe, player.position, player.position);
   const [choices, setChoices] = useState<ReadonlyMap<Step, readonly number[]>>(new Map());
   const { steps } = player;
@@ -165,7 +173,7 @@ function useQuestion(player: StepPlayer, onAnswered?: () => void): (QuestionOpti
     missed: isTurn ? wrongOnes : undefined,
     label: sentence,
     voice: step.voice,
-    repeatsLabel: isAside || isLeft,
+    repeatsLabel: (isAside && !isAsked) || isLeft,
     isMultiple: rightChoicesOf(options).length > 1,
     onChoose: isRevealed || goal !== null ? null : choose,
   };

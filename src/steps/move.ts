@@ -5,11 +5,13 @@
  */
 import type { Microseconds } from '../engine/sim';
 import { clamp } from '../engine/utils';
-import { beatsBetween, isDecisive, SAME_BEAT } from '../picture/stage/scene/beats';
+import { roleChangesBetween } from '../picture/roles/role-changes';
+import { type Beat, beatsBetween, isDecisive, SAME_BEAT } from '../picture/stage/scene/beats';
+import { revealsMachines, showsMachines } from '../picture/stage/servers/machine-marks';
 import type { Hold } from '../picture/stage/stage-view';
 import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';
-import { isNewCluster, traceOfStep } from './step-stage';
+import { isNewCluster, isNextCase, traceOfStep } from './step-stage';
 
 /** In real milliseconds. */
 const FORWARD = { leadMs: 400, settleMs: 300 };
@@ -17,16 +19,18 @@ const FORWARD = { leadMs: 400, settleMs: 300 };
 const TO_DEPARTURE = { leadMs: 400, settleMs: 750 };
 /** Long enough to see a wait grow. */
 const TO_HARM = { leadMs: 400, settleMs: 1400 };
+/** Long enough to see an entry applied. */
+const TO_MACHINES = { leadMs: 400, settleMs: 900 };
 /** Long enough to read the notice that a different cluster follows. */
 const TO_NEW_CLUSTER = { leadMs: 1300, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
-/** How long a beat holds time. A deletion has two parts: an entry leaves, and another takes its place. */
-const HOLD_MS = { usual: 500, deletion: 900 };
+/** How long a beat holds time. An entry that is deleted or applied has a way to go, and so has a server that changes its role. */
+const HOLD_MS = { usual: 500, long: 900, role: 1400 };
 /** The end of a hold, in which the change is made and the picture stands still. */
 const STILL_MS = 200;
 /** Of more beats, a move holds only the last. */
-const MAX_HOLDS = 3;
+const MAX_HOLDS = { usual: 3, roles: 8 };
 
 /** Time stands still at `to`, from `begins` real milliseconds into the move. */
 interface Pause extends PacingSegment {
@@ -69,31 +73,47 @@ function moveOf<S extends Step>(
 const endsInDeparture = ({ about: { since = Infinity } = {}, time }: Step) =>
   since <= time && time - since < AN_INSTANT;
 
-function timingOf(to: Step) {
+function timingOf(from: Step, to: Step) {
   if (to.picture?.isHarm) return TO_HARM;
+  if (from.picture && to.picture && revealsMachines(from.picture, to.picture)) return TO_MACHINES;
   return endsInDeparture(to) ? TO_DEPARTURE : FORWARD;
 }
 
 /** A move that plays nothing: the new step's instant is on stage from the start. */
 export function planCut<S extends Step>(from: S, to: S): Move<S> {
-  if (showsStage(from) && showsStage(to) && isNewCluster(from, to))
+  if (showsStage(from) && showsStage(to) && isNewCluster(from, to) && !isNextCase(from, to))
     return moveOf(from, to, to.time, [], TO_NEW_CLUSTER);
-  return moveOf(from, to, to.time, [], timingOf(to));
+  return moveOf(from, to, to.time, [], timingOf(from, to));
 }
 
 /** The instant of `to`'s run from which it can be played to; null if there is none. */
 const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : null);
 
-/** Where the way to a step holds time. Beats that follow each other closely share a hold. */
+/** Beats that follow each other closely share a hold. */
+const lastOfEach = (beats: readonly { readonly at: Microseconds }[]) =>
+  beats.filter(({ at }, i) => (beats[i + 1]?.at ?? Infinity) > at + SAME_BEAT);
+
+/** Where the way to a step holds time. */
 function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
+  if (step.picture?.arrangement === 'roles')
+    return lastOfEach(roleChangesBetween(traceOfStep(step), start, step.time))
+      .slice(-MAX_HOLDS.roles)
+      .map(({ at }) => ({ to: at, lasts: HOLD_MS.role }));
+  const isApplied = ({ kind }: Beat) =>
+    (kind === 'learned' || kind === 'committed') && !!step.picture && showsMachines(step.picture);
   const beats = showsStage(step)
-    ? beatsBetween(traceOfStep(step), start, step.time, step.picture ?? {}).filter(isDecisive)
+    ? beatsBetween(traceOfStep(step), start, step.time, step.picture ?? {}).filter(
+        (beat) => isDecisive(beat) || isApplied(beat),
+      )
     : [];
-  const lasts = beats.filter(({ at }, i) => (beats[i + 1]?.at ?? Infinity) > at + SAME_BEAT);
-  return lasts.slice(-MAX_HOLDS).map(({ at }) => {
-    const deletes = beats.some((beat) => beat.kind === 'deleted' && Math.abs(beat.at - at) <= SAME_BEAT);
-    return { to: at, lasts: deletes ? HOLD_MS.deletion : HOLD_MS.usual };
-  });
+  return lastOfEach(beats)
+    .slice(-MAX_HOLDS.usual)
+    .map(({ at }) => {
+      const isLong = beats.some(
+        (beat) => (beat.kind === 'deleted' || isApplied(beat)) && Math.abs(beat.at - at) <= SAME_BEAT,
+      );
+      return { to: at, lasts: isLong ? HOLD_MS.long : HOLD_MS.usual };
+    });
 }
 
 const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != null);
@@ -106,7 +126,7 @@ const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != nul
 export function planMove<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
   const segments = pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about);
-  return moveOf(from, to, start, segments, timingOf(to), holdsOf(to, start));
+  return moveOf(from, to, start, segments, timingOf(from, to), holdsOf(to, start));
 }
 
 /** Plays backwards to a step, fast, or cuts if nothing lies between. */

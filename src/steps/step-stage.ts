@@ -8,7 +8,7 @@ import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import { logCommandLabel } from '../picture/logs/entry-labels';
 import type { StageTexts } from '../picture/stage/stage-types';
-import type { StageMoment, StageMove, StageView } from '../picture/stage/stage-view';
+import type { SceneRoom, StageMoment, StageMove, StageView } from '../picture/stage/stage-view';
 import { type Step, type StepMotion, type StepPicture, showsStage } from './step';
 
 /** The length of the longest log up to an instant. */
@@ -78,6 +78,10 @@ export function isNewCluster(from: Step, to: Step): boolean {
   return sharedUntil(from.run, to.run) < (isTurn ? 0 : from.time) && likenessOf(from) !== likenessOf(to);
 }
 
+/** Whether a step asks the question of a turn, right after another of the same part. */
+export const isNextCase = (from: Step, to: Step): boolean =>
+  to.question?.turn !== undefined && to.part === undefined && from.picture?.you !== undefined;
+
 const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
@@ -95,13 +99,34 @@ function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefine
   return goesOn ? before.time : undefined;
 }
 
-/** Steps of one run have the same columns, so that no entry moves. */
+const pictureOf = ({ picture, run }: Step): StepPicture => picture ?? pictureOfRun(run);
+
+/** @param scene the steps of the same run */
+function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
+  const { arrangement, without = [] } = pictureOf(step);
+  const alike = scene.filter((other) => showsStage(other) && pictureOf(other).arrangement === arrangement);
+  const isAbout = (field: keyof SceneRoom['subject']) => alike.some(({ about }) => about?.[field]) || undefined;
+  return {
+    parts: without.filter((part) => alike.some((other) => !pictureOf(other).without?.includes(part))),
+    claims: alike.flatMap(({ about }) => about?.claim ?? []),
+    subject: { timers: isAbout('timers'), disk: isAbout('disk'), serials: isAbout('serials') },
+    you: alike.find(({ picture }) => picture?.you)?.picture?.you,
+  };
+}
+
+/** Steps of one run have the same frame and the same columns, so that no server and no entry moves. */
 export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
-  const { picture = pictureOfRun(step.run), about = {} } = step;
-  const view = { ...picture, subject: about, notice: noticeOf(step, steps), playedFrom: playedFrom(step, steps) };
-  if (picture.without?.includes('logs')) return view;
-  const isAlike = ({ run, group = 1 }: Step) => run === step.run && group === (step.group ?? 1);
-  const last = steps.filter(isAlike).reduce((latest, other) => (other.time > latest.time ? other : latest), step);
+  const scene = steps.filter(({ run, group = 1 }) => run === step.run && group === (step.group ?? 1));
+  const room = roomOf(step, scene);
+  const view = {
+    ...pictureOf(step),
+    subject: step.about ?? {},
+    room,
+    notice: noticeOf(step, steps),
+    playedFrom: playedFrom(step, steps),
+  };
+  if (view.without?.includes('logs') && !room.parts.includes('logs')) return view;
+  const last = scene.reduce((latest, other) => (other.time > latest.time ? other : latest), step);
   const entries = lengths.get(last) ?? longestLogUntil(groupOf(last), last.time);
   lengths.set(last, entries);
   return { ...view, entries };
@@ -137,7 +162,15 @@ export function stageMoveOf(
   const from = motion.from.heading === undefined ? motion.from : to;
   const isSameRun = from.run === to.run && (from.group ?? 1) === (to.group ?? 1);
   const before = { trace: isSameRun ? trace : traceOfStep(from), time: from.time, view: viewOfStep(from, steps) };
-  return { from: before, until: to.time, lead, settle, hold, isNewCluster: isNewCluster(from, to) };
+  return {
+    from: before,
+    until: to.time,
+    lead,
+    settle,
+    hold,
+    isNewCluster: isNewCluster(from, to),
+    isNextCase: isNextCase(from, to),
+  };
 }
 
 /** The text that replaces the name of a disabled rule in its warning; null if the rule may be named. */

@@ -10,7 +10,7 @@ import type { Hold, StageView } from '../picture/stage/stage-view';
 import type { AnimationClock } from './animation-clock';
 import type { PlayRequest } from './play-request';
 
-export interface StepPicture extends Omit<StageView, 'subject' | 'entries' | 'playedFrom'> {
+export interface StepPicture extends Omit<StageView, 'subject' | 'entries' | 'playedFrom' | 'room'> {
   /** The step itself has chosen its marks, so no embed adds logs to them. */
   readonly isChosen?: boolean;
 }

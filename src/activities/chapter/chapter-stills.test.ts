@@ -39,10 +39,10 @@ async function messagesAt(chapter: string, step: string, about = {}): Promise<st
 /** Of a broadcast in a ring, one has words. */
 const toFour = (words: string) => ['', '', '', words];
 
-test('in rows, an entry travels to each follower in its column, after the check', async () => {
+test('in rows, an entry travels to each follower over its column, after the check', async () => {
   expect(await messagesAt('log-replication', 'send')).toEqual(['term 1?, x←1', 'x←1', 'x←1', 'x←1']);
   const marks = await marksAt('log-replication', 'send');
-  const columns = marks.flatMap(({ key, x }) => (key === 'index 2' || key.startsWith('carried') ? x : []));
+  const columns = marks.flatMap(({ key, x }) => (key === 'index 2' || key.startsWith('carried') ? Math.round(x) : []));
   expect(new Set(columns).size).toBe(1);
   expect(await messagesAt('log-replication', 'tell')).toEqual(toFour('heartbeat, commit 2'));
 });

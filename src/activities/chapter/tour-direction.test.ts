@@ -7,6 +7,7 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import type { Mark } from '../../picture/marks/mark-types';
 import { distance } from '../../picture/primitives/geometry';
 import { describeMarks } from '../../picture/stage/describe-marks';
+import { stagePicture } from '../../picture/stage/stage-picture';
 import { planMove } from '../../steps/move';
 import { stillOfStep } from '../../steps/step-stage';
 import { violationAt } from '../../steps/violation-at';
@@ -103,8 +104,41 @@ test.each(['asks', 'replicate'])('the messages of tour/%s are first seen at thei
   expect(message && sender?.type === 'server' && distance(message, sender) / sender.r).toBeLessThan(1.6);
 });
 
+test.each([
+  ['tour', 'machines', 2, 'milk'],
+  ['tour-2', 'state-machine', 1, 'tea'],
+  ['tour-2', 'leader-commit', 3, 'tea'],
+])(
+  'in %s/%s, the state machine of S%i holds "%s" only once that entry has reached it',
+  async (tour, id, server, word) => {
+    const { move, film } = await moveTo(tour, id);
+    const frames = Array.from({ length: move.duration / 25 + 2 }, (_, i) => film(i * 25));
+    const markOf = (marks: readonly Mark[], key: string) => marks.find((mark) => mark.key === key);
+    const way = frames.flatMap((marks) => markOf(marks, `applied ${server}`)?.x ?? []);
+    expect(way.length).toBeGreaterThan(12);
+    expect(way).toEqual(way.toSorted((a, b) => a - b));
+    const first = frames.find((marks) => markOf(marks, `value ${server} ${word}`)) ?? [];
+    expect(markOf(first, `applied ${server}`)?.x).toBeCloseTo(markOf(first, `value ${server} box`)?.x ?? 0);
+  },
+);
+
+test('the surprise of Figure 8 is seen as soon as it is told', async () => {
+  const { film } = await moveTo('tour-2', 'figure-8');
+  expect(wordsOf(film(1400))).toContain(texts.verdicts.lost);
+});
+
+test('the next case of a turn never leaves the stage blank', async () => {
+  const { move, film } = await moveTo('tour-2', 'turn-vote-2');
+  for (let elapsed = 0; elapsed < move.duration; elapsed += 50)
+    expect(film(elapsed).some(({ type, opacity }) => type === 'server' && opacity >= 0.5)).toBe(true);
+});
+
 test('a focus zooms, and moves no mark', async () => {
-  const [near, far] = [await stillOfChapter('tour', 'unsafe'), await stillOfChapter('tour', 'replicate')];
+  const steps = await stepsOfChapter('tour');
+  const still = stillOfStep(steps.find(({ id }) => id === 'unsafe') ?? steps[0], steps);
+  const [near, far] = [{ servers: [1] }, null].map((focus) =>
+    stagePicture({ ...still, view: { ...still.view, focus } }, null, { size: LAPTOP_STAGE, texts }),
+  );
   const placesIn = (marks: readonly Mark[]) =>
     marks.flatMap(({ key, x, y }) => (/^(server|cell) 1/.test(key) ? [x, y] : []));
   expect(placesIn(near.marks)).toEqual(placesIn(far.marks));

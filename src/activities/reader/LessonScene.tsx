@@ -90,13 +90,18 @@ export function LessonScene(props: LessonSceneProps) {
           aria-live="polite"
           aria-atomic="true"
         >
-          <span key={id}>
+          <span key={id} className={question?.sentence ? 'tour__preamble' : undefined}>
             {explains && pointed ? (
               <MarkSentence mark={pointed} without={step.picture?.without} usual={usual} />
             ) : (
               usual
             )}
-            {question?.sentence && <span className="unseen"> {question.sentence.text}</span>}
+            {question?.sentence && (
+              <span className="tour__question">
+                {' '}
+                <PlainWords sentence={question.sentence} />
+              </span>
+            )}
           </span>
         </p>
         <div className="tour__hand">

@@ -61,7 +61,7 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, children 
           )}
         </div>
         <div className="controls__main">
-          <StepQuestion player={player} onAnswered={focusNext}>
+          <StepQuestion player={player} onAnswered={focusNext} isAsked>
             {(isOpen) => (
               <Button
                 variant={isOpen ? 'plain' : 'primary'}

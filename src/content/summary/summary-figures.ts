@@ -2,6 +2,23 @@
 const LED = 'S1: 1 |, leader\nS2: 1 |\nS3: 1 |';
 
 export const SUMMARY_FIGURES = {
+  roles: `
+    servers 3
+    as roles
+    hide timers verdicts
+    >
+    S1 times out, only to nobody
+    S2 times out, only to nobody
+    >
+    S1 times out, until S2 hears
+    >
+    go on
+    >
+    S3 times out, until S1 hears
+    >
+    crash S1
+    go on
+    restart S1`,
   election: `
     servers 3
     figure ring, without logs values client

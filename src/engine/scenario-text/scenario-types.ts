@@ -4,7 +4,7 @@ import type { PropertyId } from '../invariants/safety-property';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
 import type { DurationRange, Microseconds, ProbabilityPpm, Run } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
-import type { FigureOptions, ViewMark } from './parse/figure-options';
+import type { ARRANGEMENTS, FigureOptions, ViewMark } from './parse/figure-options';
 import type { LessonLabel } from './syntax/lesson-words';
 
 /** The cluster at the start. Plain data. */
@@ -169,7 +169,7 @@ export interface ScenarioView<Server = ServerId> {
   readonly hidden: readonly ViewMark[];
   readonly shown: readonly ViewMark[];
   /** Null until a line says it. */
-  readonly arrangement: FigureOptions['arrangement'] | null;
+  readonly arrangement: (typeof ARRANGEMENTS)[number] | null;
 }
 
 export interface NumberedInstruction {

@@ -18,6 +18,7 @@ export const STAGE_PARTS = [
   'keys',
   'clock',
   'unknown',
+  'unaware',
 ] as const;
 
 export type StagePart = (typeof STAGE_PARTS)[number];

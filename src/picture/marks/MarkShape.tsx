@@ -16,7 +16,7 @@ import {
 } from '../primitives/svg-paths';
 import { firstThatFits, fitText } from './fit-text';
 import type { EntryMark, Mark, PillMark, ServerMark, StripMark } from './mark-types';
-import { BADGE, crownHeight, MIN_FONT, MIN_RADIUS_FOR_NAME, MIN_RADIUS_FOR_TERM } from './sizes';
+import { BADGE, cornerOfCell, crownHeight, MIN_FONT, MIN_RADIUS_FOR_NAME, MIN_RADIUS_FOR_TERM } from './sizes';
 
 interface Of<M extends Mark> {
   readonly mark: M;
@@ -57,7 +57,9 @@ export function MarkShape({ mark }: Of<Mark>) {
         />
       );
     case 'box':
-      return <rect className={`stage-box is-${mark.look}`} {...rectOf(mark, mark.r)} />;
+      return (
+        <rect className={`stage-box is-${mark.look}`} {...rectOf(mark, mark.r)} strokeDasharray={dashesOf(mark)} />
+      );
     case 'path':
       return <path className={`stage-line is-${mark.look}`} d={mark.d} />;
   }
@@ -70,6 +72,9 @@ const rectOf = ({ width, height }: Size, rx: number) => ({
   height: tenth(height),
   rx: tenth(rx),
 });
+
+const dashesOf = ({ solid = 1 }: { readonly solid?: number }) =>
+  solid === 1 ? undefined : `${tenth(4.5 + 3 * solid)} ${tenth(3 - 3 * solid)}`;
 
 /** For a text whose middle is at `y`. Not every viewer of an SVG file knows `dominant-baseline`. */
 const textAt = (x: number, y: number, font: number) => ({
@@ -160,7 +165,7 @@ export const tabWidth = (tab: string | undefined): number => (tab ? estimateText
 
 function Entry({ mark }: Of<EntryMark>) {
   const { look, label, font, tab, solid, filled, count = 1, degrees } = mark;
-  const box = rectOf(mark, Math.min(6, mark.height / 5, mark.width / 3));
+  const box = rectOf(mark, cornerOfCell(mark));
   const step = box.width / count;
   const isDeleted = look === 'deleted' || look === 'lost';
   return (
@@ -172,7 +177,7 @@ function Entry({ mark }: Of<EntryMark>) {
         className={filled === 1 ? 'entry__body is-full' : 'entry__body'}
         {...box}
         strokeWidth={tenth(1.6 - 0.8 * solid)}
-        strokeDasharray={solid === 1 ? undefined : `${tenth(4.5 + 3 * solid)} ${tenth(3 - 3 * solid)}`}
+        strokeDasharray={dashesOf(mark)}
       />
       {filled > 0 && filled < 1 && <rect className="entry__body is-full" {...box} strokeWidth={0} opacity={filled} />}
       {count > 1 && step >= 5 && (

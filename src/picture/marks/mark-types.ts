@@ -128,18 +128,23 @@ export interface TextMark extends MarkBase {
   readonly look: 'quiet' | 'plain' | 'strong' | 'term' | 'fault';
 }
 
-/** `ground` lies behind a row, and `halo` behind a server that the sentence names. The others outline a cell. */
+/**
+ * `ground` lies behind a row or a role, `veil` hides a log, and `envelope` holds the entries of a message. `named` is the
+ * heavy edge of a server or an entry that the sentence is about, and `broken` the same where there is harm.
+ */
 export interface BoxMark extends MarkBase, Size {
   readonly type: 'box';
   readonly r: number;
-  readonly look: 'ground' | 'halo' | 'named' | 'broken';
+  readonly look: 'ground' | 'veil' | 'envelope' | 'machine' | 'named' | 'broken';
+  /** Like that of the entry whose edge it is. */
+  readonly solid?: number;
 }
 
 /** A line or a small sign. `d` is relative to the mark's position. */
 export interface PathMark extends MarkBase {
   readonly type: 'path';
   readonly d: string;
-  readonly look: 'way' | 'rule' | 'cut' | 'broken-link' | 'fault' | 'refused' | 'pointer' | 'filled-pointer';
+  readonly look: 'way' | 'rule' | 'taken' | 'cut' | 'broken-link' | 'fault' | 'refused' | 'pointer' | 'filled-pointer';
 }
 
 export type Mark =

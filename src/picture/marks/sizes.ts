@@ -6,6 +6,8 @@ const LARGE = {
   name: 24,
   word: 20,
   note: 15,
+  /** The words at an arrow of the state diagram. */
+  cause: 18,
   /** From one line of notes to the next. */
   line: 20,
   /** The radius of a message without words, of a seat in a strip, and of a client. */
@@ -15,17 +17,20 @@ const LARGE = {
   rowSeat: 16,
   /** The same for a seat of the count that a step is about, where that is not in the hub. */
   largeSeat: 23,
-  client: 13,
+  client: 16,
   /** The largest radius of a server, in a ring and in rows. */
   ringRadius: 84,
-  rowRadius: 38,
+  rowRadius: 44,
   /** The largest distance between rows: in the arrangement in rows, and in the table beside a ring. */
   rowPitch: 168,
   tablePitch: 76,
-  /** The height of an entry, the usual width of its column, and that width in a story with few entries. */
-  cell: 60,
+  /** The height of an entry, the usual width of its column, and that width at a server and in a story's rows. */
+  cell: 68,
   column: 68,
-  wideColumn: 144,
+  ownColumn: 108,
+  wideColumn: 216,
+  /** The arrow from a log to its state machine. */
+  arrow: 84,
   /** The widths of the words beside a server, of a client's words, and of a strip with its words. */
   label: 104,
   clientLabel: 92,
@@ -42,6 +47,7 @@ const SMALL: Sizes = {
   name: 18,
   word: 14,
   note: 12,
+  cause: 13,
   line: 15,
   sign: 7.5,
   seat: 5.5,
@@ -54,7 +60,9 @@ const SMALL: Sizes = {
   tablePitch: 52,
   cell: 38,
   column: 48,
-  wideColumn: 84,
+  ownColumn: 63,
+  wideColumn: 112,
+  arrow: 28,
   label: 66,
   clientLabel: 96,
   strip: 64,
@@ -78,6 +86,8 @@ export const heightOfDisc = (r: number): number => 2 * r + crownHeight(r);
 /** The radius of the largest disc that fits a height, with its crown and with this many radii besides. */
 export const radiusInHeight = (height: number, besides = 0): number =>
   Math.min(height / (2 + CROWN.share + besides), (height - CROWN.least) / (2 + besides));
+
+export const cornerOfCell = ({ width, height }: Size): number => Math.min(6, height / 5, width / 3);
 
 /** Between a disc and its words or its log. */
 export const MARGIN_OF_DISC = 8;

@@ -1,4 +1,7 @@
-/** Where the clients of a ring stand: one or two in the upper corners, and more in a column at the left. */
+/**
+ * Where the clients of a ring stand: one or two in the upper corners, and more in a column at the left. In a story of
+ * few servers, the client of the top one stands level with it.
+ */
 import { mean } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
@@ -6,7 +9,7 @@ import { crownHeight, type Sizes } from '../marks/sizes';
 import type { Box, Point } from '../primitives/geometry';
 import type { ClientPlace, LayoutNeeds } from '../stage/layout/stage-layout';
 import { beside, SIDEWAYS } from './ring-labels';
-import { directionOf, type Ring } from './ring-paths';
+import { directionOf, pointOnRing, type Ring } from './ring-paths';
 
 const MAX_IN_CORNERS = 2;
 /** Name, request and result. */
@@ -45,7 +48,16 @@ const withWordsBelow = ({ x, y }: Point, width: number, lines: number, { client,
   label: { left: x - width / 2, right: x + width / 2, x, y: y + client + line / 2 + 2, lines, grows: 'down' },
 });
 
-export function placeClients({ clients }: LayoutNeeds, ring: Ring, zone: Box, sizes: Sizes): ClientPlace[] {
+/** Left of the top server, with room for a message between them. */
+function besideTop(ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
+  const { x, y } = pointOnRing(ring, 0);
+  const width = Math.min(sizes.clientLabel, (x - ring.r - zone.x) * 0.7);
+  const left = Math.max(zone.x + width / 2, x - ring.r - IN_LABELS.distance * sizes.clientLabel);
+  return withWordsBelow({ x: left, y }, width, LINES, sizes);
+}
+
+export function placeClients(needs: LayoutNeeds, ring: Ring, zone: Box, sizes: Sizes): ClientPlace[] {
+  const { clients, isCrowded } = needs;
   if (clients.length > MAX_IN_CORNERS) {
     const { pitch, lines, width } = columnOf(clients.length, zone, sizes);
     const x = zone.x + width / 2;
@@ -58,8 +70,12 @@ export function placeClients({ clients }: LayoutNeeds, ring: Ring, zone: Box, si
   const [first, second = 0.1] = clients.map(
     (near) => mean(near, (id) => directionOf(seating.indexOf(id), seating.length).x) ?? 0,
   );
-  const side = first > second ? 1 : -1;
-  return clients.map((near, i) => inCorner(i === 0 ? side : -side, near, ring, zone, sizes));
+  const side = first > second && seating.length > 1 ? 1 : -1;
+  return clients.map((near, i) => {
+    const own = i === 0 ? side : -side;
+    const isLevel = own < 0 && (seating.length === 1 || (near[0] === seating[0] && !isCrowded));
+    return isLevel ? besideTop(ring, zone, sizes) : inCorner(own, near, ring, zone, sizes);
+  });
 }
 
 function inCorner(side: number, near: readonly ServerId[], ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
@@ -79,7 +95,7 @@ function inCorner(side: number, near: readonly ServerId[], ring: Ring, zone: Box
       label: { ...beside(at, -side, client - 5, width), y: top - line / 2 + 1, lines: 2, grows: 'down' },
     };
   }
-  const wanted = (seating.length > 1 ? rx : r) + r + IN_LABELS.distance * clientLabel;
+  const wanted = rx + r + IN_LABELS.distance * clientLabel;
   const most = (zone.width - clientLabel) / 2;
   // In a ring of three, a client that talks to a lower server can stand next to it.
   const isLow = seating.length === 3 && near.length > 0 && !near.includes(seating[0]) && wanted <= most;

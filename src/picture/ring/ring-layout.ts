@@ -52,6 +52,8 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
     const cells = logs === null ? [] : [{ ...row, y: log.y - 1.5 * cellHeight, height: 3 * cellHeight }];
     return [boxOfDisc(seat, ring.r), ...cells, ...(label === null || !hasLabel ? [] : [boxOfLabel(label, sizes)])];
   };
+  // A single server stays in the middle of the frame.
+  const balanced = (one: Box) => (seating.length > 1 ? one : [one, { ...one, x: 2 * ring.hub.x - one.x - one.width }]);
   return {
     arrangement: 'ring',
     size: { width: needs.width, height: needs.height },
@@ -66,7 +68,7 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
     note,
     roomOf: (servers, shown) => [
       ...servers.flatMap((id) => roomOfServer(id, shown.labels)),
-      ...(shown.clients ? clients.flatMap((client) => roomOfClient(client, sizes)) : []),
+      ...(shown.clients ? clients.flatMap((client) => roomOfClient(client, sizes)).flatMap(balanced) : []),
       ...(shown.counts && hub !== null ? [boxAround(hub, 2 * hub.r, 1.3 * hub.r)] : []),
     ],
     ...ringPaths(ring, own === null ? 0 : cellHeight / 2 + MARGIN_OF_DISC),

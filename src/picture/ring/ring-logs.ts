@@ -27,7 +27,7 @@ export interface LogsAtServers {
 export function logsAtServers(needs: LayoutNeeds, sizes: Sizes): LogsAtServers | null {
   const { width, height, seating, entries, hasIndexes, command } = needs;
   if (!entries || entries > MAX_ENTRIES || hasIndexes) return null;
-  const wanted = Math.max(command * sizes.word + PADDING.usual, sizes.wideColumn * 0.75);
+  const wanted = Math.max(command * sizes.word + PADDING.usual, sizes.ownColumn);
   const logsOf = (column: number, count: number, areBeside: boolean) => ({
     areBeside,
     width: column * count,
@@ -40,7 +40,7 @@ export function logsAtServers(needs: LayoutNeeds, sizes: Sizes): LogsAtServers |
   return fits && seating.length === NARROW.servers ? logsOf(column, entries, false) : null;
 }
 
-export const cellHeightIn = ({ r }: Ring, { cell }: Sizes): number => Math.min(cell * 0.9, r);
+export const cellHeightIn = ({ r }: Ring, { cell }: Sizes): number => Math.min(cell * 0.85, r);
 
 /** Whether the log of a seat stands below its disc. */
 export const hasLogBelow = (place: number, { seating }: Ring, logs: LogsAtServers | null): boolean =>

@@ -53,8 +53,8 @@ function cellOf({ label, head = '', look, solid, filled }: EntryMark): SpokenCel
   return { label, head, state: look === 'snapshot' ? look : state };
 }
 
-const marksOf = (moment: StageMoment, options: SpokenOptions) =>
-  stagePicture({ ...moment, view: { ...moment.view, arrangement: 'rows' } }, null, {
+const marksOf = ({ view, ...moment }: StageMoment, options: SpokenOptions) =>
+  stagePicture({ ...moment, view: view.arrangement === 'ring' ? { ...view, arrangement: 'rows' } : view }, null, {
     ...options,
     size: SIZE,
     isSpoken: true,

@@ -8,6 +8,7 @@ import { boxOfMark } from '../marks/mark-box';
 import { LAYER, type Mark } from '../marks/mark-types';
 import type { Sizes } from '../marks/sizes';
 import { boxAround, overlapDepth } from '../primitives/geometry';
+import { roleMarks } from '../roles/role-marks';
 import { deletedMarks } from '../table/deleted-marks';
 import { logMarks } from '../table/log-marks';
 import { claimKey } from './counts/claim-marks';
@@ -28,6 +29,7 @@ import { remember } from './scene/remember';
 import { type StageOptions, sceneId } from './scene/stage-instant';
 import { type StagePicture, StageScene } from './scene/stage-scene';
 import { captionMarks } from './servers/caption-marks';
+import { machineMarks, revealsMachines } from './servers/machine-marks';
 import { serverMarks } from './servers/server-marks';
 import { timerMarks } from './servers/timer-marks';
 import type { StageMoment, StageMove } from './stage-view';
@@ -46,7 +48,7 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
   if (move === null) return pictureOf(moment, atRest(moment.time), options);
   // Free play has no picture before, but only an instant from which it plays.
   if (move.until === undefined && move.lead >= 1) return pictureOf(moment, progressOf(moment, move), options);
-  const { from, lead, isNewCluster } = move;
+  const { from, lead, isNewCluster, isNextCase } = move;
   const { selection, broken, detail, reducedMotion } = options;
   const id = JSON.stringify([idOf(from, options), selection, broken?.property, detail, reducedMotion]);
   // The violation belongs to the new cluster, so the previous picture does not show it.
@@ -60,10 +62,11 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
   const key = `lead to ${from.trace === moment.trace} ${idOf(moment, options)} ${move.until} ${move.settle} ${id}`;
   const picture = remember(moment.trace, key, draw);
   const notice = moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '';
-  const marks = isNewCluster
+  const isParted = isNewCluster && !isNextCase;
+  const marks = isParted
     ? changeOfCluster(before, picture, lead, notice)
-    : blendMarks(before.marks, picture.marks, easeSinInOut(lead), !reducedMotion);
-  const zoomed = isNewCluster
+    : blendMarks(before.marks, picture.marks, easeSinInOut(lead), !reducedMotion && !isNewCluster);
+  const zoomed = isParted
     ? Number(lead >= (notice === '' ? 0.5 : FADE))
     : reducedMotion
       ? Math.round(lead)
@@ -101,7 +104,16 @@ function progressOf(
   const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);
   const isOnward = from.trace === moment.trace && from.time === since && moment.view.subject !== undefined;
   const wasDrawn = (flight: number) => !isOnward || before?.marks.some((mark) => mark.flight === flight) !== false;
-  return { since, until: until ?? null, settle, hold, wasDrawn, claimed: isClaimed ? 1 : easeSinInOut(settle) };
+  const revealed = from.trace === moment.trace && revealsMachines(from.view, moment.view) ? easeSinInOut(settle) : 1;
+  return {
+    since,
+    revealed,
+    until: until ?? null,
+    settle,
+    hold,
+    wasDrawn,
+    claimed: isClaimed ? 1 : easeSinInOut(settle),
+  };
 }
 
 function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageOptions): StagePicture {
@@ -119,6 +131,14 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
 
 function marksOf(scene: StageScene): Mark[] {
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
+  const { roles } = scene.layout;
+  if (roles !== undefined)
+    return [
+      ...roleMarks(scene, roles),
+      ...serverMarks(scene),
+      ...timerMarks(scene, clocks),
+      ...noteMarks(scene, false),
+    ];
   const tallies = talliesOf(scene);
   const last = talliesAtEnd(scene);
   const place = last.length === 0 ? null : placeOfCounts(scene, last, endsWithNote(scene));
@@ -129,12 +149,10 @@ function marksOf(scene: StageScene): Mark[] {
   const standing = [
     ...bodies,
     ...deleted,
+    ...machineMarks(scene),
     ...timerMarks(scene, clocks),
-    ...captionMarks(
-      scene,
-      clocks,
-      tallies.filter((tally) => !large.includes(tally)),
-    ),
+    // A picture has one kind of count.
+    ...captionMarks(scene, clocks, place === null ? tallies : []),
     ...large.flatMap((tally) =>
       last.length > 1
         ? rivalCountMarks(scene, tally, tally.owner === last[0].owner)

@@ -1,13 +1,22 @@
 /** What the stage is asked to show. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
-import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
+import type { StagePart, StepClaim, StepFocus, StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { StageTexts } from './stage-types';
 
-export type Arrangement = 'ring' | 'rows';
+export type Arrangement = 'ring' | 'rows' | 'roles';
 
 export type { StagePart };
+
+/** What other steps of a scene show. Each step keeps room for it, so that no server moves from one to the next. */
+export interface SceneRoom {
+  /** The parts that this step hides. */
+  readonly parts: readonly StagePart[];
+  readonly claims: readonly StepClaim[];
+  readonly subject: Pick<StepSubject, 'timers' | 'disk' | 'serials'>;
+  readonly you?: ServerId;
+}
 
 /** How a step shows its run. Everything glides when it changes. */
 export interface StageView {
@@ -23,10 +32,13 @@ export interface StageView {
   readonly keepsHues?: boolean;
   /** How many entries the longest log will have. By default the stage shows as many as fit. */
   readonly entries?: number;
+  readonly room?: SceneRoom;
   /** Shows from where the leader sends entries to each follower. */
   readonly showsNext?: boolean;
   /** The only servers that are drawn; by default all. */
   readonly focus?: StepFocus | null;
+  /** Although it is no step, its count is drawn large, and a commit gets its word. */
+  readonly isTelling?: boolean;
   /** Shows the time, and the milliseconds of each timer. */
   readonly isTimed?: boolean;
   /** How to write some values in the reader's language. */
@@ -67,6 +79,8 @@ export interface StageMove {
   readonly from: StageMoment;
   /** It comes from another cluster, which fades out before this one fades in. */
   readonly isNewCluster?: boolean;
+  /** That cluster is a turn's next case, which fades in while the last one fades out. */
+  readonly isNextCase?: boolean;
   /** The instant at which it ends; undefined if it plays on. */
   readonly until?: Microseconds;
   /** 0 to 1, before time moves: the earlier still turns into the first frame of the motion. */

@@ -36,7 +36,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
     scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
   const solid = wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
   // Without indexes, committed entries look alike on all servers, whether these know of the commit or not.
-  return { solid, filled: scene.shows('indexes') ? filled : solid };
+  return { solid, filled: scene.shows('indexes') && scene.shows('unaware') ? filled : solid };
 }
 
 /** An entry of a server's log, without words. */
@@ -72,11 +72,14 @@ export function entryMark(
 const MIN_WIDTH_FOR_ELLIPSIS = 4.5;
 
 /** The first wording of a command that fits a cell, in the largest size; null if the cell is too narrow for any. */
-export function commandIn(wordings: readonly string[], { width, height }: Size, { word, note }: Sizes) {
+export function commandIn(wordings: readonly string[], { width, height }: Size, { name, word, note }: Sizes) {
   const room = width - 4;
-  const fonts = [word, note, MIN_FONT].filter((font) => font <= Math.max(MIN_FONT, height * 0.62));
+  const isLarge = width >= 6 * name && height >= 1.6 * name;
+  const fonts = [isLarge ? name : word, word, note, MIN_FONT].filter(
+    (font) => font <= Math.max(MIN_FONT, height * 0.62),
+  );
   for (const label of wordings) {
-    const font = fonts.find((one) => estimateTextWidth(label, one) <= room - (one === word ? 6 : 0));
+    const font = fonts.find((one) => estimateTextWidth(label, one) <= room - (one >= word ? 6 : 0));
     if (font !== undefined) return label === '' ? null : { label, font };
   }
   return room < MIN_WIDTH_FOR_ELLIPSIS * MIN_FONT

@@ -1,6 +1,8 @@
 /** The logs: entries as they are added, committed or overwritten, with their terms and indexes. */
 
+import { range } from 'd3';
 import type { Entry } from '../../engine/cluster-model';
+import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-lookup';
@@ -8,16 +10,16 @@ import { firstThatFits, fitText } from '../marks/fit-text';
 import { textMark } from '../marks/label';
 import { tabWidth } from '../marks/MarkShape';
 import { type BoxMark, type EntryMark, LAYER, type Mark } from '../marks/mark-types';
-import { MIN_FONT } from '../marks/sizes';
+import { cornerOfCell, MIN_FONT } from '../marks/sizes';
 import { estimateTextWidth, mix } from '../primitives/geometry';
 import { isTerse } from '../stage/layout/layout-needs';
 import type { LogsLayout, TableLayout } from '../stage/layout/stage-layout';
 import type { LogCellPosition } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
-import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
+import { commandIn, commitmentOf, entryMark, termIn, wordsOfEntry } from './entry-marks';
 import { snapshotsOf } from './log-columns';
 import { pointerMarks } from './pointer-marks';
-import { gapBeside, heightInGap } from './table-ways';
+import { chipsInGap, gapBeside, heightInGap } from './table-ways';
 
 /** Narrower cells of the same look are drawn as one bar. */
 const MIN_CELL_WIDTH = 13;
@@ -107,6 +109,7 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
       cell: `${id} ${entry.index}`,
     });
     if (!table?.hasTermsAbove || !begins || (command === null && cell.label !== '')) return [cell];
+    if (isNamedAbove(scene, table, id, from, termNumber)) return [cell];
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const run = scene.columns.width(from, pieces[(next < 0 ? pieces.length : next) - 1].to);
     const text = firstThatFits(
@@ -118,6 +121,18 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     const above = textMark({ key: `term ${mark.key}`, text, look: 'term', term: mark.term }, x, y, sizes.note, 'start');
     return text === '' ? [cell] : [cell, { ...above, opacity: scene.effect(landedAt(scene, id, entry)) ** 3 }];
   });
+}
+
+/** Whether, in a step, the same term begins in this column of the row above. Its hue then says it for both. */
+function isNamedAbove(scene: StageScene, { rows }: TableLayout, id: number, column: number, term: string): boolean {
+  const drawn = rows.filter((row) => scene.isSeated(row));
+  const above = scene.frame.servers[drawn[drawn.indexOf(id) - 1] - 1];
+  if (scene.view.subject === undefined || above === undefined || column <= above.base) return false;
+  const [before, same] = [column - 1, column].map((one) => {
+    const entry = one > above.base ? scene.entryIn(above.log, one) : null;
+    return entry && scene.headOf(above, entry).termNumber;
+  });
+  return same === term && before !== term;
 }
 
 /** From a cell to the middle of the words above it. Where there is room, they keep clear of an outline. */
@@ -139,7 +154,13 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   // An entry that overwrites another waits until that one has left.
   const t = scene.events('truncate', id).some((event) => event.at === at) ? clamp(landed * 1.8 - 0.8) : landed;
   const y = mix(gapBeside(scene, id, journey.flight.packet.from), mark.y, t);
-  return { ...mark, y, height: mix(heightInGap(scene), mark.height, t), layer: LAYER.signs };
+  const { packet } = journey.flight;
+  const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? scene.kit.summarizeRequest?.(packet) : undefined;
+  const chips = request?.type === 'append' ? chipsInGap(scene, id, request.entries) : [];
+  const chip = chips.find((one) => one.entry.index === entry.index) ?? { ...mark, height: heightInGap(scene) };
+  const [x, width, height] = (['x', 'width', 'height'] as const).map((field) => mix(chip[field], mark[field], t));
+  const font = mix(Math.min(mark.font, scene.layout.sizes.note), mark.font, t);
+  return { ...mark, x, y, width, height, font, layer: LAYER.signs };
 }
 
 /** One grey block with the values. The entries that it replaces fade into it. */
@@ -271,7 +292,7 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
   });
 }
 
-/** An outline around the cells of a log up to `index`, as far as it has them. An empty slot has one, too. */
+/** A heavy edge on the cells of a log up to `index`, as far as it has them. An empty slot has one, too. */
 export function outlineMarks(
   scene: StageScene,
   key: string,
@@ -281,26 +302,30 @@ export function outlineMarks(
 ): Mark[] {
   const { logs } = scene.layout;
   if (logs === null || !scene.shows('logs') || !scene.isSeated(server)) return [];
-  const { log, base } = scene.frame.servers[server - 1];
+  const holder = scene.frame.servers[server - 1];
+  const { log, base } = holder;
   const isNamed = key === 'named';
   const last = isNamed ? Math.min(index, log.index) : index;
   if (last < Math.max(first, scene.frame.firstIndex)) return [];
   const [from, to] = [first <= base ? scene.frame.firstIndex : first, Math.max(last, base)].map((one) =>
     scene.columnAt(log, one),
   );
-  const opacity = isNamed ? clamp(scene.lengthOf(scene.frame.servers[server - 1]) + 1 - to) : 1;
-  // It stands in the gap between the cells, so that their dashes stay in sight.
-  const margin = scene.columns.left(to + 1) - scene.columns.left(to) - scene.columns.width(to) + 1;
-  const size = { width: scene.columns.width(from, to) + margin, height: logs.cellHeight + margin, r: 6 + margin / 2 };
-  return [
-    {
-      ...scene.slot(server, from, to),
+  const length = scene.lengthOf(holder);
+  const columns = range(from, to + 1);
+  const areApart = first > base && columns.every((column) => scene.columns.isWide(column));
+  return (areApart ? columns.map((column) => [column, column]) : [[from, to]]).map(([start, end]) => {
+    const size = { width: scene.columns.width(start, end), height: logs.cellHeight };
+    const entry = end <= base ? null : scene.entryIn(log, end);
+    return {
+      ...scene.slot(server, start, end),
       ...size,
       type: 'box',
-      key: `${key} ${server} ${first} ${last}${first <= base ? ' @snapshot' : ''}`,
+      key: `${key} ${server} ${start} ${end}${first <= base ? ' @snapshot' : ''}`,
       layer: LAYER.notes,
       look,
-      opacity,
-    },
-  ];
+      r: cornerOfCell(size),
+      solid: entry === null ? 1 : commitmentOf(scene, holder, entry).solid,
+      opacity: isNamed ? clamp(length + 1 - end) ** 4 : 1,
+    };
+  });
 }

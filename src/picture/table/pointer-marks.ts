@@ -152,7 +152,8 @@ function commitMarks(scene: StageScene, { id, commitIndex, status, stored }: Ser
  * After a wrong choice, that includes the same write under a new number.
  */
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
-  if (!scene.subject.serials) return [];
+  const isHarmful = scene.view.subject !== undefined && scene.frame.options.off.includes('noDedup');
+  if (!scene.subject.serials && !isHarmful) return [];
   const { skipped, appliedTwice } = scene.texts.verdicts;
   const applied = entriesBetween(log, scene.columns.shown[0], lastApplied).flatMap(({ command, index }) =>
     command.type === 'client' ? { ...command, index, write: JSON.stringify(command.operation) } : [],

@@ -23,6 +23,8 @@ const MARGIN = 2;
 const MAX_ENTRIES_WITH_WORDS = 8;
 /** A disc is not made smaller than this for the sake of a caption below it. */
 const MIN_RADIUS_WITH_CAPTION = 19;
+/** A wide story of short logs has its captions between discs and logs, if discs would be smaller than this. */
+const BESIDE = { radius: 30, width: 960, entries: 4 };
 /** The most that a disc's radius, the lane, values and captions take of the width, and the least that the logs get. */
 const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36 };
 
@@ -30,13 +32,22 @@ const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.3
 function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
   const radiusIn = (height: number) =>
     Math.min(sizes.rowRadius, needs.width * SHARE.radius, radiusInHeight(height - MARGIN));
-  const hasLineBelow = radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION;
+  const hasWordsBeside =
+    radiusIn(pitch - sizes.line) < Math.min(BESIDE.radius, sizes.rowRadius) &&
+    needs.width >= BESIDE.width &&
+    (needs.entries ?? Infinity) <= BESIDE.entries &&
+    needs.caption * sizes.note <= sizes.label;
+  const hasLineBelow = !hasWordsBeside && radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION;
   const r = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
-  const cellHeight = clamp(pitch * 0.44, Math.min(sizes.line * 1.6, pitch - 2 * MARGIN), sizes.cell);
+  const cellHeight = clamp(
+    pitch * (hasWordsBeside ? 0.52 : 0.44),
+    Math.min(sizes.line * 1.6, pitch - 2 * MARGIN),
+    sizes.cell,
+  );
   const heights = rowHeights(pitch - MARGIN, cellHeight, needs, sizes);
   const above = Math.max(r + crownHeight(r), cellHeight / 2 + (heights.hasTermsAbove ? sizes.note + 4 : 0));
   const below = Math.max(r + (hasLineBelow ? sizes.line : 0), cellHeight / 2);
-  return { ...heights, gap: pitch - cellHeight, pitch, r, cellHeight, hasLineBelow, above, below };
+  return { ...heights, gap: pitch - cellHeight, pitch, r, cellHeight, hasLineBelow, hasWordsBeside, above, below };
 }
 
 /** As high as the room allows, with the indexes above them and the words of strips above and below. */
@@ -46,7 +57,7 @@ function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   const lines = room / count < 2.4 * sizes.line ? 1 : 2;
   const words = needs.strips > 0 || needs.hasNote ? sizes.rowSeat + 5 + lines * sizes.line : 0;
   const marginsOf = ({ above, below, head }: ReturnType<typeof rowOfHeight>) => [
-    Math.max(above + 1, words, needs.hasIndexes ? head + sizes.line / 2 : 0),
+    Math.max(above + 1, words, needs.hasIndexes || needs.hasMachines ? head + sizes.line / 2 : 0),
     Math.max(below + 1, needs.hasNote && needs.strips === 0 ? words - sizes.line : words),
   ];
   const most = Math.min(sizes.rowPitch, room / count);
@@ -56,45 +67,70 @@ function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   return { ...row, lines, first: top + (room - top - bottom - row.pitch * (count - 1)) / 2 };
 }
 
+/** A state machine is as wide as an entry, and at least as wide as its word. */
+function widthOfMachine({ entries, strips, value }: LayoutNeeds, sizes: Sizes, room: number): number {
+  const share = (room - sizes.arrow - strips * sizes.strip) / ((entries ?? MAX_ENTRIES_WITH_WORDS) + 1);
+  return clamp(share, Math.min(value * sizes.note + sizes.line, room / 4), sizes.wideColumn * 0.8);
+}
+
 export function rowsLayout(needs: LayoutNeeds): StageLayout {
-  const { width, seating, borders, entries, clients } = needs;
+  const { seating, borders, entries, clients } = needs;
   const sizes = sizesFor(needs);
+  // A story leaves as much free at its right as the lane does at its left.
+  const width = needs.width - (entries !== null && needs.width >= BESIDE.width ? sizes.lane / 2 : 0);
   const { line, note: font } = sizes;
   const { note, height } = noteAndHeight(needs, sizes);
   const hasBand = clients.length > 0 && (width < WIDTH_FOR_CLIENTS || height < clients.length * 3 * line);
   const room = height - (hasBand ? 2 * line + 4 : 0);
-  const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, above, below, lines } = rowsIn(
-    room - borders.length * sizes.cut,
-    needs,
-    sizes,
-  );
+  const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, hasWordsBeside, above, below, lines } =
+    rowsIn(room - borders.length * sizes.cut, needs, sizes);
   const yOf = (row: number) => first + row * pitch + sizes.cut * borders.filter((border) => border <= row).length;
 
-  const lane = needs.hasMessages || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
-  const before = (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + font;
-  const { width: widthOfValues, lines: linesAtEnd } = valuesBox(needs, sizes, pitch, width * SHARE.values);
+  const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
+  // From a disc to its log.
+  const indent = font + (hasWordsBeside ? sizes.label : 0);
+  const before = (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + indent;
+  const values = valuesBox(needs, sizes, pitch, width * SHARE.values);
+  const machine = needs.hasMachines ? widthOfMachine(needs, sizes, width - before) : 0;
+  const widthOfValues = needs.hasMachines ? 0 : values.width;
+  const widthOfMachines = needs.hasMachines ? sizes.arrow + machine + 2 : 0;
   // A caption stands below its disc. In low rows it shares the end of the row with the values.
-  const captions = hasLineBelow || needs.caption === 0 ? 0 : Math.min(needs.caption * font + 8, width * SHARE.captions);
+  const captions =
+    hasLineBelow || hasWordsBeside || needs.caption === 0
+      ? 0
+      : Math.min(needs.caption * font + 8, width * SHARE.captions);
   const wanted = widthOfValues + captions + needs.strips * sizes.strip;
-  const after = Math.min(wanted, width * (entries === 0 ? 1 : 1 - SHARE.logs) - before - 2);
+  const after = Math.min(
+    wanted,
+    Math.max(0, width * (entries === 0 ? 1 : 1 - SHARE.logs) - before - widthOfMachines - 2),
+  );
   // If the width is short, captions and values share lines, and then the strips get narrower.
   const words = Math.max(widthOfValues, Math.min(captions, after / 2), after - needs.strips * sizes.strip);
   const strips = Math.max(0, after - words);
 
-  const free = Math.max(0, width - before - after - 2);
+  const free = Math.max(0, width - before - widthOfMachines - after - 2);
+  const reserve = needs.hasMachines ? 0 : 0.4;
   const column =
-    entries === null ? sizes.column : Math.min(widthOfColumn(needs, sizes, sizes.wideColumn), free / (entries + 0.4));
+    entries === null
+      ? sizes.column
+      : Math.min(widthOfColumn(needs, sizes, sizes.wideColumn), free / (entries + reserve || 1));
   // After the longest log there is room for what is pushed out, and for a pointer.
   const spare =
-    entries === 0 ? 0 : entries === null ? Math.min(column, free / 7) : Math.min(column, free - entries * column);
+    entries === 0
+      ? 0
+      : needs.hasMachines && entries !== null
+        ? 0
+        : entries === null
+          ? Math.min(column, free / 7)
+          : Math.min(column, free - entries * column);
   const columns = entries === null ? free : entries * column + spare;
   // Discs and entries are centred without regard to strips, so that they do not move when a strip appears.
   const left = clamp(
-    (width - columns + spare + 2 * r + font) / 2,
+    (needs.width - columns - widthOfMachines + spare + 2 * r + indent) / 2,
     before,
-    Math.max(before, width - columns - after - 2),
+    Math.max(before, width - columns - widthOfMachines - after - 2),
   );
-  const [x, end] = [left - font - r, left + columns];
+  const [x, end] = [left - indent - r, left + columns + widthOfMachines];
 
   const seats = byServer(seating, (row) => {
     const y = yOf(row);
@@ -106,13 +142,14 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       lines: 1,
       grows: 'down',
     };
-    const atEnd = placeAtEnd(end, words, y, linesAtEnd);
+    const besideDisc: LabelPlace = { left: x + r + font / 2, right: left - 2, x, y, lines: 1, grows: 'down' };
+    const atEnd = placeAtEnd(end, words, y, values.lines);
     return {
       x,
       y,
       log: { x: left, y, align: 0 },
       values: widthOfValues === 0 ? null : atEnd,
-      label: hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,
+      label: hasWordsBeside ? besideDisc : hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,
     };
   });
   // A table such as Figure 7 is about its terms, and reads best with equal columns.
@@ -125,7 +162,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     names: null,
     strips: { left: end + words, width: strips, lines },
   };
-  const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel);
+  const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel / 2);
   const rowOf = (id: ServerId) => yOf(seating.indexOf(id));
   const places = hasBand ? clientsBelow(needs, sizes, room) : clientsBeside(needs, sizes, clientX, room, rowOf);
   // Above a row there is room for its indexes and for an entry that it has deleted.
@@ -141,7 +178,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   });
   return {
     arrangement: 'rows',
-    size: { width, height: needs.height },
+    size: { width: needs.width, height: needs.height },
     sizes,
     r,
     lane,
@@ -150,6 +187,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     hub: null,
     note,
     logs: { width: columns, hasCommands, column, spare, cellHeight, table },
+    machines: needs.hasMachines
+      ? { left: left + columns, start: left + columns + sizes.arrow, width: machine }
+      : undefined,
     clients: places,
     roomOf: (servers, shown) => [
       ...servers.map(roomOfRow),
@@ -189,7 +229,7 @@ function clientsBelow({ clients, width }: LayoutNeeds, { client, line }: Sizes, 
   });
 }
 
-/** The clients, evenly spaced, in the order of the servers that they ask. */
+/** The clients, evenly spaced, in the order of the servers that they ask. A single one is level with its server. */
 function clientsBeside(
   { clients }: LayoutNeeds,
   sizes: Sizes,
@@ -203,7 +243,9 @@ function clientsBeside(
   const pitch = height / clients.length;
   const lines = clamp(Math.floor((pitch - 2 * client - 6) / line), 1, 3);
   return clients.map((_, i) => {
-    const y = pitch * (order.indexOf(i) + 0.5) - (lines * line) / 2;
+    const spaced = pitch * (order.indexOf(i) + 0.5) - (lines * line) / 2;
+    const lowest = height - client - lines * line - 2;
+    const y = hasSides && clients.length === 1 ? Math.min(rowOf(clients[0][0]), lowest) : spaced;
     const [left, right] = [x - clientLabel / 2, x + clientLabel / 2 - 4];
     return { x, y, label: { left, right, x, y: y + client + line / 2 + 2, lines, grows: 'down' } };
   });

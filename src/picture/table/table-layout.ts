@@ -46,7 +46,7 @@ export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
   const pitch = Math.min(sizes.tablePitch, (box.height - (needs.hasIndexes ? sizes.line * 1.4 : 0)) / order.length);
   const isTall = pitch >= sizes.note * 3.5;
   const cellHeight = Math.min(
-    sizes.cell * 0.85,
+    sizes.cell * 0.8,
     pitch - (isTall && needs.hasIndexes ? sizes.line + 5 : pitch > 22 ? 5 : 2),
   );
   const { gap, hasTermsAbove, head, headroom } = rowHeights(pitch, cellHeight, needs, sizes);

@@ -1,9 +1,9 @@
 /** In rows, entries and long messages travel down the table, and wait in the gaps between its rows. */
-import { least } from 'd3';
-import type { ServerId } from '../../engine/cluster-model';
+import { least, sum } from 'd3';
+import type { Entry, ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import { MIN_FONT } from '../marks/sizes';
-import { interpolatePoint, mix } from '../primitives/geometry';
+import { estimateTextWidth, interpolatePoint, mix } from '../primitives/geometry';
 import type { Way } from '../stage/network/travel';
 import type { StageScene } from '../stage/scene/stage-scene';
 
@@ -24,6 +24,31 @@ export function gapBeside(
 /** The height of an entry between two rows. */
 export const heightInGap = ({ layout: { logs, sizes } }: StageScene): number =>
   clamp((logs?.table?.gap ?? 0) - sizes.line - 8, MIN_FONT + 6, (logs?.cellHeight ?? 0) * 0.7);
+
+/** Of more entries, a message shows the last. */
+const MAX_CHIPS = 40;
+/** Between the entries of a message, and around them. */
+export const CHIP_MARGIN = 4;
+
+/** The entries of a message, packed together over the columns that they will fill, so that they look like no log. */
+export function chipsInGap(scene: StageScene, to: ServerId, entries: readonly Entry[]) {
+  const { word, note } = scene.layout.sizes;
+  const height = Math.min(heightInGap(scene), 1.8 * word);
+  const cells = entries.slice(-MAX_CHIPS).flatMap((entry) => {
+    const column = scene.columnOf(entry);
+    if (column === null) return [];
+    const wanted = Math.max(estimateTextWidth(scene.labelOf(entry), word), word) + note;
+    const room = scene.columns.left(column + 1) - scene.columns.left(column);
+    const width = Math.min(wanted, scene.columns.width(column));
+    return { entry, column, width, step: Math.min(room, width + CHIP_MARGIN) };
+  });
+  if (cells.length === 0) return [];
+  let left = scene.slot(to, cells[0].column, cells[cells.length - 1].column).x - sum(cells, ({ step }) => step) / 2;
+  return cells.map(({ entry, width, step }) => {
+    left += step;
+    return { entry, x: left - step / 2, width, height };
+  });
+}
 
 /**
  * Straight up or down. A request goes to the gap before its receiver. An answer begins in the gap beside its sender, so

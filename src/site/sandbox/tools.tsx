@@ -1,5 +1,6 @@
 /** Which tools are open beside the stage, and the controls that open them. */
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
+import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/stage/stage-view';
 import { DRAWERS, type Drawer, useAppState, useAppStore } from '../../store';
@@ -36,6 +37,9 @@ interface ToolsProviderProps {
   readonly children: ReactNode;
 }
 
+/** The state diagram is Raft's. */
+const useHasRoles = (): boolean => useAppState(({ session }) => protocolKitOf(session.run).hasRoles);
+
 export function ToolsProvider({ startsClosed, usualArrangement, children }: ToolsProviderProps) {
   const store = useAppStore();
   const stored = useAppState(({ settings }) => settings.drawers);
@@ -43,7 +47,9 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
   const [hasOpened, setOpened] = useState(false);
   const [latest, setLatest] = useState<Tool | null>(null);
   const [chosen, arrange] = useState<Arrangement | null>(null);
-  const arrangement = chosen ?? usualArrangement;
+  const hasRoles = useHasRoles();
+  const wanted = chosen ?? usualArrangement;
+  const arrangement = wanted === 'roles' && !hasRoles ? 'ring' : wanted;
   const value = useMemo((): Tools => {
     const drawers = startsClosed && !hasOpened ? [] : stored;
     const toggle = (tool: Tool) => {
@@ -83,6 +89,7 @@ const ON_PHONES: readonly Tool[] = ['clients', 'diagram'];
 /** The tools, and how the stage is arranged. */
 export function useViewItems(): () => MenuItem[] {
   const { open, toggle, arrangement, arrange } = useTools();
+  const hasRoles = useHasRoles();
   const { tools, few } = useTexts().app;
   const offered = usePageLayout().form === 'narrow' ? ON_PHONES : TOOLS;
   return () => [
@@ -97,7 +104,7 @@ export function useViewItems(): () => MenuItem[] {
       }),
     ),
     { type: 'rule' },
-    ...(['ring', 'rows'] as const).map(
+    ...(hasRoles ? (['ring', 'rows', 'roles'] as const) : (['ring', 'rows'] as const)).map(
       (id): MenuItem => ({
         type: 'item',
         id,

@@ -17,6 +17,7 @@ import { useSandboxContext } from '../../views/useSandboxContext';
 import { PageShell } from '../shell/PageShell';
 import { SummaryFigure } from './SummaryFigure';
 import { SummaryParts } from './SummaryParts';
+import { SummaryRoles } from './SummaryRoles';
 
 interface SummaryPageProps {
   /** `place`: a name for `findSummaryLine`, `glossary`, or empty. */
@@ -84,6 +85,7 @@ function Summary({ link }: SummaryPageProps) {
         </div>
         {isNarrow ? null : figure}
       </div>
+      <SummaryRoles />
       <Glossary />
       <SummaryParts />
       <p className="quiet">{words.source}</p>

@@ -79,7 +79,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
   };
   const onWord = (typed: string) => model.set({ options: { ...options, word: typed || null } });
   // With all controls, the answers take the place of Next.
-  const question = options.controls !== 'full' && <StepQuestion player={player} onAnswered={focusNext} />;
+  const question = options.controls !== 'full' && <StepQuestion player={player} onAnswered={focusNext} isAsked />;
   return layOut({
     className,
     scene: story.lesson && (

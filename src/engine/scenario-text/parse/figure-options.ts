@@ -20,8 +20,11 @@ export const FIGURE_MARKS = [
 ] as const;
 
 /** What `show`, `hide` and `without` take. */
-export const VIEW_MARKS = [...FIGURE_MARKS, 'indexes', 'keys', 'clock', 'unknown'] as const;
+export const VIEW_MARKS = [...FIGURE_MARKS, 'indexes', 'keys', 'clock', 'unknown', 'unaware'] as const;
 export type ViewMark = (typeof VIEW_MARKS)[number];
+
+/** What `as` takes. In the line `figure`, the word `roles` names a mark. */
+export const ARRANGEMENTS = ['rows', 'ring', 'roles'] as const;
 
 export interface FigureOptions {
   readonly arrangement: 'rows' | 'ring';

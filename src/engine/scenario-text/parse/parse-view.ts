@@ -4,7 +4,7 @@ import { excerpt, refuse } from '../scenario-errors';
 import type { ScenarioView, ServerRef } from '../scenario-types';
 import { refuseLine } from '../syntax/line-examples';
 import { findServer, serverRefs } from '../syntax/words';
-import { VIEW_MARKS, type ViewMark } from './figure-options';
+import { ARRANGEMENTS, VIEW_MARKS, type ViewMark } from './figure-options';
 
 export const VIEW_LINE = /^(focus|show|hide|as) (?![:\d])(?:(?:on|a|the) (?=\S{2}))?(.+?)\.?$/i;
 
@@ -17,7 +17,7 @@ export function withViewLine(view: View, text: string, names: readonly string[])
   const verb = word.toLowerCase();
   if (verb === 'focus') return { ...view, focus: focusOf(rest, names) };
   if (verb === 'as') {
-    const arrangement = (['ring', 'rows'] as const).find((one) => one === rest.toLowerCase());
+    const arrangement = ARRANGEMENTS.find((one) => one === rest.toLowerCase());
     return {
       ...view,
       arrangement: arrangement ?? refuse({ type: 'unknownOption', text: excerpt(rest), hint: 'as ring' }),

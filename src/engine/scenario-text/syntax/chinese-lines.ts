@@ -83,6 +83,7 @@ const LINES = rewrites({
   [`隐藏 ${WHO}`]: 'hide $1',
   '排成 环形?': 'as ring',
   '排成 行': 'as rows',
+  '排成 状态图': 'as roles',
   ...Object.fromEntries([...RATE_LINES, ...LINK_LINES]),
   [`${SLOW_DISK} ${TIME}`]: 'slow disk $1',
   [`${SLOW_DISK} ${WHO} ${TIME}`]: 'slow disk $1 $2',
@@ -161,6 +162,7 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   键: 'keys',
   时钟: 'clock',
   未知: 'unknown',
+  不知情: 'unaware',
   和: 'and',
 };
 

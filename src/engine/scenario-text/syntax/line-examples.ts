@@ -72,6 +72,7 @@ export const LINE_EXAMPLES = examples([
   ['hide logs', '隐藏 日志'],
   ['as ring', '排成环'],
   ['as rows', '排成行'],
+  ['as roles', '排成状态图'],
   ['servers 5', '5 个节点'],
   ['first entry 11', '起始索引 11'],
   ['with no-op', '启用 no-op'],

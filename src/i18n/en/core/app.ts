@@ -71,7 +71,7 @@ export const appTexts = {
     why: 'Why?',
     lose: 'Lose a message',
     back: 'Go back',
-    arrange: { ring: 'As a ring', rows: 'In rows' },
+    arrange: { ring: 'As a ring', rows: 'In rows', roles: 'By role' },
   },
 
   /** A chapter that the reader has taken over. */

@@ -232,7 +232,21 @@ export const decisionCardTexts = {
     timesOut: 'times out',
   },
   network: { splits: 'The network splits', heals: 'The network heals' },
+  /** At the arrows of the state diagram. */
+  causes: {
+    timesOut: 'times out',
+    again: 'times out again',
+    wins: 'wins a majority',
+    yields: 'finds the leader, or a higher term',
+    stepsDown: 'sees a higher term',
+    restarts: 'restarts',
+    takesOver: 'is told to take over',
+    givesUp: 'steps down by itself',
+  },
+  /** The two parts of a server, and the word on the arrow between them. */
+  logHeading: 'log',
   stateMachine: 'state machine',
+  applies: 'applies',
   /** What a leader notes about a follower. */
   progress: (leader: number, next: number, match: number): string =>
     `${server(leader)}’s nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,

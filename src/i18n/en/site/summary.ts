@@ -12,6 +12,7 @@ export const summaryTexts = {
   inTour: 'See it in the tour',
   figure: 'Figure',
   inThePaper: 'The tours and the paper',
+  roles: 'The three roles',
   glossary: 'Glossary',
   source: 'After Figures 2 and 3 and sections 5 to 8 of Ongaro and Ousterhout’s Raft paper, in the words of Raftarium.',
   onlyRaft: 'These are the rules of Raft. This cluster follows another protocol.',
@@ -165,6 +166,13 @@ export const summaryTexts = {
   },
   /** A sentence for each step of a figure. */
   figures: {
+    roles: [
+      'A follower that hears no leader times out, and becomes a candidate.',
+      'Nobody wins, so S1 times out again. S2 sees its higher term, and follows.',
+      'A candidate with a majority of the votes becomes the leader.',
+      'A leader that sees a higher term steps down.',
+      'A crashed server has no role. It comes back as a follower.',
+    ],
     election: ['S1 begins term 1, and sends RequestVote.', 'Two votes of three are a majority: S1 leads.'],
     silence: [
       'Each heartbeat restarts a follower’s timer.',

@@ -70,7 +70,7 @@ export const appTexts: typeof en = {
     why: '为什么？',
     lose: '丢掉一条消息',
     back: '回到之前',
-    arrange: { ring: '围成一圈', rows: '排成几行' },
+    arrange: { ring: '围成一圈', rows: '排成几行', roles: '按角色站位' },
   },
 
   taken: { wait: '稍等，先让它们选出领导者。' },

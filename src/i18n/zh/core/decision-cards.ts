@@ -220,7 +220,19 @@ export const decisionCardTexts: DecisionCardTexts = {
     timesOut: '超时',
   },
   network: { splits: '网络断成两边', heals: '网络恢复了' },
+  causes: {
+    timesOut: '超时',
+    again: '再次超时',
+    wins: '赢得多数票',
+    yields: '发现领导者，或更高的任期',
+    stepsDown: '发现更高的任期',
+    restarts: '重启',
+    takesOver: '受命接任',
+    givesUp: '主动退位',
+  },
+  logHeading: '日志',
   stateMachine: '状态机',
+  applies: '应用',
   progress: (leader, next, match) =>
     `${server(leader)} 记的 nextIndex ${next}${match > 0 ? `，matchIndex ${match}` : ''}`,
   counts: {

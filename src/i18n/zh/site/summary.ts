@@ -13,6 +13,7 @@ export const summaryTexts: typeof en = {
   inTour: '到导览里看这一步',
   figure: '图示',
   inThePaper: '导览与论文的对应',
+  roles: '三种角色',
   glossary: '术语表',
   source: '依据 Ongaro 和 Ousterhout 的 Raft 论文图 2、图 3 和第 5 至 8 节，由 Raftarium 重新表述。',
   onlyRaft: '这些是 Raft 的规则，而这个集群运行的是别的协议。',
@@ -102,6 +103,13 @@ export const summaryTexts: typeof en = {
     'state-machine-safety': { name: '状态机安全性', says: '同一个索引上，不会有两个节点应用不同的命令。' },
   },
   figures: {
+    roles: [
+      '跟随者一直听不到领导者的消息，就会超时，成为候选人。',
+      '谁也没当选，S1 再次超时。S2 发现它的任期更高，退回跟随者。',
+      '候选人赢得多数票，就成为领导者。',
+      '领导者一发现更高的任期，就退位。',
+      '宕机的节点没有角色，重启后总是跟随者。',
+    ],
     election: ['S1 进入任期 1，发出 RequestVote。', '三票中的两票就是多数：S1 当选。'],
     silence: ['每次心跳都让跟随者重新计时。', 'S1 宕机，心跳停了。', 'S2 的定时器到期，开始拉票。'],
     'one-vote': ['任期 1 里，S2 投给了 S1。', 'S3 在同一个任期来拉票，S2 拒绝。'],

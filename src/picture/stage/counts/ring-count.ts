@@ -34,8 +34,11 @@ const seatRadius = ({ layout: { r, hub } }: StageScene, seats: number): number =
 
 export type CountPlace = 'hub' | 'below';
 
-/** Whether no cut and no message crosses the hub when the step has come to rest. */
+const isTelling = ({ view }: StageScene): boolean => view.subject !== undefined || view.isTelling === true;
+
+/** Whether no cut and no message crosses the hub when the step has come to rest. A run that plays on never does. */
 function isHubFree(scene: StageScene): boolean {
+  if (scene.view.subject === undefined) return false;
   const { layout, cuts, history, emphasis } = scene.atEnd();
   const isCrossed =
     layout.seating.length > MAX_SERVERS_AROUND_COUNT &&
@@ -48,9 +51,9 @@ function isHubFree(scene: StageScene): boolean {
 
 /** Null unless these counts are a single one or those of two rivals, in a step. */
 export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNoteTaken: boolean): CountPlace | null {
-  const { view, layout, note } = scene;
+  const { layout, note } = scene;
   const areRivals = counts.length === 2 && counts.every(({ isElection, owner }) => isElection && owner !== undefined);
-  if (view.subject === undefined || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
+  if (!isTelling(scene) || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
   if (counts.some(({ rows }) => rows.length > 1)) return null;
   const isLarge = (r: number) => r > layout.sizes.seat * LEAST_GAIN;
   const seats = counts[0].rows[0].voters.length;
@@ -70,7 +73,7 @@ export function talliesAtEnd(scene: StageScene): readonly Count[] {
     const told = named.length > 0 ? named : all;
     return told.filter((one) => termOf(one) === max(told, termOf));
   };
-  return scene.view.subject === undefined ? [] : remember(end, 'tallies', read);
+  return isTelling(scene) ? remember(end, 'tallies', read) : [];
 }
 
 /** The votes of one of two candidates, in the upper or lower half of the hub. */

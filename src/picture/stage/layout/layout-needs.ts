@@ -3,8 +3,9 @@
  * changes during playback.
  */
 import { max, range, sort } from 'd3';
-import type { Entry, Operation } from '../../../engine/cluster-model';
+import type { Entry, Operation, ServerId } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
+import type { StepClaim } from '../../../engine/trace/step-subject';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { entryAtIndex } from '../../logs/log-lookup';
 import { estimateTextWidth } from '../../primitives/geometry';
@@ -12,7 +13,7 @@ import { MAX_VALUES } from '../../table/table-layout';
 import { remember } from '../scene/remember';
 import type { StageInstant } from '../scene/stage-instant';
 import { gaugeSamples } from '../servers/gauges';
-import { bordersIn, seatingOf, sideOfClient, sidesAmong } from './sides';
+import { bordersIn, seatingOf, serversOfClient, sidesAmong } from './sides';
 import type { LayoutNeeds } from './stage-layout';
 
 interface Cast {
@@ -107,18 +108,21 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
 
   const changesMembers = actions.some(({ type }) => type === 'changeMembers');
   const isHubCrossed = seating.length > MAX_SERVERS_AROUND_COUNT || actions.some(({ type }) => type === 'partition');
+  const isTelling = view.subject !== undefined || view.isTelling === true;
   const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
+  const claimsOfScene = (view.subject && view.room?.claims) ?? [];
   const strips = Math.max(
-    stripsOfClaim(scene),
+    ...[scene.subject.claim ?? [], claimsOfScene].flat().map((claim) => stripsOfClaim(scene, claim)),
     !scene.shows('tallies') ? 0 : changesMembers || hasRoomForRivals ? 2 : 1,
+    changesMembers && claimsOfScene.some(({ type }) => type === 'members') ? 2 : 0,
   );
   return {
     ...scene.options.size,
     arrangement: view.arrangement,
     seating,
-    borders: view.arrangement === 'rows' ? bordersIn(seating, sides, 'rows') : [],
+    borders: view.arrangement === 'rows' ? bordersOfRows(scene, seating, sides) : [],
     clients: clients.map((id) =>
-      view.subject === undefined ? [] : sideOfClient(trace.run, id).filter((one) => ids.includes(one)),
+      view.subject === undefined ? [] : serversOfClient(trace.run, id).filter((one) => ids.includes(one)),
     ),
     entries: !scene.shows('logs')
       ? 0
@@ -126,9 +130,9 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
         ? null
         : Math.max(1, view.entries + 1 - frame.firstIndex),
     hasIndexes: scene.shows('indexes') && scene.shows('logs'),
-    hasMessages: scene.shows('messages'),
-    hasNote: scene.shows('captions') && (view.subject !== undefined || (scene.shows('verdicts') && !view.isQuestion)),
-    hasCountBelow: view.arrangement === 'ring' && view.subject !== undefined && isHubCrossed,
+    hasLane: scene.shows('messages') || view.you !== undefined,
+    hasNote: scene.shows('captions') && (isTelling || (scene.shows('verdicts') && !view.isQuestion)),
+    isCrowded: view.arrangement === 'ring' && isTelling && isHubCrossed,
     strips,
     command: widest([
       ...given.map((one) => scene.labelOf(one)),
@@ -136,24 +140,32 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
       hasLoad ? 'x←99' : '',
     ]),
     caption: scene.shows('captions') ? widest(captionsOf(scene, changesMembers)) : 0,
-    value: values === 0 || isOneWord ? 0 : widthOfValues(scene, labels, hasLoad),
+    value: values === 0 || isOneWord ? 0 : widthOfValues(scene, labels, values, hasLoad),
     values,
+    hasMachines: view.arrangement === 'rows' && values === 1 && !scene.shows('keys'),
   };
 }
 
-/** A word without a key is written larger in rows, below a heading. In a ring it gets a verb. */
-function widthOfValues(scene: StageInstant, labels: readonly string[], hasLoad: boolean): number {
-  const { view, texts } = scene;
-  if (scene.shows('keys')) return widest([...labels, hasLoad ? 'x = 99' : `${view.keyPrefix ?? ''}x = 9`]);
-  return view.arrangement === 'rows'
-    ? widest([...labels.map((label) => `${label}00`), ...texts.verdicts.stateMachine.split(' '), 'x = 99'])
-    : widest([...labels, '99'].map((label) => texts.holds([label])));
+/** A story keeps room for the cuts of its run, so that no row moves when one is made or healed. */
+function bordersOfRows(scene: StageInstant, seating: readonly ServerId[], sides: readonly ServerId[][]): number[] {
+  const partitions = scene.view.subject ? actionsOf(scene).filter((action) => action.type === 'partition') : [];
+  const all = [sides, ...partitions.map(({ groups }) => groups)].map((some) => bordersIn(seating, some, 'rows'));
+  return sort(new Set(all.flat()));
 }
 
-function stripsOfClaim({ subject: { claim }, frame }: StageInstant): number {
-  if (claim === undefined || claim.type === 'lastEntries') return 0;
+/** In a ring, a word without a key gets a verb. */
+function widthOfValues(scene: StageInstant, labels: readonly string[], values: number, hasLoad: boolean): number {
+  const { view, texts } = scene;
+  if (scene.shows('keys')) return widest([...labels, hasLoad ? 'x = 99' : `${view.keyPrefix ?? ''}x = 9`]);
+  const isBare = view.arrangement === 'rows' && values === 1;
+  return widest([...labels, '99'].map((label) => (isBare ? label : texts.holds([label]))));
+}
+
+function stripsOfClaim({ frame }: StageInstant, claim: StepClaim): number {
+  if (claim.type === 'lastEntries') return 0;
   if (claim.type !== 'members') return claim.type === 'copies' ? 1 : claim.of.length;
-  const { configuration, log } = frame.servers[claim.of[0] - 1];
+  // The claim may be that of a later step, about a server that has yet to join.
+  const { configuration, log } = frame.servers[claim.of[0] - 1] ?? frame.servers[0];
   const command = typeof claim.count === 'number' ? entryAtIndex(log, claim.count)?.command : undefined;
   const { next } = command?.type === 'configuration' ? command.configuration : configuration;
   return claim.of.length + Number(next !== null);
@@ -173,7 +185,7 @@ function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
     ...(view.arrangement === 'ring' && scene.shows('tallies') && scene.shows('terms') ? [texts.voted(9)] : []),
     ...(view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? []),
     // A label narrower than two characters shows no text, and 你 is only one. So '0000' reserves enough width.
-    ...(view.you === undefined ? [] : [texts.verdicts.you, '0000']),
+    ...(view.you === undefined || view.arrangement === 'rows' ? [] : [texts.verdicts.you, '0000']),
     ...gaugeSamples(scene),
   ];
 }

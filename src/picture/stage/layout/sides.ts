@@ -30,21 +30,23 @@ export function bordersIn(seating: readonly ServerId[], sides: Sides, arrangemen
 
 /** Servers keep their seats, unless the sides of a cut interleave. Then each side sits together. */
 export function seatingOf(ids: readonly ServerId[], sides: Sides, arrangement: Arrangement): readonly ServerId[] {
+  if (arrangement === 'roles') return ids;
   const needed = arrangement === 'ring' ? sides.length : sides.length - 1;
   return bordersIn(ids, sides, arrangement).length > needed ? sides.flat() : ids;
 }
 
 /**
- * The side of a partition that a client belongs to, as the server that it asks first. That is taken from the client's
- * first request during the partition, or else from its last.
+ * The server that a client asks, and then the others on its side of a partition. That is taken from the client's first
+ * request during the partition, or else from its last.
  */
-export function sideOfClient({ actions }: AnyRun, client: number): readonly ServerId[] {
+export function serversOfClient({ actions }: AnyRun, client: number): readonly ServerId[] {
   const partitions = actions.flatMap(({ at, action }) => (action.type === 'partition' ? { at, ...action } : []));
   const requests = actions.flatMap(({ at, action }) =>
     action.type === 'clientRequest' && action.client === client && action.to !== null ? { at, to: action.to } : [],
   );
   const request = requests.find(({ at }) => at >= partitions[0]?.at) ?? requests.at(-1);
-  if (request === undefined || partitions.length === 0) return [];
+  if (request === undefined) return [];
+  if (partitions.length === 0) return [request.to];
   const partition = partitions.findLast(({ at }) => at <= request.at) ?? partitions[0];
   return [...new Set([request.to, ...(partition.groups.find((group) => group.includes(request.to)) ?? [])])];
 }

@@ -5,6 +5,7 @@ import { boxOfLabel } from '../../marks/mark-box';
 import type { Sizes } from '../../marks/sizes';
 import type { Point, QuadraticCurve, Size } from '../../primitives/geometry';
 import { type Box, boxAround } from '../../primitives/geometry';
+import type { RolesDiagram } from '../../roles/roles-diagram';
 import type { Arrangement } from '../stage-view';
 
 /** What needs room. Widths are in ems, and 0 for what is not shown. */
@@ -19,11 +20,12 @@ export interface LayoutNeeds extends Size {
   /** The length of the longest log; null if nobody knows, and 0 if logs are not shown. */
   readonly entries: number | null;
   readonly hasIndexes: boolean;
-  readonly hasMessages: boolean;
+  /** For messages, and for the word "You". */
+  readonly hasLane: boolean;
   /** For a verdict, a claim or a notice. */
   readonly hasNote: boolean;
-  /** The line of the note is high enough for a large count. */
-  readonly hasCountBelow?: boolean;
+  /** Messages or cuts cross the hub of a story's ring, so the line of the note is high enough for a large count. */
+  readonly isCrowded?: boolean;
   /** How many strips stand beside the rows at once. */
   readonly strips: number;
   /** The widest command. */
@@ -33,9 +35,13 @@ export interface LayoutNeeds extends Size {
   /** The widest stored value, and how many there are. */
   readonly value: number;
   readonly values: number;
+  /** Each row ends in a state machine, which holds the one word of its run. */
+  readonly hasMachines: boolean;
 }
 
 export interface Seat extends Point {
+  /** The radius of its server, where that is not the layout's. */
+  readonly r?: number;
   /** For its caption and, in a ring, its strip. */
   readonly label: LabelPlace | null;
   /** Its label leaves room for a crown, and comes closer while there is none. */
@@ -99,6 +105,9 @@ export interface StageLayout {
   readonly clients: readonly ClientPlace[];
   /** The one place of verdicts, claims and notices. */
   readonly note: LabelPlace | null;
+  readonly roles?: RolesDiagram;
+  /** The column of the state machines: where its arrows begin, and where its machines do. */
+  readonly machines?: { readonly left: number; readonly start: number; readonly width: number };
   /** The room that some servers take with all that belongs to them, for a step that is framed to them. */
   roomOf(servers: readonly ServerId[], shown: Readonly<Record<'clients' | 'counts' | 'labels', boolean>>): Box[];
   /** The way of a message of some size from one server to another. */
@@ -117,12 +126,12 @@ const MIN_LINES_FOR_COUNT = 20;
 
 /** The lines at the bottom of the stage, and the height that they leave. */
 export function noteAndHeight(
-  { width, height, hasNote, hasCountBelow }: LayoutNeeds,
+  { width, height, hasNote, isCrowded }: LayoutNeeds,
   { note: font, line, largeSeat }: Sizes,
 ) {
   if (!hasNote || height < MIN_LINES_FOR_NOTE * line) return { note: null, height };
   const lines = width >= WIDTH_OF_VERDICT * font ? 1 : 2;
-  const hasRoomForCount = hasCountBelow && height >= MIN_LINES_FOR_COUNT * line;
+  const hasRoomForCount = isCrowded && height >= MIN_LINES_FOR_COUNT * line;
   const band = Math.max(lines * line, hasRoomForCount ? 2.4 * largeSeat : 0) + 4;
   const y = height - band / 2;
   const note: LabelPlace = { left: 2, right: width - 2, x: width / 2, y, lines, grows: 'both' };

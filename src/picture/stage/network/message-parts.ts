@@ -3,13 +3,14 @@ import { max, sum } from 'd3';
 import type { Entry, MessageSymbol, Operation } from '../../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../../engine/sim';
 import { type MessageLabel, messageLabel, type RequestSummary } from '../../../engine/trace/message-appearance';
+import { clamp } from '../../../engine/utils';
 import { entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
 import { firstThatFits, fitText } from '../../marks/fit-text';
 import { type EntryMark, LAYER, type Mark, type PillMark } from '../../marks/mark-types';
 import type { Sizes } from '../../marks/sizes';
 import { estimateTextWidth } from '../../primitives/geometry';
 import { commandIn, commitmentOf, entryMark, wordsOfEntry } from '../../table/entry-marks';
-import { heightInGap } from '../../table/table-ways';
+import { CHIP_MARGIN, chipsInGap, heightInGap } from '../../table/table-ways';
 import { isFutile, isRoutine, repeatsEarlier } from '../scene/emphasis';
 import type { Journey } from '../scene/recent-history';
 import { isReading } from '../scene/stage-instant';
@@ -131,7 +132,7 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
   return entryAtIndex(log, index)?.term !== term || isWatched === true || isChosen;
 }
 
-/** In rows, entries keep their columns, and the check stands in the column that it asks about. Positions are absolute. */
+/** In rows, one envelope holds the check and the entries, over the columns that they are for. Positions are absolute. */
 export function partsInColumns(
   scene: StageScene,
   journey: Journey,
@@ -139,39 +140,49 @@ export function partsInColumns(
   entries: readonly Entry[],
 ): Mark[] {
   const { key, packet } = journey.flight;
-  const { columns, layout, texts } = scene;
+  const { layout, texts } = scene;
   const sender = scene.frame.servers[packet.from - 1];
-  const height = heightInGap(scene);
-  const cells = entries.slice(-40).map((entry): Mark => {
-    const column = scene.columnOf(entry) ?? 0;
-    const box = { x: scene.slot(packet.to, column).x, y: 0, width: columns.width(column), height };
-    const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, box);
-    return { ...mark, ...wordsOfEntry(scene, sender, entry, box), look: 'travelling', layer: LAYER.messages };
+  const cells = chipsInGap(scene, packet.to, entries).map(({ entry, ...chip }): EntryMark => {
+    const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, { ...chip, y: 0 });
+    return { ...mark, ...wordsOfEntry(scene, sender, entry, chip), look: 'travelling', layer: LAYER.messages };
   });
-  if (!isChecked(scene, journey, request)) return cells;
-  const { x } = scene.slot(packet.to, request.index);
-  const { note } = layout.sizes;
-  const text = firstThatFits(
-    [texts.verdicts.asks(texts.chip(request.term))],
-    columns.width(request.index) - note,
-    note,
-  );
-  const check = pillMark(
-    `check ${key}`,
-    { look: 'ask', term: request.term },
-    [text || texts.verdicts.asks(String(request.term))],
-    layout.sizes,
-  );
-  // The consistency check does not fit into a narrow column, so it is drawn left of the entries.
-  const right = scene.endOf(packet.to, request.index).x;
-  return [
-    {
-      ...check,
-      height: Math.min(check.height, Math.max(height, note + 4)),
-      x: cells.length > 0 ? Math.min(x, right - check.width / 2) : x,
-    },
-    ...cells,
-  ];
+  const parts: (EntryMark | PillMark)[] = [...cells];
+  if (isChecked(scene, journey, request)) {
+    const sizes = sizesOfMessage(scene, 1);
+    const start = cells.length > 0 ? cells[0].x - cells[0].width / 2 - CHIP_MARGIN : null;
+    const room = start === null ? scene.columns.width(request.index) : start - layout.seats[packet.to - 1].log.x;
+    const text =
+      firstThatFits([texts.verdicts.asks(texts.chip(request.term))], room - sizes.note, sizes.note) ||
+      texts.verdicts.asks(String(request.term));
+    const check = pillMark(`check ${key}`, { look: 'ask', term: request.term }, [text], sizes);
+    const x = start === null ? scene.slot(packet.to, request.index).x : start - check.width / 2;
+    parts.unshift({ ...check, x, height: Math.min(check.height, Math.max(heightInGap(scene), sizes.note + 4)) });
+  }
+  if (cells.length === 0) return parts;
+  const [first, last] = [parts[0], parts[parts.length - 1]];
+  const margin = clamp(((layout.logs?.table?.gap ?? 0) - last.height) / 2 - 2, 0, CHIP_MARGIN + 1);
+  const [left, right] = [first.x - first.width / 2 - 2 * margin, last.x + last.width / 2 + 2 * margin];
+  const height = last.height + 2 * margin;
+  const envelope: Mark = {
+    type: 'box',
+    key: `envelope ${key}`,
+    layer: LAYER.messages,
+    look: 'envelope',
+    term: scene.hueOf(scene.history.termAt(packet.from, journey.flight.sentAt)),
+    x: (left + right) / 2,
+    y: 0,
+    width: right - left,
+    height,
+    r: Math.min(height / 2, 3.5 * margin),
+    opacity: 1,
+  };
+  return [envelope, ...parts];
+}
+
+/** What the reader decides on is written as large as an entry's word, if so many lines of that have room. */
+function sizesOfMessage({ view, layout: { sizes, logs, arrangement } }: StageScene, lines: number): Sizes {
+  const hasRoom = arrangement === 'ring' || (logs?.table?.gap ?? 0) >= (lines * 1.15 + 1.2) * sizes.word;
+  return view.you !== undefined && hasRoom ? { ...sizes, note: sizes.word } : sizes;
 }
 
 /** Side by side, around the origin. */
@@ -247,7 +258,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
     speaks(scene, journey) && !repeatsEarlier(scene, journey) ? wordsOf(scene, journey, message, label) : [];
   // A heartbeat with a label gets the pale look of a request, on which text is easier to read.
   const look = words.length > 0 && style.look === 'heartbeat' && label !== null ? 'ask' : style.look;
-  const pill = pillMark(`message ${key}`, { ...style, look }, words, layout.sizes);
+  const pill = pillMark(`message ${key}`, { ...style, look }, words, sizesOfMessage(scene, words.length));
   if (words.length === 0 || label?.cells === undefined) return [pill];
   const sender = scene.frame.servers[message.from - 1];
   const cells = label.cells.slice(-2).map(({ text, note, look }, i) => {

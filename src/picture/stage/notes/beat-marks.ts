@@ -1,18 +1,15 @@
 /** The one word of a beat, at the thing that changed. A deletion has its word in `deleted-marks.ts`. */
 import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
-import { MILLISECOND, type Microseconds } from '../../../engine/sim';
 import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
 import { type Statement, textMark } from '../../marks/label';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { estimateTextWidth, type Point } from '../../primitives/geometry';
 import { outlineMarks } from '../../table/log-marks';
-import { type Beat, isDecisive, isInLog, SAME_BEAT } from '../scene/beats';
+import { type Beat, isDecisive, isInLog, SAME_BEAT, WORD_STAYS } from '../scene/beats';
 import type { StageScene } from '../scene/stage-scene';
 
-/** A refusal leaves no trace in the picture, so its word would soon be a riddle. */
-const REFUSAL_STAYS: Microseconds = 60 * MILLISECOND;
 /** Between a word and its cell. */
 const MARGIN = 11;
 
@@ -36,7 +33,7 @@ function opacityOf(scene: StageScene, beat: Beat): number {
       (other.at > at && other.server === server && other.kind === kind),
   );
   const end = min([...changes, ...replacing], (one) => one.at) ?? Infinity;
-  return scene.during(at, Math.min(end, kind === 'refuses' ? at + REFUSAL_STAYS : Infinity));
+  return scene.during(at, Math.min(end, kind === 'refuses' || !scene.view.subject ? at + WORD_STAYS : Infinity));
 }
 
 const wordOf = (scene: StageScene, { kind }: Beat): string =>
@@ -102,6 +99,8 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   const { logs, sizes } = layout;
   // Where refusals have their crosses after the logs, those say it.
   if (logs === null || (kind === 'refuses' && (scene.view.showsNext || scene.shows('verdicts')))) return null;
+  // The arrow to the state machine says it.
+  if (kind === 'learned' && layout.machines && scene.shows('values')) return null;
   // The word that counts for a repeated command is "skipped".
   if (kind === 'committed' && scene.subject.serials) return null;
   const end = scene.atEnd();

@@ -78,6 +78,10 @@ export function endsWithNote(scene: StageScene): boolean {
 /** Says that a move has cut or healed the network, unless it has a more important change. */
 function networkNote(scene: StageScene): readonly Mark[] {
   const { view, history, frame, beats, texts, layout } = scene;
+  const sides = sidesAmong(layout.seating, frame.network);
+  // No line can part the servers of the state diagram.
+  if (layout.roles && sides.length > 1)
+    return lineMarks(scene, { key: 'cut', text: texts.partition(sides), look: 'fault' });
   const change = history.networkChange;
   if (view.subject === undefined || change === undefined || change.at <= (view.playedFrom ?? Infinity)) return [];
   const [before, after] = [change.before(), frame.network].map((network) => sidesAmong(layout.seating, network).length);

@@ -18,7 +18,7 @@ export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Ma
     if (mark.key.startsWith('value'))
       return [
         mark,
-        textMark({ key: `veil ${mark.key}`, text: '?', look: 'quiet' }, mark.x, mark.y, scene.layout.sizes.note),
+        textMark({ key: `veil ${mark.key}`, text: '?', look: 'quiet' }, mark.x, mark.y, scene.layout.sizes.word),
       ];
     const isUnknown = server.term === UNKNOWN_TERM;
     if (mark.type !== 'server') return isUnknown || mark.type === 'box' ? [] : mark;
@@ -43,7 +43,7 @@ function veilOfLog(scene: StageScene, { id, log }: ServerView): Mark[] {
   const font = layout.sizes.note;
   const text = firstThatFits([texts.verdicts.veil.unknown, '?'], size.width - font, font);
   return [
-    { ...size, type: 'box', key: `veil ${id}`, layer: LAYER.ground, look: 'halo', x, y, r: 6, opacity: 1 },
+    { ...size, type: 'box', key: `veil ${id}`, layer: LAYER.ground, look: 'veil', x, y, r: 6, opacity: 1 },
     textMark({ key: `veil ${id} words`, text, look: 'quiet' }, x, y, font),
   ];
 }

@@ -43,6 +43,9 @@ export interface Beat {
 /** Changes that follow each other this closely are seen as one. */
 export const SAME_BEAT: Microseconds = 3 * MILLISECOND;
 
+/** How long the word of a beat stays if it leaves no trace in the picture, or while a run plays on. */
+export const WORD_STAYS: Microseconds = 60 * MILLISECOND;
+
 /** What the picture must show for a change to be seen. */
 const NEEDS: Readonly<Record<BeatKind, readonly StagePart[]>> = {
   leads: ['roles'],

@@ -40,6 +40,8 @@ export interface SceneProgress {
   readonly settle: number;
   /** How far the claim of the step is drawn, 0 to 1. */
   readonly claimed: number;
+  /** How far the state machines that the step is the first to show have taken their words, 0 to 1. */
+  readonly revealed?: number;
   readonly hold?: Hold;
   /** Whether the picture before the move showed a message. One that it did not show starts at its sender. */
   wasDrawn?(flight: number): boolean;
@@ -54,10 +56,15 @@ export const atRest = (time: Microseconds): SceneProgress => ({ since: time, unt
 export const AFTER_BEAT: Microseconds = 0.5;
 
 /** How far the effect of an event at `at` has come, from 0 to 1. */
-export function effectAt(at: Microseconds, time: Microseconds, { since, settle, hold }: SceneProgress): number {
+export function effectAt(
+  at: Microseconds,
+  time: Microseconds,
+  { since, settle, hold }: SceneProgress,
+  length = EFFECT,
+): number {
   const instant = Math.floor(at);
   if (instant > time) return 0;
   if (instant <= since || (hold !== undefined && at <= hold.before)) return 1;
   const held = hold !== undefined && at <= hold.at ? hold.done : 0;
-  return easeSinInOut(clamp((time - instant) / EFFECT + settle + held));
+  return easeSinInOut(clamp((time - instant) / length + settle + held));
 }

@@ -134,5 +134,5 @@ function eventsOf(id: ServerId, { time, servers, eventHighlights }: Frame): Serv
 }
 
 /** An earlier frame. Going back means simulating from a keyframe. */
-const stillAt = (trace: Trace, time: Microseconds): Frame =>
+export const stillAt = (trace: Trace, time: Microseconds): Frame =>
   remember(trace, `frame ${time}`, () => frameAt(trace, time));

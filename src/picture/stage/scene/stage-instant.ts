@@ -42,6 +42,9 @@ export interface Deletion {
 /** In the step that deletes it, an entry stays for as long as the frame remembers it. */
 const DELETED_IN_STEP: Microseconds = EVENT_HIGHLIGHT_DURATION - 10 * MILLISECOND;
 
+/** The state diagram has no place for these. */
+const NOT_AMONG_ROLES: readonly StagePart[] = ['logs', 'values', 'messages', 'tallies', 'client'];
+
 let wordings = 0;
 
 /** Names a view in its size and wording, for what is remembered. */
@@ -90,6 +93,21 @@ export class StageInstant {
     this.progress = progress;
   }
 
+  /** The same instant with all that the other steps of its scene show. */
+  fullest(): StageInstant {
+    const { trace, time, groups, view, subject } = this;
+    const { room, without, you } = view;
+    if (room === undefined || view.subject === undefined) return this;
+    const full: StageView = {
+      ...view,
+      without: without?.filter((part) => !room.parts.includes(part)),
+      subject: { ...subject, ...room.subject, claim: subject.claim ?? room.claims[0] },
+      you: you ?? room.you,
+      isVeiled: false,
+    };
+    return new StageInstant({ trace, time, groups, view: full }, this.progress, this.options, this.network);
+  }
+
   /** The term whose hue a mark has. A lesson that never shows terms has one hue. */
   hueOf(term: number): number {
     if (this.shows('terms')) return term;
@@ -121,7 +139,8 @@ export class StageInstant {
   }
 
   shows(part: StagePart): boolean {
-    return this.view.without?.includes(part) !== true;
+    const { without, arrangement } = this.view;
+    return without?.includes(part) !== true && (arrangement !== 'roles' || !NOT_AMONG_ROLES.includes(part));
   }
 
   /** A server's recent events of one type, oldest first. */

@@ -6,13 +6,15 @@ import type { Mark } from '../../marks/mark-types';
 import { MIN_RADIUS_FOR_VALUE } from '../../marks/sizes';
 import type { Box, Point, QuadraticCurve } from '../../primitives/geometry';
 import { ringLayout } from '../../ring/ring-layout';
+import { seatsAtRoles } from '../../roles/role-seats';
+import { rolesLayout } from '../../roles/roles-layout';
 import { LogColumns } from '../../table/log-columns';
 import { rowsLayout } from '../../table/rows-layout';
 import { framingOf } from '../layout/framing';
 import { castOf, layoutNeedsOf } from '../layout/layout-needs';
 import { sidesAmong } from '../layout/sides';
 import type { StageLayout } from '../layout/stage-layout';
-import { type Beat, beatsBetween } from './beats';
+import { type Beat, beatsBetween, WORD_STAYS } from './beats';
 import { atRest } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
 import { remember } from './remember';
@@ -58,24 +60,21 @@ export class StageScene extends StageInstant {
     const { servers, clients, needs, layout, cuts, viewBox, note } = remember(this.frame, `layout ${this.id}`, () =>
       arrange(this),
     );
-    const { view, trace, progress } = this;
+    const { view } = this;
     this.servers = servers;
     this.clients = clients;
-    this.layout = layout;
+    this.layout = layout.roles ? { ...layout, seats: seatsAtRoles(this, layout, layout.roles) } : layout;
     this.viewBox = viewBox;
     this.note = note;
-    this.beats =
-      view.subject === undefined || view.playedFrom === undefined
-        ? []
-        : beatsBetween(trace, view.playedFrom, progress.until ?? this.time, view);
-    const hasRowEnd = layout.seats[servers[0].id - 1].values !== null;
+    this.beats = beatsOf(this);
+    const hasRowEnd = layout.machines !== undefined || layout.seats[servers[0].id - 1].values !== null;
     const hasRoomForValue = layout.r >= MIN_RADIUS_FOR_VALUE[this.shows('terms') ? 'withTerm' : 'alone'];
-    this.hasOneValue = needs.values === 1 && !hasRowEnd && hasRoomForValue;
+    this.hasOneValue = this.shows('values') && needs.values === 1 && !hasRowEnd && hasRoomForValue;
     this.longestLog = Math.max(...servers.map((server) => this.lengthOf(server)));
     this.columns = new LogColumns(this, layout);
     const { width = 0, spare = 0 } = layout.arrangement === 'rows' && needs.entries !== 0 ? (layout.logs ?? {}) : {};
     const used = Math.max(this.frame.firstIndex, ...servers.map((server) => this.reachOf(server)));
-    const slack = Math.max(0, width - spare - this.columns.left(used + 1));
+    const slack = layout.machines ? 0 : Math.max(0, width - spare - this.columns.left(used + 1));
     // Room for the entries of a move is made before it begins, so that nothing shifts when they come.
     const end = this.atEnd();
     this.slack = end === this ? slack : Math.min(slack, end.slack);
@@ -107,7 +106,8 @@ export class StageScene extends StageInstant {
     const { logs, seats } = this.layout;
     const { values, label } = seats[id - 1];
     const strips = logs?.table?.strips?.width ? logs.table.strips : null;
-    const next = values ?? (label?.grows === 'both' ? label : strips);
+    const machine = this.layout.machines && (this.shows('values') ? this.layout.machines : strips);
+    const next = machine ?? values ?? (label?.grows === 'both' ? label : strips);
     return Math.min(this.viewBox.x + this.viewBox.width, next === null ? Infinity : next.left - this.slack);
   }
 
@@ -133,24 +133,35 @@ export class StageScene extends StageInstant {
   }
 }
 
+function beatsOf({ trace, view, time, frame, progress }: StageInstant): readonly Beat[] {
+  if (view.subject !== undefined)
+    return view.playedFrom === undefined ? [] : beatsBetween(trace, view.playedFrom, progress.until ?? time, view);
+  const recent = view.isTelling ? beatsBetween(trace, frame.time - 2 * WORD_STAYS, frame.time, view) : [];
+  return recent.filter(({ kind }) => kind === 'committed');
+}
+
 const endingAt = ({ a, b }: QuadraticCurve, x: number): QuadraticCurve => ({
   a,
   control: { x: (a.x + x) / 2, y: a.y },
   b: { x, y: b.y },
 });
 
+const LAYOUTS = { ring: ringLayout, rows: rowsLayout, roles: rolesLayout };
+
 function arrange(instant: StageInstant) {
   const cast = castOf(instant);
-  const needs = layoutNeedsOf(instant, cast);
-  const layout = remember(arrange, JSON.stringify(needs), () =>
-    (needs.arrangement === 'ring' ? ringLayout : rowsLayout)(needs),
-  );
+  const fullest = instant.fullest();
+  const room = castOf(fullest);
+  const needs = layoutNeedsOf(fullest, room);
+  const layout = remember(arrange, JSON.stringify(needs), () => LAYOUTS[needs.arrangement](needs));
   const drawn = cast.servers.map(({ id }) => id);
   const clients = cast.areClientsDrawn ? cast.clients : [];
   const isCutSeen = !instant.view.focus || sidesAmong(drawn, instant.network).length > 1;
   return {
     // The frame includes the servers that a story will add, or it would jump when they come.
-    ...framingOf(instant, layout, instant.view.focus ? drawn : layout.seating, clients.length > 0),
+    ...(instant.view.focus && drawn.length < layout.seating.length
+      ? framingOf(instant, layout, drawn, clients.length > 0)
+      : framingOf(fullest, layout, layout.seating, room.areClientsDrawn && room.clients.length > 0)),
     servers: cast.servers,
     clients,
     needs,

@@ -4,7 +4,7 @@ import type { ServerId } from '../../../engine/cluster-model';
 import { MILLISECOND } from '../../../engine/sim';
 import type { ServerClocks } from '../../../engine/trace/frame-at';
 import type { ServerView } from '../../../engine/trace/frame-types';
-import { type LabelPlace, labelMarks, type Statement, type Words } from '../../marks/label';
+import { type LabelPlace, labelMarks, type Statement, textMark, type Words } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
 import { crownHeight } from '../../marks/sizes';
 import { serverStateText, specialStandingText } from '../../texts/server-labels';
@@ -18,7 +18,7 @@ import { countsDown, gaugeOf } from './gauges';
 import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
 import { hasElectionTimer } from './timer-marks';
-import { hasStateMachines, stateMachineMarks, valueStatements } from './value-marks';
+import { valueStatements } from './value-marks';
 
 /** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
 const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, beat: 5 };
@@ -37,7 +37,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
       ...waitingStatements(scene, clock, first),
       ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
     ];
-    const values = hasStateMachines(scene) ? [] : valueStatements(scene, server, RANK.value);
+    const values = layout.machines ? [] : valueStatements(scene, server, RANK.value);
     const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     // Its new role is news, too.
@@ -57,8 +57,16 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
       draw,
     );
   });
-  return hasStateMachines(scene) ? [...captions, ...stateMachineMarks(scene)] : captions;
+  const { you } = scene.view;
+  if (you === undefined || !scene.isSeated(you) || !isYouAtLeft(scene, you)) return captions;
+  const { x, y } = layout.seats[you - 1];
+  const words = { key: `you ${you}`, text: scene.texts.verdicts.you, look: 'strong' } as const;
+  return [...captions, textMark(words, x - layout.r - 4, y, layout.sizes.note, 'end')];
 }
+
+/** Low rows have their labels at the far end, but "You" belongs at her server. */
+const isYouAtLeft = ({ layout }: StageScene, id: ServerId): boolean =>
+  layout.arrangement === 'rows' && layout.seats[id - 1].label?.grows !== 'down';
 
 /** How much larger the label of a server is drawn if its count is the subject, and the lines that it must keep. */
 const MAGNIFIED = { factor: 1.4, lines: 2 };
@@ -90,12 +98,18 @@ const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
 function standingStatements(scene: StageScene, server: ServerView, hasBeat: boolean): Statement[] {
   const { texts, view, kit, frame, layout } = scene;
   const { id, role, status, votedFor, leader, term } = server;
-  const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
-    parts: [{ key: `${name} ${id}`, text, look }],
+  const say = (name: string, text: string, look: Words['look'], rank: number, font?: number): Statement => ({
+    parts: [{ key: `${name} ${id}`, text, look, font }],
     rank,
   });
   const own = [
-    say('you', view.you === id ? texts.verdicts.you : '', 'strong', RANK.own),
+    say(
+      'you',
+      view.you === id && !isYouAtLeft(scene, id) ? texts.verdicts.you : '',
+      'strong',
+      RANK.own,
+      layout.sizes.word,
+    ),
     say('note', view.notes?.[id - 1] ?? '', 'plain', RANK.own),
   ];
   if (!scene.shows('roles')) return own;

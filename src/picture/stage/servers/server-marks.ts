@@ -12,36 +12,27 @@ import { stageServerStateOf } from './server-state';
 
 export function serverMarks(scene: StageScene): Mark[] {
   const { layout, subject, servers, view } = scene;
-  // Where an entry is outlined or a change is named, that has the emphasis.
-  const hasOtherEmphasis = scene.beats.some(isDecisive) || (subject.cells !== undefined && scene.shows('logs'));
-  const named = view.you !== undefined ? [view.you] : hasOtherEmphasis ? [] : (subject.servers ?? []);
-  // Halos single servers out, so there are none if the sentence names all servers.
+  // An entry or a change may have the emphasis. Beside timers, an edge would look like one more of them.
+  const hasOtherEmphasis =
+    scene.beats.some(isDecisive) || (subject.cells !== undefined && scene.shows('logs')) || subject.timers === true;
+  const told = hasOtherEmphasis ? [] : (subject.servers ?? []);
+  const named = layout.roles !== undefined ? [] : view.you === undefined ? told : [view.you];
+  // An edge singles servers out, so there is none if the sentence names them all.
   const lit = servers.every(({ id }) => named.includes(id)) ? [] : servers.filter(({ id }) => named.includes(id));
-  const r = layout.r + Math.max(4, layout.r * 0.15);
-  const halos = lit.map(({ id }): Mark => {
+  const r = layout.r + 1;
+  const edges = lit.map(({ id }): Mark => {
     const { x, y } = layout.seats[id - 1];
-    return {
-      type: 'box',
-      key: `halo ${id}`,
-      layer: LAYER.ground,
-      look: 'halo',
-      x,
-      y,
-      // A round one would look like a timer.
-      r: r * 0.3,
-      width: 2 * r,
-      height: 2 * r,
-      opacity: 1,
-    };
+    const size = { r, width: 2 * r, height: 2 * r };
+    return { ...size, type: 'box', key: `named ${id}`, layer: LAYER.ways, look: 'named', x, y, opacity: 1 };
   });
-  return [...halos, ...servers.map((server) => discOf(scene, server))];
+  return [...edges, ...servers.map((server) => discOf(scene, server))];
 }
 
 function discOf(scene: StageScene, server: ServerView): ServerMark {
   const { frame, layout, texts, view } = scene;
   const { id, role, status, term } = server;
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
-  const { x, y } = layout.seats[id - 1];
+  const { x, y, r = layout.r } = layout.seats[id - 1];
   // In other protocols a pre-candidate is one that can do nothing until others answer.
   const isOutsider = scene.kit.hasRoles
     ? state.membership === 'learner' || state.membership === 'spare'
@@ -64,7 +55,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     id,
     x,
     y,
-    r: layout.r,
+    r,
     opacity: 1,
     term: scene.hueOf(term),
     look: !scene.shows('roles') || status === 'crashed' ? 'follower' : isOutsider ? 'outsider' : role,

@@ -24,13 +24,13 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
     max(clocks.filter(hasElectionTimer), ({ timer }) => timer?.total) ?? 0,
   );
   const sinceStep = scene.time % Math.round((longest * STEP) / (TAU * layout.r));
-  const width = rimWidth(layout.r);
-  // The rim of a tiny disc moves outward, so that it does not cover the name.
-  const edge = Math.max(layout.r, MIN_RADIUS_FOR_NAME + width);
   const marks = clocks.flatMap((clock): Mark[] => {
     const { server, timer, writing } = clock;
     const { id, role, term } = server;
-    const { x, y } = layout.seats[id - 1];
+    const { x, y, r: radius = layout.r } = layout.seats[id - 1];
+    const width = rimWidth(radius);
+    // The rim of a tiny disc moves outward, so that it does not cover the name.
+    const edge = Math.max(radius, MIN_RADIUS_FOR_NAME + width);
     const rim = (name: string, r: number, thickness: number, left: number): RimMark => ({
       type: 'rim',
       key: `${name} ${id}`,
@@ -47,13 +47,13 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
     const left = gaugeOf(scene, clock)?.left ?? 0;
     const hasDisk = subject.disk === true && subject.servers?.includes(id) !== false;
     const disk = {
-      ...polarPoint({ x, y }, layout.r * 1.05, 0.7),
-      r: Math.max(6, layout.r * 0.24),
+      ...polarPoint({ x, y }, radius * 1.05, 0.7),
+      r: Math.max(6, radius * 0.24),
       fraction: writing ?? 1,
     };
     return [
       ...(scene.shows('timers') && hasElectionTimer(clock) ? [rim('timer', edge, width, timer?.remaining ?? 0)] : []),
-      ...(left > 0 ? [rim('lease', layout.r - width * 1.4, width * 0.6, left)] : []),
+      ...(left > 0 ? [rim('lease', radius - width * 1.4, width * 0.6, left)] : []),
       ...(hasDisk ? [{ ...disk, type: 'disk', key: `disk ${id}`, layer: LAYER.signs, opacity: 1 } as const] : []),
     ];
   });

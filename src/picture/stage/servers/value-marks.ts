@@ -1,48 +1,10 @@
-/** What the state machines hold. */
+/** The values that a server stores, as words. A single word in rows has a mark of its own: see `machine-marks.ts`. */
 import { entriesBetween } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
-import { firstThatFits } from '../../marks/fit-text';
-import { labelMarks, type Statement, textMark } from '../../marks/label';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import type { Statement } from '../../marks/label';
 import { MAX_VALUES } from '../../table/table-layout';
 import { CHANGE_STAYS } from '../scene/effects';
 import type { StageScene } from '../scene/stage-scene';
-
-/** Whether each row ends in a box for its one word. Values with keys, such as "x = 5", need none. */
-export const hasStateMachines = (scene: StageScene): boolean =>
-  scene.layout.arrangement === 'rows' &&
-  !scene.shows('keys') &&
-  scene.servers.every(({ id, values }) => {
-    const seat = scene.layout.seats[id - 1];
-    return values.size <= 1 && seat.values !== null && seat.values !== seat.label;
-  });
-
-/** The boxes, below one heading. */
-export function stateMachineMarks(scene: StageScene): Mark[] {
-  const { layout, servers, texts, slack } = scene;
-  const { sizes, seats, logs } = layout;
-  const places = servers.flatMap(({ id }) => seats[id - 1].values ?? []);
-  const [left, right] = [places[0].left - slack, places[0].right - slack];
-  const [x, width, height] = [(left + right) / 2, right - left, logs?.cellHeight ?? sizes.line];
-  const y = Math.min(...places.map((place) => place.y)) - height / 2 - sizes.line * 0.6;
-  const lines = logs?.table?.hasTermsAbove ? 2 : 1;
-  const heading = labelMarks(
-    { left: lines === 1 ? left - width : left, right, x, y, lines, grows: 'up' },
-    [{ parts: [{ key: 'state machine', text: texts.verdicts.stateMachine, look: 'quiet' }] }],
-    sizes,
-  );
-  const boxes = servers.flatMap((server, i): Mark[] => {
-    const { y } = places[i];
-    const words = valueStatements(scene, server, 0).flatMap(({ parts }) => parts.filter((part) => 'text' in part));
-    const fontOf = (text: string) => (firstThatFits([text], width - 4, sizes.word) === '' ? sizes.note : sizes.word);
-    const key = `value ${server.id} box`;
-    return [
-      { type: 'box', key, layer: LAYER.ground, look: 'ground', x, y, width, height, r: height / 3, opacity: 1 },
-      ...words.map((word) => textMark(word, x, y, fontOf(word.text))),
-    ];
-  });
-  return [...heading, ...boxes];
-}
 
 /** Of many values, those that were written last. One that has just changed stands out. */
 export function valueStatements(scene: StageScene, server: ServerView, rank: number): Statement[] {
@@ -65,7 +27,7 @@ export function valueStatements(scene: StageScene, server: ServerView, rank: num
   ];
   const kept = [...values.keys()].sort((a, b) => recent.lastIndexOf(a) - recent.lastIndexOf(b)).slice(-MAX_VALUES);
   // Beside a disc, a bare word would be a riddle.
-  const isBare = !scene.shows('keys') && !hasStateMachines(scene);
+  const isBare = !scene.shows('keys');
   const labelOf = (key: string, value: string) =>
     isBare ? scene.texts.holds([scene.valueLabel(key, value)]) : scene.valueLabel(key, value);
   return [...values]

@@ -1,0 +1,60 @@
+/** A server keeps its place and its size on the screen from the first step of a scene to the last. */
+import { cross, pairs } from 'd3';
+import { expect, test } from 'vitest';
+import { TOURS } from '../../content/tours/catalogue';
+import type { Size } from '../../picture/primitives/geometry';
+import type { StagePicture } from '../../picture/stage/scene/stage-scene';
+import { LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, stillsOfChapter } from '../../testing/pictures/chapter-films';
+
+/** In pixels of the screen. */
+const UNNOTICED = 2;
+
+function placesIn({ layout: { seating, seats, r, size }, viewBox }: StagePicture): number[] {
+  const zoom = size.width / viewBox.width;
+  return seating.flatMap((id) => [
+    (seats[id - 1].x - viewBox.x) * zoom,
+    (seats[id - 1].y - viewBox.y) * zoom,
+    r * zoom,
+  ]);
+}
+
+/** Servers may make room for one that joins, change their seats for a cut, or go to their roles. */
+function cameraMoves(before: StagePicture, after: StagePicture): boolean {
+  if (before.layout.arrangement !== after.layout.arrangement) return true;
+  if (after.layout.arrangement === 'roles' || before.layout.seating.join() !== after.layout.seating.join())
+    return false;
+  const earlier = placesIn(before);
+  return placesIn(after).some((value, i) => Math.abs(value - earlier[i]) > UNNOTICED);
+}
+
+/** The steps at which the camera moves within a scene, by the title of their part. */
+async function movesOf(tour: string, size: Size) {
+  const [steps, stills] = [await stepsOfChapter(tour), await stillsOfChapter(tour, 'en', size)];
+  const moves: Record<string, string[]> = {};
+  for (const [i, [before, after]] of pairs(stills).entries()) {
+    if (steps[i].run !== steps[i + 1].run || !cameraMoves(before, after)) continue;
+    const part = steps.slice(0, i + 2).findLast((step) => step.part)?.part ?? '';
+    moves[part] = [...(moves[part] ?? []), after.id];
+  }
+  return moves;
+}
+
+/** Each of these changes the arrangement. */
+const MOVES: Readonly<Record<string, Record<string, string[]>>> = {
+  tour: { 'A write': ['machines'], 'A cut': ['three-roles'] },
+  'tour-2': {},
+  'tour-3': { 'No answer': ['answer-lost', 'turn-retry-2-answer'] },
+};
+
+test.each(cross(TOURS, [LAPTOP_STAGE, PHONE_STAGE], ({ id }, size) => ({ id, size })))(
+  'in $id at $size.width, the camera moves only for another arrangement',
+  async ({ id, size }) => {
+    expect(await movesOf(id, size)).toEqual(MOVES[id]);
+  },
+);
+
+test('the count finds a zoom', async () => {
+  const [still] = await stillsOfChapter('tour', 'en');
+  expect(cameraMoves(still, still)).toBe(false);
+  expect(cameraMoves(still, { ...still, viewBox: { ...still.viewBox, width: still.viewBox.width * 0.9 } })).toBe(true);
+});

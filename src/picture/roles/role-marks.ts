@@ -1,0 +1,93 @@
+/** The boxes and arrows of the state diagram. The arrow that a server has just taken lights up, with its cause. */
+import { labelMarks, textMark } from '../marks/label';
+import { LAYER, type Mark } from '../marks/mark-types';
+import { arrowHeadPath, formatSvgPoint } from '../primitives/svg-paths';
+import { SAME_BEAT } from '../stage/scene/beats';
+import type { StageScene } from '../stage/scene/stage-scene';
+import { type RoleChange, roleChangesBetween } from './role-changes';
+import { RECENT, recentChangesOf } from './role-seats';
+import { type ArrowName, ROLES, type RolesDiagram } from './roles-diagram';
+
+/** The changes that the picture tells, each with its opacity. In a step, one stays until the next. */
+function litChanges(scene: StageScene) {
+  const { view, trace, frame } = scene;
+  const isStep = view.subject !== undefined;
+  const changes = isStep
+    ? roleChangesBetween(trace, view.playedFrom ?? frame.time, frame.time)
+    : recentChangesOf(scene);
+  return changes.flatMap((change) => {
+    const next = changes.find(({ at }) => at > change.at + SAME_BEAT)?.at ?? Infinity;
+    const end = isStep ? next : Math.min(next, change.at + RECENT * 0.9);
+    // The arrow is lit long before its server has arrived.
+    const opacity = Math.min(1, 12 * scene.effect(change.at)) - Math.min(1, 12 * scene.effect(end));
+    return opacity > 0 ? { ...change, opacity } : [];
+  });
+}
+
+function arrowMarks(
+  scene: StageScene,
+  { arrows }: RolesDiagram,
+  name: ArrowName,
+  taken: readonly (RoleChange & { readonly opacity: number })[],
+): Mark[] {
+  const { texts, layout, servers } = scene;
+  const { curve, label } = arrows[name];
+  const [a, b, c, d] = curve;
+  const light = Math.max(0, ...taken.map(({ opacity }) => opacity));
+  // The paper's five arrows are always there, and the sixth while somebody may take it.
+  const usual = name !== 'restarts' || servers.some(({ status }) => status === 'crashed') ? 1 : 0;
+  const path = `M${formatSvgPoint(a)}C${[b, c, d].map(formatSvgPoint).join(' ')}`;
+  const head = arrowHeadPath({ a, control: c, b: d }, layout.sizes.sign * 1.2);
+  const line = { type: 'path', layer: LAYER.ways, x: 0, y: 0, d: path + head } as const;
+  const { causes } = texts.verdicts;
+  const text = causes[taken.at(-1)?.cause ?? name];
+  const says = taken
+    .map(({ server, to }) => `${scene.nameOf(server)} ${text} → ${to === 'crashed' ? texts.crashed : texts.role[to]}`)
+    .join('; ');
+  const key = `beat ${name} 0`;
+  const words =
+    light > 0.5
+      ? ({ key, text, says, look: 'strong' } as const)
+      : ({ key: `cause ${name}`, text: causes[name], look: 'quiet' } as const);
+  const sizes = { ...layout.sizes, note: layout.sizes.cause };
+  return [
+    { ...line, key: `arrow ${name}`, look: 'rule', opacity: usual },
+    { ...line, key: `arrow ${name} taken`, look: 'taken', opacity: light },
+    ...labelMarks(label, [{ parts: [words], opacity: Math.max(usual, light) }], sizes),
+  ];
+}
+
+export function roleMarks(scene: StageScene, diagram: RolesDiagram): Mark[] {
+  const { texts, layout } = scene;
+  const lit = litChanges(scene);
+  const boxes = ROLES.flatMap((role): Mark[] => {
+    const { x, y, width, height } = diagram.boxes[role];
+    const [middle, key] = [x + width / 2, `role ${role}`];
+    const box = { x: middle, y: y + height / 2, width, height, r: diagram.title / 2 };
+    return [
+      { ...box, type: 'box', key, layer: LAYER.ground, look: 'ground', opacity: 1 },
+      {
+        ...textMark(
+          { key: `${key} name`, text: texts.role[role], look: 'strong' },
+          middle,
+          y + diagram.title * 0.58,
+          layout.sizes.word,
+        ),
+        // A server on its way passes over it.
+        layer: LAYER.ways,
+      },
+    ];
+  });
+  const names = Object.keys(diagram.arrows) as ArrowName[];
+  return [
+    ...boxes,
+    ...names.flatMap((name) =>
+      arrowMarks(
+        scene,
+        diagram,
+        name,
+        lit.filter(({ arrows }) => arrows.includes(name)),
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,27 @@
+/** The parts of the state diagram. */
+import type { LabelPlace } from '../marks/label';
+import type { Box, Point } from '../primitives/geometry';
+
+export const ROLES = ['follower', 'candidate', 'leader'] as const;
+
+/** A crashed server has no role, and waits outside. */
+export type Station = (typeof ROLES)[number] | 'crashed';
+
+export type ArrowName = 'timesOut' | 'again' | 'wins' | 'yields' | 'stepsDown' | 'restarts';
+
+export interface Arrow {
+  /** A cubic curve. */
+  readonly curve: readonly [Point, Point, Point, Point];
+  readonly label: LabelPlace;
+}
+
+export interface RolesDiagram {
+  readonly boxes: Readonly<Record<Station, Box>>;
+  readonly arrows: Readonly<Record<ArrowName, Arrow>>;
+  /** The height of a role's name, at the top of its box. */
+  readonly title: number;
+  /** The radius of a server on an arrow, and the most that one outside has. */
+  readonly small: number;
+}
+
+export type Disc = Point & { readonly r: number };

@@ -1,0 +1,147 @@
+/** The state machines at the end of the rows, as in Figure 1 of the paper. An entry is seen to be applied. */
+import { entriesBetween } from '../../../engine/cluster-model';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import { clamp } from '../../../engine/utils';
+import { firstThatFits } from '../../marks/fit-text';
+import { labelMarks, textMark } from '../../marks/label';
+import { type BoxMark, LAYER, type Mark } from '../../marks/mark-types';
+import { mix } from '../../primitives/geometry';
+import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
+import { commandIn, entryMark } from '../../table/entry-marks';
+import type { StageLayout } from '../layout/stage-layout';
+import { violationLocationOf } from '../scene/decision-to-show';
+import { CHANGE_STAYS } from '../scene/effects';
+import { stillAt } from '../scene/recent-history';
+import type { StageScene } from '../scene/stage-scene';
+import type { StageView } from '../stage-view';
+
+type Column = NonNullable<StageLayout['machines']>;
+type Picture = Pick<StageView, 'arrangement' | 'without'>;
+
+export const showsMachines = ({ arrangement, without = [] }: Picture): boolean =>
+  arrangement === 'rows' && without.includes('keys') && !without.includes('values');
+
+/** Whether a step adds the state machines to the rows of the step before. */
+export const revealsMachines = (before: Picture, after: Picture): boolean =>
+  before.arrangement === 'rows' && !showsMachines(before) && showsMachines(after);
+
+/** The share of its way after which an entry has reached the machine. */
+const ARRIVED = 0.8;
+
+const wordIn = (scene: StageScene, { values, status }: ServerView): string =>
+  status === 'crashed' ? '' : [...values].map((held) => scene.valueLabel(...held)).join();
+
+/** What a server has applied last: how far that has come, what it held before, and how much its arrow is lit. */
+function applyingAt(scene: StageScene, server: ServerView) {
+  const { view, progress, trace } = scene;
+  const { id, log, base, lastApplied } = server;
+  const event = scene.events('commit', id).at(-1);
+  const earlier = event && wordIn(scene, stillAt(trace, event.at - 1).servers[id - 1] ?? server);
+  const word = wordIn(scene, server);
+  // An empty entry or a repeated command leaves the word as it is.
+  const applied = event !== undefined && earlier !== word ? event : undefined;
+  const isOfStep = view.subject !== undefined && applied !== undefined && applied.at > (view.playedFrom ?? Infinity);
+  const entry = entriesBetween(log, Math.max(base + 1, lastApplied - 8), Math.min(lastApplied, log.index)).findLast(
+    (one) => scene.labelOf(one) === word,
+  );
+  const revealed = isOfStep ? 1 : (progress.revealed ?? 1);
+  if (revealed < 1)
+    return { word, before: '', entry, done: revealed, light: entry ? clamp(8 * Math.min(revealed, 1 - revealed)) : 0 };
+  const done = applied === undefined ? 1 : scene.effect(applied.at);
+  const fading = applied === undefined || view.subject !== undefined ? 1 : scene.effect(applied.at + CHANGE_STAYS);
+  return { word, before: earlier ?? '', entry, done, light: entry ? clamp(8 * done) * (isOfStep ? 1 : 1 - fading) : 0 };
+}
+
+function marksOfRow(scene: StageScene, server: ServerView, { left, start, width }: Column, isWrong: boolean): Mark[] {
+  const { layout, texts } = scene;
+  const { sizes, logs, seats } = layout;
+  const { id } = server;
+  const { y } = seats[id - 1];
+  const height = logs?.cellHeight ?? sizes.line;
+  const x = start + width / 2;
+  const { word, before, entry, done, light } = applyingAt(scene, server);
+  const box: BoxMark = {
+    type: 'box',
+    key: `value ${id} box`,
+    layer: LAYER.bodies,
+    look: 'machine',
+    x,
+    y,
+    width,
+    height,
+    r: height / 2,
+    opacity: server.status === 'crashed' ? 0.35 : 1,
+  };
+  const said = (text: string, opacity: number): Mark[] => {
+    const fitted = commandIn([text], { width: Math.max(width, 5 * sizes.note), height }, sizes);
+    const words = {
+      key: `value ${id} ${text}`,
+      text: fitted?.label ?? '',
+      look: isWrong ? 'fault' : 'strong',
+    } as const;
+    return fitted === null ? [] : [{ ...textMark(words, x, y, fitted.font), opacity }];
+  };
+  const arrived = clamp((done - ARRIVED) / (1 - ARRIVED));
+  const [a, b] = [left + sizes.arrow * 0.1, start - sizes.arrow * 0.1].map((end) => ({ x: end, y }));
+  const way = { a, control: a, b };
+  const arrow = { type: 'path', layer: LAYER.ways, x: 0, y: 0, d: curvePath(way) + arrowHeadPath(way) } as const;
+  const verb = firstThatFits([texts.verdicts.applies], sizes.arrow, sizes.cause);
+  const says = `${scene.nameOf(id)} ${texts.verdicts.applies} ${word}`;
+  const marks: Mark[] = [
+    box,
+    ...(isWrong ? [{ ...box, key: `harm machine ${id}`, look: 'broken' } as const] : []),
+    { ...arrow, key: `apply ${id}`, look: 'rule', opacity: 1 },
+    { ...arrow, key: `apply ${id} taken`, look: 'taken', opacity: light },
+    {
+      ...textMark(
+        { key: `beat applies ${id}`, text: verb, says, look: 'strong' },
+        (a.x + b.x) / 2,
+        y - sizes.line,
+        sizes.cause,
+      ),
+      opacity: verb === '' ? 0 : light,
+    },
+    ...(arrived < 1 && before !== word ? said(before, 1 - arrived) : []),
+    ...said(word, before === word ? 1 : arrived),
+  ];
+  if (done === 0 || done === 1 || entry === undefined) return marks;
+  // A copy of the entry leaves its cell, and goes into the machine.
+  const t = clamp(done / ARRIVED);
+  const column = scene.columnOf(entry) ?? 0;
+  const size = { width: Math.min(scene.columns.width(column), width) * 0.8, height: height * 0.8 };
+  const copy = entryMark(scene, server, entry, `applied ${id}`, { ...size, x: mix(scene.slot(id, column).x, x, t), y });
+  const opacity = Math.min(clamp(8 * done), 1 - arrived);
+  return [...marks, { ...copy, ...commandIn([word], size, sizes), layer: LAYER.signs, opacity }];
+}
+
+/** Without indexes, the logs get a heading, too. */
+function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[] {
+  const { layout, servers, texts } = scene;
+  const { sizes, seats, logs } = layout;
+  const y = Math.min(...servers.map(({ id }) => seats[id - 1].y)) - (logs?.table?.head ?? 0);
+  const hasIndexes = scene.shows('indexes');
+  const look = hasIndexes ? 'quiet' : 'strong';
+  const font = hasIndexes ? sizes.note : sizes.word;
+  const heading = (key: string, text: string, from: number, to: number, x: number) =>
+    labelMarks({ left: from, right: to, x, y, lines: 1, grows: 'up' }, [{ parts: [{ key, text, look, font }] }], sizes);
+  const first = seats[servers[0].id - 1].log.x;
+  return [
+    ...heading('state machine', texts.verdicts.stateMachine, left, start + width + 2, start + width / 2),
+    ...(hasIndexes || !scene.shows('logs')
+      ? []
+      : heading('log', texts.verdicts.logHeading, first, left, (first + left) / 2)),
+  ];
+}
+
+export function machineMarks(scene: StageScene): Mark[] {
+  const { layout, servers, options, view, frame, time } = scene;
+  const { machines } = layout;
+  if (machines === undefined || !scene.shows('values')) return [];
+  const isTold = !view.isQuestion && (scene.shows('verdicts') || view.isHarm === true);
+  const harm = isTold ? violationLocationOf(options.broken ?? null, { ...frame, time }) : null;
+  const wrong = harm?.property === 'stateMachineSafety' ? harm.servers : [];
+  return [
+    ...(scene.shows('captions') ? headingMarks(scene, machines) : []),
+    ...servers.flatMap((server) => marksOfRow(scene, server, machines, wrong.includes(server.id))),
+  ];
+}
