@@ -100,11 +100,10 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
 
 const PANELS = [
   'Partition…',
-  'Network and links…',
+  'Exact numbers and links…',
   'Clock and disk…',
   'Write or read…',
-  'Client load…',
-  'Timing…',
+  'Timing and loss…',
   'Members…',
   'Protocol options…',
   'Rules…',
@@ -130,7 +129,7 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
   await expect(page.locator('[data-message].is-selected')).toBeVisible();
   await check(page, 'crashed, paused, isolated, a message selected');
 
-  for (const name of ['Menu', 'Views', /^Protocol/, 'More speeds']) {
+  for (const name of ['Menu', 'Views', /^More$/, /^Speed/]) {
     await page.getByRole('button', { name }).click();
     await expect(page.getByRole('menu')).toBeVisible();
     await check(page, String(name), { within: '[role="menu"]' });

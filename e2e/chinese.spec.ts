@@ -92,7 +92,7 @@ async function foreignWords(page: Page): Promise<string[]> {
 }
 
 const PANELS = ['p', 'o', 'Shift+w', 'Shift+l', 'Shift+o', 'g', '?', 'Control+k'];
-const LISTED = ['时钟与磁盘', '客户端负载', '设置', '新建集群', '时间参数', '分支', '节点详情', '分享与保存'];
+const LISTED = ['时钟与磁盘', '设置', '新建集群', '时间与丢包', '分支', '节点详情', '分享与保存'];
 
 test('the button switches everything to Chinese, and the choice is kept', async ({ page }) => {
   await openPage(page, linkTo(quietRun(3, 5, 100), 1500));
@@ -152,7 +152,7 @@ test.describe('a browser set to Chinese', () => {
       await look(name);
       await page.keyboard.press('Escape');
     }
-    for (const name of ['菜单', '视图', /^协议/, '更多速度']) {
+    for (const name of ['菜单', '视图', /^更多$/, /^速度/]) {
       await page.getByRole('button', { name }).first().click();
       await expect(page.getByRole('menu')).toBeVisible();
       await look(String(name));

@@ -30,8 +30,8 @@ const editorOf = (page: Page) => page.getByRole('textbox', { name: 'The text of 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function openOwnLogs(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /^Protocol: / }).click();
-  await page.getByRole('menuitem', { name: 'Your own logs…' }).click();
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Open file…' }).click();
 }
 
 test('a table is typed, clicked and asked about', async ({ page }) => {

@@ -234,8 +234,7 @@ test('a press in the drawing does not pass for a key', async ({ page }) => {
   const cut = await page.locator('[data-prerendered] button', { hasText: 'Cut' }).boundingBox();
   await page.mouse.click((cut?.x ?? 0) + 20, (cut?.y ?? 0) + 10);
   release();
-  // A key would open a panel instead.
-  await expect(page.getByText('Draw a line between the servers').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Heal the network' })).toBeVisible();
   await expect(page.locator(':focus-visible')).toHaveCount(0);
 });
 

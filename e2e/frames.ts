@@ -115,8 +115,10 @@ async function open(browser: Browser, url: string, wish: Wish): Promise<{ page: 
     await page.getByRole('button', { name: /^Speed/ }).click();
     await page.getByRole('menuitemradio', { name: wish.speed, exact: true }).click();
     if (wish.hasDrawers) {
-      for (const name of ['Timeline', 'Inspector', 'Log table', 'Clients'])
-        await page.getByRole('button', { name, exact: true }).click();
+      for (const name of ['Timeline', 'Inspector', 'Clients']) {
+        await page.getByRole('button', { name: 'Views' }).click();
+        await page.getByRole('menuitemcheckbox', { name }).click();
+      }
     }
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await page.mouse.move(0, 0);

@@ -42,6 +42,20 @@ test('writes that wait for a leader reach it in the order in which they were sen
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/holds x = 5, log: .*x←3 .*x←4 .*x←5/);
 });
 
+test('the menus have at most 40 items', async ({ page }) => {
+  await openAt(page, runWith(), 400);
+  const buttons = await page.locator('[aria-haspopup="menu"]').all();
+  let count = 0;
+  for (const opener of [...buttons, serverLocator(page, 2)]) {
+    await opener.click();
+    await expect(page.getByRole('menu')).toBeVisible();
+    await expect(page.locator('[role="menu"] [aria-haspopup="menu"]')).toHaveCount(0);
+    count += await page.locator('[role^="menuitem"]').count();
+    await page.keyboard.press('Escape');
+  }
+  expect(count).toBeLessThanOrEqual(40);
+});
+
 test('a selection ends with its action', async ({ page }) => {
   await openAt(page, runWith(), 200);
   await actOnServer(page, 3, 'Isolate');

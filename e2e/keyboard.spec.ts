@@ -195,7 +195,7 @@ test('after a click, Space plays and does not click again', async ({ page }) => 
   await page.keyboard.press('Space');
   await expect(playback.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect(page.getByRole('menu')).toBeHidden();
-  await page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'Crash' }).click();
+  await page.getByRole('button', { name: 'Crash S2' }).click();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, crashed/);
   await page.keyboard.press('Space');
   await expect(playback.getByRole('button', { name: 'Play' })).toBeVisible();
@@ -232,7 +232,7 @@ test('the tab key goes through the whole page in order, always in sight, and is 
   expect(stops.filter(({ seen }) => !seen).map(({ name }) => name)).toEqual([]);
   expect(stops.filter(({ cover }) => cover !== null).map(({ name, cover }) => `${name}: ${cover}`)).toEqual([]);
   const regions = stops.map(({ region }) => region).filter((region, i, all) => region !== all[i - 1]);
-  expect(regions).toEqual(['BANNER', 'Cluster', 'Why', '', 'Views', 'Logs', 'Inspector', 'Client', 'Time']);
+  expect(regions).toEqual(['BANNER', 'Cluster', 'Why', '', 'Views', 'Inspector', 'Client', 'Time']);
 
   for (let i = 0; i < 12; i++) await page.keyboard.press('Shift+Tab');
   expect(await focused(page)).not.toBeNull();

@@ -63,7 +63,7 @@ test('members change jointly, with majorities of the old and the new configurati
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/old member/);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/new member/);
   await page.keyboard.press('Escape');
-  expect((await logOf(page, 1)).at(-1)).toContain('joint with S3, S4 and S5');
+  await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('joint with S3 S4 S5');
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/^S1, spare/);
   expect(await page.locator('.strip').count()).toBeLessThan(2);
@@ -79,16 +79,13 @@ test('a follower that was away for long receives the snapshot', async ({ page })
   await letSecondsPass(page, 2);
   await page.keyboard.press(String(id));
   await runPaletteCommand(page, 'Snapshot now');
-  const row = page.getByRole('region', { name: 'Logs' }).locator('tbody tr');
-  await expect(row.nth(id - 1).locator('.log-snapshot')).toBeVisible();
+  await expect.poll(() => logOf(page, id)).toContainEqual(expect.stringContaining('snapshot'));
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText(/snapshot\s*up to \d+, term 1/);
   await page.keyboard.press(String(away));
   await page.keyboard.press('c');
   await letSecondsPass(page, 1);
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText(/snapshot\s*up to \d+, term 1/);
-  await page.getByRole('group', { name: 'Logs' }).focus();
-  await page.keyboard.press('Home');
-  await expect(row.nth(away - 1).locator('.log-snapshot')).toBeVisible();
+  await expect(serverLocator(page, away)).toHaveAccessibleName(/snapshot/);
 });
 
 test('the leader transfers leadership to the selected server', async ({ page }) => {

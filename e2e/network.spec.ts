@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import {
+  chooseFromMenu,
   displayedTime,
   expect,
   letSecondsPass,
@@ -26,8 +27,8 @@ test('in the network panel, single directions are cut and held, and links lose m
   await openAt(page, quietRun(), 400);
   const leader = await serverIdOf(serversInState(page, 'leader'));
   const other = (leader % 5) + 1;
-  await runPaletteCommand(page, 'Network and links');
-  const panel = page.getByRole('dialog', { name: 'Network and links' });
+  await runPaletteCommand(page, 'Exact numbers and links');
+  const panel = page.getByRole('dialog', { name: 'Exact numbers and links' });
   const direction = (from: number, to: number) => panel.getByRole('button', { name: `S${from} to S${to}: ` });
 
   await direction(other, leader).click();
@@ -46,10 +47,10 @@ test('in the network panel, single directions are cut and held, and links lose m
 
   await panel.getByRole('textbox', { name: 'Lost' }).fill('140');
   await expect(panel.getByText('From 0 to 100.')).toBeVisible();
-  await expect(panel.getByRole('button', { name: 'Apply' })).toBeDisabled();
+  await expect(panel.getByRole('button', { name: 'Apply' }).first()).toBeDisabled();
   await panel.getByRole('textbox', { name: 'Lost' }).fill('100');
   await panel.getByRole('textbox', { name: 'Duplicated' }).fill('0');
-  await panel.getByRole('button', { name: 'Apply' }).click();
+  await panel.getByRole('button', { name: 'Apply' }).first().click();
   await page.keyboard.press('Escape');
   await letSecondsPass(page, 1);
   // No message arrives any more, so no server can win an election.
@@ -58,12 +59,13 @@ test('in the network panel, single directions are cut and held, and links lose m
 
 test('timing, clock and disk can be changed', async ({ page }) => {
   await openAt(page, quietRun(), 400);
-  await runPaletteCommand(page, 'Timing');
-  const timing = page.getByRole('dialog', { name: 'Timing' });
+  await page.getByRole('button', { name: 'Timing and loss' }).click();
+  await page.getByRole('button', { name: 'Exact numbers and links…' }).click();
+  const timing = page.getByRole('dialog', { name: 'Exact numbers and links' });
   await timing.getByRole('textbox', { name: 'Heartbeat every' }).fill('400');
   await expect(timing.getByText('Heartbeats are too far apart')).toBeVisible();
   await timing.getByRole('textbox', { name: 'Heartbeat every' }).fill('20');
-  await timing.getByRole('button', { name: 'Apply' }).click();
+  await timing.getByRole('button', { name: 'Apply' }).last().click();
   await page.keyboard.press('Escape');
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
@@ -156,8 +158,8 @@ test('a click selects a moving message', async ({ page }) => {
   const network = { ...run.config.network, latency: { min: 300_000, max: 300_000 } };
   const actions = [{ at: 20_000, action: { type: 'expireTimer', server: 1 } as const }];
   await openAt(page, { ...run, config: { ...run.config, network }, actions }, 140);
-  await page.getByRole('button', { name: 'More speeds' }).click();
-  await page.getByRole('menuitemradio', { name: '1/200', exact: true }).click();
+  await chooseFromMenu(page, /^Speed/, '1/100');
+  await page.keyboard.press('[');
   const box = await page.getByRole('button', { name: 'RequestVote from S1 to S3, term 1' }).boundingBox();
   if (box === null) throw new Error('There is no such message.');
   await page.keyboard.press('k');

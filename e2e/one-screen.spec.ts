@@ -14,7 +14,7 @@ import {
 test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline', 'clients'] });
 
 /** Selectors of the parts that must be visible at once without covering each other. */
-const PARTS = ['.head', '.stage-pane', '.log-pane', '.client', '.why', '.transport', '.time__picture'];
+const PARTS = ['.head', '.stage-pane', '.client', '.why', '.transport', '.time__picture'];
 
 /** In the projector theme everything is larger, and the drawers below the first may be out of sight. */
 const PARTS_PROJECTED = PARTS.filter((part) => part !== '.client');
@@ -53,10 +53,6 @@ function layoutFaults(page: Page, expected: readonly string[] = PARTS): Promise<
       if (element.closest('.unseen, .operations') !== null || display === 'contents') continue;
       const isCut = element.scrollWidth > element.clientWidth + 1 && overflow !== 'visible';
       if (element.clientWidth > 0 && isCut) faults.push(`cut off: ${element.textContent}`);
-    }
-    const logs = document.querySelector('.log-pane')?.getBoundingClientRect();
-    for (const row of document.querySelectorAll('.log-pane tbody th')) {
-      if (row.getBoundingClientRect().bottom > (logs?.bottom ?? 0)) faults.push(`no room for ${row.textContent}`);
     }
     return [...new Set(faults)];
   }, expected);
@@ -110,26 +106,15 @@ for (const servers of [3, 9]) {
   test(`cluster, long logs, time and controls of ${servers} servers fit on one screen`, async ({ page }) => {
     await openAt(page, quietRun(3, servers, 30), 10_000);
     await waitForPaint(page);
-    const last = page.getByRole('region', { name: 'Logs' }).getByRole('columnheader').last();
-    expect(Number((await last.textContent())?.replace(',', ''))).toBeGreaterThan(100);
     expect(await layoutFaults(page)).toEqual([]);
     expect(await stageFaults(page)).toEqual([]);
 
-    const table = page.getByRole('group', { name: 'Logs' });
-    await table.focus();
-    const before = await last.textContent();
-    await page.keyboard.press('Home');
-    await expect(page.getByRole('columnheader', { name: 'Entry 1', exact: true })).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Latest' })).toBeVisible();
-    expect(await layoutFaults(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Latest' }).click();
-    await expect(last).toHaveText(before ?? '');
     await page.keyboard.press('2');
     await page.keyboard.press('c');
-    await expect(page.getByRole('button', { name: 'More: S2' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Restart S2' })).toBeVisible();
     expect(await layoutFaults(page, [...PARTS, '.few'])).toEqual([]);
     // The timeline does not cut the state of a server off.
-    for (const name of ['Log table', 'Inspector']) await toggleTool(page, name);
+    for (const name of ['Clients', 'Inspector']) await toggleTool(page, name);
     expect(await layoutFaults(page, ['.stage-pane', '.inspector', '.time__picture'])).toEqual([]);
   });
 }

@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import {
   displayedTime,
   expect,
+  goTo,
   openAt,
   openPage,
   quietRun,
@@ -47,11 +48,9 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   const id = await serverIdOf(leader);
   await serverLocator(page, id).tap();
   const actions = page.getByRole('group', { name: 'What you can do' });
-  await actions.getByRole('button', { name: `More: S${id}` }).tap();
   for (const name of ['Crash', 'Pause', 'Time out now', 'Isolate', 'Inspector'])
     await expectLarge(page.getByRole('menuitem', { name, exact: true }));
-  await page.keyboard.press('Escape');
-  await actions.getByRole('button', { name: 'Crash' }).tap();
+  await page.getByRole('menuitem', { name: 'Crash' }).tap();
   await expect(serverLocator(page, id)).toHaveAccessibleName(/crashed/);
 
   await playback.getByRole('button', { name: /Speed/ }).tap();
@@ -74,7 +73,7 @@ test('the most important controls are at least 44 pixels large and not covered',
   // After an action in the past, a notice says that the old future is kept, and does not cover the controls.
   await serverLocator(page, 1).tap();
   const actions = page.getByRole('group', { name: 'What you can do' });
-  await actions.getByRole('button', { name: 'Crash' }).tap();
+  await page.getByRole('menuitem', { name: 'Crash' }).tap();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
   await actions.getByRole('button', { name: 'Restart' }).tap();
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/follower/);
@@ -84,7 +83,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   await openAt(page, quietRun(), 400);
   const tools = page.getByRole('group', { name: 'What you can do' });
   const buttons = await tools.getByRole('button').all();
-  expect(buttons).toHaveLength(6);
+  expect(buttons).toHaveLength(7);
   for (const button of buttons) {
     await expectLarge(button);
     expect((await button.boundingBox())?.y).toBeGreaterThan(844 / 2);
@@ -93,13 +92,6 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
   const over = await page.evaluate(() => getComputedStyle(document.documentElement).overscrollBehaviorX);
   expect(over).toBe('none');
 
-  // Whoever reads further down sees the servers again.
-  await toggleTool(page, 'Log table');
-  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-  await expect(page.locator('.stage')).not.toBeInViewport({ ratio: 0.9 });
-  await tools.getByRole('button', { name: 'Cut the network' }).tap();
-  await expect(page.locator('.stage')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.getByText('Draw a line between the servers')).toBeVisible();
   const [above, below] = [await serverLocator(page, 2).boundingBox(), await serverLocator(page, 3).boundingBox()];
   const y = ((above?.y ?? 0) + (above?.height ?? 0) + (below?.y ?? 0)) / 2;
   const touch = await context.newCDPSession(page);
@@ -165,9 +157,8 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   }
   await openPage(page, '#protocol=paxos');
   await page.getByRole('button', { name: /^Crash S/ }).tap();
-  await page.getByRole('button', { name: 'Protocol: Paxos' }).tap();
-  await page.getByRole('menu').getByText('Zab').tap();
-  await expect(page.getByRole('button', { name: 'Protocol: Zab' })).toBeVisible();
+  await goTo(page, '#protocol=zab');
+  await expect(page.locator('.head__run')).toHaveText(/^Zab/);
   await expectAbove(page.locator('.notice'), page.locator('#root .stage-svg .server').first(), 'the way back');
   await openPage(page, '#story=split-votes');
   await page.getByRole('button', { name: /^Next/ }).tap();
@@ -263,39 +254,6 @@ test('two fingers zoom the timeline, and time stays where it is', async ({ page,
   expect(timeInAddress(page)).toBe(1500);
 });
 
-test('a finger moves the logs sideways and the page up and down, and a tap right after counts', async ({
-  page,
-  context,
-}) => {
-  await openAt(page, quietRun(3, 5, 50), 3000);
-  await toggleTool(page, 'Log table');
-  const logs = page.getByRole('group', { name: 'Logs', exact: true });
-  await logs.scrollIntoViewIfNeeded();
-  const touch = await context.newCDPSession(page);
-  const drag = async (dx: number, dy: number) => {
-    const box = await logs.boundingBox();
-    if (box === null) throw new Error('There are no logs.');
-    const [x, y] = [box.x + box.width / 2, box.y + 70];
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
-    for (const part of [0.25, 0.5, 0.75, 1]) {
-      const touchPoints = [{ x: x + dx * part, y: y + dy * part }];
-      await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints });
-    }
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  };
-  const columns = logs.getByRole('columnheader');
-  const before = await columns.allTextContents();
-  const time = timeInAddress(page);
-  await drag(160, 0);
-  await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'One event back' }).tap();
-  await expect.poll(() => timeInAddress(page)).toBeLessThan(time);
-  expect(await columns.allTextContents()).not.toEqual(before);
-
-  const top = await page.evaluate(() => window.scrollY);
-  await drag(0, 90);
-  await expect.poll(() => page.evaluate(() => window.scrollY)).toBeLessThan(top);
-});
-
 test('a long press opens the menu of a server', async ({ page, context }) => {
   await openAt(page, quietRun(), 400);
   const box = await serverLocator(page, 3).boundingBox();
@@ -355,27 +313,25 @@ test('at 390 pixels and at 400 % nothing scrolls sideways, in either language, w
     await serverLocator(page, 2).tap();
     await expectWithin(page, `${servers} servers`);
   }
-  const menu = async (...items: string[]) => {
-    await page.getByRole('button', { name: 'Menu' }).tap();
-    for (const item of items) await page.getByRole('menuitem', { name: item, exact: true }).tap();
-    await waitForPaint(page);
-  };
-  const network = 'Clients and network';
-  for (const [item, group] of [
-    ['Partition…', network],
-    ['Network and links…', network],
-    ['Write or read…', network],
-    ['Legend', 'More'],
-    ['Keys'],
-    ['Settings…'],
+  for (const item of [
+    'Partition…',
+    'Timing and loss…',
+    'Exact numbers and links…',
+    'Write or read…',
+    'Legend',
+    'Keys',
+    'Settings…',
   ]) {
-    await menu(...(group === undefined ? [] : [group]), item);
+    await page.getByRole('button', { name: 'Search' }).tap();
+    await page.getByRole('option', { name: new RegExp(`^${item}`) }).tap();
+    await expect(page.getByRole('combobox', { name: 'Search' })).toBeHidden();
     const dialog = page.getByRole('dialog');
     await expect(dialog).toBeVisible();
     await expectWithin(page, item, dialog);
     await dialog.getByRole('button', { name: 'Close' }).tap();
   }
-  await menu('中文');
+  await page.getByRole('button', { name: 'Menu' }).tap();
+  await page.getByRole('menuitem', { name: '中文' }).tap();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expectWithin(page, 'Chinese');
   for (const form of ['', '&slides=1']) {

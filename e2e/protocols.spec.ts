@@ -167,12 +167,10 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
   await expect(page.getByRole('button', { name: /^S\d, (leader|follower)/ }).first()).toBeVisible();
 });
 
-test('on a projector, the protocol is chosen in the header', async ({ page }) => {
+test('on a projector, the header names the protocol', async ({ page }) => {
   await presetSettings(page, { theme: 'projector' });
   await page.goto('./#protocol=paxos');
-  await page.getByRole('button', { name: 'Protocol: Paxos' }).click();
-  await page.getByRole('menu').getByText('Zab').click();
-  await expect(page.getByRole('button', { name: 'Protocol: Zab' })).toBeVisible();
+  await expect(page.locator('.head__run')).toHaveText(/^Paxos/);
 });
 
 test('a changed scenario is not shared under its name, and what is shared says which branch it has', async ({
@@ -231,12 +229,12 @@ test('the button of a task follows the selection while playback rests', async ({
   await expect(page.getByRole('dialog', { name: 'Clock and disk of S5' })).toBeVisible();
 });
 
-test('the stage says that a promise is broken, also in the branch beside it', async ({ page }) => {
+test('the page says that a promise is broken, also in the branch beside it', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=zab&scenario=nothing-cut&t=5000');
-  await expect(page.locator('.broken-mark')).toHaveText('Total order broken at 1,022 ms');
+  await expect(page.locator('.moment__broken')).toHaveText(/^Total order broke at 1,022\sms. The cause: “.+” was off/);
   await openPage(page, '#protocol=paxos&scenario=late-proposer&t=400');
-  await expect(page.locator('.broken-mark')).toHaveCount(0);
+  await expect(page.locator('.moment__broken')).toHaveCount(0);
   await page.keyboard.press('Shift+Y');
   await page.getByLabel('Rule', { exact: true }).selectOption('adoptValue');
   await page.getByRole('button', { name: 'Show side by side' }).click();
@@ -247,7 +245,7 @@ test('the stage says that a promise is broken, also in the branch beside it', as
 test('the lecture of a run says which rule is off, and what has broken since', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=paxos&scenario=broken-promise&t=2000');
-  await expect(page.locator('.broken-mark')).toBeVisible();
+  await expect(page.locator('.moment__broken')).toBeVisible();
   await page.keyboard.press('s');
   await expect(page.locator('.slide__faults')).toContainText(/Refuse lower numbers.*Agreement broken at 124\sms/);
 });
@@ -258,8 +256,9 @@ test('on a projector, a server that is down can be restarted, and arrows step af
   await presetSettings(page, { theme: 'projector' });
   await page.goto('./#protocol=zab&scenario=leader-dies&t=900');
   await expect(page.getByRole('button', { name: 'Restart S5' })).toBeVisible();
-  await page.getByRole('radio', { name: '1/20' }).click();
+  await page.getByRole('button', { name: /^Speed/ }).click();
+  await page.getByRole('menuitemradio', { name: '1/20' }).click();
   await page.keyboard.press('ArrowLeft');
   await expect(page).toHaveURL(/&t=8\d\d/);
-  await expect(page.getByRole('radio', { name: '1/20' })).toBeChecked();
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('1/20');
 });

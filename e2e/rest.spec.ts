@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import {
+  chooseFromMenu,
   displayedTime,
   expect,
   openAt,
@@ -135,7 +136,7 @@ test.describe('with reduced motion', () => {
     await expectRest(page);
     expect(await displayedTime(page)).toBe(0);
 
-    await page.getByRole('radio', { name: '1/20', exact: true }).check();
+    await chooseFromMenu(page, /^Speed/, '1/20');
     await page.evaluate(watchMarks);
     await notice.getByRole('button', { name: 'Play' }).click();
     await expect.poll(() => displayedTime(page)).toBeGreaterThan(280);
@@ -183,8 +184,9 @@ test('nothing large flashes at ten times real time, whatever happens in the clus
   const timing = { electionMin: 20_000, electionMax: 40_000, heartbeat: 15_000 };
   const network = { ...run.config.network, loss: 300_000 };
   await openAt(page, { ...run, config: { ...run.config, timing, network } }, 400);
-  await page.getByRole('button', { name: 'More speeds' }).click();
-  await page.getByRole('menuitemradio', { name: '10×', exact: true }).click();
+  await playAtRealSpeed(page);
+  for (let i = 0; i < 3; i++) await page.keyboard.press(']');
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText('10×');
   await page.evaluate(watchFills);
   await page.keyboard.press('k');
   await expect.poll(() => displayedTime(page), { timeout: 30_000 }).toBeGreaterThan(15_000);

@@ -31,7 +31,7 @@ test('the shortest way to break a rule opens from the list, and stops at the vio
   await expect(page.locator('.head__off')).toHaveText('1 rule is off');
   await expect(page.getByText('Without “More than half”').first()).toBeVisible();
   await playAtRealSpeed(page);
-  await expect(page.getByRole('status').getByText(/^Election Safety is broken/)).toBeVisible();
+  await expect(page.locator('.moment__broken')).toContainText('The cause: “More than half” was off.');
   await expect.poll(() => timeInAddress(page)).toBe(broken.at / 1000);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
@@ -68,7 +68,7 @@ test('with a rule off, a search finds a violation, and the cluster plays into it
   await expect(rules).toBeHidden();
 
   // It plays from before the first action, and stops where the promise breaks.
-  const broken = page.getByRole('status').getByText(/^Election Safety is broken/);
+  const broken = page.locator('.sandbox__words').getByText(/^Election Safety is broken/);
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect(broken).toBeHidden();
   await expect(broken).toBeVisible({ timeout: 30_000 });

@@ -33,9 +33,7 @@ test('a violation stops playback; the panel proves it, and each step leads to it
 
   await playAtRealSpeed(page);
   await page.keyboard.press('k');
-  const notice = page
-    .getByRole('status')
-    .getByText(/^Election Safety is broken: S\d and S\d were both elected in term 1\.$/);
+  const notice = page.getByText(/^Election Safety is broken: S\d and S\d were both elected in term 1\.$/);
   await expect(notice).toBeVisible();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect.poll(() => timeInAddress(page)).toBe(broken.at / 1000);

@@ -18,7 +18,7 @@ test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing 
   page,
 }) => {
   await openAt(page, quietRun(3, 5, 100), 1500);
-  // 2.5.7: a single click leads to an instant, to a key moment, and along the log.
+  // 2.5.7: a single click leads to an instant, and to a key moment.
   const line = await page.getByRole('group', { name: 'Timeline' }).boundingBox();
   const handle = await page.getByRole('slider', { name: 'Time' }).boundingBox();
   if (line === null || handle === null) throw new Error('There is no timeline.');
@@ -26,7 +26,7 @@ test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing 
   await expect.poll(() => displayedTime(page)).not.toBe(1500);
   await waitForPaint(page);
   const there = page.url();
-  await page.getByRole('button', { name: 'Previous key moment' }).click();
+  await page.getByRole('toolbar', { name: 'Moments' }).getByRole('button').first().click();
   await expect.poll(() => page.url()).not.toBe(there);
   await runPaletteCommand(page, 'Partition');
   await expect(page.getByRole('dialog').getByRole('radio').first()).toBeVisible();
@@ -78,11 +78,12 @@ test('1.4.12 and forced colours: with spaced letters nothing is cut, and log ent
   });
   await expect(page.locator('html')).toHaveAttribute('data-spaced');
   const cut = await page
-    .locator('.operation > *, .fact, .memory__name, .head__run, .logs-legend')
+    .locator('.operation > *, .fact, .memory__name, .head__run')
     .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.outerHTML));
   expect(cut).toEqual([]);
 
   await page.emulateMedia({ forcedColors: 'active' });
+  await page.goto('./embed.html?scenario=two-leaders&t=1400&views=log');
   const uncommitted = page.locator('.log-cell.is-open');
   await expect(uncommitted.first()).toBeVisible();
   const strokes = await uncommitted.evaluateAll((all) => all.map((one) => getComputedStyle(one).webkitTextStrokeWidth));

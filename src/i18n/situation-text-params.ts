@@ -114,7 +114,6 @@ interface SituationFacts {
     readonly write: string;
     readonly by: ServerId;
     readonly again: number | null;
-    readonly isUnanswered?: boolean;
     readonly remedy?: Action;
   };
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };

@@ -57,7 +57,8 @@ export function SandboxWords({ back, step, pointed }: SandboxWordsProps) {
   const isLeaderCut = useIsJustCut();
   const stepSentence = step !== undefined && isAtStep && <SentenceText sentence={step.sentence} target="_blank" />;
   const { broken, isNow } = useBroken();
-  const brokenSentence = broken !== null && isNow && <BrokenGuarantee violation={broken} part="sentence" />;
+  // What clients saw is told better by the situation, such as a stale read.
+  const brokenSentence = isNow && broken !== null && broken.property !== 'linearizability' && <BrokenGuarantee violation={broken} part="sentence" />;
   const written = !isAsked && (finding || bookmark || climax?.sees || stepSentence || brokenSentence);
   return (
     <div className={hasTasks ? 'sandbox__words has-tasks' : 'sandbox__words'} {...scroll}>

@@ -178,13 +178,11 @@ export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situ
     const by = trace.spans.flat().find(({ role, term }) => role === 'leader' && term === log.term)?.server ?? leader;
     const again = frame.servers.map((one) => indexOfRequest(one.log, client, serial, entry)).find((index) => index > 0);
     const remedy = again === undefined ? sendAgain(trace, frame, client, serial, operation) : undefined;
-    const isUnanswered = frame.clients[client - 1].pending.some((one) => one.serial === serial);
     return {
       type: 'lostWrite',
       write: formatOperation(operation),
       by: by ?? server,
       again: again ?? null,
-      isUnanswered,
       remedy,
     };
   }

@@ -235,18 +235,14 @@ export const situationTexts: SituationTexts = {
     says: `A split vote: nobody gets a majority in term ${term}.`,
     more: `${servers(candidates)} are candidates at once. Random timeouts break the tie.`,
   }),
-  lostWrite: ({ write, by, again, isUnanswered }, isOwn) => {
-    if (again !== null) return { says: `${server(by)} overwrote ${write}. Sent again, it became entry ${again}.` };
-    const lost = `${isOwn ? 'Your ' : ''}${write} is lost`;
-    const why = `was never committed, so ${server(by)} overwrote it.`;
-    return {
-      says: isUnanswered
-        ? `${lost}, never committed. The client has no answer, and cannot know.`
-        : `${lost}: it ${why}`,
-      more: isUnanswered ? `It ${why} To the client, that looks the same as a slow answer.` : undefined,
-      button: 'Send again',
-    };
-  },
+  lostWrite: ({ write, by, again }, isOwn) =>
+    again === null
+      ? {
+          says: `${isOwn ? 'Your ' : ''}${write} is lost, never committed. The client has no answer, and cannot know.`,
+          more: `${server(by)} overwrote it. To the client, that looks the same as a slow answer.`,
+          button: 'Send again',
+        }
+      : { says: `${server(by)} overwrote ${write}. Sent again, it became entry ${again}.` },
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => ({ says: `${server(id)} is no member yet. Only a leader can let it in.` }),
   joining: ({ server: id }) => ({ says: `${server(id)} is joining. It first catches up, and then gets a vote.` }),

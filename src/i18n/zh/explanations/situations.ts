@@ -191,16 +191,14 @@ export const situationTexts: SituationTexts = {
     says: `选票被瓜分了：任期 ${term} 谁也过不了半数。`,
     more: `${servers(candidates)} 同时参选。随机的超时会打破僵局。`,
   }),
-  lostWrite: ({ write, by, again, isUnanswered }, isOwn) => {
-    if (again !== null) return { says: `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。` };
-    const lost = `${isOwn ? '你写的 ' : ''}${write} `;
-    const why = `它没提交过，被 ${server(by)} 覆盖了。`;
-    return {
-      says: isUnanswered ? `${lost}没提交就丢了。客户端没有答复，无从知道。` : `${lost}丢了：${why}`,
-      more: isUnanswered ? `${why}在客户端看来，这和答复来得慢没有区别。` : undefined,
-      button: '再发一次',
-    };
-  },
+  lostWrite: ({ write, by, again }, isOwn) =>
+    again === null
+      ? {
+          says: `${isOwn ? '你写的 ' : ''}${write} 没提交就丢了。客户端没有答复，无从知道。`,
+          more: `它被 ${server(by)} 覆盖了。在客户端看来，这和答复来得慢没有区别。`,
+          button: '再发一次',
+        }
+      : { says: `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。` },
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => ({ says: `${server(id)} 还不是成员，只有领导者能接纳它。` }),
   joining: ({ server: id }) => ({ says: `${server(id)} 正在加入：先追上日志，然后才有投票权。` }),
