@@ -71,7 +71,7 @@ test('timing, clock and disk can be changed', async ({ page }) => {
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await page.keyboard.press(String(leader));
   const inspector = page.getByRole('region', { name: 'Inspector' });
-  await inspector.getByRole('button', { name: 'Clock, disk' }).click();
+  await inspector.getByRole('button', { name: 'Clock and disk…' }).click();
   const machine = page.getByRole('dialog', { name: `Clock and disk of S${leader}` });
   await machine.getByRole('textbox', { name: 'Clock speed' }).fill('0.5');
   await machine.getByRole('group', { name: 'Clock', exact: true }).getByRole('button', { name: 'Apply' }).click();

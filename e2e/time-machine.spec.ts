@@ -96,18 +96,19 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await expect(both).toContainText('S1 differs now.');
   await page.keyboard.press('ArrowLeft');
   await expect(both).toContainText('Each server is the same in both now.');
-  await both.getByRole('button', { name: /^S3, / }).first().press('Enter');
-  const here = both.getByRole('region', { name: 'Branch A' });
-  await here.getByRole('button', { name: 'Details' }).click();
+  const server = both.getByRole('region', { name: 'Branch A' }).getByRole('button', { name: /^S3, / }).first();
+  await server.click();
+  await page.getByRole('menuitem', { name: 'Inspector' }).click();
   await expect(page.getByRole('dialog', { name: 'Inspector' })).toContainText('S3');
   await page.keyboard.press('Escape');
-  await here.getByRole('button', { name: 'Crash' }).click();
+  await server.click();
+  await page.getByRole('menuitem', { name: 'Crash' }).click();
   await expect(both).toContainText('Branch A: S3 crashed');
   await page.keyboard.press('Control+z');
   await both.getByRole('button', { name: 'Act here' }).click();
   await expect(both.getByRole('heading')).toHaveText(['Branch A', /^Without/]);
   await expect(page.getByRole('status').filter({ hasText: 'Now open: Without “' })).toBeVisible();
-  await expect(both.getByRole('region', { name: /^Without/ }).getByRole('button', { name: 'Crash' })).toBeVisible();
+  await expect(both.getByRole('region', { name: /^Without/ })).toHaveClass(/is-on-stage/);
 
   await runPaletteCommand(page, 'Branches');
   await panel.getByRole('button', { name: /^Rename/ }).click();

@@ -17,7 +17,6 @@ import './home/home.css';
 import '../activities/chapter/chapter.css';
 import './chapters/chapter-reader.css';
 import '../activities/reader/reader.css';
-import '../views/selection-strip.css';
 import '../views/notices/notices.css';
 import '../picture/timeline/Timeline.css';
 import '../views/layout/panes.css';

@@ -14,7 +14,7 @@ import { useStagePlayhead } from './useStagePlayhead';
 
 export interface LiveStageProps<S extends Step = Step>
   extends Partial<
-    Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection'>
+    Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection' | 'broken'>
   > {
   /** The stage shows its steps, and the moves between them. */
   readonly player?: StepPlayer<S> | null;

@@ -6,7 +6,7 @@ import { Stage, type StageProps } from '../picture/stage/Stage';
 import { useAppState, useAppStore } from '../store';
 import { useReducedMotion } from './layout/document-hooks';
 
-interface RunStageProps extends Pick<StageProps, 'view' | 'selection' | 'onSelect'> {
+interface RunStageProps extends Pick<StageProps, 'view' | 'selection' | 'onSelect' | 'onPoint' | 'onMenu'> {
   readonly trace: Trace;
   /** The instant to show; by default the play head's. */
   readonly at?: Microseconds;

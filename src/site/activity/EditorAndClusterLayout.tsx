@@ -44,7 +44,6 @@ export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
         </section>
         <div className="story__pictures">
           <StagePane
-            onPoint={isClass ? undefined : () => undefined}
             // A class makes the servers' decisions itself, so the picture must not show them.
             view={{ ...view, isQuestion: isClass }}
           />

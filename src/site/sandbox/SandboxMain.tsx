@@ -27,7 +27,7 @@ export function SandboxMain({ back, step, view }: SandboxMainProps) {
   const [pointed, point] = usePointing(useAppState(({ session }) => session.run));
   return (
     <main className={recorded ? 'sandbox sandbox--recorded' : 'sandbox'}>
-      <StagePane view={view} onPoint={point} hasViolationBadge={recorded} />
+      <StagePane view={view} onPoint={point} tellsViolations={recorded} />
       <SandboxWords back={back} step={step} pointed={pointed} />
       <div className="sandbox__actions">{recorded ? <Recording /> : <QuickActions />}</div>
     </main>

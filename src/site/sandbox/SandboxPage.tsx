@@ -28,7 +28,6 @@ import {
   useMeasuredPageLayout,
   usePageLayout,
 } from '../../views/layout/layout-hooks';
-import { SelectionActionBar } from '../../views/SelectionActionBar';
 import { PlayerOverlays } from '../overlays/PlayerOverlays';
 import { ChapterSandbox } from './ChapterSandbox';
 import { type ChapterSandboxSettings, IN_WORDS } from './chapter-sandbox-settings';
@@ -128,7 +127,6 @@ function Panes({ back, taken }: PanesProps) {
       )}
       {isComparing ? null : <Drawers />}
       <footer ref={foot} className="page__foot">
-        {narrow && isComparing ? <SelectionActionBar /> : null}
         {narrow || isComparing ? <TimelinePane /> : <TimeBar hasTimeline={hasTimeline} />}
       </footer>
       <PlayerOverlays tellsViolations={!recorded && !isComparing} />
@@ -151,7 +149,6 @@ function PageBox({ parts, children }: PageBoxProps) {
     ...parts,
     'page--off': useFrameSelector(useCallback((frame: Frame) => frame.options.off.length > 0, [])),
     'page--watch': useAppState(hasBreakpointsOrLoop),
-    'page--strip': useAppState(({ view }) => view.selection !== null) && parts['page--beside'],
     'page--panel': useAppState((state) => state.view.panel !== null),
     'page--sheet': useAppState(({ view: { panel } }) => panel !== null && !isModalPanel(panel)),
   }).flatMap(([name, isThere]) => (isThere ? [name] : []));

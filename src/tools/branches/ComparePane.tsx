@@ -13,10 +13,9 @@ import { latestViolationAt, useAppState, useAppStore } from '../../store';
 import { useThrottledFrame } from '../../store/playback/synced-frame-source';
 import { Button, useSize } from '../../ui';
 import { useNarrator } from '../../views/explain/load-narrator';
-import { usePageLayout } from '../../views/layout/layout-hooks';
 import { RunStage } from '../../views/RunStage';
-import { SelectionActionBar } from '../../views/SelectionActionBar';
 import { ViolationBadge } from '../../views/safety/ViolationBadge';
+import { useStageMenu } from '../../views/useStageMenu';
 import { type ComparedBranch, useBranchOrder, useComparedBranch, useDivergence } from './compared-branch';
 import { useBranchName } from './useBranchName';
 
@@ -45,7 +44,7 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
   const both = { differences, together };
   const [first, second] = useBranchOrder()(
     <Half {...both} trace={trace} source={here} frame={a} name={nameOf(current)}>
-      <ActiveBranchControls />
+      <span className="quiet">{texts.onStage}</span>
     </Half>,
     <Half {...both} trace={compared.trace} source={compared.source} frame={b} name={nameOf(compared.branch)}>
       <Button onClick={goOver}>{texts.swap}</Button>
@@ -58,14 +57,6 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
       {second}
     </section>
   );
-}
-
-/** Marks the active branch and shows the commands for the selection. Phones have those in the bottom toolbar. */
-function ActiveBranchControls() {
-  const { onStage } = useTexts(PLAYBACK_TOOL_TEXTS).beside;
-  const { form } = usePageLayout();
-  const isSelected = useAppState((state) => state.view.selection !== null);
-  return isSelected && form !== 'narrow' ? <SelectionActionBar /> : <span className="quiet">{onStage}</span>;
 }
 
 /** Both tables show the same columns, starting where the logs diverge. */
@@ -91,17 +82,26 @@ function Half({ trace, source, frame, differences, name, together, children }: H
   const store = useAppStore();
   const selection = useAppState((state) => state.view.selection);
   const violation = latestViolationAt(trace, frame.time);
+  const isOnStage = source === store.frames;
+  const { handlers, menu } = useStageMenu();
   const marks = differences.map(({ server }) => `differs-${server}`).join(' ');
   return (
-    <section className={`beside-half ${marks}${source === store.frames ? ' is-on-stage' : ''}`} aria-label={name}>
+    <section className={`beside-half ${marks}${isOnStage ? ' is-on-stage' : ''}`} aria-label={name}>
       <div className="beside-half__head">
         <h2>{name}</h2>
         {violation === null ? null : <ViolationBadge violation={violation} />}
         {children}
       </div>
       <div className="beside-half__stage">
-        <RunStage trace={trace} view={VIEW} selection={selection} onSelect={store.select} />
+        <RunStage
+          trace={trace}
+          view={VIEW}
+          selection={selection}
+          onSelect={store.select}
+          {...(isOnStage && handlers)}
+        />
       </div>
+      {menu}
       <Logs trace={trace} frame={frame} differences={differences} name={name} together={together} />
     </section>
   );

@@ -1,13 +1,16 @@
 import { useCallback, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { INSPECTOR_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useFrameSelector } from '../../store';
+import { type UiCommandId, useAppState, useFrameSelector } from '../../store';
 import { MessageInspector } from './MessageInspector';
 import { ServerInspector } from './ServerInspector';
 import './inspector.css';
 
+/** What a server's menu leaves out. */
+const NOT_IN_MENU: readonly UiCommandId[] = ['transfer', 'machine'];
+
 /** The full state of what was selected last, or else of the leader or a candidate. */
-export function Inspector() {
+export function Inspector({ commands = NOT_IN_MENU }: { readonly commands?: readonly UiCommandId[] }) {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const selection = useAppState((state) => state.view.selection);
@@ -23,7 +26,7 @@ export function Inspector() {
       {selection?.type === 'message' ? (
         <MessageInspector id={selection.key} />
       ) : id !== 0 ? (
-        <ServerInspector id={id} />
+        <ServerInspector id={id} commands={commands} />
       ) : (
         <div className="inspector__empty">
           <h2>{words.choose}</h2>

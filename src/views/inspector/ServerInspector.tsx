@@ -8,16 +8,29 @@ import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import { isRecord } from '../../engine/utils';
 import { INSPECTOR_TEXTS, useTexts } from '../../i18n';
 import { ServerBadge, TermChip } from '../../picture/marks/badges';
-import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../../store';
+import {
+  commandSuitsProtocol,
+  type StageSelection,
+  type UiCommandId,
+  uiCommandById,
+  useAppState,
+  useAppStore,
+  useFrameSelector,
+} from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
-import { Button, Icon } from '../../ui';
+import { Button } from '../../ui';
 import { RaftServerStateFields } from '../raft/RaftServerStateFields';
 import { InspectorField } from './InspectorField';
 import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
-import { type ServerActionButton, useServerActionButtons } from './useServerActionButtons';
 
 /** A server: what it does, and all its state. */
-export function ServerInspector({ id }: { readonly id: ServerId }) {
+export function ServerInspector({
+  id,
+  commands,
+}: {
+  readonly id: ServerId;
+  readonly commands: readonly UiCommandId[];
+}) {
   const select = useCallback((frame: Frame) => inspectorServerStateOf(frame, id), [id]);
   const state = useFrameSelector(select, isSameInspectorServerState);
   if (state === null) return null;
@@ -25,7 +38,11 @@ export function ServerInspector({ id }: { readonly id: ServerId }) {
     <>
       <Head state={state} />
       <State state={state} />
-      <Buttons id={id} />
+      <div className="inspector__buttons">
+        {commands.map((command) => (
+          <CommandButton key={command} id={command} server={id} />
+        ))}
+      </div>
     </>
   );
 }
@@ -103,39 +120,21 @@ function Head({ state }: { readonly state: InspectorServerState }) {
   );
 }
 
-/** What a server's menu leaves out. */
-function Buttons({ id }: { readonly id: ServerId }) {
-  const target = useMemo((): StageSelection => ({ type: 'server', id }), [id]);
-  return (
-    <div className="inspector__buttons">
-      {useServerActionButtons(['transfer', 'machine']).map((button) => (
-        <EntryButton key={button.id} button={button} target={target} />
-      ))}
-    </div>
-  );
-}
-
-interface EntryButtonProps {
-  readonly button: ServerActionButton;
-  readonly target: StageSelection;
-}
-
-function EntryButton({ button, target }: EntryButtonProps) {
-  const { id, icon, word } = button;
-  const { enabled, state, run } = useUiCommand(id, target);
+function CommandButton({ id, server }: { readonly id: UiCommandId; readonly server: ServerId }) {
   const store = useAppStore();
-  const { app, hints } = useTexts(INSPECTOR_TEXTS);
-  const words = app.server.buttons;
+  const suits = useAppState(({ session }) => commandSuitsProtocol(uiCommandById(id), session.trace.kit));
+  const target = useMemo((): StageSelection => ({ type: 'server', id: server }), [server]);
+  const { label, enabled, run } = useUiCommand(id, target);
   const act = () => {
-    // The panel of its clock is about the selected server.
+    // The server stays in view when it loses its leadership.
     store.select(target);
     run();
   };
-  return (
-    <Button icon={<Icon name={icon} size={15} />} disabled={!enabled} title={hints[id]} onClick={act}>
-      {words[word[state]]}
+  return suits ? (
+    <Button disabled={!enabled} onClick={act}>
+      {label}
     </Button>
-  );
+  ) : null;
 }
 
 /** What every server has, whatever its protocol. */

@@ -150,7 +150,7 @@ test('candidates in a minority are no split vote', () => {
 test('a write is lost once it is overwritten, and not before', () => {
   const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatch(/^Two leaders/);
-  expect(said(trace, 9300)).toBe('Your x←8 is lost: it was never committed, so S3 overwrote it.');
+  expect(said(trace, 9300)).toMatch(/^Your x←8 is lost, never committed\..* S3 overwrote it\./);
   expect(said(trace, 11_999)).toMatch(/^S3 leads/);
   expect(said(trace, 12_100)).toMatch(/^S5 is down/);
 });

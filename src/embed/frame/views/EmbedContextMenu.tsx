@@ -2,26 +2,16 @@ import type { UiCommandId } from '../../../store';
 import { StageMenu, type StageMenuProps } from '../../../views/StageMenu';
 import { useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
+import { SERVER_COMMANDS } from './server-commands';
 
 export type EmbedContextMenuProps = Pick<StageMenuProps, 'state' | 'onClose'>;
 
-/** What the reader may do to a server or a message. An embed has no search, so nothing is left to that. */
+/** What the reader may do to a server or a message. */
 export function EmbedContextMenu(props: EmbedContextMenuProps) {
   const { allow } = useEmbedState(({ options }) => options);
   const allowed = (...ids: UiCommandId[]) => ids.filter((id) => isCommandPermitted(id, allow));
   const commands = {
-    server: allowed(
-      'crash',
-      'freeze',
-      'expireTimer',
-      'isolate',
-      'refuse',
-      'transfer',
-      'membership',
-      'compact',
-      'wipe',
-      'machine',
-    ),
+    server: allowed(...SERVER_COMMANDS),
     message: allowed('drop', 'duplicate', 'deliver'),
   };
   return <StageMenu {...props} commands={commands} />;

@@ -10,12 +10,13 @@ import { Inspector } from '../../../views/inspector/Inspector';
 import { LazyExplanationPane } from '../../../views/why/LazyExplanationPane';
 import { useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
+import { SERVER_COMMANDS } from './server-commands';
 
 const SafetyPane = lazyComponent<object>(async () => (await import('../../../tools/panels/SafetyPanel')).SafetyPanel);
 
 const VIEWS: Partial<Record<EmbedView, () => ReactNode>> = {
   spacetime: Spacetime,
-  inspector: () => <Inspector />,
+  inspector: () => <Inspector commands={SERVER_COMMANDS} />,
   why: () => <LazyExplanationPane />,
   clients: () => <RecentOperations count={4} />,
   safety: () => <SafetyPane />,

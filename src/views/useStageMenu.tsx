@@ -1,0 +1,67 @@
+import './stage-pane.css';
+import { useEffect, useState } from 'react';
+import type { StageProps } from '../picture/stage/Stage';
+import { useAppStore } from '../store';
+import type { Rect } from '../ui';
+import { usePageLayout } from './layout/layout-hooks';
+import { StageMenu, type StageMenuProps, type StageMenuState } from './StageMenu';
+
+const COMMANDS: StageMenuProps['commands'] = {
+  server: [
+    'crash',
+    'freeze',
+    'expireTimer',
+    'isolate',
+    'refuse',
+    'readHere',
+    'membership',
+    'compact',
+    'wipe',
+    'inspector',
+  ],
+  message: ['drop', 'duplicate', 'deliver', 'inspector'],
+};
+
+/** The menu that a click on a server or a message opens, and the handlers that the stage needs for it. */
+export function useStageMenu(onPoint?: StageProps['onPoint']) {
+  const store = useAppStore();
+  const [state, setState] = useState<StageMenuState | null>(null);
+  const placeBy = usePageLayout().form === 'narrow' ? atFoot : beside;
+  useSelectionEndsWithAction();
+  const handlers: Pick<StageProps, 'onSelect' | 'onPoint' | 'onMenu'> = {
+    onSelect: store.pick,
+    onPoint: (mark, pressed) => {
+      onPoint?.(mark, pressed);
+      const target = store.getState().view.selection;
+      if (pressed && target) setState({ target, anchor: placeBy(pressed), isPassive: true });
+    },
+    onMenu: (target, anchor) => setState({ target, anchor: placeBy(anchor) }),
+  };
+  const menu = state && <StageMenu state={state} commands={COMMANDS} onClose={() => setState(null)} />;
+  return { handlers, menu };
+}
+
+/** About the size of a server's menu, in pixels. */
+const MENU = { width: 240, height: 350 };
+
+const atFoot = (): Rect => ({ left: 0, top: window.innerHeight, width: 0, height: 0 });
+
+/** Beside a mark, and no lower than it, to stay clear of the sentence. */
+function beside({ left, top, width, height }: Rect): Rect {
+  const isLeft = left + width + MENU.width > window.innerWidth;
+  const x = isLeft ? left - MENU.width : left + width + 8;
+  return { left: x, top: Math.max(48, top + height - MENU.height), width: 0, height: 0 };
+}
+
+/** An open panel keeps the selection that it is about. So do the number keys, which are followed by more keys. */
+function useSelectionEndsWithAction(): void {
+  const store = useAppStore();
+  useEffect(
+    () =>
+      store.subscribe(({ session, view: { selection, panel } }, before) => {
+        const hasActed = session.run.actions.at(-1) !== before.session.run.actions.at(-1);
+        if (hasActed && panel === null && selection?.type === 'server' && !selection.isByKey) store.select(null);
+      }),
+    [store],
+  );
+}
