@@ -21,6 +21,7 @@ const QUICK = [
   'class',
   'figure',
   'tour',
+  'book',
   'board',
   'own-protocol',
 ].map((name) => `${name}.spec.ts`);

@@ -29,6 +29,8 @@ async function check(page: Page, what: string, scope?: AxeScope): Promise<void> 
 const PAGES = [
   '#home',
   '#learn',
+  '#games',
+  '#reference',
   '#story=leader-election&cue=vote',
   '#challenges',
   '#summary=voted-for',

@@ -34,7 +34,7 @@ test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticke
   await expect(page.getByRole('link', { name: 'See it in the tour' })).toHaveAttribute('href', '#story=tour&cue=votes');
   await button(page, 'Next puzzle').click();
   await expect(sentence(page)).toContainText('Lose a committed word.');
-  await page.getByRole('button', { name: /^Break it/ }).click();
+  await page.getByRole('button', { name: /^Puzzles/ }).click();
   await expect(page.getByText('1. Two votes (solved)')).toBeVisible();
 });
 

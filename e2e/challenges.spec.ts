@@ -72,8 +72,7 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
 
 test('a level of “Be a server” by keyboard: two votes break the term, taken back, and passed', async ({ page }) => {
   await presetSettings(page, { motion: 'reduce' });
-  await page.goto('./#challenges');
-  await page.getByRole('link', { name: 'Be a server' }).press('Enter');
+  await page.goto('./#levels');
   await page.getByRole('link', { name: 'Two candidates', exact: true }).press('Enter');
   await page.getByRole('button', { name: 'Vote for it' }).press('Enter');
   await expect(page.getByRole('group', { name: 'S4 wants your vote in term 1.' })).toBeFocused();

@@ -20,19 +20,15 @@ async function haveRead(page: Page, count: number): Promise<void> {
 test('the first page goes on, and the tours lead to a test and its mistakes', async ({ page }) => {
   await emulateReducedMotion(page);
   await haveRead(page, 2);
-  await page.evaluate(() => localStorage.setItem('raftarium.practice', '{"version":1}'));
   await page.goto('./#home');
-  await page.getByRole('link', { name: 'Raft at work', exact: true }).click();
+  await page.getByRole('link', { name: 'Go on: No answer', exact: true }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
 
   await page.goto('./#story=partition&cue=down');
   await page.getByRole('button', { name: 'It is deleted' }).click();
   await expect(page.getByText('You were right.')).toBeVisible();
-  await page.goto('./#story=tour-3&cue=end');
-  await page.getByRole('button', { name: 'Raft on one page' }).click();
-  await expect(page.getByRole('link', { name: 'Test yourself' })).toBeVisible();
-  await page.getByRole('link', { name: 'Learn' }).first().click();
-  await expect(page.getByText('You have finished 3 of the 3 tours.')).toBeVisible();
+  await page.goto('./#story=tour-3&cue=swap-closing');
+  await page.getByRole('link', { name: 'Skip to “Raft on one page”' }).click();
   await page.getByRole('link', { name: 'Test yourself', exact: true }).click();
   const heading = page.getByRole('heading', { level: 1 });
   for (let question = 1; question <= 10; question++) {
@@ -43,12 +39,11 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   }
   await expect(heading).toHaveText(/^\d of 10 right$/);
   await expect(page.getByRole('heading', { level: 2 })).toHaveCount(5);
-  const mistakes = await page.locator('.quiz__lesson').count();
 
   await page.getByRole('link', { name: 'See why: Raft in ten minutes' }).first().click();
   await expect(page.locator('#narration')).toContainText('a majority is enough');
-  await page.getByRole('link', { name: `Practise: ${mistakes} due` }).click();
-  await expect(page.getByRole('link', { name: `Practise / 1 of ${Math.min(mistakes, 5)}` })).toBeVisible();
+  await page.getByRole('link', { name: 'Go on: No answer' }).click();
+  await expect(page).toHaveURL(/#story=tour-3&cue=no-answer$/);
 });
 
 test('on a phone, a quiz has its answers in sight, and the logs are there in words', async ({ page }) => {
@@ -68,23 +63,11 @@ test('on a small phone, an exercise opens with its answers in sight', async ({ p
   }
 });
 
-test('the exercises of a tour lead to one another and back, and a rule that is off has its sign', async ({ page }) => {
-  await emulateReducedMotion(page);
-  await page.goto('./#learn');
-  await page
-    .getByRole('link', { name: /^More exercises/ })
-    .last()
-    .click();
+test('an exercise says which rule is off, and its older address still opens', async ({ page }) => {
+  await page.goto('./#challenge=twice&v=2');
   await expect(page.locator('.tour__off')).toContainText('Retried commands run only once');
-  await guess(page);
-  await page.getByRole('button', { name: 'Next exercise' }).click();
-  await expect(page).toHaveURL(/#challenge=stale-read&v=1&tour=tour-3$/);
+  await page.goto('./#challenge=stale-read&v=1&tour=tour-3');
   await expect(page.locator('.tour__off')).toContainText('Leaders check before they answer');
-  await page.goto('./#challenge=joint-majority&v=1&tour=tour-3');
-  await expect(page.getByText('by joint consensus')).toBeVisible();
-  await guess(page);
-  await page.getByRole('button', { name: 'Back to the tours' }).click();
-  await expect(page).toHaveURL(/#learn$/);
 });
 
 test('at 200 % zoom, a prediction leaves the servers in sight', async ({ page }) => {

@@ -147,7 +147,7 @@ test('in a sandbox the reader may do anything, and a link opens the same', async
   await expect(leaders(figure)).toHaveCount(2);
   await button(figure, 'Heal').click();
   await button(figure, 'Crash S3').click();
-  await figure.getByRole('link', { name: 'Open in the sandbox' }).click();
+  await figure.getByRole('link', { name: 'Open in free play' }).click();
   await expect(page.locator('#root').getByRole('button', { name: /^S3, crashed/ })).toBeVisible();
 });
 

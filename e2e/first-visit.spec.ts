@@ -78,7 +78,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await live.getByRole('button', { name: 'Send this run to a friend' }).click();
   await expect(live.getByRole('button', { name: 'Link copied' })).toBeVisible();
   const link = await page.evaluate('navigator.clipboard.readText()');
-  await page.getByRole('button', { name: 'Open the sandbox' }).click();
+  await page.getByRole('button', { name: 'Open in free play' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);
@@ -333,14 +333,16 @@ test('from page to page nothing is lost', async ({ page }) => {
   await page.getByRole('button', { name: 'Take over this cluster' }).click();
   await page.getByRole('link', { name: 'Back to the question' }).click();
   await expect(question).toBeVisible();
-  await page.getByRole('link', { name: 'Play' }).click();
+  await page.getByRole('link', { name: 'Play', exact: true }).click();
+  await page.getByRole('link', { name: /^Free play/ }).click();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
   await expect.poll(() => page.url()).toBe(address);
   await page.keyboard.press('Control+z');
   await expect(serverLocator(page, 2)).not.toHaveAccessibleName(/crashed/);
 
   await page.getByRole('link', { name: 'Raftarium' }).click();
-  await page.getByRole('link', { name: /^Try it out/ }).click();
+  await page.getByRole('link', { name: /^Play Crash/ }).click();
+  await page.getByRole('link', { name: /^Free play/ }).click();
   await expect(page.getByRole('group', { name: 'Playback' })).toBeVisible();
 });
 

@@ -35,8 +35,7 @@ const SENTENCES = /^[\w“].*[.?!]$/;
 test('a chapter, a crash, steps and writes are announced in whole sentences', async ({ page }) => {
   await recordAnnouncements(page);
   await presetSettings(page, { motion: 'reduce' });
-  await goTo(page, '#learn');
-  await page.locator('summary', { hasText: 'Clients, snapshots and members' }).press('Enter');
+  await goTo(page, '#reference');
   await page.getByRole('link', { name: /The leader crashes/ }).press('Enter');
   await expect(page.getByRole('heading', { level: 1, name: 'The leader crashes' })).toBeFocused();
 

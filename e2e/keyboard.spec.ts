@@ -299,9 +299,9 @@ test('a key pressed while a chapter gives way to its lecture is for the lecture'
 });
 
 test('a search that begins while the sandbox loads gets its words, and the cluster none', async ({ page }) => {
-  await page.goto('./#learn');
+  await page.goto('./#games');
   const bring = await delayRequests(page, chunkNamed('SandboxPage'));
-  await page.getByRole('link', { name: 'Play', exact: true }).press('Enter');
+  await page.getByRole('link', { name: /^Free play/ }).press('Enter');
   await expect(page.getByText('Loading…')).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.keyboard.type('why two leaders');

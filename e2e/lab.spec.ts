@@ -20,7 +20,8 @@ const lengthOf = async (page: Page): Promise<number> => ((await curve(page).getA
 
 test('Figure 16 grows, can be paused and resumed, and a point of it opens as a run', async ({ page }) => {
   await page.goto('./#home');
-  await page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name: 'Lab' }).click();
+  await page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name: 'Reference' }).click();
+  await page.getByRole('link', { name: /^Lab/ }).click();
   await page.getByRole('link', { name: /How much randomness/ }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('How much randomness');
   await expect(page.locator('.plot__paper').first()).toBeVisible();

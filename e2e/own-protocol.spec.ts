@@ -13,7 +13,7 @@ test('its mistake is found, and its run opens elsewhere after a click', async ({
   await page.getByRole('button', { name: 'Find what goes wrong' }).click();
   await expect(page.locator('.write__outcome')).toContainText('This promise is broken', { timeout: 60_000 });
   await expect(leaders(page)).toHaveCount(2, { timeout: 30_000 });
-  await page.getByRole('button', { name: 'Open in the sandbox' }).click();
+  await page.getByRole('button', { name: 'Open in free play' }).click();
   await expect(page).toHaveURL(/#protocol=own&run=/);
 
   const other = await (await browser.newContext()).newPage();

@@ -1,8 +1,8 @@
-/** A student on her phone, over four days. She believes that the longer log wins. */
+/** A student on her phone, over several days. She believes that the longer log wins. */
 import type { Page } from '@playwright/test';
 import { TOUR_OUTLINE } from '../src/content/tour-outline.ts';
 import { accessibilityViolations } from './axe.ts';
-import { emulateReducedMotion, expect, test } from './helpers.ts';
+import { chooseFromMenu, emulateReducedMotion, expect, test } from './helpers.ts';
 
 test.use({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true });
 
@@ -22,10 +22,9 @@ const laterTermWins: Belief = (candidate, own) =>
   candidate.term === own.term ? candidate.index >= own.index : candidate.term > own.term;
 
 /** Reads the turn from the picture's description, and votes. After a miss she takes her vote back. */
-async function vote(page: Page, belief: Belief): Promise<{ asked: string; isRight: boolean }> {
+async function vote(page: Page, belief: Belief): Promise<{ request: string; isRight: boolean }> {
   await expect(button(page, 'Yes')).toBeInViewport({ ratio: 1 });
-  const asked = await page.locator('.tour__sentence').innerText();
-  const you = /You are (\w+)/.exec(asked)?.[1];
+  const you = /what (\w+) knows/.exec((await page.locator('.stage-svg').textContent()) ?? '')?.[1];
   const request = await page.getByText(new RegExp(`^RequestVote from \\w+ to ${you},`)).innerText();
   const [index, term] = /last: entry (\d+), term (\d+)/.exec(request)?.slice(1).map(Number) ?? [];
   const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: you, exact: true }) });
@@ -38,7 +37,7 @@ async function vote(page: Page, belief: Belief): Promise<{ asked: string; isRigh
     await button(page, 'Take it back').tap();
     await button(page, grants ? 'No' : 'Yes').tap();
   }
-  return { asked, isRight };
+  return { request, isRight };
 }
 
 async function beginDay(page: Page, day: number, address: string): Promise<void> {
@@ -49,7 +48,7 @@ async function beginDay(page: Page, day: number, address: string): Promise<void>
 
 /** Answers the turns of one session, and puts off the other exercises. */
 async function practise(page: Page, belief: Belief) {
-  await link(page, /^Practise: \d+ due$/).tap();
+  await link(page, 'Practise for five minutes').tap();
   const votes = [];
   const end = page.locator('.practice-end');
   for (let place = 1; ; place++) {
@@ -77,40 +76,32 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
     else await page.locator('.controls__next').tap();
   }
   await expect(page).toHaveURL(new RegExp(`cue=${steps.at(-1)}$`));
-  const caught = missesIn(first);
-  expect(caught).toBeGreaterThan(0);
-  await page.goto('./#learn');
-  await expect(link(page, 'Read: Longest wins? (done)')).toBeVisible();
-  await expect(link(page, 'Decide: Longest wins? (missed)')).toBeVisible();
-  await expect(link(page, `Practise: ${caught} due`)).toBeInViewport();
+  expect(missesIn(first)).toBeGreaterThan(0);
 
-  await beginDay(page, 2, '#home');
+  await beginDay(page, 2, '#learn');
+  await expect(link(page, 'Go on: On a majority?')).toBeInViewport();
   const second = await practise(page, longerLogWins);
-  expect(second[0].isRight).toBe(false);
-  expect(missesIn(second)).toBe(2 * caught);
-  await expect(page.getByRole('heading', { name: /still due\.$/ })).toBeVisible();
+  expect(missesIn(second)).toBe(2);
+  await expect(page.getByRole('heading', { name: 'Done for today.' })).toBeVisible();
   await expect(link(page, 'Longest wins?')).toHaveAttribute('href', '#story=tour-2&cue=longest');
   expect(await accessibilityViolations(page)).toEqual([]);
-
-  await beginDay(page, 3, '#home');
-  const third = await practise(page, laterTermWins);
-  expect(third.length).toBeGreaterThanOrEqual(caught);
-  expect(missesIn(third)).toBe(0);
-
-  await beginDay(page, 4, '#home');
-  const fourth = await practise(page, laterTermWins);
-  expect(fourth).toHaveLength(caught);
-  expect(missesIn(fourth)).toBe(0);
-  const returns = [first.find(({ isRight }) => !isRight), second[0], third[0]].map((one) => one?.asked);
-  expect(new Set(returns).size).toBe(3);
-  expect(fourth[0].asked).not.toBe(third[0].asked);
   await page.goto('./#learn');
-  await expect(link(page, 'Decide: Longest wins? (done)')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'How servers agree' })).toBeVisible();
+  await expect(link(page, 'Practise for five minutes')).toHaveCount(0);
+
+  await beginDay(page, 3, '#learn');
+  const third = await practise(page, laterTermWins);
+  await beginDay(page, 4, '#learn');
+  const fourth = await practise(page, laterTermWins);
+  expect([third[0].isRight, fourth[0].isRight]).toEqual([true, true]);
+  expect(fourth[0].request).not.toBe(third[0].request);
+  await beginDay(page, 5, '#practise');
+  await expect(page.getByRole('heading', { name: 'Nothing to practise today.' })).toBeVisible();
 });
 
 test('she explains a part, marks her own answer, and takes it to another device', async ({ page }) => {
-  await page.goto(`./#story=tour&cue=${TOUR_OUTLINE[0].steps.at(-1)}`);
-  await link(page, 'Explain it').tap();
+  await page.goto('./#story=tour&cue=end');
+  await chooseFromMenu(page, 'Exercises', 'Explain it', 'The problem');
   const field = page.getByRole('textbox', { name: /^Why is it not enough to keep copies/ });
   await field.fill('A <b>crashed</b> server misses writes.');
   await expect(page.getByRole('checkbox')).toHaveCount(0);
@@ -119,8 +110,8 @@ test('she explains a part, marks her own answer, and takes it to another device'
   await button(page, 'Compare').tap();
   await page.getByRole('checkbox', { name: /misses writes/ }).check();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await link(page, 'Read on').tap();
-  await expect(page).toHaveURL(/#story=tour&cue=raft$/);
+  await button(page, 'Back to “Promises”').tap();
+  await expect(page).toHaveURL(/#story=tour&cue=end$/);
 
   await page.goto('./#learn');
   const download = page.waitForEvent('download');
@@ -128,17 +119,18 @@ test('she explains a part, marks her own answer, and takes it to another device'
   const file = await (await download).path();
   await page.evaluate(() => localStorage.clear());
   await page.reload();
-  await expect(link(page, 'Explain: The problem')).toBeVisible();
+  await expect(link(page, 'Begin')).toBeVisible();
   await page.locator('input[type="file"]').setInputFiles(file);
-  await link(page, 'Explain: The problem (done)').tap();
+  await expect(link(page, 'Go on: Entries')).toBeVisible();
+  await page.goto('./#explain=tour/server');
   await expect(page.getByText('A <b>crashed</b> server misses writes.')).toBeVisible();
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
 });
 
 test('the address of "My mistakes" leads to practice, with the mistakes that were stored before', async ({ page }) => {
   await page.goto('./#quiz=mistakes');
-  await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Nothing to practise today.' })).toBeVisible();
   await page.evaluate(() => localStorage.setItem('raftarium.missed-turns', '["tour-2/turn-vote"]'));
   await page.reload();
-  await expect(page.locator('.tour__sentence')).toContainText('asks for your vote');
+  await expect(page.locator('#narration')).toContainText('asks for your vote');
 });

@@ -102,10 +102,7 @@ test.describe('on a screen of 1280 × 720', () => {
   test('a whole chapter by keyboard: each key advances, and the button never moves', async ({ page }) => {
     const said = await saidIn('leader-election', 'en');
     await emulateReducedMotion(page);
-    await page.goto('./');
-    await page.getByRole('link', { name: 'Learn', exact: true }).click();
-    await page.getByRole('heading', { name: 'Majorities and elections' }).click();
-    await page.getByRole('link', { name: /Leader election/ }).click();
+    await page.goto('./#story=leader-election');
     const next = page.getByRole('button', { name: 'Next', exact: true });
     await expectStep(page, said[0], 0);
     const place = await next.boundingBox();
@@ -116,17 +113,16 @@ test.describe('on a screen of 1280 × 720', () => {
       if (!(await isAsking(page))) expect(await next.boundingBox()).toEqual(place);
       await pressNext(page, i);
     }
-    expect(await page.getByRole('button', { name: 'Next chapter' }).boundingBox()).toEqual(place);
+    expect(await page.getByRole('button', { name: 'Next: A leader' }).boundingBox()).toEqual(place);
     for (const [i, position] of [...said.entries()].reverse().slice(1, 4)) {
       await page.keyboard.press('ArrowLeft');
       await expectStep(page, position, i);
     }
     await page.keyboard.press('End');
     await page.keyboard.press('Space');
-    await expectStep(page, (await saidIn('split-votes', 'en'))[0], 0);
-    await chooseFromMenu(page, /^Split votes/, 'All chapters');
-    await expect(page.getByRole('heading', { name: 'Split votes', level: 2 })).toBeVisible();
-    await expect(page.getByRole('link', { name: /Leader election.*Finished/ })).toBeVisible();
+    await expect(page).toHaveURL(/#story=tour&cue=raft$/);
+    await chooseFromMenu(page, /^Raft in ten minutes/, 'Contents');
+    await expect(page.getByRole('link', { name: 'Go on: A leader' })).toBeVisible();
   });
 
   test('it plays to the next step by itself, and Back returns exactly', async ({ page }) => {
@@ -245,7 +241,8 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectStep(page, said[said.length - 1], said.length - 1);
     await page.mouse.click(box.x + 4, box.y + box.height / 2);
     await expectStep(page, said[0], 0);
-    await chooseFromMenu(page, /^Split votes/, 'Choose a chapter', /Log replication/);
+    await chooseFromMenu(page, /^Split votes/, 'Reference');
+    await page.getByRole('link', { name: /^Log replication/ }).click();
     await expectStep(page, (await saidIn('log-replication', 'en'))[0], 0);
     await page.getByRole('button', { name: '中文界面' }).click();
     const [first] = await saidIn('log-replication', 'zh-CN');
@@ -264,7 +261,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await openPage(page, '#story=consistency-check');
     await page.keyboard.press('End');
-    await expect(page.locator('.try a')).toBeVisible();
+    await expect(page.getByRole('button', { name: '练习' })).toBeVisible();
     const bottom = await page.locator('.try').evaluate((ways) => ways.getBoundingClientRect().bottom);
     const top = await page.getByRole('slider').evaluate((line) => line.getBoundingClientRect().top);
     expect(top - bottom).toBeGreaterThanOrEqual(4);
@@ -272,8 +269,8 @@ test.describe('on a screen of 1280 × 720', () => {
 
   test('a link to a missing chapter or step explains the problem', async ({ page }) => {
     await page.goto('./#story=nobody');
-    await expect(page.getByRole('status')).toHaveText(/names a chapter that does not exist/);
-    await expect(page.locator('a[href^="#story="]')).not.toHaveCount(0);
+    await expect(page.getByRole('heading')).toHaveText(/names a chapter that does not exist/);
+    await page.getByRole('link', { name: 'Reference' }).click();
     for (const { id } of CHAPTER_SYLLABUS) await expect(page.locator(`a[href^="#story=${id}"]`).first()).toBeAttached();
     await openPage(page, '#story=split-votes&cue=nonsense');
     await expect(page.getByText(/This chapter has no such step/)).toBeVisible();
@@ -357,6 +354,8 @@ test('axe finds nothing on the first page, in the list and in the story in any t
   for (const hash of [
     '#home',
     '#learn',
+    '#games',
+    '#reference',
     '#story=leader-election&cue=counted',
     '#story=earlier-terms&cue=off-commit',
     '#story=many-groups&cue=spread',
@@ -377,7 +376,7 @@ test.describe('on a phone, in Chinese', () => {
 
   test('axe finds nothing there, and nothing scrolls sideways', async ({ page }) => {
     await presetSettings(page, { language: 'zh-CN', theme: 'dark', motion: 'reduce' });
-    for (const hash of ['#home', '#learn', '#story=log-replication&cue=commit']) {
+    for (const hash of ['#home', '#learn', '#games', '#reference', '#story=log-replication&cue=commit']) {
       await page.goto('about:blank');
       await page.goto(`./${hash}`);
       await expect(page.getByRole('heading').first()).toBeVisible();

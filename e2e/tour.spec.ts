@@ -86,8 +86,8 @@ test('the reader does the tour, and takes over', async ({ page }) => {
   await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
   await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
   await page.goBack();
-  await page.getByRole('link', { name: 'Now you break it' }).click();
-  await expect(page).toHaveURL(/#puzzle=two-votes$/);
+  await page.getByRole('button', { name: 'Now you break it' }).click();
+  await expect(page).toHaveURL(/#puzzle=two-votes&from=tour-2\/entries$/);
 });
 
 test('it plays by itself, and opens as a text, which can be read', async ({ page }) => {
@@ -123,18 +123,19 @@ test('a missed turn is played, taken back, followed by another case, and offered
   await expect(page.getByText('You were right.')).toBeVisible();
 
   await page.goto('./#learn');
-  await expect(page.getByRole('link', { name: 'Decide: Longest wins? (missed)' })).toBeVisible();
-  await page.getByRole('link', { name: 'Practise: 1 due' }).click();
-  await expect(sentence(page)).toContainText(/^You are [P-R]\./);
+  await expect(page.locator('.button--primary')).toHaveText('Go on: Longest wins?');
+  await page.getByRole('link', { name: 'Practise for five minutes' }).click();
+  await expect(page.locator('#narration')).toContainText('A candidate asks for your vote.');
 });
 
-test('a term in bold opens its line, and "More on this" leads to its step and back', async ({ page }) => {
+test('a term in bold opens its line, and a chapter that was opened from a step leads back to it', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=log-matching');
   await page.getByRole('button', { name: 'Log Matching' }).click();
   await expect(page.getByRole('dialog')).toContainText('they are equal up to there');
   await page.keyboard.press('Escape');
-  await page.getByRole('link', { name: /^More on this/ }).click();
+  await expect(page.getByRole('link', { name: /^More on this/ })).toHaveCount(0);
+  await page.goto('./#story=consistency-check&cue=matching&from=tour-2/log-matching');
   await expect(sentence(page)).toContainText('they agree on all before');
   await page.keyboard.press('ArrowLeft');
   await page.reload();

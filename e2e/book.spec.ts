@@ -1,0 +1,136 @@
+/** The book: its contents, the dark button, and what the end of a part offers. */
+import type { Page } from '@playwright/test';
+import { BOOK } from '../src/content/book.ts';
+import { accessibilityViolations } from './axe.ts';
+import { answersIn, guess } from './exercises.ts';
+import { chooseFromMenu, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+
+const dark = (page: Page) => page.locator('.button--primary');
+const sentence = (page: Page) => page.locator('.tour__sentence');
+const hashOf = (page: Page) => new URL(page.url()).hash.slice(1);
+
+const SOLUTIONS: Readonly<Record<string, string>> = {
+  'two-votes': '12 32',
+  'anybody-leads': 'w1 12 32',
+  'figure-8': 'w1 32 w3 12 12 32 32',
+  'stale-read': '23 w2 23 r1',
+};
+
+async function solvePuzzle(page: Page, id: string): Promise<void> {
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().press('Enter');
+  for (const [i, [kind, server]] of SOLUTIONS[id].split(' ').entries()) {
+    if (kind === 'w') await press(`Write at S${server}`);
+    else if (kind === 'r')
+      for (const name of [new RegExp(`^Let S${server} `), `Read from S${server}`]) await press(name);
+    else for (const name of [`^Let S${kind} `, `^S${kind} .* S${server}`]) await press(new RegExp(name));
+    await expect(page).toHaveURL(new RegExp(`moves=(\\w+-){${i}}\\w+`));
+  }
+  await dark(page).click();
+  await page.getByRole('button', { name: /^1\. / }).click();
+}
+
+/** Takes the first answer that she has not found wrong, or else presses the dark button. */
+async function goOn(page: Page): Promise<void> {
+  const answer = answersIn(page).and(page.locator(':not(.is-wrong)'));
+  await answer.or(dark(page)).first().click();
+}
+
+test('the dark button leads through all parts and their exercises to the summary and the test @slow', async ({
+  page,
+}) => {
+  test.setTimeout(900_000);
+  await emulateReducedMotion(page);
+  await page.goto('./#learn');
+  await dark(page).click();
+  const met = new Set<string>();
+  for (let presses = 0; hashOf(page) !== 'summary'; presses++) {
+    expect(presses).toBeLessThan(500);
+    const before = hashOf(page);
+    const fields = new URLSearchParams(before);
+    const [puzzle, written] = [fields.get('puzzle'), fields.get('explain')];
+    met.add(
+      puzzle ? `puzzle/${puzzle}` : written ? `written/${written}` : `${fields.get('story')}/${fields.get('cue')}`,
+    );
+    if (puzzle) await solvePuzzle(page, puzzle);
+    if (written) {
+      await page.getByRole('textbox').fill('Because majorities overlap.');
+      await dark(page).click();
+    }
+    const place = hashOf(page);
+    await goOn(page);
+    await expect.poll(() => hashOf(page), { intervals: [20] }).not.toBe(place);
+    // Another page takes a moment to replace this one.
+    if (hashOf(page).split('&')[0] !== place.split('&')[0]) await page.waitForLoadState('networkidle');
+    if (hashOf(page).startsWith('story=')) await expect(page.getByRole('slider')).toBeVisible();
+  }
+  const told = BOOK.flatMap(({ tour, steps, asides, ending, exercises }) => [
+    ...[...steps.filter((id) => !asides.includes(id)), ...(ending ? [ending] : [])].map((id) => `${tour}/${id}`),
+    ...exercises,
+  ]);
+  expect([...met].filter((place) => !place.endsWith('/null'))).toEqual([...new Set(told)]);
+
+  await page.getByRole('link', { name: 'Test yourself' }).and(dark(page)).click();
+  for (let question = 1; question <= 10; question++) {
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(`Question ${question} of 10`);
+    await guess(page);
+    await dark(page).click();
+  }
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ of 10 right$/);
+  await expect(dark(page)).toHaveText('Go on: Puzzles');
+  await page.goto('./#learn');
+  await expect(page.locator('.contents__mark', { hasText: 'read' })).toHaveCount(19);
+});
+
+test('the contents appear without a tour, with one dark button and no mark', async ({ page }) => {
+  await page.route(/\/assets\/(tour[.-]|load-lesson)/, () => undefined);
+  await page.goto('./#learn');
+  await expect(page.locator('.contents__part')).toHaveCount(19);
+  await expect(dark(page)).toHaveText(['Begin']);
+  await expect(page.locator('.contents__mark svg, .contents__picture svg')).toHaveCount(0);
+});
+
+test('the end of a part shows its rule, and all that it offers leads back to it', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#story=tour-2&cue=turn-late-2-answer');
+  await dark(page).click();
+  const rule = 'What is committed is in the log of every leader of a later term.';
+  await expect(sentence(page)).toHaveText(rule);
+  await expect(page.getByRole('heading', { name: 'Leader Completeness' })).toBeVisible();
+  await expect(dark(page)).toHaveText(['Explain it']);
+  expect(await accessibilityViolations(page)).toEqual([]);
+
+  await page.getByRole('link', { name: 'Aside: two close calls' }).click();
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuemax', '4');
+  await page.keyboard.press('End');
+  await page.getByRole('button', { name: 'Back to “Later leaders”' }).click();
+  await expect(sentence(page)).toHaveText(rule);
+
+  await chooseFromMenu(page, 'Exercises', /^Challenge/);
+  await guess(page);
+  await page.getByRole('button', { name: 'Back to “Later leaders”' }).click();
+  await page.getByRole('link', { name: 'Skip to “On disk”' }).click();
+  await expect(sentence(page)).toContainText('What must survive a crash?');
+
+  await page.goto('./#story=tour-2&cue=on-majority-closing');
+  await page.getByRole('link', { name: /^Go deeper/ }).click();
+  await expect(sentence(page)).toContainText('Figure 8 has five servers');
+  await page.reload();
+  await expect(sentence(page)).toContainText('Figure 8 has five servers');
+  await page.keyboard.press('End');
+  await expect(page).toHaveURL(/cue=e-safe&/);
+  await dark(page).click();
+  await expect(dark(page)).toHaveText('Now you break it');
+});
+
+test('a puzzle whose moves the hints have dictated is not solved @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#puzzle=two-votes');
+  const hint = page.getByRole('button', { name: /hint/i });
+  await expect(async () => {
+    await hint.click();
+    await expect(page.getByText(/S\d.*S\d/).and(page.locator('.board__hint'))).toBeVisible({ timeout: 1000 });
+  }).toPass();
+  await solvePuzzle(page, 'two-votes');
+  await page.goto('./#games');
+  await expect(page.getByRole('link', { name: '1 Two votes', exact: true })).toBeVisible();
+});
