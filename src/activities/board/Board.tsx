@@ -159,10 +159,13 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
               {hint?.type === 'words' || hint?.type === 'distance' ? texts.nextHint : texts.hint}
             </Button>
           )}
-          <Button variant={isOpen ? 'plain' : 'primary'} disabled={game.length === 0} onClick={() => back(0)}>
-            {texts.startOver}
-          </Button>
-          {puzzle.isDare && <Button onClick={onGiveUp}>{texts.dare.giveUp}</Button>}
+          {puzzle.isDare && isOpen ? (
+            <Button onClick={onGiveUp}>{texts.dare.giveUp}</Button>
+          ) : (
+            <Button variant={isOpen ? 'plain' : 'primary'} disabled={game.length === 0} onClick={() => back(0)}>
+              {texts.startOver}
+            </Button>
+          )}
           <Button
             variant="plain"
             className="board__count"

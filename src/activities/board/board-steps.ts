@@ -1,6 +1,5 @@
 /** The positions of a game as steps, so that the stage plays a move like any other step. */
 import { type Position, type Puzzle, withheldSince } from '../../engine/board';
-import { majoritySize } from '../../engine/cluster-model';
 import type { StagePart } from '../../engine/trace/step-subject';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
@@ -13,17 +12,28 @@ export interface BoardStep extends Step {
 /** Room for this many entries is kept from the start, so that the first writes move nothing. */
 const LEAST_COLUMNS = 3;
 
+/** What a leader has noted about its followers, where the player needs it to foresee a move. */
+function decisivePointer({ hosts }: Position): StepPicture['onlyPointer'] {
+  const { configuration, options } = hosts[0].server;
+  // With the check, a leader finds the right nextIndex within a move.
+  if (options.off.includes('noConsistencyCheck')) return 'nextIndex';
+  // If one follower makes a majority, each confirmation is counted at once.
+  const most = options.off.includes('quorumHalf') ? 4 : 3;
+  return configuration.voters.length > most ? 'matchIndex' : undefined;
+}
+
 /** The board has no clock, and its sentence gives the reasons. The puzzle's own lines may show or hide more. */
 export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPicture {
   const isElectionOnly = goal === 'electionSafety' && start.hosts.every(({ server }) => server.log.index === 0);
   // Behind the logs stands only the + of a leader.
   const without: StagePart[] = ['timers', 'clock', 'keys', 'verdicts', 'values', isElectionOnly ? 'logs' : 'tallies'];
   if (goal !== 'linearizability') without.push('client');
-  // Where one answer makes a majority, a leader commits at once, and what it has noted decides nothing.
-  const { configuration, options } = start.hosts[0].server;
-  const needsNotes = majoritySize(configuration) > (options.off.includes('quorumHalf') ? 3 : 2);
-  const showsNext = !isElectionOnly && (needsNotes || options.off.includes('noConsistencyCheck'));
-  const usual: StepPicture = { arrangement: isElectionOnly ? 'ring' : 'rows', without, showsNext };
+  const usual: StepPicture = {
+    arrangement: isElectionOnly ? 'ring' : 'rows',
+    without,
+    showsVotes: true,
+    onlyPointer: isElectionOnly ? undefined : decisivePointer(start),
+  };
   return stepsOfLesson(lesson, { usual: () => usual }).find(({ line }) => line === task.line)?.picture ?? usual;
 }
 

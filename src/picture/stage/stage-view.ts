@@ -35,6 +35,10 @@ export interface StageView {
   readonly room?: SceneRoom;
   /** Shows from where the leader sends entries to each follower. */
   readonly showsNext?: boolean;
+  /** Shows just one of the leader's two numbers for a follower, and names it in every row. */
+  readonly onlyPointer?: 'nextIndex' | 'matchIndex';
+  /** Every follower says whom it has voted for in its term, also after the election. */
+  readonly showsVotes?: boolean;
   /** The only servers that are drawn; by default all. */
   readonly focus?: StepFocus | null;
   /** Although it is no step, its count is drawn large, and a commit gets its word. */

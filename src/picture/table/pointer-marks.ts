@@ -1,5 +1,5 @@
 /** What points at a cell from below: nextIndex, matchIndex, commitIndex, a refusal, and a command that was skipped. */
-import { entriesBetween, type ServerId } from '../../engine/cluster-model';
+import { entriesBetween, entryAt, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { firstThatFits } from '../marks/fit-text';
@@ -109,22 +109,31 @@ function progressMarks(scene: StageScene): Mark[] {
   const { view, frame, subject, texts, layout } = scene;
   const isShown =
     view.showsNext ||
+    view.onlyPointer !== undefined ||
     (view.isQuestion && layout.arrangement === 'rows' && scene.shows('tallies') && view.subject === undefined);
   const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, null) : null;
   if (leader?.nextIndex == null) return [];
   const followers = scene.servers.map(({ id }) => id).filter((id) => id !== leader.id);
   const named = followers.filter((id) => subject.servers?.includes(id));
   const term = scene.hueOf(leader.term);
+  const hasNext = view.onlyPointer !== 'matchIndex';
   return followers.flatMap((id) => {
-    const [next, match] = [leader.nextIndex?.[id] ?? 0, leader.matchIndex?.[id] ?? 0];
+    const next = leader.nextIndex?.[id] ?? 0;
+    const match = view.onlyPointer === 'nextIndex' ? 0 : (leader.matchIndex?.[id] ?? 0);
     const key = `${id} in ${leader.term}`;
     const marks = [
-      pointer(`nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term),
+      ...(hasNext ? [pointer(`nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term)] : []),
       ...(match > 0 ? [pointer(`matchIndex ${key} ${match}`, below(scene, id, match), 'filled-pointer', term)] : []),
     ];
+    if (marks.length === 0) return [];
     const short = match > 0 ? [`matchIndex ${match}`, 'matchIndex'] : [`nextIndex ${next}`, 'nextIndex'];
-    const wordings = [texts.verdicts.progress(leader.id, next, match), ...short];
-    const isWorded = named.length > 0 ? named.includes(id) : id === followers[0];
+    const wordings = hasNext
+      ? [texts.verdicts.progress(leader.id, next, match), ...short]
+      : [
+          texts.verdicts.confirmedTo(scene.labelOf(entryAt(leader.log, match) ?? leader.log), leader.id),
+          texts.verdicts.confirmed,
+        ];
+    const isWorded = view.onlyPointer !== undefined || (named.length > 0 ? named.includes(id) : id === followers[0]);
     return [
       ...marks,
       ...(isWorded

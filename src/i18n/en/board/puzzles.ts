@@ -135,7 +135,7 @@ without consistency-check
 S1: leader, term 1
 S2:
 S3:
-> Here, followers take entries without checking the one before. **Make two servers apply different words at one index.**
+> Here, no follower checks the entry before. **Make two servers apply different words at one index.**
 goal state-machine-safety
 hint From where does a new leader begin to send its log?
 hint Let one server miss the first word. A new leader sends it only the second.
@@ -189,7 +189,7 @@ S2: 1 |
 S3: 1 |
 S4: 1 |
 S5: 1 |
-> As in the paper: five servers, and a leader commits whatever a majority confirms. **Lose a committed word.**
+> Five servers, and a leader commits whatever a majority confirms. **Lose a committed word.**
 goal leader-completeness
 hint Which two servers must vote for a rival that lacks S1’s word?
 hint S5 wins term 2 and takes a word. S1 wins term 3 and spreads its old one. S5 can still win.

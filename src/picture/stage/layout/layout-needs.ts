@@ -182,7 +182,9 @@ function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
   return [
     ...(scene.shows('roles') ? roles : []),
     // In rows, the strips tell who has voted for whom.
-    ...(view.arrangement === 'ring' && scene.shows('tallies') && scene.shows('terms') ? [texts.voted(9)] : []),
+    ...((view.showsVotes || (view.arrangement === 'ring' && scene.shows('tallies'))) && scene.shows('terms')
+      ? [texts.voted(9)]
+      : []),
     ...(view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? []),
     // A label narrower than two characters shows no text, and 你 is only one. So '0000' reserves enough width.
     ...(view.you === undefined || view.arrangement === 'rows' ? [] : [texts.verdicts.you, '0000']),

@@ -117,14 +117,13 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
   // Where logs are shown, a server's vote is named only until it has heard from a leader.
   const isOpen =
     leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
-  const tellsVote =
-    scene.shows('terms') &&
+  const isNews = () =>
     scene.shows('tallies') &&
-    role === 'follower' &&
-    status !== 'crashed' &&
     // Beside a later election, a vote of an earlier term would be taken for one of that election.
     scene.atEnd().frame.servers.every((one) => one.term <= term || one.status === 'crashed') &&
     (isOpen || !scene.shows('logs'));
+  const tellsVote =
+    scene.shows('terms') && role === 'follower' && status !== 'crashed' && (view.showsVotes || isNews());
   const vote = tellsVote && votedFor !== null ? texts.voted(votedFor) : '';
   // In rows or with a claim, the tallies already show which half of a joint configuration a server is in.
   const half = layout.arrangement === 'rows' || scene.subject.claim !== undefined ? null : state.half;
