@@ -42,6 +42,7 @@ test('the dark button leads through all parts and their exercises to the summary
   await emulateReducedMotion(page);
   await page.goto('./#learn');
   await dark(page).click();
+  await expect(page).toHaveURL(/cue=server$/);
   const met = new Set<string>();
   for (let presses = 0; hashOf(page) !== 'summary'; presses++) {
     expect(presses).toBeLessThan(500);
@@ -67,7 +68,7 @@ test('the dark button leads through all parts and their exercises to the summary
     ...[...steps.filter((id) => !asides.includes(id)), ...(ending ? [ending] : [])].map((id) => `${tour}/${id}`),
     ...exercises,
   ]);
-  expect([...met].filter((place) => !place.endsWith('/null'))).toEqual([...new Set(told)]);
+  expect([...met]).toEqual([...new Set(told)]);
 
   await page.getByRole('link', { name: 'Test yourself' }).and(dark(page)).click();
   for (let question = 1; question <= 10; question++) {

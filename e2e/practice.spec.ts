@@ -24,7 +24,7 @@ const laterTermWins: Belief = (candidate, own) =>
 /** Reads the turn from the picture's description, and votes. After a miss she takes her vote back. */
 async function vote(page: Page, belief: Belief): Promise<{ request: string; isRight: boolean }> {
   await expect(button(page, 'Yes')).toBeInViewport({ ratio: 1 });
-  const you = /what (\w+) knows/.exec((await page.locator('.stage-svg').textContent()) ?? '')?.[1];
+  const you = /what\s(\w+)\sknows/.exec((await page.locator('.stage-svg').textContent()) ?? '')?.[1];
   const request = await page.getByText(new RegExp(`^RequestVote from \\w+ to ${you},`)).innerText();
   const [index, term] = /last: entry (\d+), term (\d+)/.exec(request)?.slice(1).map(Number) ?? [];
   const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: you, exact: true }) });

@@ -9,15 +9,15 @@ import { TOURS } from './tours/catalogue';
 
 const HEAD = `// Written by \`npm run golden -- step-counts\`. Do not edit.
 
-/** The length of each tour and chapter, for lists that do not load them. */
-export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number; readonly turns?: number }>> = {`;
+/** The length of each tour and chapter, to tell whether a reader has finished it. */
+export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {`;
 
 const lineOf = (id: string, counts: string) => `  ${id.includes('-') ? `'${id}'` : id}: { ${counts} },`;
 
 test('the counts of steps are those of the tours and chapters', async () => {
   const tours = TOURS.map(async ({ id }) => {
     const { steps } = await loadTour('en', id);
-    return lineOf(id, `steps: ${steps.length}, turns: ${steps.filter(({ question }) => question?.turn).length}`);
+    return lineOf(id, `steps: ${steps.length}`);
   });
   const chapters = CHAPTERS.map(async ({ id, load }) => {
     const { chapter } = await load();

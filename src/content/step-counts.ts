@@ -1,10 +1,10 @@
 // Written by `npm run golden -- step-counts`. Do not edit.
 
-/** The length of each tour and chapter, for lists that do not load them. */
-export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number; readonly turns?: number }>> = {
-  tour: { steps: 73, turns: 2 },
-  'tour-2': { steps: 123, turns: 15 },
-  'tour-3': { steps: 90, turns: 12 },
+/** The length of each tour and chapter, to tell whether a reader has finished it. */
+export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {
+  tour: { steps: 73 },
+  'tour-2': { steps: 123 },
+  'tour-3': { steps: 90 },
   'replicated-state': { steps: 12 },
   majorities: { steps: 13 },
   'terms-and-roles': { steps: 12 },

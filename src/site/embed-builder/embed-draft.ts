@@ -72,7 +72,7 @@ export const DEFAULT_EMBED_DRAFT: EmbedDraft = {
   content: 'scenario',
   scenario: 'split-vote',
   protocol: 'raft',
-  story: 'leader-election',
+  story: 'log-replication',
   challenge: 'first-candidate',
   variant: '1',
   code: '',

@@ -68,7 +68,7 @@ function FromChapter({ onAdd }: PartProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const all = useTexts();
-  const [id, setId] = useState('leader-election');
+  const [id, setId] = useState(TOUR_AND_CHAPTERS[0].id);
   const [slides, setSteps] = useState<readonly SlideStep[]>([]);
   const [chosen, setChosen] = useState<readonly string[]>([]);
   useEffect(() => {

@@ -59,7 +59,7 @@ export const teachPageTexts = {
   minutes: (count: number) => `${count} min`,
   day: (number: number) => `Day ${number}`,
   courseOfChapters: 'The same course with the chapters',
-  kinds: { part: 'Tour', chapter: 'Chapter', challenge: 'Predict', task: 'Task', puzzle: 'Break it', quiz: 'Quiz' },
+  kinds: { part: 'Tour', chapter: 'Chapter', challenge: 'Predict', task: 'Task', puzzle: 'Puzzle', quiz: 'Quiz' },
   quizOf: (count: number) => `${count} questions`,
   cite: 'Cite it',
   copyLine: 'Copy',

@@ -60,7 +60,7 @@ export const teachPageTexts: typeof english = {
   minutes: (count: number) => `${count} 分钟`,
   day: (number: number) => `第 ${number} 天`,
   courseOfChapters: '按章节来学的安排',
-  kinds: { part: '导览', chapter: '章节', challenge: '预测', task: '动手', puzzle: '攻破它', quiz: '测验' },
+  kinds: { part: '导览', chapter: '章节', challenge: '预测', task: '动手', puzzle: '谜题', quiz: '测验' },
   quizOf: (count: number) => `${count} 道题`,
   cite: '如何引用',
   copyLine: '复制',
