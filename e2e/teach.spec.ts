@@ -105,8 +105,8 @@ test('one part is embedded in a post that has only the files of the embed', asyn
 
 test('a PowerPoint file is well formed, and each slide links to the step that it shows', async ({ page }) => {
   await emulateReducedMotion(page);
-  await page.addInitScript(() => localStorage.setItem('raftarium.public-page', 'https://example.org/'));
   await page.goto('./#teach');
+  await page.evaluate(() => localStorage.setItem('raftarium.public-page', 'https://example.org/'));
   await tick(page, 'On a majority?');
   await chosen(page, 'Download').click();
   const download = page.waitForEvent('download');

@@ -7,8 +7,8 @@ import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 const MARGIN = 8;
 
 /**
- * Where a leader's + stands: behind its log, or behind a word that stands there, such as "committed". If the stage ends
- * before that, it stands below the word.
+ * Where a leader's + stands: behind its log, or behind a word that stands there, such as "committed". If that place is
+ * taken, too, it stands below the word.
  */
 export function writeHandleBox(
   { layout, columns, marks }: Pick<StagePicture, 'layout' | 'columns' | 'marks'>,
@@ -20,10 +20,14 @@ export function writeHandleBox(
   // It covers the blank cell that stands for an empty log.
   const width = lastIndex === 0 ? Math.max(height, columns.width(1)) : height;
   const usual = { x: x + (1 - align) * columns.left(lastIndex + 1), y: y - height / 2, width, height };
-  const word = marks
-    .flatMap((mark) => (mark.type === 'text' && Math.abs(mark.y - y) < height / 2 && boxOfMark(mark)) || [])
-    .find((box) => boxesOverlap(box, usual));
+  const boxes = marks.flatMap((mark) => {
+    const box = mark.type === 'text' || mark.type === 'strip' ? boxOfMark(mark) : null;
+    return box !== null && box.y < y && y < box.y + box.height ? box : [];
+  });
+  const coveredBy = (place: Box) => boxes.find((box) => boxesOverlap(box, place));
+  const word = coveredBy(usual);
   if (word === undefined) return usual;
-  const behind = word.x + word.width + MARGIN;
-  return behind + width <= layout.size.width ? { ...usual, x: behind } : { ...usual, y: word.y + word.height + 1 };
+  const behind = { ...usual, x: word.x + word.width + MARGIN };
+  const hasRoom = behind.x + width <= layout.size.width && coveredBy(behind) === undefined;
+  return hasRoom ? behind : { ...usual, y: word.y + word.height + 1 };
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { createChallengePlayer } from './challenge-player';
-import { withOwnValues } from './entry-words';
+import { withOwnValues } from '../exercise/own-values';
 
 async function begin(id: string, variant = 1, reduced = false) {
   const challenge = await findChallenge(id)?.load();

@@ -38,8 +38,10 @@ function unseenIn(still: StageMoment, size: Size): string[] {
   if (broken === null || !hasMark(/^violation/)) return faults;
   const index = Math.max(...broken.proof.map((step) => step.index));
   const [one, other] = broken.servers.map((id) => servers[id - 1]);
-  const isOfEntry = broken.property === 'stateMachineSafety' || broken.property === 'leaderCompleteness';
-  if (isOfEntry && one !== other && entryAt(one.log, index) === entryAt(other.log, index) && !hasMark(/ deleted$/))
+  const isSame = one !== other && entryAt(one.log, index) === entryAt(other.log, index);
+  // A leader that lacks an entry may have had it deleted since, which then stands beside the row.
+  const needsDifference = broken.property === 'leaderCompleteness' ? !hasMark(/ deleted$/) : index > 0;
+  if (isSame && needsDifference)
     faults.push(`entry ${index} is the same on both`);
   if (broken.property === 'electionSafety' && (one.role !== 'leader' || other.role !== 'leader'))
     faults.push('only one leads');

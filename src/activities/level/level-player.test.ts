@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { findLevel } from '../../content/levels/levels';
+import { findLevel, LEVELS } from '../../content/levels/levels';
 import type { AppStore } from '../../store';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { createLevelPlayer, type LevelPlayer } from './level-player';
+import { clusterStep } from './level-steps';
 
 let page: ReturnType<typeof createFakeEnvironment>['page'];
 let store: AppStore;
@@ -54,4 +55,11 @@ test('a decision taken back is due again, and the run is the one from before', a
   player.takeBack();
   player.takeBack();
   expect(player.state().run).toEqual(run);
+});
+
+test.each(LEVELS)('in $id, no two writes are drawn as the same word', (level) => {
+  const values = clusterStep(level, level.run, level.until).run.actions.flatMap(({ action }) =>
+    action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : [],
+  );
+  expect(values).toEqual([...new Set(values)]);
 });

@@ -1,4 +1,4 @@
-/** Where a challenge hides keys, an entry is drawn as the word for its value. Different entries need different words. */
+/** Where an exercise hides keys, an entry is drawn as the word for its value. Different entries need different words. */
 import type { Operation } from '../../engine/cluster-model';
 import type { AnyRun, RecordedAction, Run } from '../../engine/sim';
 
