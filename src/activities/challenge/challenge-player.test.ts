@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import { createFakeEnvironment } from '../../store/fake-environment';
-import { createChallengePlayer } from './challenge-player';
 import { withOwnValues } from '../exercise/own-values';
+import { createChallengePlayer } from './challenge-player';
 
 async function begin(id: string, variant = 1, reduced = false) {
   const challenge = await findChallenge(id)?.load();

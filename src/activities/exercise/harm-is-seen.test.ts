@@ -41,8 +41,7 @@ function unseenIn(still: StageMoment, size: Size): string[] {
   const isSame = one !== other && entryAt(one.log, index) === entryAt(other.log, index);
   // A leader that lacks an entry may have had it deleted since, which then stands beside the row.
   const needsDifference = broken.property === 'leaderCompleteness' ? !hasMark(/ deleted$/) : index > 0;
-  if (isSame && needsDifference)
-    faults.push(`entry ${index} is the same on both`);
+  if (isSame && needsDifference) faults.push(`entry ${index} is the same on both`);
   if (broken.property === 'electionSafety' && (one.role !== 'leader' || other.role !== 'leader'))
     faults.push('only one leads');
   return faults;

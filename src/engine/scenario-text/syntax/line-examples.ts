@@ -154,6 +154,12 @@ const SYNONYMS: readonly (readonly [words: RegExp, en: string, zh: string])[] = 
   [/\b(?:packet|message) loss\b|\b(?:lossy|flaky)\b|丢包/i, 'loss 20%', '丢包率 20%'],
   [/\bsteps? down\b|\bhands? over\b|\bmove.leader|退位|让位|切主/i, 'transfer leadership to S2', '把领导权交给 S2'],
   [/\b(?:skew|drift)s?\b|漂移/i, 'clock S1 150%', '时钟 S1 150%'],
+  [/\bheartbeats? (?:every|interval)\b|\bheartbeats?\b.*\d ?m?s\b/i, 'heartbeat 50 ms', '心跳间隔 50 毫秒'],
+  [/\btruncates?\b|截断/i, 'S1 keeps up to entry 2', 'S1 保留到条目 2'],
+  [/\b(?:restores?|repairs?|fix(?:es)?)\b.*\b(?:network|partition)\b/i, 'heal', '网络恢复'],
+  [/\bclient\b.*\b(?:sends?|writes?)\b|\bsends?\b.*[=←]/i, 'write x←3 at S1', '向 S1 写入 x←3'],
+  [/\bsends?\b.*(?:entr(?:y|ies)|\blog)\b/i, 'copy S1 to S2 S3', 'S1 复制给 S2 S3'],
+  [/\b(?:sends?|requests?)\b.*votes?\b/i, 'S1 times out', 'S1 超时'],
   [/\breorders?\b|乱序/i, 'hold S1 to S2', '扣住 S1 到 S2 的消息'],
   [/\barrives? twice\b/i, 'duplicate S1 to S2', '重复 S1 到 S2 的消息'],
   [/\b(?:reconnect|rejoin|unpartition|connect)s?\b|重连|连通/i, 'heal', '网络恢复'],
@@ -173,8 +179,12 @@ const SYNONYMS: readonly (readonly [words: RegExp, en: string, zh: string])[] = 
     'S1 宕机',
   ],
   [/\b(?:start|reboot|recover|revive|(?:is|comes) (?:back|up))s?\b|启动|上线|复活/i, 'restart S1', 'S1 重启'],
-  [/\b(?:isolate|disconnect|unplug)(?:s|e?d)?\b|断网|失联|掉线|断开/i, 'cut S1', '隔离 S1'],
-  [/\b(?:partition|split)\b|脑裂/i, 'cut S1 | S2 S3', '分区 S1 | S2 S3'],
+  [
+    /\b(?:isolate|disconnect|unplug)(?:s|e?d)?\b|\b[A-Z]\d? (?:is|gets) (?:partitioned|cut off|unreachable)\b|断网|失联|掉线|断开/i,
+    'cut S1',
+    '隔离 S1',
+  ],
+  [/\b(?:partition(?:s|ed)?|splits?)\b|脑裂/i, 'cut S1 | S2 S3', '分区 S1 | S2 S3'],
   [/\b(?:freeze|suspend|hang)s?\b|卡住/i, 'pause S1', 'S1 暂停'],
   [/\b(?:sleep|tick|advance)\b/i, 'wait 300 ms', '等待 300 毫秒'],
   [/\b(?:put|set|propose|append|submit)s?\b|设置|追加/i, 'write x←3 at S1', '向 S1 写入 x←3'],
@@ -191,13 +201,12 @@ export const beginsWithVerb = (text: string): boolean =>
 const verbOf = (line: string) => /\b[a-z]+\b/.exec(line)?.[0] ?? '';
 
 const UNSAYABLE: Readonly<Record<UnsayableTopic, RegExp>> = {
-  backup: /\b(?:backup|restores?|roll(?:s|ed)? ?back)\b|备份|回滚/i,
-  corruption:
-    /\b(?:corrupt\w*|byzantine|lies?|forges?|tampers?|truncates?|bit ?(?:flip|rot))\b|损坏|篡改|伪造|拜占庭|说谎/i,
+  backup: /\b(?:backups?|roll(?:s|ed)? ?back)\b|备份|回滚/i,
+  corruption: /\b(?:corrupt\w*|byzantine|lies?|forges?|tampers?|bit ?(?:flip|rot))\b|损坏|篡改|伪造|拜占庭|说谎/i,
   fullDisk: /\bdisk\b.*\bfull\b|\b(?:full|fills?)\b.*\bdisk\b|盘.*满/i,
   learner: /\b(?:learner|non-?voter|witness|observer)s?\b|学习者|观察者|见证者/i,
-  groups: /\b(?:groups?|shards?|multi-?raft)\b|分片/i,
-  load: /\b(?:per second|every \d+ ?m?s)\b|每秒/i,
+  groups: /\b(?:raft groups?|groups? \d|shards?|multi-?raft)\b|^groups?\b|分片/i,
+  load: /^(?!.*(?:heartbeat|time ?out)).*\b(?:per second|every \d+ ?m?s)\b|每秒/i,
 };
 
 const ALL_EXAMPLES = [...LINE_EXAMPLES, ...LESSON_EXAMPLES];
@@ -206,6 +215,34 @@ const KNOWN_WORDS = new Set([...ALL_EXAMPLES, ...CLAUSE_EXAMPLES.line].flatMap((
 
 /** Nouns that many lines share, and that say nothing of what is meant. */
 const CHINESE_NOUNS = /节点|领导者?|条目|任期|毫秒|客户端|日志|磁盘|消息|网络/g;
+
+/** Words of any sentence, which are neither a verb nor a misspelt one. */
+const FILLERS = new Set('is are has have had was were gets the its his her and for from not all now then'.split(' '));
+
+/**
+ * The example whose verb is one of the line's first two words, or its first word that means something. A verb with an
+ * object, as in "sends heartbeats", fits only with that object. A misspelt verb fits only if the other words are known.
+ */
+function exampleWithVerbOf(text: string): LineExample | undefined {
+  const meant = wordsOf(text.toLowerCase()).filter((word) => !FILLERS.has(word));
+  const words = [...text.toLowerCase().split(/\s/, 2), ...meant.slice(0, 1)].filter((word) => !FILLERS.has(word));
+  const fits = ({ en }: LineExample) => {
+    const object = /^S\d (?:sends|takes|keeps|does) /.test(en) ? wordsOf(en).at(-1) : undefined;
+    return object === undefined || closestSpelling(object, meant) !== null;
+  };
+  // The lines of a lesson are not about a server.
+  const fitting = (/^[A-Z]\d /.test(text) ? LINE_EXAMPLES : ALL_EXAMPLES).filter(fits);
+  const verbs = fitting.map(({ en }) => verbOf(en));
+  const isMisspelt = (word: string) =>
+    word.length > 2 &&
+    word.length < 20 &&
+    !KNOWN_WORDS.has(word) &&
+    wordsOf(text).every((other) => other === word || KNOWN_WORDS.has(other));
+  const near = words.map((word) =>
+    verbs.includes(word) ? word : isMisspelt(word) ? closestSpelling(word, verbs) : null,
+  );
+  return fitting[verbs.indexOf(near.find((found) => found !== null) ?? '')];
+}
 
 /** An example whose verb the line has, or has misspelt. Null if none is near. */
 function nearestExample(text: string): string | null {
@@ -220,13 +257,7 @@ function nearestExample(text: string): string | null {
     const server = /\b[A-Z]\d?\b|[甲乙丙丁戊]/.exec(text)?.[0];
     return server === undefined || example.includes('S2') ? example : example.replace(/S\d/, server);
   }
-  // A word is a misspelt verb only if the rest of the line makes sense with that verb.
-  const isMisspelt = (word: string) =>
-    word.length > 2 && word.length < 20 && wordsOf(text).every((other) => other === word || KNOWN_WORDS.has(other));
-  const near = words.map((word) =>
-    verbs.includes(word) ? word : isMisspelt(word) ? closestSpelling(word, verbs) : null,
-  );
-  const english = all[verbs.indexOf(near.find((found) => found !== null) ?? '')]?.en;
+  const english = exampleWithVerbOf(text)?.en;
   const pairs = [
     ...text
       .slice(0, 40)
