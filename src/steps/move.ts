@@ -11,7 +11,7 @@ import { revealsMachines, showsMachines } from '../picture/stage/servers/machine
 import type { Hold } from '../picture/stage/stage-view';
 import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';
-import { isNewCluster, isNextCase, traceOfStep } from './step-stage';
+import { isNewCluster, traceOfStep } from './step-stage';
 
 /** In real milliseconds. */
 const FORWARD = { leadMs: 400, settleMs: 300 };
@@ -81,7 +81,7 @@ function timingOf(from: Step, to: Step) {
 
 /** A move that plays nothing: the new step's instant is on stage from the start. */
 export function planCut<S extends Step>(from: S, to: S): Move<S> {
-  if (showsStage(from) && showsStage(to) && isNewCluster(from, to) && !isNextCase(from, to))
+  if (showsStage(from) && showsStage(to) && isNewCluster(from, to) && to.question === undefined)
     return moveOf(from, to, to.time, [], TO_NEW_CLUSTER);
   return moveOf(from, to, to.time, [], timingOf(from, to));
 }

@@ -78,10 +78,6 @@ export function isNewCluster(from: Step, to: Step): boolean {
   return sharedUntil(from.run, to.run) < (isTurn ? 0 : from.time) && likenessOf(from) !== likenessOf(to);
 }
 
-/** Whether a step asks the question of a turn, right after another of the same part. */
-export const isNextCase = (from: Step, to: Step): boolean =>
-  to.question?.turn !== undefined && to.part === undefined && from.picture?.you !== undefined;
-
 const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
@@ -89,7 +85,10 @@ function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   if (before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
   // A turn or a new part shows a new example; it does not replay the previous one with the rule on.
   const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
-  return isAgain && protocolKitOf(step.run).hasRoles ? 'byTheRules' : 'newExample';
+  if (isAgain && protocolKitOf(step.run).hasRoles) return 'byTheRules';
+  // The picture that a story closes with is no example.
+  const isFinale = steps.slice(steps.indexOf(step)).every(({ run, time }) => run === step.run && time === step.time);
+  return isFinale ? undefined : 'newExample';
 }
 
 /** The instant of the step before, if the run goes on from there. */
@@ -104,7 +103,11 @@ const pictureOf = ({ picture, run }: Step): StepPicture => picture ?? pictureOfR
 /** @param scene the steps of the same run */
 function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   const { arrangement, without = [] } = pictureOf(step);
-  const alike = scene.filter((other) => showsStage(other) && pictureOf(other).arrangement === arrangement);
+  // A rule that has changed the picture of its neighbour has a frame of its own.
+  const isApart = scene.some(({ id, picture }) => id === step.standsAt && picture !== step.picture);
+  const alike = (isApart ? [step] : scene).filter(
+    (other) => showsStage(other) && pictureOf(other).arrangement === arrangement,
+  );
   const isAbout = (field: keyof SceneRoom['subject']) => alike.some(({ about }) => about?.[field]) || undefined;
   return {
     parts: without.filter((part) => alike.some((other) => !pictureOf(other).without?.includes(part))),
@@ -169,7 +172,7 @@ export function stageMoveOf(
     settle,
     hold,
     isNewCluster: isNewCluster(from, to),
-    isNextCase: isNextCase(from, to),
+    isAsked: to.question !== undefined,
   };
 }
 

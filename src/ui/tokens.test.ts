@@ -177,8 +177,9 @@ test('fallback fonts are scaled to the widths of the real ones', () => {
     stack.trim().split(/,\s+/),
   );
   expect(stacks).toHaveLength(2);
-  expect(stacks.flatMap((stack) => stack.slice(0, families.size / 2))).toEqual(
-    [...families].map((name) => `"${name}"`),
+  // Each stack begins with the arrows, its own font, and the fallback of that.
+  expect(new Set(stacks.flatMap((stack) => stack.slice(0, 3)))).toEqual(
+    new Set([...families].map((name) => `"${name}"`)),
   );
 });
 

@@ -122,6 +122,21 @@ test.each([
   },
 );
 
+test.each([
+  ['tour-2', 'state-machine-safety', ['jam', 'cake', 'Different commands were applied']],
+  ['tour-3', 'twice', ['applied twice']],
+])('the harm of %s/%s is red', async (tour, id, words) => {
+  const { marks } = await stillOfChapter(tour, id);
+  const red = wordsOf(marks.filter((mark) => mark.type === 'text' && mark.look === 'fault'));
+  expect(new Set(red)).toEqual(new Set(words));
+});
+
+test('a ring has one count, and a column of one term names it once', async () => {
+  expect((await stillOfChapter('tour', 'lacks')).marks.filter(({ type }) => type === 'strip')).toHaveLength(1);
+  const { marks } = await stillOfChapter('tour-2', 'completeness');
+  expect(wordsOf(marks.filter(({ key }) => key.startsWith('term cell')))).toEqual(['term 1', 'term 2']);
+});
+
 test('the surprise of Figure 8 is seen as soon as it is told', async () => {
   const { film } = await moveTo('tour-2', 'figure-8');
   expect(wordsOf(film(1400))).toContain(texts.verdicts.lost);

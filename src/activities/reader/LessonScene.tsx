@@ -6,6 +6,7 @@ import type { Sentence } from '../../engine/scenario-text';
 import { EXPLANATION_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
 import { SentenceText } from '../../steps/SentenceText';
+import type { Step } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { MAX_WORD_LENGTH } from '../../store/stored-keys';
@@ -24,6 +25,8 @@ interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
   readonly picture?: ReactNode;
   /** Writes the sentence, for a page that explains its words. */
   readonly Words?: ComponentType<{ readonly sentence: Sentence }>;
+  /** The steps that have a layout of their own. Their sentences do not set the size of the others. */
+  readonly isApart?: (step: Step) => boolean;
   /** Above the sentence. */
   readonly above?: ReactNode;
   /** Below the sentence. */
@@ -50,7 +53,8 @@ export function LessonScene(props: LessonSceneProps) {
   const position = useSyncExternalStore(player.subscribe, player.position);
   const step = narratedStep(player.steps, position);
   const { id, sentence, question, usualWord, voice } = step;
-  const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
+  const sentences = player.steps.map((one) => (props.isApart?.(one) ? '' : one.sentence.text));
+  const longest = sentences.reduce((a, b) => (b.length > a.length ? b : a));
   const isLong = longest.replace(/\p{Script=Han}/gu, '   ').length > SHORT_SENTENCE;
   // A term in bold stays as it is written, so that it can be copied and searched for.
   const spans = sentence.spans.map((span) => (span.bold ? span : { ...span, text: withUnbrokenNumbers(span.text) }));

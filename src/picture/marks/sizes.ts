@@ -6,7 +6,7 @@ const LARGE = {
   name: 24,
   word: 20,
   note: 15,
-  /** The words at an arrow of the state diagram. */
+  /** The words that say why: at an arrow, and a term above its entries where rows have room. */
   cause: 18,
   /** From one line of notes to the next. */
   line: 20,

@@ -56,6 +56,13 @@ function besideTop(ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
   return withWordsBelow({ x: left, y }, width, LINES, sizes);
 }
 
+/** On a narrow stage, above a lower server and further out. */
+function aboveLower(side: number, ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
+  const width = Math.min(sizes.clientLabel, zone.width * CORNER_SHARE * 0.8);
+  const y = pointOnRing(ring, 1).y - ring.r - crownHeight(ring.r) - sizes.client - LINES * sizes.line;
+  return withWordsBelow({ x: ring.hub.x + (side * (zone.width - width)) / 2, y }, width, LINES, sizes);
+}
+
 export function placeClients(needs: LayoutNeeds, ring: Ring, zone: Box, sizes: Sizes): ClientPlace[] {
   const { clients, isCrowded } = needs;
   if (clients.length > MAX_IN_CORNERS) {
@@ -74,7 +81,12 @@ export function placeClients(needs: LayoutNeeds, ring: Ring, zone: Box, sizes: S
   return clients.map((near, i) => {
     const own = i === 0 ? side : -side;
     const isLevel = own < 0 && (seating.length === 1 || (near[0] === seating[0] && !isCrowded));
-    return isLevel ? besideTop(ring, zone, sizes) : inCorner(own, near, ring, zone, sizes);
+    if (isLevel) return besideTop(ring, zone, sizes);
+    const isLower = seating.length === 3 && !isCrowded && near.length > 0 && near[0] !== seating[0];
+    const isTall = ring.ry >= 2 * LINES * sizes.line;
+    return isLower && isTall && !hasRoomForWords(zone, sizes)
+      ? aboveLower(own, ring, zone, sizes)
+      : inCorner(own, near, ring, zone, sizes);
   });
 }
 

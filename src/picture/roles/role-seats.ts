@@ -93,5 +93,6 @@ export function seatsAtRoles(scene: StageInstant, layout: StageLayout, diagram: 
     };
     discs = discs.map((disc, i) => moved(disc, i + 1));
   }
-  return layout.seats.map((seat, i) => ({ ...seat, ...discs[i] }));
+  const moving = changes.filter((change) => progressOf(scene, change, recent) < 1).map(({ server }) => server);
+  return layout.seats.map((seat, i) => ({ ...seat, ...discs[i], isMoving: moving.includes(i + 1) }));
 }

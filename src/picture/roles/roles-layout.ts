@@ -136,7 +136,7 @@ function downwards({ x, y, width, height }: Box, { line, largeSeat: small }: Siz
   const [upper, lower] = [follower, candidate].map((box) => box.y + size.height + MARGIN);
   const length = gap - 2 * MARGIN;
   const [down, up] = [left + size.width * 0.24, left + size.width * 0.24 + 2.4 * small];
-  const middle = left + size.width / 2;
+  const [middle, bulge] = [left + size.width / 2, right + MARGIN + 1.2 * small];
   return {
     boxes: { follower, candidate, leader, crashed: { x: left, y, width: size.width, height: outside } },
     title: line * 1.4,
@@ -159,7 +159,7 @@ function downwards({ x, y, width, height }: Box, { line, largeSeat: small }: Siz
         label: words(x, left - MARGIN, 0.5, second - line, 'up'),
       },
       stepsDown: {
-        curve: bow(at(right + MARGIN, third), at(right + MARGIN, first), 1.2 * small, 0),
+        curve: [at(right + MARGIN, third), at(bulge, third - gap), at(bulge, first + gap), at(right + MARGIN, first)],
         label: words(up + clear, right, 1, lower + length / 2, 'both'),
       },
       restarts: {

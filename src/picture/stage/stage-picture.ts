@@ -48,7 +48,7 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
   if (move === null) return pictureOf(moment, atRest(moment.time), options);
   // Free play has no picture before, but only an instant from which it plays.
   if (move.until === undefined && move.lead >= 1) return pictureOf(moment, progressOf(moment, move), options);
-  const { from, lead, isNewCluster, isNextCase } = move;
+  const { from, lead, isNewCluster, isAsked } = move;
   const { selection, broken, detail, reducedMotion } = options;
   const id = JSON.stringify([idOf(from, options), selection, broken?.property, detail, reducedMotion]);
   // The violation belongs to the new cluster, so the previous picture does not show it.
@@ -62,7 +62,7 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
   const key = `lead to ${from.trace === moment.trace} ${idOf(moment, options)} ${move.until} ${move.settle} ${id}`;
   const picture = remember(moment.trace, key, draw);
   const notice = moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '';
-  const isParted = isNewCluster && !isNextCase;
+  const isParted = isNewCluster && !isAsked;
   const marks = isParted
     ? changeOfCluster(before, picture, lead, notice)
     : blendMarks(before.marks, picture.marks, easeSinInOut(lead), !reducedMotion && !isNewCluster);

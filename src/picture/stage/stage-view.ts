@@ -83,8 +83,8 @@ export interface StageMove {
   readonly from: StageMoment;
   /** It comes from another cluster, which fades out before this one fades in. */
   readonly isNewCluster?: boolean;
-  /** That cluster is a turn's next case, which fades in while the last one fades out. */
-  readonly isNextCase?: boolean;
+  /** The step asks a question. Its answers are there at once, so its cluster fades in while the other fades out. */
+  readonly isAsked?: boolean;
   /** The instant at which it ends; undefined if it plays on. */
   readonly until?: Microseconds;
   /** 0 to 1, before time moves: the earlier still turns into the first frame of the motion. */

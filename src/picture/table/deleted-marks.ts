@@ -113,7 +113,7 @@ function marksOf(
 const senderAt = ({ history }: StageScene, id: ServerId, at: Microseconds) =>
   history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id)?.flight.packet.from;
 
-/** Above or below the row: away from the entries that take their place, if that side has room. */
+/** Above or below the row: away from the entries that take their place, if that side has room and no cut. */
 function placeBesideRow(
   scene: StageScene,
   id: ServerId,
@@ -141,9 +141,11 @@ function placeBesideRow(
     // What a wrong answer has deleted is the subject, so it is drawn even where it touches the rows.
     const least = scene.view.isHarm ? MIN_HEIGHT : 0;
     const height = isTaken ? 0 : Math.max(least, Math.min(usual, room - 2 * MARGIN));
-    return { y: edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2), height };
+    const isCut = scene.cuts.some(({ a }) => side * (a.y - edge) > 0 && side * (a.y - edge) < table.gap);
+    const worth = Math.min(height, usual * (isCut ? 0.4 : 0.8));
+    return { y: edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2), height, worth };
   });
-  return greatest(places, ({ height }) => Math.min(height, usual * 0.8)) ?? places[0];
+  return greatest(places, ({ worth }) => worth) ?? places[0];
 }
 
 /** Right of the deleted entries, or else left of them, in the largest size that has room. */

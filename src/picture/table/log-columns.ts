@@ -20,8 +20,8 @@ const MAX_SAMPLES = 80;
 /** Between two cells. */
 const gapOf = (width: number): number => clamp(width * 0.06, 2, 7);
 
-/** The columns that stay wide: those that the sentence names, and where logs begin to differ. */
-function keptColumns(scene: StageInstant, logs: readonly Log[]): number[] {
+/** The columns that stay wide: those that the sentence names, the last, and where logs begin to differ. */
+function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): number[] {
   const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
   );
@@ -31,7 +31,7 @@ function keptColumns(scene: StageInstant, logs: readonly Log[]): number[] {
       return shared < Math.min(log.index, other.index) ? scene.columnAt(log, shared) + 1 : [];
     }),
   );
-  return [...named.slice(0, 1), ...partings, ...named];
+  return [...named.slice(0, 1), last, ...partings, ...named];
 }
 
 function widthOfColumn(
@@ -82,7 +82,7 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
     return columnSpans({
       first: frame.firstIndex,
       last,
-      kept: [last, ...keptColumns(scene, logs)],
+      kept: keptColumns(scene, logs, last),
       widthOf: (column) => widthOfColumn(scene, layout, servers, column),
       room: layout.logs?.width ?? 0,
       spare: layout.logs?.spare ?? 0,

@@ -112,13 +112,14 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     if (isNamedAbove(scene, table, id, from, termNumber)) return [cell];
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const run = scene.columns.width(from, pieces[(next < 0 ? pieces.length : next) - 1].to);
+    const font = scene.view.subject !== undefined && table.gap >= 3.5 * sizes.line ? sizes.cause : sizes.note;
     const text = firstThatFits(
       [isTerse(scene) && !(i === 0 && id === table.rows[0]) ? '' : termText, termNumber],
       run,
-      sizes.note,
+      font,
     );
     const [x, y] = [box.x - box.width / 2 + 1, box.y - cellHeight / 2 - liftOfTerm(scene)];
-    const above = textMark({ key: `term ${mark.key}`, text, look: 'term', term: mark.term }, x, y, sizes.note, 'start');
+    const above = textMark({ key: `term ${mark.key}`, text, look: 'term', term: mark.term }, x, y, font, 'start');
     return text === '' ? [cell] : [cell, { ...above, opacity: scene.effect(landedAt(scene, id, entry)) ** 3 }];
   });
 }
@@ -188,8 +189,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, tabl
   const block: Mark = {
     ...entryMark(scene, server, last, key, box),
     look: 'snapshot',
-    label,
-    font,
+    ...((title !== '' && commandIn([label], box, layout.sizes)) || { label, font }),
     solid: 1,
     filled: 1,
     opacity: done,

@@ -25,8 +25,11 @@ const MAX_ENTRIES_WITH_WORDS = 8;
 const MIN_RADIUS_WITH_CAPTION = 19;
 /** A wide story of short logs has its captions between discs and logs, if discs would be smaller than this. */
 const BESIDE = { radius: 30, width: 960, entries: 4 };
-/** The most that a disc's radius, the lane, values and captions take of the width, and the least that the logs get. */
-const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36 };
+/**
+ * The most that a disc's radius, the lane, values and captions take of the width, and the least that the logs get. The
+ * spare room after them is a share of a wide column.
+ */
+const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36, spare: 0.75 };
 
 /** The parts of a row, and how far they reach above and below its middle. */
 function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
@@ -93,7 +96,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const values = valuesBox(needs, sizes, pitch, width * SHARE.values);
   const machine = needs.hasMachines ? widthOfMachine(needs, sizes, width - before) : 0;
   const widthOfValues = needs.hasMachines ? 0 : values.width;
-  const widthOfMachines = needs.hasMachines ? sizes.arrow + machine + 2 : 0;
+  const widthOfMachines = needs.hasMachines ? sizes.arrow + machine + font / 2 : 0;
   // A caption stands below its disc. In low rows it shares the end of the row with the values.
   const captions =
     hasLineBelow || hasWordsBeside || needs.caption === 0
@@ -122,7 +125,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
         ? 0
         : entries === null
           ? Math.min(column, free / 7)
-          : Math.min(column, free - entries * column);
+          : Math.min(column, sizes.wideColumn * SHARE.spare, free - entries * column);
   const columns = entries === null ? free : entries * column + spare;
   // Discs and entries are centred without regard to strips, so that they do not move when a strip appears.
   const left = clamp(

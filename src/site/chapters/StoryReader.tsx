@@ -156,6 +156,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
           onWord={onWord}
           picture={isChapter ? <ChapterPicture player={player} onOpen={takeOver} /> : undefined}
           Words={isChapter ? ChapterWords : step.voice?.isForeign ? undefined : TourWords}
+          isApart={({ id }) => partEndingAt(`${story.id}/${id}`)?.line !== undefined}
           above={endedPart?.line && <PartRule line={endedPart.line} />}
         >
           {isChapter && isLost && index === 0 && <p role="status">{pages.story.noSuchStep}</p>}

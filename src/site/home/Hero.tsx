@@ -25,6 +25,7 @@ const WORD_MAX = 12;
 const VIEW: StageView = {
   arrangement: 'ring',
   entries: 3,
+  isTelling: true,
   without: ['terms', 'values', 'verdicts', 'indexes', 'keys'],
 };
 

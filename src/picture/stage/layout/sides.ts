@@ -1,5 +1,5 @@
 /** The sides of a cut network, and how they are seated. */
-import { groups } from 'd3';
+import { greatest, groups } from 'd3';
 import type { Configuration, ServerId } from '../../../engine/cluster-model';
 import type { AnyRun } from '../../../engine/sim';
 import type { Frame } from '../../../engine/trace/frame-types';
@@ -37,7 +37,7 @@ export function seatingOf(ids: readonly ServerId[], sides: Sides, arrangement: A
 
 /**
  * The server that a client asks, and then the others on its side of a partition. That is taken from the client's first
- * request during the partition, or else from its last.
+ * request during the partition, or else from its last. Without a partition, it is the server that it asks most.
  */
 export function serversOfClient({ actions }: AnyRun, client: number): readonly ServerId[] {
   const partitions = actions.flatMap(({ at, action }) => (action.type === 'partition' ? { at, ...action } : []));
@@ -46,7 +46,8 @@ export function serversOfClient({ actions }: AnyRun, client: number): readonly S
   );
   const request = requests.find(({ at }) => at >= partitions[0]?.at) ?? requests.at(-1);
   if (request === undefined) return [];
-  if (partitions.length === 0) return [request.to];
+  const countAt = (id: ServerId) => requests.filter(({ to }) => to === id).length;
+  if (partitions.length === 0) return [(greatest(requests.toReversed(), ({ to }) => countAt(to)) ?? request).to];
   const partition = partitions.findLast(({ at }) => at <= request.at) ?? partitions[0];
   return [...new Set([request.to, ...(partition.groups.find((group) => group.includes(request.to)) ?? [])])];
 }

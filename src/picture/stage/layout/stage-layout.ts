@@ -42,6 +42,8 @@ export interface LayoutNeeds extends Size {
 export interface Seat extends Point {
   /** The radius of its server, where that is not the layout's. */
   readonly r?: number;
+  /** Its server is on its way to another role, and passes over the others. */
+  readonly isMoving?: boolean;
   /** For its caption and, in a ring, its strip. */
   readonly label: LabelPlace | null;
   /** Its label leaves room for a crown, and comes closer while there is none. */

@@ -179,10 +179,27 @@ export function partsInColumns(
   return [envelope, ...parts];
 }
 
-/** What the reader decides on is written as large as an entry's word, if so many lines of that have room. */
-function sizesOfMessage({ view, layout: { sizes, logs, arrangement } }: StageScene, lines: number): Sizes {
-  const hasRoom = arrangement === 'ring' || (logs?.table?.gap ?? 0) >= (lines * 1.15 + 1.2) * sizes.word;
-  return view.you !== undefined && hasRoom ? { ...sizes, note: sizes.word } : sizes;
+/** Whether so many lines have room between two rows, above the terms of the lower one. */
+const fitsGap = ({ layout: { sizes, logs } }: StageScene, lines: number, font: number): boolean =>
+  (logs?.table?.gap ?? 0) >= (lines * 1.15 + 0.5) * font + (lines > 1 ? 2 * sizes.line : sizes.note);
+
+/** What the reader decides on is written as large as an entry's word, if it has room. */
+function sizesOfMessage(scene: StageScene, lines: number): Sizes {
+  const { sizes, arrangement, seating } = scene.layout;
+  const hasRoom = arrangement === 'ring' ? seating.length <= 3 : fitsGap(scene, lines, sizes.word);
+  return scene.view.you !== undefined && hasRoom ? { ...sizes, note: sizes.word } : sizes;
+}
+
+/** In a step, a question that is too high for the gap between rows has its words in one line, if the table is wide. */
+function linesOfMessage(scene: StageScene, words: readonly string[]): readonly string[] {
+  const { layout, view } = scene;
+  const { note: font } = sizesOfMessage(scene, 1);
+  const isRoomy = fitsGap(scene, 2, font) && !scene.options.isSpoken;
+  const isQuestion = /[?？]$/.test(words[0] ?? '');
+  if (layout.arrangement !== 'rows' || view.subject === undefined || !isQuestion || isRoomy) return words;
+  const line = words.join(' ').trim();
+  const room = Math.min(MAX_LINE * font, (layout.logs?.width ?? 0) * 0.7);
+  return line !== '' && estimateTextWidth(line, font) <= room ? [line] : words;
 }
 
 /** Side by side, around the origin. */
@@ -258,7 +275,8 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
     speaks(scene, journey) && !repeatsEarlier(scene, journey) ? wordsOf(scene, journey, message, label) : [];
   // A heartbeat with a label gets the pale look of a request, on which text is easier to read.
   const look = words.length > 0 && style.look === 'heartbeat' && label !== null ? 'ask' : style.look;
-  const pill = pillMark(`message ${key}`, { ...style, look }, words, sizesOfMessage(scene, words.length));
+  const lines = linesOfMessage(scene, words);
+  const pill = pillMark(`message ${key}`, { ...style, look }, lines, sizesOfMessage(scene, lines.length));
   if (words.length === 0 || label?.cells === undefined) return [pill];
   const sender = scene.frame.servers[message.from - 1];
   const cells = label.cells.slice(-2).map(({ text, note, look }, i) => {

@@ -11,6 +11,7 @@ import { sidesAmong } from '../layout/sides';
 import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } from '../scene/decision-to-show';
 import { LINGER } from '../scene/effects';
 import type { StageScene } from '../scene/stage-scene';
+import { misappliedIn } from '../servers/machine-marks';
 import { stallMarks } from './harm-marks';
 
 /** A step that names no server shows only decisions that are at most this old: those of its last event. */
@@ -54,7 +55,8 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   const hasVerdicts = scene.shows('verdicts') && !view.isQuestion && scene.detail === 'all';
   const owesHarm = view.isHarm === true && !isHarmMarked && time === scene.progress.until;
   const tellsHarm = hasVerdicts || owesHarm || (options.isSpoken && !view.isQuestion);
-  const violation = tellsHarm && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
+  const reported = tellsHarm && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
+  const violation = misappliedIn(scene) ?? reported;
   if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
   const stall = owesHarm ? stallMarks(scene) : [];
   if (stall.length > 0) return [...claimMarks(scene, null), ...stall];

@@ -217,8 +217,9 @@ export class StageInstant {
       const hasOthers = this.trace.run.actions.some(
         ({ action }) => action.type === 'clientRequest' && action.client > 1,
       );
-      const text = `${hasOthers ? `${this.texts.verdicts.client} ${command.client} ` : ''}#${command.serial}`;
-      return { termText: text, termNumber: text };
+      const { client } = this.texts.verdicts;
+      const textWith = (word: string) => `${hasOthers ? `${word}${command.client} ` : ''}#${command.serial}`;
+      return { termText: textWith(`${client} `), termNumber: textWith([...client][0] ?? '') };
     }
     const { note } = entryStorageStatus(holder, entry);
     if (!this.shows('terms') || !this.shows('indexes') || !/\d/.test(note)) return { termText: '', termNumber: '' };

@@ -102,10 +102,11 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
     parts: [{ key: `${name} ${id}`, text, look, font }],
     rank,
   });
+  // Beside a beat, "You" would read as a part of it: "refuses You".
   const own = [
     say(
       'you',
-      view.you === id && !isYouAtLeft(scene, id) ? texts.verdicts.you : '',
+      view.you === id && !hasBeat && !isYouAtLeft(scene, id) ? texts.verdicts.you : '',
       'strong',
       RANK.own,
       layout.sizes.word,

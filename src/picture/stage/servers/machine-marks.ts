@@ -1,7 +1,9 @@
 /** The state machines at the end of the rows, as in Figure 1 of the paper. An entry is seen to be applied. */
+import { cross, range } from 'd3';
 import { entriesBetween } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { clamp } from '../../../engine/utils';
+import { entryAtIndex } from '../../logs/log-lookup';
 import { firstThatFits } from '../../marks/fit-text';
 import { labelMarks, textMark } from '../../marks/label';
 import { type BoxMark, LAYER, type Mark } from '../../marks/mark-types';
@@ -9,7 +11,7 @@ import { mix } from '../../primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
 import { commandIn, entryMark } from '../../table/entry-marks';
 import type { StageLayout } from '../layout/stage-layout';
-import { violationLocationOf } from '../scene/decision-to-show';
+import type { ViolationLocation } from '../scene/decision-to-show';
 import { CHANGE_STAYS } from '../scene/effects';
 import { stillAt } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
@@ -27,6 +29,8 @@ export const revealsMachines = (before: Picture, after: Picture): boolean =>
 
 /** The share of its way after which an entry has reached the machine. */
 const ARRIVED = 0.8;
+/** So many of the entries that were applied last are looked at. */
+const RECENT = 8;
 
 const wordIn = (scene: StageScene, { values, status }: ServerView): string =>
   status === 'crashed' ? '' : [...values].map((held) => scene.valueLabel(...held)).join();
@@ -41,9 +45,11 @@ function applyingAt(scene: StageScene, server: ServerView) {
   // An empty entry or a repeated command leaves the word as it is.
   const applied = event !== undefined && earlier !== word ? event : undefined;
   const isOfStep = view.subject !== undefined && applied !== undefined && applied.at > (view.playedFrom ?? Infinity);
-  const entry = entriesBetween(log, Math.max(base + 1, lastApplied - 8), Math.min(lastApplied, log.index)).findLast(
-    (one) => scene.labelOf(one) === word,
-  );
+  const entry = entriesBetween(
+    log,
+    Math.max(base + 1, lastApplied - RECENT),
+    Math.min(lastApplied, log.index),
+  ).findLast((one) => scene.labelOf(one) === word);
   const revealed = isOfStep ? 1 : (progress.revealed ?? 1);
   if (revealed < 1)
     return { word, before: '', entry, done: revealed, light: entry ? clamp(8 * Math.min(revealed, 1 - revealed)) : 0 };
@@ -96,7 +102,7 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
       ...textMark(
         { key: `beat applies ${id}`, text: verb, says, look: 'strong' },
         (a.x + b.x) / 2,
-        y - sizes.line,
+        y - Math.max(sizes.line, height * 0.31 + sizes.cause * 0.6),
         sizes.cause,
       ),
       opacity: verb === '' ? 0 : light,
@@ -108,7 +114,7 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
   // A copy of the entry leaves its cell, and goes into the machine.
   const t = clamp(done / ARRIVED);
   const column = scene.columnOf(entry) ?? 0;
-  const size = { width: Math.min(scene.columns.width(column), width) * 0.8, height: height * 0.8 };
+  const size = { width: Math.min(scene.columns.width(column), width) * 0.8, height: height * 0.62 };
   const copy = entryMark(scene, server, entry, `applied ${id}`, { ...size, x: mix(scene.slot(id, column).x, x, t), y });
   const opacity = Math.min(clamp(8 * done), 1 - arrived);
   return [...marks, { ...copy, ...commandIn([word], size, sizes), layer: LAYER.signs, opacity }];
@@ -133,15 +139,27 @@ function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[]
   ];
 }
 
+/** The first two servers whose state machines are drawn, and have applied different entries at one index. */
+export function misappliedIn(scene: StageScene): ViolationLocation | null {
+  if (scene.layout.machines === undefined || !scene.shows('values') || scene.view.isQuestion || !scene.kit.hasRoles)
+    return null;
+  for (const [one, other] of cross(scene.servers, scene.servers).filter(([a, b]) => a.id < b.id)) {
+    const last = Math.min(one.lastApplied, other.lastApplied);
+    const index = range(Math.max(one.base, other.base, last - RECENT) + 1, last + 1).find(
+      (at) => entryAtIndex(one.log, at)?.term !== entryAtIndex(other.log, at)?.term,
+    );
+    if (index !== undefined)
+      return { property: 'stateMachineSafety', servers: [one.id, other.id], index, election: null };
+  }
+  return null;
+}
+
 export function machineMarks(scene: StageScene): Mark[] {
-  const { layout, servers, options, view, frame, time } = scene;
-  const { machines } = layout;
+  const { machines } = scene.layout;
   if (machines === undefined || !scene.shows('values')) return [];
-  const isTold = !view.isQuestion && (scene.shows('verdicts') || view.isHarm === true);
-  const harm = isTold ? violationLocationOf(options.broken ?? null, { ...frame, time }) : null;
-  const wrong = harm?.property === 'stateMachineSafety' ? harm.servers : [];
+  const wrong = misappliedIn(scene)?.servers ?? [];
   return [
     ...(scene.shows('captions') ? headingMarks(scene, machines) : []),
-    ...servers.flatMap((server) => marksOfRow(scene, server, machines, wrong.includes(server.id))),
+    ...scene.servers.flatMap((server) => marksOfRow(scene, server, machines, wrong.includes(server.id))),
   ];
 }

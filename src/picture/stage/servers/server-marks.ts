@@ -32,7 +32,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   const { frame, layout, texts, view } = scene;
   const { id, role, status, term } = server;
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
-  const { x, y, r = layout.r } = layout.seats[id - 1];
+  const { x, y, r = layout.r, isMoving } = layout.seats[id - 1];
   // In other protocols a pre-candidate is one that can do nothing until others answer.
   const isOutsider = scene.kit.hasRoles
     ? state.membership === 'learner' || state.membership === 'spare'
@@ -51,7 +51,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   return {
     type: 'server',
     key: `server ${id}`,
-    layer: LAYER.bodies,
+    layer: isMoving ? LAYER.signs : LAYER.bodies,
     id,
     x,
     y,

@@ -27,14 +27,14 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
   const marks = clocks.flatMap((clock): Mark[] => {
     const { server, timer, writing } = clock;
     const { id, role, term } = server;
-    const { x, y, r: radius = layout.r } = layout.seats[id - 1];
+    const { x, y, r: radius = layout.r, isMoving } = layout.seats[id - 1];
     const width = rimWidth(radius);
     // The rim of a tiny disc moves outward, so that it does not cover the name.
     const edge = Math.max(radius, MIN_RADIUS_FOR_NAME + width);
     const rim = (name: string, r: number, thickness: number, left: number): RimMark => ({
       type: 'rim',
       key: `${name} ${id}`,
-      layer: LAYER.notes,
+      layer: isMoving ? LAYER.signs : LAYER.notes,
       x,
       y,
       r,
