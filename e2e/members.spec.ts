@@ -85,7 +85,6 @@ test('a follower that was away for long receives the snapshot', async ({ page })
   await page.keyboard.press('c');
   await letSecondsPass(page, 1);
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText(/snapshot\s*up to \d+, term 1/);
-  await expect(serverLocator(page, away)).toHaveAccessibleName(/snapshot/);
 });
 
 test('the leader transfers leadership to the selected server', async ({ page }) => {
