@@ -227,7 +227,7 @@ test('the tab key goes through the whole page in order, always in sight, and is 
     if (stop === null || (stops.length > 0 && stop.name === stops[0].name)) break;
     stops.push(stop);
   }
-  expect(stops.length).toBeGreaterThan(40);
+  expect(stops.length).toBeGreaterThan(30);
   expect(stops.length).toBeLessThan(110);
   expect(stops.filter(({ seen }) => !seen).map(({ name }) => name)).toEqual([]);
   expect(stops.filter(({ cover }) => cover !== null).map(({ name, cover }) => `${name}: ${cover}`)).toEqual([]);

@@ -1,6 +1,7 @@
 import './stage-pane.css';
-import { useMemo } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useTexts } from '../i18n';
+import { preventTouchScroll } from '../picture/gestures/prevent-touch-scroll';
 import type { StageView } from '../picture/stage/stage-view';
 import { useAppStore } from '../store';
 import { mentionsInCaption } from '../store/texts/caption-mentions';
@@ -26,11 +27,14 @@ export function StagePane({ onPoint, view, tellsViolations = true }: StagePanePr
   const climax = useCurrentClimaxTexts();
   const named = useMemo(() => (climax?.sees == null ? undefined : mentionsInCaption(climax.sees)), [climax]);
   const { handlers, menu } = useStageMenu(onPoint);
+  const picture = useRef<HTMLDivElement>(null);
+  // The browser would take a quick cut for a fling, and swallow the next tap.
+  useEffect(() => preventTouchScroll(picture.current, true), []);
   return (
     <section id="stage" className="stage-pane" aria-label={texts.app.regions.stage} tabIndex={-1}>
       <RaftGroupChooser groups={states} />
       <NetworkSign />
-      <div className="stage-pane__picture">
+      <div ref={picture} className="stage-pane__picture">
         {tellsViolations && <CurrentViolationBadge />}
         <LiveStage
           view={{ subject: named, ...view }}

@@ -17,7 +17,7 @@ export function preventTouchScroll(element: HTMLElement | null, sideways = false
     const [touch] = event.changedTouches;
     const isUpright =
       start !== undefined && Math.abs(touch.clientY - start.clientY) > Math.abs(touch.clientX - start.clientX);
-    if (event.cancelable && !(sideways && isUpright)) event.preventDefault();
+    if (event.cancelable && !(sideways && (isUpright || event.touches.length > 1))) event.preventDefault();
   };
   element.addEventListener('touchstart', onStart, { signal, passive: true });
   element.addEventListener('touchmove', onMove, { signal, passive: false });

@@ -58,10 +58,12 @@ export function SandboxWords({ back, step, pointed }: SandboxWordsProps) {
   const stepSentence = step !== undefined && isAtStep && <SentenceText sentence={step.sentence} target="_blank" />;
   const { broken, isNow } = useBroken();
   // What clients saw is told better by the situation, such as a stale read.
-  const brokenSentence = isNow && broken !== null && broken.property !== 'linearizability' && <BrokenGuarantee violation={broken} part="sentence" />;
+  const brokenSentence = isNow && broken !== null && broken.property !== 'linearizability' && (
+    <BrokenGuarantee violation={broken} part="sentence" />
+  );
   const written = !isAsked && (finding || bookmark || climax?.sees || stepSentence || brokenSentence);
   return (
-    <div className={hasTasks ? 'sandbox__words has-tasks' : 'sandbox__words'} {...scroll}>
+    <div className={`sandbox__words${hasTasks ? ' has-tasks' : ''}${broken === null ? '' : ' has-harm'}`} {...scroll}>
       <section className={written ? 'told' : undefined} aria-label={written ? told : undefined} aria-live="polite">
         {written && (
           <p>

@@ -1,4 +1,5 @@
 /** The clients, each with its latest request and what came of it. */
+import { groups } from 'd3';
 import { entriesBetween, type Operation } from '../../../engine/cluster-model';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
@@ -74,21 +75,35 @@ export function clientMarks(scene: StageScene): Mark[] {
       missed && (scene.shows('keys') ? words.butIs : words.insteadOf)(scene.valueLabel(asked?.key ?? '', missed));
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : asked === undefined ? words.client : '';
     // In free play, a request that is still open may yet take effect.
-    const earlier = (scene.view.expectsClient ? pending : [])
-      .filter((one) => one !== latest)
-      .map((one): Statement => {
-        const text = `${scene.requestLabel(one.operation as Operation, one.serial)} ${waits(one)}`;
-        return { parts: [{ key: `open requests ${id} ${one.serial}`, text, look: 'plain' }], rank: 1.5 };
-      });
+    const open = scene.view.expectsClient && pending.some((one) => one !== latest) ? pending : [];
     const outcome =
       scene.view.isHarm && isAnswered && !isRead && isLost(frame, id, done)
         ? say('result', words.doneYetLost, 'fault', 2)
         : say('result', status, isAnswered ? 'strong' : 'quiet', 2);
-    const statements = [
-      say('client name', name, 'quiet', 0),
-      ...earlier,
+    // A request and what became of it stay together, so that none stands beside the result of another.
+    const lists = groups(open, waits).map(([state, requests], i): Statement => {
+      const list = requests.map((one) => scene.requestLabel(one.operation as Operation, one.serial)).join(', ');
+      const key = `open requests ${id} ${i}`;
+      return {
+        parts: [
+          { key, text: list, look: 'plain' },
+          { key: `${key} state`, text: crashed ? texts.crashed : state, look: 'quiet' },
+        ],
+        rank: 1.5,
+      };
+    });
+    const own = [
       right ? say('request', `✕ ${result}`, 'fault', 2) : say('request', request, 'plain', 1),
       right ? say('result', right, 'fault', 1) : outcome,
+    ];
+    const besideLists =
+      isAnswered && !isRead && outcome.parts.every((part) => 'look' in part && part.look !== 'fault')
+        ? say('result', `✓ ${request}`, 'strong', 1)
+        : { parts: own.flatMap(({ parts }) => parts), rank: 2 };
+    const statements = [
+      say('client name', name, 'quiet', 0),
+      ...lists,
+      ...(lists.length === 0 ? own : isWaiting ? [] : [besideLists]),
     ];
     return [
       {
