@@ -2,7 +2,7 @@
 import { median } from 'd3';
 import { builtInPuzzle } from '../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../activities/board/puzzle-state';
-import { movesOf, parseMoves, replay } from '../engine/board';
+import { movesOf, parseMoves, replay, winOf } from '../engine/board';
 import { adviseOnPuzzle } from '../engine/board/search/board-tasks';
 import { puzzleTexts } from '../i18n/en/board/puzzles';
 import { runGeneratorToEnd } from '../lab';
@@ -24,8 +24,8 @@ export function twentiethMoveMs(): number {
   return Math.round((median(times) ?? 0) * 10) / 10;
 }
 
-/** The start, a detour, and a word that is safe on three servers. */
-const OPENINGS = ['', '21-32', 'w1-12-13'];
+/** The start, and detours. After the last, Figure 8 has no win within the bound. */
+const OPENINGS = ['', '21-32', 'w1-12-13', 'w1-12-21-32-32'];
 
 /** The slowest hint in the built-in puzzles of three and four servers, in milliseconds of processor time. */
 export function slowestHintMs(): number {
@@ -34,9 +34,10 @@ export function slowestHintMs(): number {
     .filter(({ start, isDare }) => start.hosts.length <= 4 && !isDare)
     .flatMap((puzzle) =>
       OPENINGS.map((opening) => {
-        const moves = movesOf(replay(puzzle, parseMoves(opening)));
+        const game = replay(puzzle, parseMoves(opening));
+        if (winOf(puzzle, game) !== null) return 0;
         const started = process.cpuUsage();
-        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves });
+        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves: movesOf(game) });
         const { user, system } = process.cpuUsage(started);
         return (user + system) / 1000;
       }),
