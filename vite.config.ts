@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { BROWSER_TARGETS, SITE_URL_DEFINE, treeshakeOptions } from './src/build/build-options.ts';
 import { SITE_CHUNKS } from './src/build/chunk-groups.ts';
+import { compiledToursPlugin } from './src/build/compiled-tours-plugin.ts';
 import { embedPlugin } from './src/build/embed-plugin.ts';
 import { figurePlugin } from './src/build/figure-plugin.ts';
 import { linkPagesPlugin } from './src/build/link-pages-plugin.ts';
@@ -17,6 +18,7 @@ export default defineConfig(({ mode }) => ({
   define: SITE_URL_DEFINE,
   plugins: [
     react(),
+    compiledToursPlugin(),
     embedPlugin(),
     figurePlugin(),
     userCodeFramePlugin(),

@@ -83,7 +83,7 @@ test('the dark button leads through all parts and their exercises to the summary
 });
 
 test('the contents appear without a tour, with one dark button and no mark', async ({ page }) => {
-  await page.route(/\/assets\/(tour[.-]|load-lesson)/, () => undefined);
+  await page.route(/\/assets\/tour(-\d)?\./, () => undefined);
   await page.goto('./#learn');
   await expect(page.locator('.contents__part')).toHaveCount(19);
   await expect(dark(page)).toHaveText(['Begin']);

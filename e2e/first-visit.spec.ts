@@ -90,17 +90,27 @@ test('on a first visit the servers remember a word after their leader crashes, a
 /** Keeps the page's scripts away until the returned function is called. */
 const holdScripts = (page: Page) => delayRequests(page, /(assets|embed)\/.*\.js/);
 
-const HAS_DEEP_LINKS = existsSync('dist/first/story-leader-election.en.html');
+const HAS_DEEP_LINKS = existsSync('dist/first/story-log-replication.en.html');
 const needsDeepLinks = () => test.skip(!HAS_DEEP_LINKS, 'Only `npm run build:pages` prerenders deep links.');
 
-test('a link that is not prerendered shows a placeholder until the page is there', async ({ page }) => {
+test('a link that is not prerendered shows the page’s frame until the page is there', async ({ page }) => {
   const release = await holdScripts(page);
   await page.goto('./#lab', { waitUntil: 'commit' });
-  const placeholder = () => page.locator('#root').evaluate((root) => getComputedStyle(root, '::before').content);
-  await expect.poll(placeholder).toBe('""');
+  await expect(page.locator('[data-prerendered]')).toHaveText(/^Raftarium.*Reference/);
   release();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-  expect(await placeholder()).toBe('none');
+  await expect(page.locator('[data-prerendered]')).toHaveCount(0);
+});
+
+test('while the first page is read, the tour is fetched, and needs no compiler', async ({ page }) => {
+  const files: string[] = [];
+  page.on('request', (request) => files.push(request.url()));
+  const tour = page.waitForResponse(/assets\/tour\.en/);
+  await page.goto('./');
+  await tour;
+  await page.getByRole('link', { name: 'Raft in ten minutes' }).click();
+  await expect(page.locator('.tour__sentence')).toContainText('This is a server.');
+  expect(files.filter((file) => file.includes('compile'))).toEqual([]);
 });
 
 test('a first visit has the fonts before the scripts', async ({ page }) => {
@@ -119,14 +129,15 @@ test.describe('on a phone', () => {
 
   for (const [what, address, sentence] of [
     ['the sandbox', '#play', '.head__name'],
-    ['a chapter', '#story=leader-election', '.tour__sentence'],
+    ['a part', '#story=tour-2&cue=completeness', '.tour__sentence'],
+    ['a chapter', '#story=log-replication', '.tour__sentence'],
     ['a question', '#question=two-leaders', '.question__answer'],
     ['a scenario', '#scenario=figure-8', '.head__run'],
     ['another protocol', '#scenario=paxos/duel', '.head__run'],
     ['an embed', 'embed.html?scenario=split-vote', '.why__sentence'],
   ]) {
     test(`${what} is there before its scripts`, async ({ page }) => {
-      if (/^#\w+=/.test(address)) needsDeepLinks();
+      if (/^#\w+=(?!tour)/.test(address)) needsDeepLinks();
       const release = await holdScripts(page);
       await page.goto(`./${address}`, { waitUntil: 'commit' });
       const drawn = page.locator('[data-prerendered]');
@@ -201,15 +212,14 @@ test('chapters with pictures of their own are drawn with the styles of these', a
 });
 
 test('what is pressed in the drawing shows it at once, and counts as soon as the page is there', async ({ page }) => {
-  needsDeepLinks();
   await page.setViewportSize({ width: 390, height: 844 });
   const release = await holdScripts(page);
-  await page.goto('./#story=leader-election', { waitUntil: 'commit' });
+  await page.goto('./#story=tour', { waitUntil: 'commit' });
   const next = await page.locator('[data-prerendered] .controls__next').boundingBox();
   await page.mouse.click((next?.x ?? 0) + 20, (next?.y ?? 0) + 10);
   await expect(page.locator('[data-prerendered] .controls__next')).toHaveCSS('opacity', '0.6');
   release();
-  await expect(page).toHaveURL(/&cue=(?!silence$)/);
+  await expect(page).toHaveURL(/&cue=word$/);
   await expect(page.locator('[data-prerendered]')).toHaveCount(0);
   await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', '2');
 

@@ -10,7 +10,7 @@ const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, si
 /** The HTML, scripts and styles that a page asks for until it is at rest: kB with gzip, and files. */
 const LIMITS = {
   '#home': [360, 18],
-  '#story=tour': [440, 29],
+  '#story=tour': [370, 21],
   '#story=leader-election': [370, 23],
   '#question=two-leaders': [380, 28],
   '#play': [460, 30],
@@ -19,6 +19,8 @@ const LIMITS = {
 
 for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
   test(`${address} weighs at most ${limit} kB in ${maxFiles} files`, async ({ page }) => {
+    // Then the first page does not fetch the tour ahead.
+    await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
     const files = new Set<string>();
     page.on('request', (request) => {
       const file = new URL(request.url()).pathname.replace('/raftarium/', '') || 'index.html';

@@ -5,6 +5,7 @@ import type { PrerenderedEmbeds } from '../store/loading/prerendered.ts';
 import { BROWSER_TARGETS, PREACT_ALIAS, SITE_URL_DEFINE, treeshakeOptions } from './build-options.ts';
 import { bundleScript, viteBuildInMemory } from './bundle-script.ts';
 import { EMBED_CHUNKS } from './chunk-groups.ts';
+import { compiledToursPlugin } from './compiled-tours-plugin.ts';
 import { embedPageWithCsp } from './content-security-policy.ts';
 import { licences } from './licences.ts';
 
@@ -36,6 +37,7 @@ export async function buildEmbedScript(name: string): Promise<string> {
 
 /** The chunks are CommonJS, which `src/embed/frame/loader/module-loader.ts` runs. */
 const CHUNKS: InlineConfig = {
+  plugins: [compiledToursPlugin()],
   resolve: { alias: PREACT_ALIAS },
   // Workers load from the site's origin, so they can be ES modules.
   worker: { format: 'es' },

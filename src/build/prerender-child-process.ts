@@ -1,6 +1,6 @@
 /** Renders the first picture of pages as HTML. It runs in a process of its own, because it has the globals of a browser. */
 import { builtinEnvironments } from 'vitest/runtime';
-import { CHAPTERS } from '../content/chapters/catalogue';
+import { BOOK } from '../content/book';
 import { FAQ_QUESTIONS } from '../content/faq';
 import { SCENARIO_PLANS } from '../content/protocols';
 import { listedScenariosOf } from '../content/scenario-registry';
@@ -13,7 +13,8 @@ import { createTrace } from '../engine/trace/trace-operations';
 import { LANGUAGES, languageFolder } from '../i18n/language';
 import type { Size } from '../picture/primitives/geometry';
 import type { PrerenderedEmbeds } from '../store/loading/prerendered';
-import { parseRoute } from '../store/route';
+import { parseRoute, stepAddress } from '../store/route';
+import { CHAPTER_SYLLABUS } from '../store/texts/syllabus';
 
 const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, height: 800 } };
 
@@ -29,9 +30,12 @@ const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size
   wide: { home: { width: 728, height: 542 } },
 };
 
-/** Links that people share. Prerendered for phones, where scripts load slowly. */
+/** The book. Like the links below, it is prerendered for phones, where scripts load slowly. */
+const BOOK_LINKS = [...TOURS.map(({ id }) => id), ...BOOK.map(({ key }) => key)].map(stepAddress);
+
+/** Other links that people share. */
 const DEEP_LINKS = [
-  ...[...TOURS, ...CHAPTERS].map(({ id }) => `#story=${id}`),
+  ...CHAPTER_SYLLABUS.map(({ id }) => stepAddress(id)),
   ...FAQ_QUESTIONS.map(({ id }) => `#question=${id}`),
   ...SCENARIOS.map(({ id }) => `#scenario=${id}`),
   ...Object.keys(SCENARIO_PLANS).flatMap((protocol) => [
@@ -82,7 +86,7 @@ function looksNew(run: Run): boolean {
 export async function main([folder, deepLinks]: readonly string[]): Promise<number> {
   const language = LANGUAGES.find((one) => languageFolder(one) === folder) ?? LANGUAGES[0];
   const pages: PrerenderedPage[] = [];
-  const addresses = { narrow: ['#home', '#play', ...(deepLinks ? DEEP_LINKS : [])], wide: ['#home'] };
+  const addresses = { narrow: ['#home', '#play', ...BOOK_LINKS, ...(deepLinks ? DEEP_LINKS : [])], wide: ['#home'] };
   let embeds: PrerenderedEmbeds | undefined;
   for (const form of ['narrow', 'wide'] as const) {
     const happyDOM = { url: 'https://localhost/', ...WINDOWS[form] };
@@ -91,7 +95,7 @@ export async function main([folder, deepLinks]: readonly string[]): Promise<numb
     globalThis.crypto.getRandomValues = (numbers) => numbers;
     const { prerenderPageHtml } = await import('./prerender-to-html');
     for (const address of addresses[form]) {
-      const stage = STAGES[form][address] ?? STAGES[form][parseRoute(address)?.page ?? 'home'];
+      const stage = STAGES[form][address.split('&')[0]] ?? STAGES[form][parseRoute(address)?.page ?? 'home'];
       const html = await prerenderPageHtml(address, language, stage);
       pages.push({ address, language, form, html });
     }

@@ -11,7 +11,7 @@ import { siteCsp as pagePolicy, withCspMeta } from './content-security-policy.ts
 import { EMBED_BOOTSTRAP_FILE, inlinePrerenderedEmbeds } from './embed-plugin.ts';
 import type { PrerenderedPages } from './prerender-child-process.ts';
 
-/** @param deepLinks also every chapter, question and scenario, which takes minutes */
+/** @param deepLinks also every listed chapter, question and scenario, which takes minutes */
 export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }): Plugin => ({
   name: 'raftarium:prerender',
   apply: 'build',
@@ -67,9 +67,9 @@ async function writePages(dir: string, pages: PrerenderedPages['pages']): Promis
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, html);
   }
-  const kinds = new Set(others.flatMap(({ address }) => /^#(\w+)/.exec(address)?.[1] ?? []));
+  const addresses = new Set(others.map(({ address }) => address));
   const code = await bundleScript('src/site/shell/show-prerendered.ts');
-  const script = `const PRERENDERED = ${JSON.stringify([...kinds])};\n${code}`;
+  const script = `const PRERENDERED = ${JSON.stringify([...addresses])};\n${code}`;
   // Script elements, so that the browser parses only the variant that it shows.
   const templates = home.map(
     ({ language, form, html }) => `<script type="text/html" lang="${language}" data-form="${form}">${html}</script>`,

@@ -22,14 +22,14 @@ import { rememberLastRun } from '../store/address/last-viewed-run';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
 import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../store/loading/lazy-component';
 import { preloadForAddress } from '../store/loading/preload-for-address';
-import { type PageId, parseRoute, type Route } from '../store/route';
+import { type PageId, parseRoute, type Route, TOUR_ADDRESS } from '../store/route';
 import { usePreferredTexts } from '../store/texts/usePreferredTexts';
 import { ThemeOverrideProvider, useDocumentSettings } from '../views/layout/document-hooks';
 import { usePageZoom } from '../views/layout/layout-hooks';
 import { HasNavigatedProvider } from '../views/layout/PageHeading';
 import { SandboxProvider } from '../views/useSandboxContext';
 import { SummaryPlaceContext } from '../views/why/PaperCitation';
-import { loadPageContent, PAGE_IMPORTS } from './page-imports';
+import { loadPageContent, PAGE_IMPORTS, prefetchAddress } from './page-imports';
 import { createPageStores, type PageStores } from './page-stores';
 import { DropZone } from './shell/DropZone';
 import { ErrorBoundary } from './shell/ErrorBoundary';
@@ -112,6 +112,7 @@ export function App({ stores, texts, isReadable }: AppProps) {
   useEffect(() => stores.settle(route), [stores, route]);
   useScrollRestoration(route);
   useEffect(listenToPrinting, []);
+  useTourPrefetch(route.page === 'home' || route.page === 'learn');
   return (
     <StoreProvider value={store}>
       <HasNavigatedProvider value={route !== first}>
@@ -123,6 +124,19 @@ export function App({ stores, texts, isReadable }: AppProps) {
       </HasNavigatedProvider>
     </StoreProvider>
   );
+}
+
+/** The page's own downloads and its first animation come first. */
+const PREFETCH_AFTER_MS = 2000;
+
+/** Fetches the first tour while the reader is on a page that leads to it, unless she has asked to save data. */
+function useTourPrefetch(leadsThere: boolean): void {
+  useEffect(() => {
+    const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } };
+    if (!leadsThere || connection?.saveData) return;
+    const timer = setTimeout(() => prefetchAddress(TOUR_ADDRESS), PREFETCH_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [leadsThere]);
 }
 
 /** How long the old page stays visible while the next one loads. */

@@ -69,8 +69,8 @@ function environmentOf(id: StoreId, mounted: Promise<void>): StoreEnvironment {
   const browser = browserEnvironment(loadedScenario, loadedLinkCodec());
   const base = { ...browser, loadMonitor: (kit: ProtocolKit) => mounted.then(() => browser.loadMonitor(kit)) };
   if (id.startsWith('play')) return withAddress(base, id);
-  // Most readers of the first page never make a link there.
-  const isNeeded = id === 'home' ? firstInput() : mounted;
+  // Most readers of the first page or of a story never make a link there.
+  const isNeeded = id === 'home' || id === 'story' ? firstInput() : mounted;
   return withoutAddress({ ...base, loadLinks: () => isNeeded.then(browser.loadLinks) });
 }
 

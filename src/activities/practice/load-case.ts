@@ -8,7 +8,7 @@ import { type Language, PROGRESS_TEXTS, PUZZLE_TEXTS } from '../../i18n';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { plainSentence, type Step } from '../../steps/step';
 import { puzzleOfText } from '../board/load-puzzle';
-import { PARSED_TOURS } from '../chapter/load-lesson';
+import { COMPILED_TOURS } from '../chapter/load-lesson';
 import type { Exercise } from '../progress/exercises';
 import { otherCaseOf } from './other-case';
 
@@ -16,7 +16,7 @@ import { otherCaseOf } from './other-case';
 export async function loadTurnCase(language: Language, { id, key }: Exercise, number: number) {
   const [textId, stepId] = id.split('/');
   const [{ text, scenes }, words] = await Promise.all([
-    PARSED_TOURS.load(language, textId),
+    COMPILED_TOURS.load(language, textId),
     PROGRESS_TEXTS.load(language),
   ]);
   const all = scenes.flatMap(({ steps }) => steps);

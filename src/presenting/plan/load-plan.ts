@@ -60,7 +60,7 @@ async function findPlan(
   const run = links.decodeRun(source.run);
   if (!run.ok) return null;
   if (run.value.text !== undefined) {
-    const typed = (await import('../../activities/chapter/load-lesson')).storyOfRun(run.value);
+    const typed = (await import('../../activities/chapter/typed-lesson')).storyOfRun(run.value);
     if (typed !== null) {
       const { plan } = await framed(await planOfStory(typed, texts.language), texts);
       return { plan: { ...plan, title: plan.title || words.own, home: `#example&run=${source.run}` }, until: null };

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadTour, storyOfRun } from '../../activities/chapter/load-lesson';
+import { loadTour } from '../../activities/chapter/load-lesson';
+import { storyOfRun } from '../../activities/chapter/typed-lesson';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
 import { storyOfLesson } from '../../steps/lesson-story';

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { BookPart } from '../../content/book';
 import { createLazyCache, useLocalizedResource, useTexts } from '../../i18n';
 
-/** The contents appear without it, and without the compiler of lessons. */
+/** The contents appear without it, and without the tours. */
 const THUMBNAILS = createLazyCache(async (language, key = '') =>
   (await import('./load-thumbnail')).loadThumbnail(language, key),
 );

@@ -1,9 +1,10 @@
-import { loadSceneWith } from '../../activities/chapter/load-lesson';
+import { COMPILED_TOURS } from '../../activities/chapter/load-lesson';
 import { findPart } from '../../content/book';
 import type { StagePart } from '../../engine/trace/step-subject';
 import type { Language } from '../../i18n';
 import { StageDrawing } from '../../picture/stage/Stage';
 import type { StageTexts } from '../../picture/stage/stage-types';
+import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { stillOfStep } from '../../steps/step-stage';
 
@@ -13,11 +14,13 @@ const SIZES = { ringWithLogs: { width: 1000, height: 520 }, other: { width: 640,
 /** Too small to be read here. */
 const LEFT_OUT: readonly StagePart[] = ['captions', 'indexes', 'clock', 'verdicts'];
 
-/** Plays only the scene of a part's thumbnail. Returns a function that draws it without captions and emphasis. */
+/** Returns a function that draws a part's thumbnail, without captions and emphasis. */
 export async function loadThumbnail(language: Language, key: string) {
   const { tour, thumbnail } = findPart(key)!;
   const [stepId, ...servers] = thumbnail;
-  const step = (await loadSceneWith(language, tour, stepId)).find(({ id }) => id === stepId);
+  const lesson = await COMPILED_TOURS.load(language, tour);
+  const scenes = lesson.scenes.filter(({ steps }) => steps.some(({ name }) => name === stepId));
+  const step = stepsOfLesson({ ...lesson, scenes }).find(({ id }) => id === stepId);
   if (step?.picture === undefined) throw new Error(`There is no step ${tour}/${stepId}.`);
   const { picture, about } = step;
   // Only a close-up has room for the client.

@@ -34,7 +34,7 @@ export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') =>
 async function loadOwnStory(link: string) {
   const [{ decodeRun }, { storyOfRun }] = await Promise.all([
     import('../../engine/share/run-link'),
-    import('../../activities/chapter/load-lesson'),
+    import('../../activities/chapter/typed-lesson'),
   ]);
   const run = decodeRun(link);
   return run.ok ? storyOfRun(run.value) : null;

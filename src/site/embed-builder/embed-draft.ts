@@ -1,6 +1,6 @@
 /** The options chosen so far, and the embed they produce. */
 
-import { storyOfRun } from '../../activities/chapter/load-lesson';
+import { storyOfRun } from '../../activities/chapter/typed-lesson';
 import { challengeVariantOfSeed } from '../../content/challenges/variant-numbers';
 import { levelChallengeId, levelIdOfChallenge } from '../../content/levels/catalogue';
 import { LEVEL_IDS } from '../../content/levels/level-ids';

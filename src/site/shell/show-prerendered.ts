@@ -10,7 +10,7 @@ import { loadSettings } from '../../store/settings-storage';
 import { bufferEarlyDrops } from '../../tools/files/buffer-early-drops';
 import { layoutClassNames, pageLayoutFor } from '../../views/layout/window-layout';
 
-/** Inserted by the build: the first words of the addresses that it has prerendered, such as `play`. */
+/** Inserted by the build: the addresses that it has prerendered, such as `#play`. */
 declare const PRERENDERED: readonly string[];
 
 const formAt = (width: number) => (pageLayoutFor(width, window.innerHeight).form === 'narrow' ? 'narrow' : 'wide');
@@ -25,9 +25,12 @@ async function start(): Promise<void> {
   const { theme, scale, drawers, language: choice } = loadSettings({ storage: browserStorage('localStorage') });
   const language = negotiateLanguage(choice, preferredLanguages());
   const route = parseRoute(window.location.hash);
-  if (theme === 'projector' || scale !== 1 || (drawers.length > 0 && route?.page === 'play')) return;
-  const html = await (route?.page === 'home' && route.run === null ? homeHtml(language) : fetchHtml(language));
-  if (html !== undefined) show(html, { language, theme });
+  if (theme === 'projector' || scale !== 1) return;
+  const isHome = route?.page === 'home' && route.run === null;
+  const hasDrawers = drawers.length > 0 && route?.page === 'play';
+  const own = isHome || hasDrawers ? undefined : await fetchHtml(language);
+  const html = own ?? (await homeHtml(language));
+  if (html !== undefined) show(html, { language, theme }, own === undefined && !isHome);
 }
 
 async function homeHtml(language: string): Promise<string | undefined> {
@@ -37,10 +40,10 @@ async function homeHtml(language: string): Promise<string | undefined> {
 
 /** Other pages are prerendered for phones only. */
 async function fetchHtml(language: string): Promise<string | undefined> {
-  const [address, kind] = /^#(\w+)(?:=[\w/-]+)?$/.exec(window.location.hash) ?? ['', ''];
+  const address = window.location.hash;
   // This early, a phone may not have fitted its window to its screen yet.
   const isNarrow = formAt(Math.min(window.innerWidth, screen.width)) === 'narrow';
-  if (!PRERENDERED.includes(kind) || !isNarrow || window.origin === 'null') return undefined;
+  if (!PRERENDERED.includes(address) || !isNarrow || window.origin === 'null') return undefined;
   // With a service worker, the real page loads from its cache sooner.
   if (navigator.serviceWorker?.controller != null) return undefined;
   const response = await fetch(prerenderedFileOf(address, language));
@@ -48,9 +51,11 @@ async function fetchHtml(language: string): Promise<string | undefined> {
   return response.ok && formAt(window.innerWidth) === 'narrow' ? html : undefined;
 }
 
-function show(html: string, look: HtmlRootAttributes): void {
+/** @param isFrame only the header is shown: a page that is not prerendered borrows that of the first page */
+function show(html: string, look: HtmlRootAttributes, isFrame: boolean): void {
   const template = document.createElement('template');
   template.innerHTML = html;
+  if (isFrame) template.content.querySelector('main')?.remove();
   const layout = pageLayoutFor(window.innerWidth, window.innerHeight);
   // The HTML was prerendered at one size for each layout.
   for (const page of template.content.querySelectorAll('[data-page]')) {

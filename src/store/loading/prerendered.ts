@@ -10,7 +10,7 @@ export interface PrerenderedEmbeds {
 
 /** Where the build puts the prerendered HTML of an address. */
 export const prerenderedFileOf = (address: string, language: string): string =>
-  `first/${address.slice(1).replace(/[=/]/g, '-')}.${language}.html`;
+  `first/${address.slice(1).replace(/[=/&]/g, '-')}.${language}.html`;
 
 /** Whether the page is there, with all that it waits for. */
 const isReady = (root: HTMLElement) => root.textContent !== '' && root.querySelector('[aria-busy=true]') === null;

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useDeferredValue, useEffect, useState } from 'react';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
 import { describeMarks } from '../../picture/stage/describe-marks';
@@ -21,12 +21,12 @@ export interface ScreenReaderProps {
 /** A description of the cluster for screen readers, and announcements of events. */
 export function ScreenReaderText({ announces }: ScreenReaderProps) {
   const protocol = useAppState(({ session }) => session.trace.kit.id);
+  // The description computes the picture once more, so it waits until the page is painted.
+  const isPainted = useDeferredValue(true, false);
   return (
     <>
       {/* Pages open their run while they are rendered. The texts above may still be those of the run before. */}
-      <ProtocolTextsProvider protocol={protocol}>
-        <Description />
-      </ProtocolTextsProvider>
+      <ProtocolTextsProvider protocol={protocol}>{isPainted && <Description />}</ProtocolTextsProvider>
       {announces ? <Announcer /> : null}
       {useAppState((state) => state.settings.sound) ? <EventSounds /> : null}
     </>

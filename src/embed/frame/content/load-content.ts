@@ -37,7 +37,7 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
     import('../playback/bookmark-player'),
     import('../views/EmbedBookmarkCaption'),
   ]);
-  const lessons = run.bookmarks ? null : await import('../../../activities/chapter/load-lesson');
+  const lessons = run.bookmarks ? null : await import('../../../activities/chapter/typed-lesson');
   if (what.story === null && lessons?.isPuzzleRun(run))
     return (await import('./load-challenge')).withPuzzle(content, { puzzle: 'own', run: what.run }, run.text);
   const story = lessons?.storyOfRun(run) ?? null;

@@ -57,12 +57,9 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
   return null;
 }
 
-// Links are UTF-8, which cannot encode a lone surrogate.
-const lessonOf = (typed: string, isLegacy: boolean): Lesson =>
-  compileScenes(readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd')), isLegacy);
-
-/** Plays the scenes of a lesson that has been read. Throws if one of them is faulty. */
-export function compileScenes(lesson: Lesson<ParsedScenario>, isLegacy = false): Lesson {
+function lessonOf(typed: string, isLegacy: boolean): Lesson {
+  // Links are UTF-8, which cannot encode a lone surrogate.
+  const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
   let events = 0;
   const scenes = lesson.scenes.map((scene) =>
     withTurns(scene, (steps) => {

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { tourText } from '../../testing/teaching/tour-helpers';
+import { compileTour } from './compile-tour';
+
+test.each(['tour', 'tour-2', 'tour-3'])('%s loses nothing but the text of its runs when it is stored', (id) => {
+  const text = tourText(id, 'zh');
+  const withoutText = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(withoutText);
+    if (value === null || typeof value !== 'object' || Object.getPrototypeOf(value) !== Object.prototype) return value;
+    return Object.fromEntries(
+      Object.entries(value).map(([key, one]) => [key, one === text ? undefined : withoutText(one)]),
+    );
+  };
+  expect(JSON.parse(JSON.stringify(compileTour(text)))).toEqual({
+    ...(withoutText(lessonOrThrow(text)) as object),
+    text,
+  });
+});
+
+test('a fault anywhere in a tour is reported with its line', () => {
+  expect(() => compileTour('# Mine\nservers 3\n> One.\nscene\nservers 3\n> Two.\ncrash S7')).toThrow(
+    'Line 7 of “Mine”',
+  );
+});
