@@ -4,8 +4,9 @@ import { findChallenge } from './challenges';
 import { findSandboxGoalTask } from './challenges/sandbox-tasks';
 import { parseWorksheet, serializeWorksheet } from './challenges/worksheet-items';
 import { CHAPTERS } from './chapters';
-import { COURSES, COURSES_OF_CHAPTERS, type CourseItem, READY_LECTURE } from './courses';
+import { COURSES, COURSES_OF_CHAPTERS, type CourseItem } from './courses';
 import { findPuzzle } from './puzzles';
+import { SECOND_LECTURE } from './ready-lectures';
 
 const parts = await TOUR_PARTS.load('en');
 const keys = parts.map(({ key }) => key);
@@ -22,7 +23,7 @@ const partsIn = (items: readonly CourseItem[]) => items.flatMap(({ kind, id }) =
 it('a course names only what exists', () => {
   const items = [COURSES, COURSES_OF_CHAPTERS].flatMap(({ lecture, weeks }) => [...lecture, ...weeks]);
   expect(items.filter((item) => !isThere(item))).toEqual([]);
-  expect(keys).toEqual(expect.arrayContaining([...READY_LECTURE]));
+  expect(keys).toEqual(expect.arrayContaining([...SECOND_LECTURE]));
 });
 
 it('the two weeks have every part in its order, and challenges, puzzles and quizzes', () => {
@@ -30,10 +31,8 @@ it('the two weeks have every part in its order, and challenges, puzzles and quiz
   expect(new Set(COURSES.weeks.map(({ kind }) => kind)).size).toBe(4);
 });
 
-it.each([
-  [45, READY_LECTURE],
-  [90, partsIn(COURSES.lecture)],
-])('the lecture of %i minutes fills them, and has the consistency check and Figure 8', (minutes, chosen) => {
+it('the lecture of 90 minutes fills them, and has the consistency check and Figure 8', () => {
+  const [minutes, chosen] = [90, partsIn(COURSES.lecture)];
   const planned = minutesOf(parts.filter(({ key }) => chosen.includes(key)));
   expect(planned).toBeLessThanOrEqual(minutes);
   expect(planned).toBeGreaterThanOrEqual(0.9 * minutes);

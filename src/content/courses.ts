@@ -1,4 +1,4 @@
-/** The ready lecture, and courses to copy: parts of the tours, challenges, puzzles and quizzes in order. */
+/** Courses to copy: parts of the tours, challenges, puzzles and quizzes in order. */
 export interface CourseItem {
   readonly kind: 'part' | 'chapter' | 'challenge' | 'puzzle' | 'task' | 'quiz';
   /** For a part: its tour and first step. For a quiz: its questions, in the format of `serializeWorksheet`. */
@@ -14,12 +14,6 @@ const challenge = (id: string, when: number): CourseItem => ({ kind: 'challenge'
 const puzzle = (id: string, when: number): CourseItem => ({ kind: 'puzzle', id, when });
 const task = (id: string, when: number): CourseItem => ({ kind: 'task', id, when });
 const quiz = (id: string, when: number): CourseItem => ({ kind: 'quiz', id, when });
-
-/** The parts of "Raft in 45 minutes". */
-export const READY_LECTURE: readonly string[] = [
-  ...parts('tour', 'raft ready what-if'),
-  ...parts('tour-2', 'entries append longest on-majority'),
-].map(({ id }) => id);
 
 export const COURSES = {
   lecture: [

@@ -36,6 +36,7 @@ import type { tourTexts } from './en/site/tour';
 import type { classPollTexts } from './en/teaching/class-poll';
 import type { lectureTexts } from './en/teaching/lecture';
 import type { lectureEditorTexts } from './en/teaching/lecture-editor';
+import type { readyLectureTexts } from './en/teaching/ready-lecture';
 import type { teachPageTexts } from './en/teaching/teach';
 import type { worksheetTexts } from './en/teaching/worksheet';
 import type { userFunctionTexts } from './en/user-code/user-function';
@@ -168,6 +169,10 @@ export const LOG_REPORT_TEXTS = lazyTextBundle(
 /** Stepping, breakpoints, speed and loop; branches side by side; copies of an instant. */
 export const PLAYBACK_TOOL_TEXTS = lazyTextBundle(
   import.meta.glob<typeof playbackToolTexts>('./*/sandbox/playback-tools.ts', { import: 'playbackToolTexts' }),
+);
+
+export const READY_LECTURE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof readyLectureTexts>('./*/teaching/ready-lecture.ts', { import: 'readyLectureTexts' }),
 );
 
 /** The page for lecturers, and handouts. */

@@ -24,7 +24,7 @@ import {
 import { type PenStroke, SLIDE_UNITS, slidePointUnderPointer } from './overlay-state';
 import type { SlideStep } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
-import { SlideLines, SlideWords } from './SlideWords';
+import { SlideLines, SlideTask, SlideWords } from './SlideWords';
 import { TextSlide } from './TextSlide';
 
 const WhatIfStage = lazyComponent<LiveStageProps<SlideStep>>(
@@ -142,7 +142,7 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
 
 /** The caption of the current step, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
 function Caption({ quiet }: { readonly quiet: boolean }) {
-  const { explains, voice } = useToldSlideStep();
+  const { explains, voice, task } = useToldSlideStep();
   const { improvised } = useLectureState();
   const { step, isPast } = useStepOfShownCaption();
   const isWhy = explains || improvised;
@@ -170,6 +170,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       data-length={isWhy ? 'long' : lengthOf([step?.sentence.text, step?.asks?.text, ...(step?.lines ?? [])].join(' '))}
       aria-live={quiet ? undefined : 'polite'}
     >
+      {(move !== null || isWhy) && <SlideTask task={task} />}
       {move !== null ? (
         <p>{move}</p>
       ) : improvised && isAtTable ? (

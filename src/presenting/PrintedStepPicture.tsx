@@ -29,8 +29,8 @@ interface PrintedStepPictureProps {
 }
 
 const WIDTH = 330;
-/** A smaller picture is laid out at this width, and then reduced. */
-const LEAST_WIDTH = 500;
+/** A smaller picture is laid out at this width, and then reduced. In a handout, its smallest words keep 7.5 points. */
+const LEAST_WIDTH = 390;
 const HEIGHT_BY_WIDTH = 0.82;
 
 export const PrintedStepPicture = (props: PrintedStepPictureProps) => (

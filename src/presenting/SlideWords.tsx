@@ -11,6 +11,13 @@ export const SlideLines = ({ lines = [] }: Pick<SlideStep, 'lines'>) =>
     </ul>
   );
 
+export const SlideTask = ({ task }: Pick<SlideStep, 'task'>) =>
+  task && (
+    <p className="slide-task">
+      <SentenceText sentence={task} target="_blank" />
+    </p>
+  );
+
 interface SlideWordsProps {
   readonly step: SlideStep;
   /** Before the sentence. */
@@ -31,6 +38,7 @@ export function SlideWords({ step, number, children = <SlideLines lines={step.li
   );
   return (
     <>
+      {step.task?.text !== step.sentence.text && <SlideTask task={step.task} />}
       {!answered && sentence}
       {question && (
         <p className="slide-question">

@@ -31,7 +31,7 @@ import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
 import { getSavedLectureStore } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
-import { createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
+import { createSlideStep, type LecturePlan, type SlideStep, textSlideOf, withoutLonePrediction } from './lecture-plan';
 import { withOpeningsAndRules } from './part-slides';
 import { loadStoryPlan, planOfStory } from './story-plan';
 
@@ -58,13 +58,6 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
   const groups = all.map((slides, i) => ({ slides, isWhole: ['part', 'scenario'].includes(steps[i].type) }));
   const framed = await withOpeningsAndRules(name, groups, context.texts.language);
   return { title: name, steps: framed.map(withoutLonePrediction) };
-}
-
-/** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
-function withoutLonePrediction(step: SlideStep, i: number, steps: readonly SlideStep[]): SlideStep {
-  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = step;
-  const isPaired = steps[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
-  return asks === undefined || step.origin?.story === null || isPaired ? step : plain;
 }
 
 /** The slides of a step in a lecture file: one, two for each question, or those of a scenario. None if it is unknown. */
@@ -117,7 +110,7 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
 
   async function slidesOfStory(chapter: string, stepId: string): Promise<readonly SlideStep[]> {
     // Steps of one run share it, so that the cluster plays from one to the next.
-    const key = storyKeyOf(chapter, stepId);
+    const key = storyKeyOf(chapter, stepId) || chapter;
     const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, stepId);
     chapters.set(key, known);
     return (await known)?.steps ?? [];

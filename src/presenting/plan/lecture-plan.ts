@@ -25,6 +25,8 @@ export interface SlideStep extends Step {
   readonly explains?: boolean;
   /** The question that `lines` belong to, if it is not the sentence. */
   readonly asks?: Sentence;
+  /** The task of the puzzle that it belongs to, which stays in sight. */
+  readonly task?: Sentence;
   /** Below the caption: what there is to choose from, or the answer. */
   readonly lines?: readonly string[];
   /** What the class can vote on. */
@@ -67,9 +69,17 @@ export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideSte
     return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
 
+/** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
+export function withoutLonePrediction(step: SlideStep, i: number, steps: readonly SlideStep[]): SlideStep {
+  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = step;
+  const isPaired = steps[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
+  return asks === undefined || step.origin?.story === null || isPaired ? step : plain;
+}
+
 /** Whether it is the slide with a part's title. */
 export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;
 
+/** Draw them among each other, so that a picture says when it shows another cluster than the one before. */
 export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.filter(({ isMinor }) => !isMinor);
 

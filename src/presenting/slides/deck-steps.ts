@@ -4,9 +4,9 @@ import { keyStepsOf, type SlideStep } from '../plan/lecture-plan';
 import { readerAddressOf } from '../qr/step-address';
 
 /** A turn becomes its question, the harm of each wrong option, and its answer. `among`: the steps around a slide. */
-export function deckStepsOf(all: readonly SlideStep[], isWhole: boolean) {
-  return (isWhole ? all : keyStepsOf(all)).flatMap((step) => {
-    const index = all.indexOf(step);
+export function deckStepsOf(steps: readonly SlideStep[], isWhole: boolean) {
+  const all = isWhole ? steps : keyStepsOf(steps);
+  return all.flatMap((step, index) => {
     const wrong = index + 1 < all.length ? Object.keys(step.question?.turn?.detours ?? {}).map(Number) : [];
     const harms = wrong.map((detour) => {
       const among = stepsInTurn(all, { index, stage: 'first', tried: [detour], isMissed: true, detour });

@@ -1,5 +1,7 @@
+import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
 import { levelChallengeId } from '../../content/levels/catalogue';
 import { LEVEL_IDS } from '../../content/levels/level-ids';
+import { PUZZLES } from '../../content/puzzles';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
@@ -17,6 +19,7 @@ import {
   languageChoices,
   loadTexts,
   PROTOCOL_TEXTS,
+  PUZZLE_TEXTS,
   SCENARIO_TEXTS,
   USER_FUNCTION_TEXTS,
   useLocalizedResource,
@@ -220,14 +223,19 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
 /** The challenge and its variant: one for everybody, or a random one for each reader. */
 function Challenge({ draft, faults, onChange }: Pick<ChoicesProps, 'draft' | 'faults' | 'onChange'>) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
-  const { common } = useTexts();
+  const { common, pages } = useTexts();
   const titles = useLocalizedResource(CHALLENGE_LIST_TEXTS).data?.titles;
   const levels = useLocalizedResource(LEVEL_TEXTS).data;
   const written = useLocalizedResource(USER_FUNCTION_TEXTS).data;
+  const puzzles = useLocalizedResource(PUZZLE_TEXTS).data;
   const choices =
-    titles === undefined || levels === undefined || written === undefined
+    titles === undefined || levels === undefined || written === undefined || puzzles === undefined
       ? [{ value: draft.challenge, label: '…' }]
       : [
+          ...PUZZLES.map(({ id }) => ({
+            value: `puzzle-${id}`,
+            label: common.labelled(pages.puzzles, puzzleTitleOf(puzzles[id])),
+          })),
           ...Object.entries(titles).map(([value, label]) => ({ value, label })),
           ...LEVEL_IDS.map((id) => ({
             value: levelChallengeId(id),

@@ -18,7 +18,7 @@ import { linkFragmentOf } from '../../engine/share/parse-run-text';
 import type { Story } from '../../steps/step';
 import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../store';
 import { loadedScenario } from '../../store/loading/preload-for-address';
-import { challengeAddress, chapterAddress, levelAddress, scenarioAddress } from '../../store/route';
+import { challengeAddress, chapterAddress, levelAddress, puzzleAddress, scenarioAddress } from '../../store/route';
 import { exerciseChallengeId, exerciseOfChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 
 export type EmbedContentKind = 'fresh' | 'scenario' | 'story' | 'challenge' | 'link';
@@ -313,6 +313,7 @@ export function draftFullPageAddress({
 }
 
 function linkToChallenge(challenge: string, seed: number, code: string | null): string {
+  if (challenge.startsWith('puzzle-')) return puzzleAddress({ puzzle: challenge.slice('puzzle-'.length) });
   const level = levelIdOfChallenge(challenge);
   if (level !== null) return levelAddress(level);
   const exercise = exerciseOfChallengeId(challenge);

@@ -101,22 +101,15 @@ function Handout(props: HandoutProps) {
   useEffect(() => {
     if (!isKnown && source?.type === 'own') window.location.replace(`#run=${source.run}`);
   }, [isKnown, source]);
-  const stills = useMemo(() => steps.map((step) => stillOfSlide(step, all)), [steps, all]);
+  const stills = useMemo(() => steps.map((step) => stillOfSlide(step, steps)), [steps]);
   const voice = steps[0]?.voice;
   // An answer begins a new page.
   const firsts = steps.flatMap((_, i) =>
     i === 0 || (steps[i - 1].isQuestion && (solutions || steps[i - 1].asks)) ? i : [],
   );
   const page = `${window.location.origin}${window.location.pathname}`;
-  const partOf = (first: number, end?: number) => {
-    const part = steps.slice(first, end);
-    // A step that would be alone on its page joins the row before it.
-    const hasStray = part.length > 1 && part.length % 6 === 1 && !notes && !part.some(stepNeedsFullWidth);
-    return part.map((step, i) => [
-      headingOf(step, steps[first + i - 1]),
-      stepOf(step, first + i, isSmall || (hasStray && i >= part.length - 3)),
-    ]);
-  };
+  const partOf = (first: number, end?: number) =>
+    steps.slice(first, end).map((step, i) => [headingOf(step, steps[first + i - 1]), stepOf(step, first + i)]);
   const headingOf = ({ id, inPart, heading }: SlideStep, before: SlideStep | undefined) =>
     inPart !== undefined &&
     heading === undefined &&
@@ -125,9 +118,9 @@ function Handout(props: HandoutProps) {
         <h2>{inPart.title}</h2>
       </li>
     );
-  const stepOf = (step: SlideStep, i: number, isThird: boolean) => (
-    <li key={step.id} className={classOf(step, isThird)} lang={step.voice?.language}>
-      <PrintedStepPicture step={step} still={stills[i]} width={isThird ? 216 : 270} />
+  const stepOf = (step: SlideStep, i: number) => (
+    <li key={step.id} className={classOf(step, isSmall)} lang={step.voice?.language}>
+      <PrintedStepPicture step={step} still={stills[i]} width={isSmall ? 216 : 334} />
       <SlideWords
         step={step}
         number={!step.continues && !step.heading && <b>{countLectureSteps(all.slice(0, all.indexOf(step) + 1))} </b>}
@@ -175,7 +168,7 @@ function Handout(props: HandoutProps) {
       {plan === null ? null : (
         <small>
           {voice?.isForeign ? 'Raftarium' : texts.source} ·{' '}
-          {source?.type === 'chapter' ? `${page}#story=${source.id}` : page}
+          {source?.type === 'chapter' && plan.home === undefined ? `${page}#story=${source.id}` : page}
         </small>
       )}
       <Suspense fallback={null}>

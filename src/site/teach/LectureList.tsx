@@ -1,5 +1,12 @@
 import { useRef, useState } from 'react';
-import { removeText, restoreText, type SavedText, savedTexts, withTitles } from '../../activities/example/saved-texts';
+import {
+  removeText,
+  restoreText,
+  type SavedText,
+  savedTexts,
+  saveText,
+  withTitles,
+} from '../../activities/example/saved-texts';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
@@ -35,8 +42,13 @@ export function LectureList() {
     if (chosen === undefined) return;
     setRemoval(null);
     const found = await lectureStepsOfFile(await chosen.text().catch(() => ''));
-    if (found.ok) openEditor(shelf.add({ name: found.name || nameOfFile(chosen.name), steps: found.steps }));
-    else tools.say(lectureFileErrorText(found.fault, texts));
+    if (!found.ok) return tools.say(lectureFileErrorText(found.fault, texts));
+    const [first] = found.steps;
+    // A lecture file has a name. A lesson's text is kept and edited like any that was typed here.
+    if (found.name === null && first?.type === 'scenario') {
+      saveText(first.text, null);
+      window.location.assign(exampleAddress(first.text));
+    } else openEditor(shelf.add({ name: found.name || nameOfFile(chosen.name), steps: found.steps }));
   };
   return (
     <section className="lectures stack">

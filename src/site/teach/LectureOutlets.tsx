@@ -10,8 +10,11 @@ interface LectureOutletsProps {
   readonly name: string;
   readonly isEmpty?: boolean;
   readonly hasOurNotes?: boolean;
+  /** Present is the page's dark button. */
+  readonly isMain?: boolean;
+  readonly isEmbeddable?: boolean;
   /** Asked for only on a press, because a text has to be compiled first. Null: it cannot be presented. */
-  readonly open: () => { readonly address: string; embedAddress(): string } | null;
+  readonly open: () => { readonly address: string; embedAddress?(): string } | null;
   /** What `raftarium class` is started with. */
   readonly file: { readonly text: string; readonly ending: 'lecture.json' | 'raft' };
   /** Further buttons. */
@@ -26,11 +29,12 @@ export const menuItem = (label: string, onSelect: () => void): MenuItem => ({
 });
 
 /** All that can be done with a lecture. */
-export function LectureOutlets({ name, isEmpty = false, hasOurNotes, open, file, children }: LectureOutletsProps) {
+export function LectureOutlets(props: LectureOutletsProps) {
+  const { name, isEmpty = false, hasOurNotes, isMain, isEmbeddable = true, open, file, children } = props;
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const editor = useTexts(LECTURE_EDITOR_TEXTS);
   const [dialog, setDialog] = useState<{ readonly kind: 'class' | 'download'; readonly address: string } | null>(null);
-  const go = (to: (address: string, embedAddress: () => string) => string) => () => {
+  const go = (to: (address: string, embedAddress?: () => string) => string) => () => {
     const opened = open();
     if (opened !== null) window.location.assign(to(opened.address, opened.embedAddress));
   };
@@ -57,9 +61,9 @@ export function LectureOutlets({ name, isEmpty = false, hasOurNotes, open, file,
     <>
       <fieldset className="outlets wrap" aria-label={name} disabled={isEmpty}>
         <Button
-          variant={isEmpty || !hasOurNotes ? undefined : 'primary'}
+          variant={isEmpty || !isMain ? undefined : 'primary'}
           icon={<Icon name="play" />}
-          aria-label={hasOurNotes ? undefined : editor.presentOf(name)}
+          aria-label={isMain ? undefined : editor.presentOf(name)}
           onClick={go((address) => address)}
         >
           {texts.present}
@@ -69,8 +73,8 @@ export function LectureOutlets({ name, isEmpty = false, hasOurNotes, open, file,
           {texts.papers}
         </MenuButton>
         <Button onClick={show('download')}>{texts.download}</Button>
-        {availablePages().some(({ id }) => id === 'embed') && (
-          <Button onClick={go((_, embedAddress) => embedAddress())}>{texts.embed}</Button>
+        {isEmbeddable && availablePages().some(({ id }) => id === 'embed') && (
+          <Button onClick={go((address, embedAddress) => embedAddress?.() ?? address)}>{texts.embed}</Button>
         )}
         {children}
       </fieldset>

@@ -1,25 +1,37 @@
 import { useState } from 'react';
 import { byTour, minutesOf, type TourPart } from '../../activities/chapter/tour-parts';
-import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
+import { PUZZLES } from '../../content/puzzles';
+import { PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { browserStorage, saveToStorage } from '../../store/browser-storage';
 import { chapterAddress } from '../../store/route';
 import { Checkbox } from '../../ui';
+import { PUZZLE_MINUTES } from './chosen-parts';
 import { PartOutlets } from './PartOutlets';
 
 /** The selection is kept in sessionStorage, so that it is still there after a look at the handout. */
 const KEY = 'raftarium.ticked-parts';
 
-/** The parts of the tours, with checkboxes to choose some for a lecture, handout or embed. */
+/** The parts of the tours and the puzzles, with checkboxes to choose some for a lecture, handout or embed. */
 export function PartList({ parts }: { readonly parts: readonly TourPart[] }) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const [keys, setKeys] = useState(() => browserStorage('sessionStorage')?.getItem(KEY)?.split(' ') ?? []);
   const ticked = parts.filter(({ key }) => keys.includes(key));
-  const tick = (some: readonly TourPart[], isOn: boolean) => {
-    const next = parts.filter((part) => (some.includes(part) ? isOn : ticked.includes(part))).map(({ key }) => key);
+  const puzzleTexts = useTexts(PUZZLE_TEXTS);
+  const puzzles = PUZZLES.map(({ id }) => id).filter((id) => keys.includes(id));
+  const tickKeys = (some: readonly string[], isOn: boolean) => {
+    const next = [...keys.filter((key) => !some.includes(key)), ...(isOn ? some : [])];
     setKeys(next);
     saveToStorage('sessionStorage', KEY, next.join(' '));
   };
-  const name = ticked.length === 1 ? ticked[0].title : texts.lectureOf(minutesOf(ticked));
+  const tick = (some: readonly TourPart[], isOn: boolean) =>
+    tickKeys(
+      some.map(({ key }) => key),
+      isOn,
+    );
+  const titles = [...ticked.map(({ title }) => title), ...puzzles.map((id) => puzzleTitleOf(puzzleTexts[id]))];
+  const minutes = minutesOf(ticked) + PUZZLE_MINUTES * puzzles.length;
+  const name = titles.length === 1 ? titles[0] : texts.lectureOf(minutes);
   return (
     <section className="parts">
       <h2>{texts.parts}</h2>
@@ -52,11 +64,20 @@ export function PartList({ parts }: { readonly parts: readonly TourPart[] }) {
           </div>
         ))}
       </div>
+      <fieldset className="parts__puzzles flow">
+        <legend>{texts.puzzles(PUZZLE_MINUTES)}</legend>
+        {PUZZLES.map(({ id }) => (
+          <Checkbox
+            key={id}
+            label={puzzleTitleOf(puzzleTexts[id])}
+            checked={puzzles.includes(id)}
+            onChange={(isOn) => tickKeys([id], isOn)}
+          />
+        ))}
+      </fieldset>
       <div className="parts__chosen flow">
-        <strong role="status">
-          {ticked.length === 0 ? texts.tickSome : texts.ticked(ticked.length, minutesOf(ticked))}
-        </strong>
-        <PartOutlets name={name} parts={ticked} />
+        <strong role="status">{titles.length === 0 ? texts.tickSome : texts.ticked(titles.length, minutes)}</strong>
+        <PartOutlets name={name} parts={ticked} puzzles={puzzles} />
       </div>
     </section>
   );

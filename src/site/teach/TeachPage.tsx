@@ -1,8 +1,9 @@
 import '../../activities/chapter/chapter.css';
 import './teach.css';
 import type { ReactNode } from 'react';
-import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { COURSES, READY_LECTURE } from '../../content/courses';
+import { minutesOf, TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { COURSES } from '../../content/courses';
+import { SECOND_LECTURE } from '../../content/ready-lectures';
 import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -10,6 +11,7 @@ import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { PageShell } from '../shell/PageShell';
 import { ChapterOutlets } from './ChapterOutlets';
 import { CiteThisProject } from './CiteThisProject';
+import { CoreLecture } from './CoreLecture';
 import { CourseOutline } from './CourseOutline';
 import { LectureEditor } from './LectureEditor';
 import { LectureList } from './LectureList';
@@ -65,17 +67,17 @@ const pageAddress = () => `${window.location.origin}${window.location.pathname}`
 function Teach() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const parts = useTexts(TOUR_PARTS);
-  const ready = parts.filter(({ key }) => READY_LECTURE.includes(key));
+  const second = parts.filter(({ key }) => SECOND_LECTURE.includes(key));
   const address = pageAddress();
   return (
     <main className="teach page-body">
       <PageHeading>{texts.title}</PageHeading>
+      <CoreLecture />
       <div className="teach__first">
         <section className="stack">
-          <h2>{texts.ready}</h2>
-          <p className="quiet">{texts.readyAbout}</p>
-          <p>{ready.map(({ title }) => title).join(' · ')}</p>
-          <PartOutlets name={texts.ready} parts={ready} />
+          <h2>{texts.second}</h2>
+          <p className="quiet">{texts.secondAbout(minutesOf(second))}</p>
+          <PartOutlets name={texts.second} parts={second} isQuiet />
         </section>
         <LectureList />
       </div>

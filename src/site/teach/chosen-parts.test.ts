@@ -5,7 +5,7 @@ import { embeddedSteps } from '../../embed/frame/content/step-range';
 import { compileLesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { stepsOfFigure } from '../../figure/figure-content';
-import { loadTexts } from '../../i18n';
+import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
 import { keyStepsOf, plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
@@ -67,7 +67,8 @@ test('each part stands between its opening and its rule, and names a few key ste
     const slides = steps.filter(({ inPart }) => inPart?.title === title);
     // Released links name a part's first step by the part's number.
     expect([slides[0].heading, slides[1].id, slides.at(-1)?.heading]).toEqual([title, `${i + 1}`, 'The rule']);
-    expect(own.filter(({ isKey }) => isKey).length, title).toBeOneOf([2, 3, 4, 5, 6]);
+    expect(own.filter(({ isKey }) => isKey).length, title).toBeGreaterThanOrEqual(2);
+    expect(own.filter(({ isKey }) => isKey).length, title).toBeLessThan(own.length);
     for (const slide of slides) expect(presenterNotesOf(slide)).toContain(own[0].notes);
     // The first step may be left out, and its answer is not that of later questions.
     expect(slides[0].notes).toContain(own[0].notes);
@@ -80,11 +81,24 @@ test('each part stands between its opening and its rule, and names a few key ste
 test('a step with the lecturer’s own notes is a key step', async () => {
   const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
   const notesOf = async (notes: string) => {
-    const steps = [{ type: 'part', chapter: 'tour', cue: 'raft', notes } as const];
+    const steps = [{ type: 'part', chapter: 'tour', cue: 'ready', notes } as const];
     const plan = await loadCustomLecturePlan({ name: '', steps }, context);
     return keyStepsOf(plan.steps).find(({ id }) => id === '1')?.notes;
   };
   expect([await notesOf(''), await notesOf('Mine.')]).toEqual([undefined, expect.stringContaining('Mine.')]);
+});
+
+test('a puzzle follows the part that teaches it, and each of its slides has its task', async () => {
+  const parts = (await TOUR_PARTS.load('en')).filter(({ id }) => ['raft', 'ready'].includes(id));
+  const lecture = lectureOfParts('Mine', parts, { 'two-votes': (await PUZZLE_TEXTS.load('en'))['two-votes'] });
+  expect(lecture.steps.map(({ type }) => type)).toEqual(['part', 'scenario', 'part']);
+  const { steps } = await loadCustomLecturePlan(lecture, {
+    texts: await loadTexts('en'),
+    links: await importLinkCodec(),
+  });
+  expect(steps.flatMap(({ task }) => task?.text ?? [])).toEqual(
+    Array(2).fill(expect.stringContaining('Make two leaders')),
+  );
 });
 
 test('neighbours are embedded as a range of their tour, others as a lesson', async () => {

@@ -2,15 +2,36 @@
 
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import type { TourPart } from '../../activities/chapter/tour-parts';
+import { BOOK, partWithStep } from '../../content/book';
+import { findPuzzle } from '../../content/puzzles';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
-import type { Lecture } from '../../engine/share/lecture-file';
+import type { Lecture, LectureStep } from '../../engine/share/lecture-file';
 import { exampleAddress } from '../../store/route';
 
-export const lectureOfParts = (name: string, parts: readonly TourPart[]): Lecture => ({
-  name,
-  steps: parts.map(({ tour, id, minutes }) => ({ type: 'part', chapter: tour.id, cue: id, minutes })),
-});
+/** About what a hall takes to find a solution. */
+export const PUZZLE_MINUTES = 5;
+
+/** @param puzzles their texts by id. Each stands where the book teaches its rule */
+export function lectureOfParts(
+  name: string,
+  parts: readonly TourPart[],
+  puzzles: Readonly<Record<string, string>> = {},
+): Lecture {
+  const placeOf = (step = '') => {
+    const [tour, stepId] = step.split('/');
+    return partWithStep(tour, stepId)?.number ?? BOOK.length;
+  };
+  const placed: (readonly [number, LectureStep])[] = [
+    ...parts.map(
+      ({ key, tour, id, minutes }) => [placeOf(key), { type: 'part', chapter: tour.id, cue: id, minutes }] as const,
+    ),
+    ...Object.entries(puzzles).map(
+      ([id, text]) => [placeOf(findPuzzle(id)?.taughtAt), { type: 'scenario', text, minutes: PUZZLE_MINUTES }] as const,
+    ),
+  ];
+  return { name, steps: placed.sort(([a], [b]) => a - b).map(([, step]) => step) };
+}
 
 /**
  * Consecutive parts of a tour are embedded as a range of it. Other selections become a lesson of their own; if that is

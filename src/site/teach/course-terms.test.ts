@@ -1,14 +1,17 @@
-/** The ready lecture and the courses use no word of the glossary before the part that introduces it. */
+/** Lectures, their key steps and the courses use no word of the glossary before it is introduced. */
 import { describe, expect, test } from 'vitest';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { parseWorksheet } from '../../content/challenges/worksheet-items';
-import { COURSES, type CourseItem, READY_LECTURE } from '../../content/courses';
+import { COURSES, type CourseItem } from '../../content/courses';
 import { findPuzzle } from '../../content/puzzles';
+import { CORE_LECTURE, SECOND_LECTURE } from '../../content/ready-lectures';
 import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
 import type { LectureStep } from '../../engine/share/lecture-file';
 import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
+import { keyStepsOf, type SlideStep } from '../../presenting/plan/lecture-plan';
+import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { stepsBehindTurn } from '../../steps/turns';
 import { importLinkCodec } from '../../store';
 import { markGlossaryTerms } from '../shell/glossary/find-terms';
@@ -62,12 +65,51 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
     return (await Promise.all(found)).flat();
   }
 
-  test.each(Object.entries({ ready: partItems(READY_LECTURE), ...COURSES }))('%s', async (_, items) => {
+  test.each(Object.entries(COURSES))('%s', async (_, items) => {
     expect(await termsTooEarlyIn(items)).toEqual([]);
   });
 
+  /** The terms that a slide says before the step that introduces them is shown, and before any has them in bold. */
+  function unexplainedIn(slides: readonly SlideStep[], isKnown: (term: string) => boolean = () => false): string[] {
+    const termsIn = (text: string) =>
+      markGlossaryTerms([text], glossary)[0].flatMap((one) => (typeof one === 'string' ? [] : one.term));
+    const known = new Set<string>();
+    return slides.flatMap((slide, i) => {
+      const { id, sentence, origin, heading, isList } = slide;
+      if (heading !== undefined && !isList) return [];
+      for (const term of sentence.spans.flatMap(({ bold, text }) => (bold ? termsIn(text) : []))) known.add(term);
+      for (const [term, { chapter, stepId }] of Object.entries(TERMS_IN_TOURS))
+        if (origin?.story === chapter && origin.stepId === stepId) known.add(term);
+      const said = [slide, ...stepsBehindTurn(slides, i).map(({ step }) => step)].map((one) => one.sentence.text);
+      return said.flatMap(termsIn).flatMap((term) => (known.has(term) || isKnown(term) ? [] : `${id}: ${term}`));
+    });
+  }
+
+  const planOf = async (keys: readonly string[]) =>
+    (await loadCustomLecturePlan({ name: '', steps: partItems(keys).flatMap(lectureStepsOf) }, { texts, links })).steps;
+
+  test('the two ready lectures, one after the other', async () => {
+    const core = (await loadStoryPlan(CORE_LECTURE, language))?.steps ?? [];
+    const second = (await planOf(SECOND_LECTURE)).filter(({ isList }) => !isList);
+    expect(unexplainedIn([...core, ...second])).toEqual([]);
+    expect(unexplainedIn([...core, ...keyStepsOf(second)])).toEqual([]);
+    expect(unexplainedIn(core.filter(({ id }) => id !== 'tour-2-append-again'))).toContainEqual(
+      expect.stringContaining('index'),
+    );
+  });
+
+  test('the key steps of each part introduce the part’s own terms', async () => {
+    const plans = await Promise.all(parts.map(({ key }) => planOf([key])));
+    const found = plans.flatMap((slides, i) =>
+      unexplainedIn(keyStepsOf(slides), (term) => partOf(term) !== parts[i].key).map(
+        (fault) => `${parts[i].key} ${fault}`,
+      ),
+    );
+    expect(found).toEqual([]);
+  });
+
   test('a lecture that leaves out a needed part is noticed', async () => {
-    const keys = READY_LECTURE.filter((key) => key !== 'tour-2/entries');
+    const keys = ['tour/raft', 'tour/ready', 'tour-2/append'];
     expect(await termsTooEarlyIn(partItems(keys))).toContainEqual(expect.stringMatching(/append: (index|索引)$/));
   });
 });

@@ -2,8 +2,11 @@
 export const teachPageTexts = {
   pageTitle: 'Teach with it · Raftarium',
   title: 'Teach with it',
-  ready: 'Raft in 45 minutes',
   readyAbout: 'A lecture that is ready to present, with your notes and questions to the hall.',
+  second: 'Raft, second lecture',
+  secondAbout: (minutes: number) =>
+    `The proof, the disk, retries, reads, timeouts, snapshots and new servers, in ${minutes} minutes.`,
+  puzzles: (minutes: number) => `Puzzles for the hall, ${minutes} minutes each`,
   parts: 'Or choose your own parts',
   tickSome: 'Tick some parts.',
   ticked: (count: number, minutes: number) => `${count} ${count === 1 ? 'part' : 'parts'}, ${minutes} minutes`,
@@ -41,11 +44,11 @@ export const teachPageTexts = {
   },
   own: 'A lecture from your own run',
   ownSteps: [
-    'Open Play and go to a moment that is worth showing.',
+    'Open free play, and go to a moment that is worth showing.',
     'Press M. Write a name, a caption for the audience, and notes for yourself.',
     'Do it again for each point, then press S. The link holds the whole lecture, with your notes.',
   ],
-  openPlay: 'Open Play',
+  openPlay: 'Open free play',
   sheets: 'Exercise sheets with pictures',
   sheetsAbout:
     'Questions on paper, with pictures and room to write. Neighbours get different runs, and the solutions have a page of their own.',

@@ -4,8 +4,10 @@ import type { teachPageTexts as english } from '../../en/teaching/teach';
 export const teachPageTexts: typeof english = {
   pageTitle: '用它来讲课 · Raftarium',
   title: '用它来讲课',
-  ready: '45 分钟讲完 Raft',
   readyAbout: '这堂课可以直接开讲，备注和课堂提问都准备好了。',
+  second: 'Raft 第二讲',
+  secondAbout: (minutes) => `证明、磁盘、重试、读取、超时、快照和更换节点，共 ${minutes} 分钟。`,
+  puzzles: (minutes) => `课堂谜题，每道约 ${minutes} 分钟`,
   parts: '或者自己挑小节',
   tickSome: '先勾选几个小节。',
   ticked: (count, minutes) => `${count} 个小节，共 ${minutes} 分钟`,

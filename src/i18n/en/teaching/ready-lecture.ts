@@ -1,0 +1,66 @@
+/** Sentences of "Raft in 45 minutes" that the tours lack: where two steps share a slide, and where steps are left out. */
+const sentences: Readonly<Record<string, string | undefined>> = {
+  'tour/copies': 'A service must remember your word, “{word}”. So three servers each keep a copy.',
+  'tour/followers': 'In Raft, the servers first elect a **leader**. Until then, each is a **follower**.',
+  'tour/asks': 'The candidate **votes** for itself, and asks the others for their votes.',
+  'tour/only-one': 'Two of three are a **majority**: S1 leads. So no other server can win this term.',
+  'tour/heartbeats': 'The leader keeps sending **heartbeats**. Each one refills the followers’ timers.',
+  'tour/log': 'Your word goes to the leader, and becomes an **entry** in its **log**.',
+  'tour/confirm': 'One copy is not safe. The leader sends more, and the followers confirm them.',
+  'tour/answer': 'Only now does S1 take it as the word to remember, and tell you: done.',
+  'tour/enough': 'Next is “milk”. The copy for S3 gets lost, but two of three commit it.',
+  'tour/silence': 'S1 is down. No heartbeats come, so the timers run down.',
+  'tour/split': 'Each has voted for itself, and refuses the other. Nobody wins: a **split vote**.',
+  'tour/first': 'But every election timeout has a **random** length. Now S3 is first, in term 3.',
+  'tour/never': 'S1 has “milk”, too, and would refuse. A server that lacks a committed word **cannot win**.',
+  'tour/two-leaders': 'To three servers, this looks like a crash. They elect S5: two leaders, in different terms!',
+  'tour/stuck': 'A client sends “milk” to the old leader, S2. Two of five cannot commit it.',
+  'tour/commits': 'You send “{word}” to the new leader, S5. Three of five have it: **only this side** commits.',
+  'tour/steps-down': 'The network heals. Every message names its term: S2 sees a higher one, and steps down.',
+  'tour-2/append-again':
+    'Three new servers. Each entry has an **index**, and its leader’s term. S1 once led; its entry 2 never committed.',
+  'tour-2/prev-log': 'The leader’s **AppendEntries** brings “milk”, and names the entry before it: index 2, term 2.',
+  'tour-2/log-matching':
+    'S3’s entry 2 matches, so it takes “milk”. Logs that match at one entry are equal up to it: **Log Matching**.',
+  'tour-2/repair': 'How is S1 repaired? Say that S2 has committed “milk”, and has just won again, in term 3.',
+  'tour-2/no-holes': 'A heartbeat names the entry before nextIndex. S1 has no entry 3, and refuses.',
+  'tour-2/longest-again': 'Another case: S2 committed your word, and crashed. S1’s log is longer. May S1 lead?',
+  'tour-2/on-majority':
+    'So far, leaders counted only their new entries. Try a rule that Raft lacks: whatever is on a majority is committed.',
+  'tour-2/disk-first': 'A restart must break no promise. So term, vote and log reach the disk before a server answers.',
+};
+
+/** For the lecturer, after the notes of the section's parts. */
+const notes: Readonly<Record<string, string | undefined>> = {
+  repair: 'If time runs short, skip the turn at the end of this section.',
+  restriction: 'If time runs short, skip the turn at the end of this section.',
+  protocol: 'The last slide leaves out commitIndex and matchIndex. “Raft on one page” has the whole of Figure 2.',
+};
+
+export const readyLectureTexts = {
+  title: 'Raft in 45 minutes',
+  subtitle: 'How servers agree, although some of them crash',
+  sections: {
+    problem: 'The problem',
+    election: 'An election',
+    write: 'A write',
+    crash: 'A crash',
+    partition: 'A partition',
+    repair: 'Repairing logs',
+    restriction: 'Who may lead',
+    'figure-8': 'Entries of older terms',
+    protocol: 'The whole protocol',
+  },
+  sentences,
+  notes,
+  summary: {
+    heading: 'Raft on one page: the paper’s Figure 2',
+    lines: [
+      'Every server follows a higher term, and refuses a lower one. It saves term, vote and log before it answers.',
+      'A candidate starts a new term after a random timeout, and leads with the votes of a majority.',
+      'A voter has one vote per term, and none for a log that is behind its own.',
+      'A follower takes entries only if the one before them matches, and deletes only at a conflict.',
+      'A leader commits an entry of its own term once a majority stores it, and with it all before it.',
+    ],
+  },
+};
