@@ -37,12 +37,12 @@ export function ServerInspector({
   return (
     <>
       <Head state={state} />
-      <State state={state} />
       <div className="inspector__buttons">
         {commands.map((command) => (
           <CommandButton key={command} id={command} server={id} />
         ))}
       </div>
+      <State state={state} />
     </>
   );
 }
