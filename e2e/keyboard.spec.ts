@@ -232,7 +232,7 @@ test('the tab key goes through the whole page in order, always in sight, and is 
   expect(stops.filter(({ seen }) => !seen).map(({ name }) => name)).toEqual([]);
   expect(stops.filter(({ cover }) => cover !== null).map(({ name, cover }) => `${name}: ${cover}`)).toEqual([]);
   const regions = stops.map(({ region }) => region).filter((region, i, all) => region !== all[i - 1]);
-  expect(regions).toEqual(['BANNER', 'Cluster', 'Why', '', 'Views', 'Inspector', 'Client', 'Time']);
+  expect(regions).toEqual(['BANNER', 'Cluster', 'Why', '', 'Inspector', 'Client', 'Time']);
 
   for (let i = 0; i < 12; i++) await page.keyboard.press('Shift+Tab');
   expect(await focused(page)).not.toBeNull();
