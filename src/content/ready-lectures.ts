@@ -87,7 +87,7 @@ export const CORE_SECTIONS = [
 ] as const satisfies readonly LectureSection[];
 
 /** The slides that the page Teach shows of it. */
-export const CORE_LECTURE_PICTURES = ['tour-two-leaders', 'tour-roles', 'tour-2-figure-8'];
+export const CORE_LECTURE_PICTURES = ['tour-two-leaders', 'tour-roles', 'tour-2-with-it'];
 
 /** The second lecture has whole parts: the proof, the disk and the third tour, after the words that these need. */
 export const SECOND_LECTURE: readonly string[] = [

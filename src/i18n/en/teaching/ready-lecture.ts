@@ -54,7 +54,7 @@ export const readyLectureTexts = {
   sentences,
   notes,
   summary: {
-    heading: 'Raft on one page: the paper’s Figure 2',
+    heading: 'Raft on one page (Figure 2)',
     lines: [
       'Every server follows a higher term, and refuses a lower one. It saves term, vote and log before it answers.',
       'A candidate starts a new term after a random timeout, and leads with the votes of a majority.',
