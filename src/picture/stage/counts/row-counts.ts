@@ -4,6 +4,7 @@ import type { ServerId } from '../../../engine/cluster-model';
 import { grantedVotersIn } from '../../../engine/trace/decision-evidence';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { faded } from '../../marks/blend-marks';
+import { firstThatFits } from '../../marks/fit-text';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
 import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
@@ -102,7 +103,7 @@ function marksOfHalf(
     ...words('up', [
       say('half', count.rows.length > 1 ? verdicts.halves[half] : '', 'plain', 2),
       say('title', isNarrow && owner !== '' ? '' : count.title, 'plain', 1),
-      say('basis', isNarrow ? '' : (count.basis ?? ''), 'plain', 0.5),
+      say('basis', firstThatFits([count.basis ?? ''], width, sizes.note), 'plain', 0.5),
       say('owner', owner, 'strong', isNarrow ? 3 : 0),
     ]),
     ...words('down', [
