@@ -226,6 +226,7 @@ const CLIMAXES: Readonly<Record<string, Climax>> = {
   'break-timerOnAnyRpc': climax(on.rule('electAgain', 5), (at) => at.leaders.length === 0),
   'break-removeSelfEarly': climax(on.rule('countRefusal', 2), (at) => at.leaders.length === 0),
   'break-noCheckQuorum': climax([on.action('cut'), on.rule('acceptCommand', 1)], led(1)),
+  'break-termAndLength': climax(on.rule('refuseStaleLog', 1), (at) => at.leaders.length === 0),
 };
 
 const BROKEN = climax(AT_FIRST_VIOLATION, () => true);

@@ -141,6 +141,7 @@ export function isCandidateUpToDate(
     if (isRuleDisabled(options, 'noElectionRestriction')) return true;
     if (isRuleDisabled(options, 'lengthOnly')) return lastLogIndex >= log.index;
     if (isRuleDisabled(options, 'lastTermOnly')) return lastLogTerm >= log.term;
+    if (isRuleDisabled(options, 'termAndLength')) return lastLogTerm >= log.term && lastLogIndex >= log.index;
   }
   return isUpToDate(lastLogTerm, lastLogIndex, log);
 }

@@ -34,7 +34,8 @@ export function handleAppendEntries(server: RaftServer, request: AppendEntries, 
   const matchIndex = request.prevLogIndex + request.entries.length;
   followCommit(server, request.leaderCommit, matchIndex, out);
   if (server.reads.length > 0) answerFollowerReads(server, out);
-  respond(server, request, true, matchIndex, null, out);
+  const confirmed = isRuleDisabled(server.options, 'matchWholeLog') ? server.log.index : matchIndex;
+  respond(server, request, true, confirmed, null, out);
 }
 
 /** Deletes conflicting entries, if any, and appends missing ones. */

@@ -8,6 +8,7 @@ export const LIVENESS_RULES = [
   'timerOnAnyRpc',
   'noCheckQuorum',
   'removeSelfEarly',
+  'termAndLength',
 ] as const satisfies readonly RuleSwitch[];
 
 export type LivenessRule = (typeof LIVENESS_RULES)[number];

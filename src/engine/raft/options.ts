@@ -72,6 +72,8 @@ export interface RaftOptions {
  * - preVoteIgnoresLowerTerm: pre-vote requests of an older term get no response (D§9.6)
  * - removeSelfEarly: a leader that removes itself steps down as soon as it has stored Cnew (§6, D§4.2.2)
  * - noCheckQuorum: a leader that hears from no one keeps leading (D§6.2)
+ * - termAndLength: a voter demands both a last term and a length that are at least its own (§5.4.1)
+ * - matchWholeLog: a follower confirms its whole log, not just what the request checked (Figure 2, Leaders)
  */
 export const RULE_SWITCHES = [
   'voteTwice',
@@ -104,6 +106,8 @@ export const RULE_SWITCHES = [
   'preVoteIgnoresLowerTerm',
   'removeSelfEarly',
   'noCheckQuorum',
+  'termAndLength',
+  'matchWholeLog',
 ] as const;
 
 export type RuleSwitch = (typeof RULE_SWITCHES)[number];

@@ -80,7 +80,9 @@ export function handleAppendEntriesResponse(
     return;
   }
   recordResponse(server, response.from, response.stamp);
-  if (response.success) acknowledge(server, response.from, response.matchIndex, out);
+  // A follower that confirms its whole log may name an index that the leader does not have.
+  const limit = isRuleDisabled(server.options, 'matchWholeLog') ? server.log.index : response.matchIndex;
+  if (response.success) acknowledge(server, response.from, Math.min(response.matchIndex, limit), out);
   else stepBack(server, response, out);
   if (server.reads.length > 0) answerLeaderReads(server, out);
 }

@@ -74,6 +74,8 @@ const RULES = names<RuleSwitch>({
   preVoteIgnoresLowerTerm: true,
   removeSelfEarly: true,
   noCheckQuorum: true,
+  termAndLength: true,
+  matchWholeLog: true,
 });
 
 const SHAPES = names<LatencyShape>({ uniform: true, triangular: true, tail: true });

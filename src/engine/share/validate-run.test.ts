@@ -45,7 +45,7 @@ describe('an untrusted run', () => {
       [
         withConfig({ options: { ...defaultRunConfig().options, off: ['gravity'] } }),
         'config.options.off[0] must be one of voteTwice, noElectionRestriction, commitOldTerm, noConsistencyCheck, ' +
-          'commitNoMin, acceptStaleLeader, quorumHalf and 23 more, not "gravity"',
+          'commitNoMin, acceptStaleLeader, quorumHalf and 25 more, not "gravity"',
       ],
       [
         withConfig({ options: { ...defaultRunConfig().options, preVoting: true } }),

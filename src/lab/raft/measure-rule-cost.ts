@@ -48,6 +48,7 @@ export const RULE_COST_SETUPS: Record<
   timerOnAnyRpc: { measures: ['leaderless'], runs: 200 },
   noCheckQuorum: { measures: ['answer'], runs: 20 },
   removeSelfEarly: { measures: ['leaderless'], runs: 20 },
+  termAndLength: { measures: ['leaderless'], runs: 20 },
 };
 
 /** How long to wait for a leader or an answer. */

@@ -88,6 +88,8 @@ const CAUGHT: readonly [off: RuleSwitch, rules: readonly string[]][] = [
   ['removeSelfEarly', ['membership']],
   ['noPreVote', ['prevote']],
   ['timerOnAnyRpc', ['timer']],
+  ['termAndLength', ['vote']],
+  ['matchWholeLog', ['leader-completeness']],
 ];
 
 /** Without these rules every step is still valid; only progress is missing. */

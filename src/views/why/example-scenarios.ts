@@ -89,7 +89,7 @@ export const SCENARIO_BY_MISTAKE: Readonly<
   cutOwn: 'replication',
   changedTerm: 'replication',
   appendedAlone: 'replication',
-  confirmedMore: 'break-noConsistencyCheck',
+  confirmedMore: 'break-matchWholeLog',
   appliedOutOfOrder: 'replicated-state',
   forgotTerm: 'break-noPersistTerm',
   forgotVote: 'break-noPersistVote',

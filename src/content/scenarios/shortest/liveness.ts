@@ -96,10 +96,27 @@ const removeSelfEarly = livenessCounterexample(
   [300, act.repair(1, 2)],
 );
 
+const termAndLength = livenessCounterexample(
+  'termAndLength',
+  'S1 has the longer log and S3 the later last term. Each refuses the other, so without S2 nobody is elected.',
+  1,
+  {
+    ...without('termAndLength', 3),
+    initial: [
+      { currentTerm: 2, votedFor: null, log: [1, 1, 1] },
+      { currentTerm: 2, votedFor: 2, log: [1, 2] },
+      { currentTerm: 2, votedFor: 2, log: [1, 2] },
+    ],
+  },
+  1300,
+  [0.001, act.crash(2)],
+);
+
 export const livenessCounterexamples: readonly Scenario[] = [
   noPreVote,
   preVoteIgnoresLowerTerm,
   timerOnAnyRpc,
   noCheckQuorum,
   removeSelfEarly,
+  termAndLength,
 ];

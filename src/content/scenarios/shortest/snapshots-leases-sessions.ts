@@ -1,4 +1,4 @@
-/** Runs that break the rules of snapshots, leases and sessions. No shortest schedule is known for these. */
+/** Runs that break the rules of snapshots, leases, sessions and matchIndex. No shortest schedule is known for these. */
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import type { RuleSwitch } from '../../../engine/raft';
 import { createRaftRun, MILLISECOND, type RunConfig } from '../../../engine/sim';
@@ -75,4 +75,27 @@ const noDedup = way(
   [360, act.expireTimer(2)],
 );
 
-export const snapshotLeaseSessionCounterexamples: readonly Scenario[] = [snapshotRules, leaseDrift, noDedup];
+const matchWholeLog = way(
+  'matchWholeLog',
+  'leaderCompleteness',
+  'S1 answers a heartbeat with the end of its own log. S2 takes that for a copy of its entry, and commits it alone.',
+  timerlessConfig('matchWholeLog', {
+    initial: [[1], [], []].map((log) => ({ currentTerm: 1, votedFor: 1, log })),
+  }),
+  650,
+  [60, { type: 'hold', from: 1, to: 2 }],
+  [100, act.expireTimer(2)],
+  [220, act.cut(2, 1)],
+  [222, act.cut(2, 3)],
+  [250, act.put('x', '1', { to: 2 })],
+  [350, { type: 'release', from: 1, to: 2 }],
+  [450, act.crash(2)],
+  [550, act.expireTimer(1)],
+);
+
+export const snapshotLeaseSessionCounterexamples: readonly Scenario[] = [
+  snapshotRules,
+  leaseDrift,
+  noDedup,
+  matchWholeLog,
+];

@@ -13,8 +13,8 @@ export const RULE_SWITCHES_BY_TOPIC = {
   ],
   persistence: ['noPersistVote', 'noPersistTerm', 'ackBeforeFsync'],
   log: ['noConsistencyCheck', 'noTruncate', 'overTruncate', 'acceptStaleLeader', 'snapshotRules'],
-  commitment: ['commitOldTerm', 'commitNoMin', 'countSentAsAcked'],
+  commitment: ['commitOldTerm', 'commitNoMin', 'countSentAsAcked', 'matchWholeLog'],
   members: ['configJump', 'configBeforeNoop', 'configOverlap', 'removeSelfEarly'],
   reads: ['readLocal', 'readNoNoop', 'leaseDrift', 'noDedup'],
-  liveness: ['noPreVote', 'preVoteIgnoresLowerTerm', 'timerOnAnyRpc', 'noCheckQuorum'],
+  liveness: ['noPreVote', 'preVoteIgnoresLowerTerm', 'timerOnAnyRpc', 'noCheckQuorum', 'termAndLength'],
 } as const satisfies Record<string, readonly RuleSwitch[]>;

@@ -35,6 +35,8 @@ export const RULE_NAMES: Readonly<Record<RuleSwitch, string>> = {
   preVoteIgnoresLowerTerm: 'stale-pre-vote-reply',
   removeSelfEarly: 'commit-before-leaving',
   noCheckQuorum: 'quorum-step-down',
+  termAndLength: 'term-before-length',
+  matchWholeLog: 'match-index-limit',
 };
 
 export const squeezed = (name: string): string => name.toLowerCase().replaceAll('-', '');

@@ -176,6 +176,8 @@ export const scenarioDescriptions = {
     preVoteIgnoresLowerTerm: 'Watch S1 and S3 ask each other forever: neither learns anything from the other’s term.',
     removeSelfEarly: 'Watch S1 leave before S2 has heard of it: S2 needs a vote that nobody will give.',
     noCheckQuorum: 'Watch S1: it keeps sending heartbeats, hears nothing, and the client waits.',
+    termAndLength: 'Watch S1: it refuses S3 for its shorter log, and S3 refuses S1 for its older last term.',
+    matchWholeLog: 'Watch S1: it confirms an entry left over from term 1, and S2 counts that as a copy of its own.',
   }),
 };
 

@@ -164,8 +164,8 @@ export const ruleExplanations = {
   refuseStaleLog: defineExplanation(
     (f) => `Why did ${actingServerName(f)} refuse ${otherServerName(f)}?`,
     (f) =>
-      `The log of ${otherServerName(f)} ${lastEntryPhrase(f.lastIndex, f.lastTerm)}; the log of ${actingServerName(f)} ${lastEntryPhrase(f.ownIndex, f.ownTerm)} and is more up to date. ${otherServerName(f)} might be missing committed entries.`,
-    (f) => `${actingServerName(f)} refused: its log is more up to date`,
+      `The log of ${otherServerName(f)} ${lastEntryPhrase(f.lastIndex, f.lastTerm)}; the log of ${actingServerName(f)} ${lastEntryPhrase(f.ownIndex, f.ownTerm)} and is ${f.lastTerm > f.ownTerm ? 'only longer. By Raft’s rules, the later last term would get the vote' : `more up to date. ${otherServerName(f)} might be missing committed entries`}.`,
+    (f) => `${actingServerName(f)} refused: its log is ${f.lastTerm > f.ownTerm ? 'longer' : 'more up to date'}`,
     'No vote goes to a candidate whose log is less up to date.',
   ),
   countVote: defineExplanation(

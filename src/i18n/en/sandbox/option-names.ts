@@ -32,6 +32,8 @@ export const ruleNames = {
   preVoteIgnoresLowerTerm: 'Outdated pre-votes get a reply',
   removeSelfEarly: 'Stay until the removal is committed',
   noCheckQuorum: 'A leader that hears nobody steps down',
+  termAndLength: 'A later last term beats a longer log',
+  matchWholeLog: 'A reply confirms only what was checked',
 };
 
 export type RuleName = keyof typeof ruleNames;

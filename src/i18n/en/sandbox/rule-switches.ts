@@ -122,4 +122,12 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     says: 'If enabled: a leader that hears from no majority steps down (D§6.2).',
     breaks: 'a leader that can send but not hear blocks everything.',
   },
+  termAndLength: {
+    says: 'A candidate with a later last term gets the vote, even if its log is shorter (§5.4.1).',
+    breaks: 'a majority runs, yet its servers refuse each other for ever.',
+  },
+  matchWholeLog: {
+    says: 'matchIndex moves to the last entry of the request, not to the end of the follower’s log (Figure 2).',
+    breaks: 'leftovers of another term count as copies, and a committed entry is lost.',
+  },
 });

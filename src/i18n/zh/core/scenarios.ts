@@ -172,6 +172,8 @@ export const scenarioDescriptions: typeof enNotes = {
     preVoteIgnoresLowerTerm: '留意 S1 和 S3 不停地互相询问：谁也不理会对方的任期。',
     removeSelfEarly: '留意 S1 在 S2 得知之前就离开：S2 还差一票，却没有谁会投。',
     noCheckQuorum: '留意 S1：它不断发送心跳，却收不到回复，客户端一直在等。',
+    termAndLength: '留意 S1：它嫌 S3 的日志短，S3 又嫌它最后的任期旧，谁也不投给谁。',
+    matchWholeLog: '留意 S1：它把任期 1 遗留的条目也确认了，S2 把它当成自己条目的副本。',
   }),
 };
 

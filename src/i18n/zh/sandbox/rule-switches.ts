@@ -122,4 +122,12 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     says: '启用相应选项时：收不到多数派回复的领导者退位（D§6.2）。',
     breaks: '只能发送、收不到回复的领导者阻塞一切。',
   },
+  termAndLength: {
+    says: '候选人最后的任期更新，即使日志更短也能得票（§5.4.1）。',
+    breaks: '多数派都在运行，却永远互相拒绝投票。',
+  },
+  matchWholeLog: {
+    says: 'matchIndex 只前进到请求的最后一个条目，而不是跟随者日志的末尾（图 2）。',
+    breaks: '其他任期遗留的条目被算作副本，已提交的条目丢失。',
+  },
 });
