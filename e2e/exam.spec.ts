@@ -101,6 +101,18 @@ test('a citation leads to its line, which plays with and without its rule; rules
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 });
 
+test('a line leads to the bug that a library had, where the reader decides for a server', async ({ page }) => {
+  await page.goto('./#summary=one-vote');
+  await page.locator('.summary__bug').getByRole('link').click();
+  await expect(page.getByText('Camunda (Zeebe) had this bug in 2020, and fixed it.')).toBeVisible();
+  await page.getByRole('button', { name: 'Yes' }).click();
+  await expect(page.locator('.tour__sentence')).toContainText('Term 1 has two leaders.');
+  await page.getByRole('button', { name: 'With the bug' }).first().click();
+  await expect(page.locator('.tour__off')).toContainText('Not Raft');
+  await page.getByRole('button', { name: 'Take over this cluster' }).click();
+  await expect(page).toHaveURL(/#run=/);
+});
+
 test('beside the cluster, the rule that has just fired is lit', async ({ page }) => {
   const run = { ...quietRun(), actions: [{ at: 1000, action: { type: 'expireTimer', server: 2 } } as const] };
   await page.goto(`./${linkTo(run, 2)}`);

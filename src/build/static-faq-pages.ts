@@ -56,16 +56,20 @@ function pictureOf({ id, at }: FaqQuestion, pictures: ReadonlySet<string>): stri
 }
 
 function pageOf(question: FaqQuestion, texts: Texts, root: string | null, pictures: ReadonlySet<string>): string {
-  const { id, sources = [] } = question;
+  const { id, bug, sources = [] } = question;
   const { language, contents, words, next } = texts;
-  const { ask, answer, tryIt } = words[id];
+  const { ask, answer, report, howTo, tryIt } = words[id];
   const live = escapeHtml(`../${homeOf(language)}#question=${id}`);
   const linkTo = (address: string) => {
     const other = /^#question=(.+)$/.exec(address)?.[1];
     return other === undefined ? `../${homeOf(language)}${address}` : `../${pathOf(other, language)}`;
   };
   const picture = pictureOf(question, pictures);
-  const body = `<p class="answer">${escapeHtml(answer)}</p>
+  const history = bug ? `\n<p>${escapeHtml(`${contents.hadBug(bug)} ${report} ${contents.ourRun}`)}</p>` : '';
+  const items = howTo?.map(
+    ({ says, command }) => `<li>${escapeHtml(says)}${command ? ` <code>${escapeHtml(command)}</code>` : ''}</li>`,
+  );
+  const body = `<p class="answer">${escapeHtml(answer)}</p>${history}${items ? `\n<ol>${items.join('')}</ol>` : ''}
 <p><a href="${live}"><img src="../${picture}" width="${PREVIEW_IMAGE_SIZE.width}" height="${PREVIEW_IMAGE_SIZE.height}" alt="${escapeHtml(contents.picture(ask))}" /></a></p>
 <p><a class="button" href="${live}">${escapeHtml(contents.open)}</a></p>
 <h2>${escapeHtml(contents.tryIt)}</h2>

@@ -18,6 +18,7 @@ import { formatRecordingParseError } from '../diagnose/recordings';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { formatLogTimestamp } from '../i18n';
 import { logReportTexts as words } from '../i18n/en/diagnose/log-report';
+import { bugOfMistake } from '../views/why/bug-of-mistake';
 import {
   type InputFilePath,
   listFilesRecursively,
@@ -26,6 +27,7 @@ import {
   printUsageError,
 } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
+import { localSiteUrl } from './package-info';
 
 const CHUNK_BYTES = 1 << 20;
 const STANDARD_INPUT = 0;
@@ -192,6 +194,11 @@ const MAX_FINDINGS = 30;
 
 const MAX_WARNINGS = 10;
 
+function bugLinkOf(finding: ReportFinding): string[] {
+  const address = finding.type === 'mistake' ? bugOfMistake(finding.mistake) : null;
+  return address === null ? [] : [`    ${words.page.realBug}: ${localSiteUrl()}${address}`];
+}
+
 function textOf(report: LogReport, linesOf: LinesOf): string[] {
   const { groups, findings, files } = report;
   const placeOf = (file: string, line: number): string => `${files.length > 1 ? `${file}, ` : ''}line ${line}`;
@@ -200,6 +207,7 @@ function textOf(report: LogReport, linesOf: LinesOf): string[] {
     ...linesOf(finding).flatMap(({ file, line, text }) =>
       text === undefined ? [] : `      ${placeOf(file, line)}: ${text}`,
     ),
+    ...bugLinkOf(finding),
   ];
   const section = (title: string, all: readonly ReportFinding[], most: number): string[] =>
     all.length === 0

@@ -15,6 +15,10 @@ export interface FaqTexts {
   readonly answer: string;
   /** The fields of a message, with what they say. */
   readonly fields?: Readonly<Record<string, string>>;
+  /** Of a real bug: what its report says, where that differs from our run. */
+  readonly report?: string;
+  /** Things to do in order, each with what to type. */
+  readonly howTo?: readonly { readonly says: string; readonly command?: string }[];
   /** What to do with the run. */
   readonly tryIt: string;
   /** Other search terms for it, separated by commas. */

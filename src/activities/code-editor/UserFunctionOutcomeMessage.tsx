@@ -1,5 +1,6 @@
 /** The result of running the reader's function, in a sentence or two. */
 import { type ReactNode, useEffect, useRef } from 'react';
+import { bugAddressOf } from '../../content/faq/bugs';
 import { NOTICE_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
 import { violationSentence } from '../../store/texts/violation-text';
@@ -9,6 +10,7 @@ import {
   type FunctionFuzzResult,
   functionFuzzSentence,
   raftReasonSentence,
+  switchLike,
   type UserFunctionCallReport,
   type UserFunctionId,
 } from '../../user-code/rules';
@@ -45,6 +47,8 @@ export function UserFunctionOutcomeMessage({ id, result, texts, next, hasProof, 
     box.current?.scrollIntoView({ block: 'nearest' });
   }, [result]);
   const call = result !== null && 'call' in result ? (result.call ?? null) : null;
+  const bug =
+    hasProof && result !== null && 'because' in result && bugAddressOf(switchLike(result.because, result.call));
   return (
     <div ref={box} className={`write__outcome is-${result?.type ?? 'empty'}`} role="status">
       {result === null ? null : <p>{sentenceOf(result)}</p>}
@@ -65,6 +69,7 @@ export function UserFunctionOutcomeMessage({ id, result, texts, next, hasProof, 
           {result.type === 'broken' && hasProof ? (
             <Button onClick={() => store.showPanel('safety')}>{notes.safety.open}</Button>
           ) : null}
+          {bug && <a href={bug}>{texts.realBug}</a>}
         </div>
       ) : null}
       {result?.type === 'right' ? next : null}

@@ -1,10 +1,10 @@
 /** The editor for a scenario's text. */
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { StreamLanguage } from '@codemirror/language';
-import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { DIALOG_TEXTS, EXAMPLE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { useLatest } from '../../ui/useLatest';
 import { TextEditor, type TextEditorProps } from '../code-editor/TextEditor';
-import { completionsOf } from './completions';
+import { completionsOf, ruleOfLine } from './completions';
 
 export interface ScenarioEditorProps extends TextEditorProps {
   /** Of the servers, for completion. */
@@ -27,13 +27,18 @@ const SCENARIO_LANGUAGE = StreamLanguage.define({
 
 export function ScenarioEditor({ names, ...editor }: ScenarioEditorProps) {
   const { spelling } = useTexts(EXAMPLE_TEXTS).grammar;
-  const current = useLatest({ names, spelling });
+  const switches = useLocalizedResource(DIALOG_TEXTS).data?.switches;
+  const current = useLatest({ names, spelling, switches });
+  const explained = (label: string) => {
+    const rule = current.current.switches?.[ruleOfLine(label) ?? ''];
+    return { label, detail: rule?.name, info: rule?.says };
+  };
   const complete = ({ state, pos, explicit }: CompletionContext) => {
     const line = state.doc.lineAt(pos);
     const typed = line.text.slice(0, pos - line.from);
     if (!explicit && (pos < line.to || !/[^\s,，]\s?$/.test(typed))) return null;
     const { from, options } = completionsOf(typed, current.current.names, current.current.spelling);
-    return { from: line.from + from, options: options.map((label) => ({ label })), filter: false };
+    return { from: line.from + from, options: options.map(explained), filter: false };
   };
   return (
     <TextEditor

@@ -37,6 +37,10 @@ export function completionsOf(typed: string, names: readonly string[], spelling:
   return { from, options: isComplete ? [] : (both.find((options) => options.length > 0) ?? []) };
 }
 
+/** The switch that a suggested line turns off, if any. */
+export const ruleOfLine = (line: string): string | undefined =>
+  Object.entries(RULE_NAMES).find(([, name]) => line.endsWith(` ${name}`))?.[0];
+
 const LINES: readonly LineExample[] = [
   { en: 'elect S1', zh: 'S1 当选' },
   { en: 'copy S1 to S2', zh: 'S1 复制给 S2' },

@@ -4,7 +4,7 @@ import { type Run, SECOND } from '../../engine/sim';
 import { loadAnswerStep } from '../../site/questions/load-answer-step';
 import { runStateAt } from '../challenges/run-queries';
 import { type ClusterAtStep, clusterAtStep, findChapter } from '../chapters';
-import { isTour } from '../tours/catalogue';
+import { isBuiltInLesson } from '../tours/catalogue';
 import { ms } from '../vocabulary';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '.';
 import type { FaqIllustration } from './faq-types';
@@ -69,6 +69,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'endless-elections': (at) => at.candidates.map((id) => votes(at, id)).join() === '2,2' && at.term === 3,
   // The leader is fine, and its first message still on the way.
   'short-timeouts': (at) => at.leaders.join() === '1' && at.flights('AppendEntries', { from: 1, to: 2 }).length > 0,
+  'no-new-leader': (at) => at.crashed.join() === '1' && at.leaders.includes(2) && termOf(at, 2) === 3,
   'election-pause': (at) => at.leaders.length === 0 && at.candidates.length === 0,
   'terms-differ': (at) => new Set(at.ids.map((id) => termOf(at, id))).size === 2 && at.isPartitioned(1, 2),
   'returning-server': (at) => termOf(at, 5) > termOf(at, 1) && at.leaders.join() === '1' && at.log(5).length === 1,
@@ -150,6 +151,9 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'hung-disk': (at) => at.leaders.length === 2 && at.host(1).writeDoneAt > at.time + SECOND,
   // The write has waited for the leader's disk.
   'leader-disk': (at) => at.server(1).commitIndex === 2 && at.host(1).durable.log.index === 2,
+  // The winner's log is longer than its voter's, but ends in an older term.
+  'debug-lab': (at) =>
+    at.leaders.some((id) => at.voters(id).some((voter) => at.server(voter).log.term > at.server(id).log.term)),
   'broken-link': (at) => at.crashed.length === 0 && at.transition.before?.role === 'leader' && termOf(at, 1) === 2,
 };
 
@@ -157,7 +161,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
 const NOT_IN_A_RUN = ['name'];
 
 async function clusterAt(at: FaqIllustration): Promise<ClusterAtStep> {
-  if ('chapter' in at && isTour(at.chapter)) {
+  if ('chapter' in at && isBuiltInLesson(at.chapter)) {
     const { step } = await loadAnswerStep('en', at);
     return runStateAt(step.run as Run, step.time);
   }
@@ -173,7 +177,8 @@ test('no answer shows a retired chapter', () => {
 });
 
 describe('the run of a question shows what its answer says', () => {
-  test.each(FAQ_QUESTIONS)('$id', async ({ id, at }) => {
+  // Real bugs have a test of their own.
+  test.each(FAQ_QUESTIONS.filter(({ bug }) => !bug))('$id', async ({ id, at }) => {
     const cluster = await clusterAt(at);
     const claim = CLAIMS[id];
     if (NOT_IN_A_RUN.includes(id)) expect(claim).toBeUndefined();

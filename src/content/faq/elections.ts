@@ -1,4 +1,4 @@
-import { chapterStepRef, type FaqTopic } from './faq-types';
+import { chapterStepRef, type FaqTopic, stepsRef } from './faq-types';
 
 export const electionFaq: FaqTopic = {
   id: 'elections',
@@ -37,6 +37,16 @@ export const electionFaq: FaqTopic = {
       id: 'endless-elections',
       at: chapterStepRef('split-votes', 'tie-again'),
       next: ['question=random-timeouts', 'lab=split-votes', 'question=many-elections'],
+    },
+    {
+      id: 'no-new-leader',
+      at: stepsRef('bugs', 'no-new-leader', 'no-new-leader-mended'),
+      next: [
+        'question=dead-members',
+        'question=short-timeouts',
+        'question=bug-log-comparison',
+        'question=bug-timer-reset',
+      ],
     },
     {
       id: 'short-timeouts',

@@ -1,3 +1,6 @@
+import type { RuleSwitch } from '../../engine/raft';
+import type { SummaryLineId } from '../summary/summary-lines';
+
 /** A question that people ask about Raft, as data. i18n has its words, under the same id. */
 export interface FaqQuestion {
   /** Identifies the question in links and texts. */
@@ -10,12 +13,29 @@ export interface FaqQuestion {
   readonly next: readonly string[];
   /** Documentation that the answer relies on, besides the Raft paper. */
   readonly sources?: readonly Reference[];
+  /** Its first source is the report. */
+  readonly bug?: RealBug;
 }
 
-/** A step of a tour or a chapter. Its sentence explains the picture. */
+/** A mistake that a real project made. */
+export interface RealBug {
+  /** The switch that makes it. */
+  readonly rule: RuleSwitch;
+  /** The line of the summary that it breaks. */
+  readonly line: SummaryLineId;
+  readonly project: string;
+  /** Of the report. */
+  readonly year: number;
+  /** False: we know of no fix that names the report. */
+  readonly isFixed: boolean;
+}
+
+/** A step of a chapter, or of a lesson in `content/tours`. Its sentence explains the picture. */
 export interface ChapterStepRef {
   readonly chapter: string;
   readonly stepId: string;
+  /** In a lesson: the reader goes step by step from this one to `stepId`. */
+  readonly from?: string;
 }
 
 export type FaqIllustration =
@@ -36,3 +56,5 @@ export interface FaqTopic {
 }
 
 export const chapterStepRef = (chapter: string, stepId: string): ChapterStepRef => ({ chapter, stepId });
+
+export const stepsRef = (chapter: string, from: string, stepId: string): ChapterStepRef => ({ chapter, from, stepId });

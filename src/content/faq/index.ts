@@ -1,3 +1,4 @@
+import { bugFaq } from './bugs';
 import { clientFaq } from './clients';
 import { electionFaq } from './elections';
 import type { FaqQuestion, FaqTopic } from './faq-types';
@@ -18,6 +19,7 @@ export const FAQ_TOPICS: readonly FaqTopic[] = [
   membershipFaq,
   raftPaperFaq,
   operatorFaq,
+  bugFaq,
 ];
 
 export const FAQ_QUESTIONS: readonly FaqQuestion[] = FAQ_TOPICS.flatMap(({ questions }) => questions);

@@ -191,8 +191,12 @@ export const SUMMARY_FIGURES = {
 
 export type SummaryFigureId = keyof typeof SUMMARY_FIGURES;
 
+/** Only these are about the timers. */
+const TIMED: readonly SummaryFigureId[] = ['silence', 'slow-votes'];
+
 /** A figure that plays by itself, with these sentences. */
 export function summaryFigureText(id: SummaryFigureId, sentences: readonly string[]): string {
   const [start, ...steps] = SUMMARY_FIGURES[id].replace(/^ +/gm, '').split(/^>/m);
-  return [`${start}figure loop\n`, ...steps.map((lines, i) => `> ${sentences[i]}${lines}`)].join('');
+  const unseen = TIMED.includes(id) ? 'keys' : 'keys timers';
+  return [`${start}figure loop\nhide ${unseen}\n`, ...steps.map((lines, i) => `> ${sentences[i]}${lines}`)].join('');
 }

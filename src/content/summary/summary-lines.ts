@@ -1,5 +1,6 @@
 /** Raft on one page: its lines in order. i18n has their words, under the same ids. */
 import { RAFT_RULES, RULE_IDS, type RuleId, type RuleSwitch } from '../../engine/raft';
+import type { PuzzleId } from '../puzzles';
 import type { SummaryFigureId } from './summary-figures';
 
 export interface SummaryLine {
@@ -12,12 +13,30 @@ export interface SummaryLine {
   readonly rules?: readonly RuleId[];
   /** The switch whose shortest run shows what breaks without it. */
   readonly without?: RuleSwitch;
+  /** The puzzle in which it is off. */
+  readonly puzzle?: PuzzleId;
+  /** Its function in "Write a rule". */
+  readonly write?: string;
 }
 
 export const SUMMARY_PARTS = {
   state: [
-    { id: 'current-term', step: ['tour-2', 'voted-for'], figure: 'restart', without: 'noPersistTerm' },
-    { id: 'voted-for', step: ['tour-2', 'voted-for'], figure: 'restart', without: 'noPersistVote' },
+    {
+      id: 'current-term',
+      step: ['tour-2', 'voted-for'],
+      figure: 'restart',
+      without: 'noPersistTerm',
+      puzzle: 'forgotten-term',
+      write: 'persist',
+    },
+    {
+      id: 'voted-for',
+      step: ['tour-2', 'voted-for'],
+      figure: 'restart',
+      without: 'noPersistVote',
+      puzzle: 'forgotten-vote',
+      write: 'persist',
+    },
     { id: 'log', step: ['tour-2', 'index'], figure: 'write' },
     {
       id: 'on-disk',
@@ -25,6 +44,8 @@ export const SUMMARY_PARTS = {
       figure: 'restart',
       rules: ['persistBeforeSend'],
       without: 'ackBeforeFsync',
+      puzzle: 'wiped-disk',
+      write: 'persist',
     },
     { id: 'volatile', step: ['tour-2', 'volatile'], figure: 'restart', rules: ['restartFromDisk'] },
     { id: 'leader-state', step: ['tour-2', 'next-index'], figure: 'gap', rules: ['initLeader'] },
@@ -46,6 +67,8 @@ export const SUMMARY_PARTS = {
       figure: 'old-leader',
       rules: ['refuseOlderTerm', 'ignoreOlderResponse'],
       without: 'acceptStaleLeader',
+      puzzle: 'old-leader',
+      write: 'acceptEntries',
     },
     { id: 'apply', step: ['tour-2', 'state-machine'], figure: 'write', rules: ['applyCommitted'] },
   ],
@@ -62,6 +85,8 @@ export const SUMMARY_PARTS = {
       figure: 'one-vote',
       rules: ['grantVote', 'grantVoteAgain', 'refuseSecondVote'],
       without: 'voteTwice',
+      puzzle: 'two-votes',
+      write: 'grantVote',
     },
     {
       id: 'up-to-date',
@@ -69,6 +94,8 @@ export const SUMMARY_PARTS = {
       figure: 'up-to-date',
       rules: ['refuseStaleLog'],
       without: 'noElectionRestriction',
+      puzzle: 'longest',
+      write: 'grantVote',
     },
     {
       id: 'check',
@@ -76,6 +103,8 @@ export const SUMMARY_PARTS = {
       figure: 'gap',
       rules: ['failConsistencyCheck'],
       without: 'noConsistencyCheck',
+      puzzle: 'just-append',
+      write: 'acceptEntries',
     },
     {
       id: 'conflict',
@@ -83,6 +112,7 @@ export const SUMMARY_PARTS = {
       figure: 'conflict',
       rules: ['truncateConflict'],
       without: 'noTruncate',
+      write: 'keepEntries',
     },
     {
       id: 'append',
@@ -90,6 +120,7 @@ export const SUMMARY_PARTS = {
       figure: 'write',
       rules: ['appendEntries', 'keepEntries'],
       without: 'overTruncate',
+      write: 'keepEntries',
     },
     {
       id: 'follow-commit',
@@ -100,16 +131,24 @@ export const SUMMARY_PARTS = {
     },
   ],
   candidate: [
-    { id: 'begin', step: ['tour', 'candidate'], figure: 'election', rules: ['beginElection'] },
+    {
+      id: 'begin',
+      step: ['tour', 'candidate'],
+      figure: 'election',
+      rules: ['beginElection'],
+      write: 'standForElection',
+    },
     {
       id: 'win',
       step: ['tour', 'leader'],
       figure: 'election',
       rules: ['winElection', 'countVote', 'countRefusal', 'ignoreLateVote'],
       without: 'quorumHalf',
+      puzzle: 'half',
+      write: 'countVotes',
     },
     { id: 'yield', step: ['tour-2', 'gives-way'], figure: 'yield', rules: ['yieldToLeader'] },
-    { id: 'again', step: ['tour', 'split'], figure: 'tie', rules: ['electAgain'] },
+    { id: 'again', step: ['tour', 'split'], figure: 'tie', rules: ['electAgain'], write: 'standForElection' },
   ],
   leader: [
     { id: 'heartbeat', step: ['tour', 'heartbeats'], figure: 'silence', rules: ['heartbeat'] },
@@ -127,6 +166,8 @@ export const SUMMARY_PARTS = {
       figure: 'old-entry',
       rules: ['commitByCounting', 'holdBackOldTerm', 'commitEarlier'],
       without: 'commitOldTerm',
+      puzzle: 'figure-8',
+      write: 'commitEntries',
     },
   ],
   clients: [
@@ -137,12 +178,19 @@ export const SUMMARY_PARTS = {
       figure: 'read',
       rules: ['beginRead', 'serveRead'],
       without: 'readLocal',
+      puzzle: 'stale-read',
     },
     { id: 'no-op', step: ['tour-3', 'read-own-term'], figure: 'no-op', rules: ['appendNoop', 'readAwaitsOwnTerm'] },
     { id: 'timing', step: ['tour-3', 'timing'], figure: 'slow-votes' },
   ],
   snapshots: [
-    { id: 'snapshot', step: ['tour-3', 'snapshot'], figure: 'snapshot', rules: ['takeSnapshot'] },
+    {
+      id: 'snapshot',
+      step: ['tour-3', 'snapshot'],
+      figure: 'snapshot',
+      rules: ['takeSnapshot'],
+      write: 'takeSnapshot',
+    },
     {
       id: 'install',
       step: ['tour-3', 'install'],
@@ -169,7 +217,13 @@ export const SUMMARY_PARTS = {
     { id: 'leave', step: ['tour-3', 'leads-on'], figure: 'leave', rules: ['leaveCluster'] },
   ],
   properties: [
-    { id: 'election-safety', step: ['tour', 'only-one'], figure: 'one-vote', without: 'voteTwice' },
+    {
+      id: 'election-safety',
+      step: ['tour', 'only-one'],
+      figure: 'one-vote',
+      without: 'voteTwice',
+      puzzle: 'two-votes',
+    },
     { id: 'append-only', step: ['tour-2', 'append-only'], figure: 'conflict' },
     { id: 'log-matching', step: ['tour-2', 'log-matching'], figure: 'conflict', without: 'noTruncate' },
     {
@@ -177,12 +231,18 @@ export const SUMMARY_PARTS = {
       step: ['tour-2', 'leader-completeness'],
       figure: 'up-to-date',
       without: 'noElectionRestriction',
+      puzzle: 'anybody-leads',
     },
     { id: 'state-machine-safety', step: ['tour-2', 'state-machine-safety'], figure: 'write', without: 'commitNoMin' },
   ],
 } as const satisfies Record<string, readonly SummaryLine[]>;
 
 export type SummaryPartId = keyof typeof SUMMARY_PARTS;
+
+const FIGURE_2: readonly SummaryPartId[] = ['state', 'messages', 'all', 'follower', 'candidate', 'leader'];
+
+/** The other parts come from the paper's text. */
+export const isInFigure2 = (part: SummaryPartId): boolean => FIGURE_2.includes(part);
 
 /** Where the paper tells each part. */
 export const SUMMARY_SECTIONS: Readonly<Record<SummaryPartId, string>> = {

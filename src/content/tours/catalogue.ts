@@ -7,3 +7,6 @@ export interface Tour {
 export const TOURS: readonly Tour[] = [{ id: 'tour' }, { id: 'tour-2' }, { id: 'tour-3' }];
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);
+
+/** Whether it is a text in this folder, whose steps an answer may show. */
+export const isBuiltInLesson = (id: string): boolean => isTour(id) || id === 'bugs';

@@ -1,10 +1,7 @@
 import type { BookPart } from '../../content/book';
-import { SUMMARY_PARTS, type SummaryPartId } from '../../content/summary/summary-lines';
+import { isInFigure2, SUMMARY_PARTS, type SummaryPartId } from '../../content/summary/summary-lines';
 import { SUMMARY_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { summaryAddress } from '../../store/route';
-
-/** The sections of the summary that the paper's Figure 2 has. */
-const FIGURE_2: readonly SummaryPartId[] = ['state', 'messages', 'all', 'follower', 'candidate', 'leader'];
 
 /** How many of the lines before it show where a rule stands. */
 const NEIGHBOURS = 3;
@@ -21,7 +18,7 @@ export function PartRule({ line }: Required<Pick<BookPart, 'line'>>) {
     <div className="part-rule">
       <p className="row apart">
         <strong>{summary.parts[section]}</strong>
-        <a href={summaryAddress(line)}>{FIGURE_2.includes(section) ? figure2 : pages.summary}</a>
+        <a href={summaryAddress(line)}>{isInFigure2(section) ? figure2 : pages.summary}</a>
       </p>
       <ul>
         {ids

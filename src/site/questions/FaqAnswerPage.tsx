@@ -1,31 +1,26 @@
 import { useState } from 'react';
-import type { FaqListTexts } from '../../i18n/faq-text-loaders';
 import { createStepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppState, useAppStore } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { openAsLectureOrHandout } from '../../store/address/open-as-lecture';
 import { storePlayback } from '../../store/playback/store-playback';
+import { listedAddressOf } from '../../store/texts/syllabus';
+import { Button, Icon } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
 import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../views/raft/useRaftGroups';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
+import type { AnswerPageProps } from './answer-props';
 import { FaqAnswer } from './FaqAnswer';
-import type { AnswerStep } from './load-answer-step';
-import type { LoadedFaqAnswer } from './load-faq-content';
-
-interface FaqAnswerPageProps extends LoadedFaqAnswer {
-  readonly contents: FaqListTexts;
-  readonly found: AnswerStep;
-  readonly safeWay: AnswerStep | undefined;
-}
 
 /** A question that a run of Raft answers. It can be played from there. */
-export function FaqAnswerPage({ found, safeWay, ...answered }: FaqAnswerPageProps) {
+export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) {
   const store = useAppStore();
   const moments = safeWay === undefined ? [found] : [found, safeWay];
   const [shown, setShown] = useState(0);
+  const [isAtMoment, setAtMoment] = useState(true);
   const player = usePlayer(() =>
     createStepPlayer(
       storePlayback(store),
@@ -36,6 +31,7 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: FaqAnswerPageProp
   const states = useRaftGroups();
   usePageShortcuts({ lecture: () => openAsLectureOrHandout('lecture', store) });
   const play = () => {
+    setAtMoment(false);
     if (!isPlaying) store.setRate(SPEED);
     store.toggle();
   };
@@ -46,29 +42,35 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: FaqAnswerPageProp
     continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
   };
   if (player === null) return null;
+  const show = (moment: number) => {
+    setAtMoment(true);
+    setShown(moment);
+    player.goTo(moment);
+  };
+  const {
+    contents,
+    question: { at },
+  } = answered;
   return (
-    <FaqAnswer
-      {...answered}
-      caption={moments[shown].step.sentence.text}
-      isPlaying={isPlaying}
-      onPlay={play}
-      onAgain={() => player.goTo(shown)}
-      isSafeWay={shown === 1}
-      onOtherWay={
-        safeWay &&
-        (() => {
-          setShown(1 - shown);
-          player.goTo(1 - shown);
-        })
-      }
-      onTakeOver={onTakeOver}
-      picture={
-        <>
-          <RaftGroupChooser groups={states} />
-          <LiveStage player={player} view={AS_ANSWER} />
-        </>
-      }
-    >
+    <FaqAnswer {...answered} onTakeOver={onTakeOver}>
+      {/* The caption applies only at the question's instant. Otherwise it is hidden, but keeps its space. */}
+      <p className="question__caption" style={isAtMoment ? undefined : { visibility: 'hidden' }}>
+        {moments[shown].step.sentence.text}
+      </p>
+      <div className="question__stage">
+        <RaftGroupChooser groups={states} />
+        <LiveStage player={player} view={AS_ANSWER} />
+      </div>
+      <div className="question__controls">
+        <Button variant="primary" icon={<Icon name={isPlaying ? 'pause' : 'play'} />} onClick={play}>
+          {isPlaying ? contents.pause : contents.play}
+        </Button>
+        <Button variant="plain" icon={<Icon name="undo" />} disabled={isAtMoment} onClick={() => show(shown)}>
+          {contents.again}
+        </Button>
+        {safeWay && <Button onClick={() => show(1 - shown)}>{shown === 1 ? contents.harm : contents.safeWay}</Button>}
+        {'chapter' in at ? <a href={listedAddressOf(at)}>{contents.chapter}</a> : null}
+      </div>
       <ScreenReaderText announces />
     </FaqAnswer>
   );

@@ -6,6 +6,7 @@ import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { PageShell } from '../shell/PageShell';
 import { FaqAnswerPage } from './FaqAnswerPage';
 import { FaqList } from './FaqList';
+import { SteppedAnswerPage } from './lazy-stepped-answer';
 import { FAQ_PAGE_CACHE, faqPageKey, type LoadedFaq } from './load-faq-content';
 
 /** A question with its answer and the run that shows it, or the list of all. */
@@ -13,6 +14,7 @@ export function FaqPage({ id }: { readonly id: string | null }) {
   const known = faqPageKey(id);
   const { data: book, failed, retry } = useLocalizedResource(FAQ_PAGE_CACHE, known);
   useTitle(book);
+  const AnswerPage = book?.current?.shown.steps.length ? SteppedAnswerPage : FaqAnswerPage;
   return (
     <PageShell className="questions" page="questions">
       {book === undefined ? (
@@ -20,7 +22,7 @@ export function FaqPage({ id }: { readonly id: string | null }) {
       ) : book.current === null ? (
         <FaqList contents={book.contents} words={book.words} fault={id !== null} />
       ) : (
-        <FaqAnswerPage
+        <AnswerPage
           key={known}
           contents={book.contents}
           {...book.current.answered}

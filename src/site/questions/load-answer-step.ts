@@ -4,7 +4,7 @@ import { stepOfLocated } from '../../activities/chapter/chapter-steps';
 import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../content/chapters';
 import type { ChapterStepRef, FaqIllustration } from '../../content/faq/faq-types';
 import { loadFaqIllustration } from '../../content/faq/load-faq-illustration';
-import { isTour } from '../../content/tours/catalogue';
+import { isBuiltInLesson } from '../../content/tours/catalogue';
 import { assert } from '../../engine/utils';
 import {
   fillCaptionPlaceholders,
@@ -17,19 +17,27 @@ import { plainSentence, type Step } from '../../steps/step';
 
 export interface AnswerStep {
   readonly step: Step;
-  /** The cluster for a reader who takes it over. */
-  release(): Pick<Step, 'run' | 'time'>;
+  /** The steps that lead to it, and itself. Empty if it stands alone. */
+  readonly steps: readonly Step[];
+  /** The cluster for a reader who takes it over, there or at another of the steps. */
+  release(at?: Step): Pick<Step, 'run' | 'time'>;
 }
 
 /** Rejects if anything cannot be fetched. */
 export const loadAnswerStep = (language: Language, at: FaqIllustration): Promise<AnswerStep> =>
-  'chapter' in at && isTour(at.chapter) ? loadStepOfTour(language, at) : loadSingleStep(language, at);
+  'chapter' in at && isBuiltInLesson(at.chapter) ? loadStepOfTour(language, at) : loadSingleStep(language, at);
 
-async function loadStepOfTour(language: Language, { chapter, stepId }: ChapterStepRef): Promise<AnswerStep> {
+async function loadStepOfTour(language: Language, { chapter, from, stepId }: ChapterStepRef): Promise<AnswerStep> {
   const { steps, lesson } = await (await import('../../activities/chapter/load-lesson')).loadTour(language, chapter);
   const step = steps.find(({ id }) => id === stepId);
   assert(step !== undefined && lesson !== undefined, `the tour ${chapter} has the step ${stepId}`);
-  return { step: { ...step, question: undefined }, release: () => lesson.release(step.run, step.time) };
+  const first = steps.findIndex(({ id }) => id === from);
+  const told = first < 0 ? [] : steps.slice(first, steps.indexOf(step) + 1);
+  return {
+    step: { ...step, question: undefined },
+    steps: told.map((one) => ({ ...one, part: undefined, usualWord: undefined })),
+    release: ({ run, time } = step) => lesson.release(run, time),
+  };
 }
 
 /** Simulates a chapter only up to that step, since the page waits for it. */
@@ -51,7 +59,7 @@ async function loadSingleStep(language: Language, at: FaqIllustration): Promise<
       without: picture.without?.includes('logs') ? ['logs', 'values'] : [],
     },
   };
-  return { step, release: () => step };
+  return { step, steps: [], release: () => step };
 }
 
 async function captionOf(language: Language, at: FaqIllustration): Promise<string> {

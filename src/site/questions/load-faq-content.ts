@@ -1,7 +1,7 @@
 /** Loads a question with its answer and the run that shows it, or the list of all. */
 
 import { FAQ_TOPICS, findFaqQuestion } from '../../content/faq';
-import type { FaqIllustration, FaqQuestion } from '../../content/faq/faq-types';
+import type { FaqIllustration } from '../../content/faq/faq-types';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { createLazyCache, type Language } from '../../i18n';
 import {
@@ -12,15 +12,9 @@ import {
   loadFaqTexts,
 } from '../../i18n/faq-text-loaders';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
+import type { LoadedFaqAnswer } from './answer-props';
+import { SteppedAnswerPage } from './lazy-stepped-answer';
 import { type AnswerStep, loadAnswerStep } from './load-answer-step';
-
-/** What the page of a question says. */
-export interface LoadedFaqAnswer {
-  readonly question: FaqQuestion;
-  readonly words: FaqTexts;
-  /** What there is to see in the picture. */
-  readonly caption: string;
-}
 
 export interface LoadedFaq {
   readonly contents: FaqListTexts;
@@ -50,10 +44,10 @@ async function loadFaqContent(language: Language, id: string): Promise<LoadedFaq
     ),
     question && loadMoment(question.at, language),
     question?.safeWay && loadMoment(question.safeWay, language),
+    question && 'from' in question.at && SteppedAnswerPage.load(language),
   ]);
   if (question === null || shown === null) return { contents, words, current: null };
-  const caption = shown.step.sentence.text;
-  return { contents, words, current: { answered: { question, words: words[question.id], caption }, shown, safeWay } };
+  return { contents, words, current: { answered: { question, words: words[question.id] }, shown, safeWay } };
 }
 
 async function loadMoment(at: FaqIllustration, language: Language): Promise<AnswerStep> {

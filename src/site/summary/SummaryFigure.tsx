@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { REAL_BUGS } from '../../content/faq/bugs';
 import { summaryFigureText } from '../../content/summary/summary-figures';
 import type { KnownLine, SummarySwitch } from '../../content/summary/summary-lines';
 import { FigureView, LiveFigure } from '../../figure/FigureView';
@@ -9,6 +10,7 @@ import { figureTextsIn } from '../../i18n/figure-texts';
 import { chapterAddress, scenarioAddress } from '../../store/route';
 import { useSize } from '../../ui';
 import { brokenFigure, counterexampleOf } from './broken-figure';
+import { useBugTitles } from './useBugTitles';
 
 interface SummaryFigureProps {
   readonly line: KnownLine;
@@ -17,9 +19,13 @@ interface SummaryFigureProps {
 }
 
 /** Plays a line, or what breaks without it. */
-export function SummaryFigure({ line: { id, step, figure, without }, isStill = false }: SummaryFigureProps) {
+export function SummaryFigure({
+  line: { id, step, figure, without, puzzle, write },
+  isStill = false,
+}: SummaryFigureProps) {
   const words = useTexts(SUMMARY_TEXTS);
   const texts = figureTextsIn(useTexts().language);
+  const titles = useBugTitles();
   const [isOff, setOff] = useState(false);
   const text = `${summaryFigureText(figure, words.figures[figure])}${isStill ? '\nfigure steps' : ''}`;
   const box = useRef<HTMLElement>(null);
@@ -49,7 +55,17 @@ export function SummaryFigure({ line: { id, step, figure, without }, isStill = f
           <FigureView text={text} texts={texts} base="" />
         </ShadowHost>
       )}
-      <a href={chapterAddress({ chapter: step[0], stepId: step[1] })}>{words.inTour}</a>
+      {REAL_BUGS.filter(({ line }) => line === id).map((bug) => (
+        <p key={bug.id} className="summary__bug">
+          {words.hadBug(bug.project, bug.year)} {titles && <a href={`#question=${bug.id}`}>{titles[bug.id].ask}</a>}
+        </p>
+      ))}
+      <p className="summary__ways wrap">
+        <a href={chapterAddress({ chapter: step[0], stepId: step[1] })}>{words.inTour}</a>
+        {puzzle && <a href={`#puzzle=${puzzle}`}>{words.puzzle}</a>}
+        {write && <a href={`#write=${write}`}>{words.write}</a>}
+        {isOff && without && <a href={scenarioAddress(counterexampleOf(without).id)}>{words.inSandbox}</a>}
+      </p>
     </aside>
   );
 }
@@ -59,11 +75,8 @@ function BrokenFigure({ rule }: { readonly rule: SummarySwitch }) {
   const { language } = useTexts();
   const lesson = useMemo(() => brokenFigure(rule, words.without[rule]), [rule, words]);
   return (
-    <>
-      <ShadowHost portal={createPortal}>
-        <LiveFigure key={language} lesson={lesson} texts={figureTextsIn(language)} base="" />
-      </ShadowHost>
-      <a href={scenarioAddress(counterexampleOf(rule).id)}>{words.inSandbox}</a>
-    </>
+    <ShadowHost portal={createPortal}>
+      <LiveFigure key={language} lesson={lesson} texts={figureTextsIn(language)} base="" />
+    </ShadowHost>
   );
 }

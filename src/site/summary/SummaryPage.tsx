@@ -15,12 +15,13 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { PageShell } from '../shell/PageShell';
+import { OwnRaft } from './OwnRaft';
 import { SummaryFigure } from './SummaryFigure';
 import { SummaryParts } from './SummaryParts';
 import { SummaryRoles } from './SummaryRoles';
 
 interface SummaryPageProps {
-  /** `place`: a name for `findSummaryLine`, `glossary`, or empty. */
+  /** `place`: a name for `findSummaryLine`, `glossary`, `own`, or empty. */
   readonly link: { readonly place: string };
 }
 
@@ -66,7 +67,7 @@ function Summary({ link }: SummaryPageProps) {
     <main className="page-body summary" data-paper>
       <div className="summary__head wrap apart">
         <div className="intro">
-          <PageHeading>{words.title}</PageHeading>
+          <PageHeading>{words.heading}</PageHeading>
           <p>{words.about}</p>
         </div>
         <div className="wrap">
@@ -88,6 +89,7 @@ function Summary({ link }: SummaryPageProps) {
       <SummaryRoles />
       <Glossary />
       <SummaryParts />
+      <OwnRaft />
       <p className="quiet">{words.source}</p>
     </main>
   );

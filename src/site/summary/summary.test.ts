@@ -10,6 +10,7 @@ import type { Run } from '../../engine/sim';
 import { createTrace, extendTrace, simulateRun } from '../../engine/trace/trace-operations';
 import { LANGUAGES, SUMMARY_TEXTS } from '../../i18n';
 import { violationAt } from '../../steps/violation-at';
+import { USER_FUNCTION_IDS } from '../../user-code/rules';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 
 const { figures } = await SUMMARY_TEXTS.load('en');
@@ -42,6 +43,11 @@ test('the glossary leads to the tours, but for the words that they do not use', 
     expect((await loadStory('en', chapter))?.steps.map(({ id }) => id)).toContain(stepId);
   const others = Object.keys(GLOSSARY_TERMS).filter((id) => !(id in TERMS_IN_TOURS));
   expect(others).toEqual(['pre-vote', 'check-quorum', 'multi-raft', 'lease']);
+});
+
+test('each function of "Write a rule" has its line', () => {
+  const named = new Set(SUMMARY_LINES.flatMap(({ write }) => write ?? []));
+  expect(named).toEqual(new Set(USER_FUNCTION_IDS));
 });
 
 test('a citation finds its line', () => {

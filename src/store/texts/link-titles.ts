@@ -2,7 +2,15 @@
 
 import { findPart } from '../../content/book';
 import { FAQ_TOPICS } from '../../content/faq';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LAB_TEXTS, type Language, SCENARIO_TEXTS } from '../../i18n';
+import {
+  CHALLENGE_LIST_TEXTS,
+  CHAPTER_LIST_TEXTS,
+  LAB_TEXTS,
+  type Language,
+  SCENARIO_TEXTS,
+  SUMMARY_TEXTS,
+  USER_FUNCTION_TEXTS,
+} from '../../i18n';
 import { loadFaqTexts } from '../../i18n/faq-text-loaders';
 import { stepAddress } from '../route';
 import { titleOfPart } from './part-title';
@@ -19,6 +27,14 @@ const TITLES: Readonly<Record<string, (language: Language, id: string) => Promis
   },
   scenario: async (language, id) => ((await SCENARIO_TEXTS.load(language)) as Titles)[id],
   challenge: async (language, id) => ((await CHALLENGE_LIST_TEXTS.load(language)).titles as Titles)[id],
+  summary: async (language, id) => {
+    const { title, lines } = await SUMMARY_TEXTS.load(language);
+    return id in lines ? `${title} · ${lines[id as keyof typeof lines].name}` : title;
+  },
+  write: async (language, id) => {
+    const { title, exercises } = await USER_FUNCTION_TEXTS.load(language);
+    return `${title} · ${exercises[id as keyof typeof exercises].title}`;
+  },
   lab: async (language, id) => {
     const experiments: Readonly<Record<string, { readonly title: string }>> = (await LAB_TEXTS.load(language))
       .experiments;
@@ -26,7 +42,7 @@ const TITLES: Readonly<Record<string, (language: Language, id: string) => Promis
   },
 };
 
-type PlaceKind = 'story' | 'question' | 'scenario' | 'challenge' | 'lab';
+type PlaceKind = 'story' | 'question' | 'scenario' | 'challenge' | 'lab' | 'summary' | 'write';
 
 export interface TitledLink {
   readonly kind: PlaceKind;
@@ -42,7 +58,7 @@ export function loadLinkTitles(language: Language, addresses: readonly string[])
   );
   return Promise.all(
     [...new Set(listed)].map(async (address) => {
-      const [kind, id] = address.split('=') as [PlaceKind, string];
+      const [kind, id = ''] = address.split('=') as [PlaceKind, string?];
       const part = findPart(id);
       if (part !== undefined) return { kind, address: stepAddress(id), title: titleOfPart(part, language) };
       return { kind, address: `#${address}`, title: (await TITLES[kind](language, id)) ?? id };

@@ -10,6 +10,7 @@ import {
 import { formatLogTimestamp, LOG_REPORT_TEXTS, type LogReportTexts, useTexts } from '../../i18n';
 import { type OpenedLogReport, useAppStore } from '../../store';
 import { Button, Dialog, Icon, PanelBody, SelectField } from '../../ui';
+import { bugOfMistake } from '../../views/why/bug-of-mistake';
 import { exampleScenarioFor } from '../../views/why/example-scenarios';
 import { reportToMarkdown } from './markdown';
 import { readQuotedLines, showFindingOnStage } from './read-logs';
@@ -124,6 +125,7 @@ function Row({ finding, began, opened, group, words }: RowProps) {
   const [isVague, setVague] = useState(group.happenings.every((run) => run.length === 0));
   const { file, line } = finding;
   const example = exampleScenarioFor(finding);
+  const bug = finding.type === 'mistake' ? bugOfMistake(finding.mistake) : null;
   const moment = finding.at ?? began;
   const name = opened.report.files[file]?.name ?? '';
   const time = formatLogTimestamp(opened.report, began);
@@ -147,8 +149,10 @@ function Row({ finding, began, opened, group, words }: RowProps) {
         </Button>
         {moment === null || isVague ? null : <Button onClick={show}>{words.page.stage}</Button>}
         {example === null ? null : (
-          <a className="report__example" href={`#scenario=${example}`} target="_blank" rel="noreferrer">
-            {finding.type === 'clock' || finding.type === 'drift' ? words.page.clocks : words.page.example}
+          <a className="report__example" href={bug ?? `#scenario=${example}`} target="_blank" rel="noreferrer">
+            {finding.type === 'clock' || finding.type === 'drift'
+              ? words.page.clocks
+              : words.page[bug ? 'realBug' : 'example']}
           </a>
         )}
       </div>

@@ -54,12 +54,12 @@ export function RecordingPane() {
           <>
             <h3>{words.mistakesTitle}</h3>
             <ul>
-              {wrongs.map(({ at, text, example }) => (
+              {wrongs.map(({ at, text, example, bug }) => (
                 <li key={text}>
                   <button type="button" className="recording__mistake" onClick={() => store.seek(at)}>
                     {text}
                   </button>{' '}
-                  <RecordingFindingLinks example={example} />
+                  <RecordingFindingLinks example={example} bug={bug} />
                 </li>
               ))}
             </ul>

@@ -1,6 +1,7 @@
 import './summary.css';
 import type { ReactNode } from 'react';
 import {
+  isInFigure2,
   type KnownLine,
   SUMMARY_PARTS,
   SUMMARY_SECTIONS,
@@ -22,7 +23,10 @@ export function SummaryLines({ lit, onChoose, children }: SummaryLinesProps) {
   return (Object.keys(SUMMARY_PARTS) as SummaryPartId[]).map((part) => (
     <section key={part} className="summary-part">
       <h2>
-        {words.parts[part]} <small>{SUMMARY_SECTIONS[part]}</small>
+        {words.parts[part]}{' '}
+        <small>
+          {isInFigure2(part) ? words.inFigure2 : words.notInFigure2} · {SUMMARY_SECTIONS[part]}
+        </small>
       </h2>
       <ul>
         {SUMMARY_PARTS[part].map((line) => (

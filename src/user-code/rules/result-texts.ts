@@ -1,3 +1,4 @@
+import type { RuleSwitch } from '../../engine/raft';
 import type { UnknownFieldAccess, UserFunctionCallReport } from './call-report';
 import type { UserCodeError } from './errors';
 import type { FunctionFuzzResult } from './fuzz';
@@ -83,6 +84,30 @@ export function raftReasonSentence(
   texts: ReasonTexts,
 ): string {
   return call.readsUnknownField || call.countsSlotZero ? '' : (texts.exercises[id].reasons[reasonOf(deviation)] ?? '');
+}
+
+/** The switch that makes a mistake of the same kind; null for other mistakes, and after a coding error. */
+export function switchLike(deviation: DeviationFromRaft, report: UserFunctionCallReport): RuleSwitch | null {
+  if (report.readsUnknownField || report.countsSlotZero) return null;
+  const { decision, call } = deviation;
+  const { me, request = {} } = call.given;
+  switch (decision.type) {
+    case 'grantVote':
+      return reasonOf(deviation) === 'laterLastTerm' && Number(request.lastLogIndex) < me.lastLogIndex
+        ? 'termAndLength'
+        : null;
+    case 'keepEntries':
+      return decision.answer < Number(call.returnedByRaft) ? 'overTruncate' : null;
+    case 'commitEntries':
+      return reasonOf(deviation) === 'holdBackOldTerm' ? 'commitOldTerm' : null;
+    case 'storeTerm':
+    case 'storeVote':
+      return 'noPersistVote';
+    case 'storeLog':
+      return 'ackBeforeFsync';
+    default:
+      return null;
+  }
 }
 
 /** The rule of Raft, or the part of it that this call is about. */

@@ -11,15 +11,15 @@ export function RecordingFindingPane({ at }: { readonly at: number }) {
     <section className="why why--brief why--wrong" aria-label={texts.imports.mistakesTitle}>
       <div className="why__head">
         <h2>{texts.imports.mistakesTitle}</h2>
-        {wrong === undefined ? null : <RecordingFindingLinks example={wrong.example} />}
+        {wrong === undefined ? null : <RecordingFindingLinks example={wrong.example} bug={wrong.bug} />}
       </div>
       <p className="why__sentence">{wrong?.text}</p>
     </section>
   );
 }
 
-/** Leads to the same mistake in a simulated cluster, or to the proof that a property is broken. */
-export function RecordingFindingLinks({ example }: Pick<RecordingFinding, 'example'>) {
+/** Leads to the same mistake in a real library or a simulated cluster, or to the proof that a property is broken. */
+export function RecordingFindingLinks({ example, bug }: Pick<RecordingFinding, 'example' | 'bug'>) {
   const store = useAppStore();
   const { imports, safety } = useTexts(NOTICE_TEXTS);
   return example === null ? (
@@ -27,8 +27,8 @@ export function RecordingFindingLinks({ example }: Pick<RecordingFinding, 'examp
       {safety.open}
     </button>
   ) : (
-    <a className="why__more" href={`#scenario=${example}`} target="_blank" rel="noreferrer">
-      {imports.example}
+    <a className="why__more" href={bug ?? `#scenario=${example}`} target="_blank" rel="noreferrer">
+      {bug ? imports.realBug : imports.example}
     </a>
   );
 }

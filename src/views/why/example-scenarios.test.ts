@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { findScenario } from '../../content/scenarios';
 import type { ImplementationMistake } from '../../diagnose/causes';
+import { bugOfMistake } from './bug-of-mistake';
 import {
   exampleScenarioForMistake,
   SCENARIO_BY_LEADERSHIP_END,
@@ -23,4 +24,12 @@ test('every example is a scenario', () => {
     .flatMap((all) => Object.values(all))
     .concat(some.map(exampleScenarioForMistake));
   for (const id of ids) expect(id === null || findScenario(id) !== null, String(id)).toBe(true);
+});
+
+test('a mistake leads to a real bug only if that is of its kind', () => {
+  const twice = { type: 'votedTwice', server: 'a', first: 'a', second: 'b', term: 1 } as const;
+  expect(bugOfMistake({ ...twice, isRestarted: true })).toBe('#question=bug-vote-not-saved');
+  expect(bugOfMistake({ ...twice, isRestarted: false })).toBeNull();
+  const more = { type: 'confirmedMore', server: 'a', leader: 'b', index: 3, checked: 1 } as const;
+  expect(bugOfMistake(more)).toBe('#question=bug-match-too-high');
 });

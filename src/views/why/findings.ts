@@ -4,6 +4,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import type { NoticeTexts } from '../../i18n';
 import { recordingMistakes, violationsOf } from '../../store';
 import { violationSentence } from '../../store/texts/violation-text';
+import { bugOfMistake } from './bug-of-mistake';
 import { exampleScenarioForMistake } from './example-scenarios';
 
 export interface RecordingFinding {
@@ -11,6 +12,8 @@ export interface RecordingFinding {
   readonly text: string;
   /** The scenario in which the same happens; null for a violation, which has a proof. */
   readonly example: string | null;
+  /** The address of a real bug of this kind. */
+  readonly bug?: string | null;
 }
 
 export function recordingFindings(trace: Trace, texts: NoticeTexts): readonly RecordingFinding[] {
@@ -19,6 +22,7 @@ export function recordingFindings(trace: Trace, texts: NoticeTexts): readonly Re
       at: one.at,
       text: texts.imports.mistake(one),
       example: exampleScenarioForMistake(one),
+      bug: bugOfMistake(one),
     })),
     ...violationsOf(trace).map((one) => ({ at: one.at, text: violationSentence(one, texts), example: null })),
   ];

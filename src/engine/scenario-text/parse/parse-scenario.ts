@@ -16,7 +16,7 @@ import { inEnglish } from '../syntax/chinese-lines';
 import { WORD_PLACEHOLDER } from '../syntax/lesson-words';
 import { beginsWithVerb, refuseLine } from '../syntax/line-examples';
 import { BULLETS, beginsStep, LIST_MARK, type StepLine, stepLineOf } from '../syntax/line-kinds';
-import { RULE_NAMES, ruleNamed, squeezed } from '../syntax/rule-names';
+import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
 import { normalize, optionOf } from '../syntax/typography';
 import { QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
@@ -361,8 +361,5 @@ function withoutRule(options: RaftOptions, name: string): RaftOptions {
 
 function knownRule(name: string): RuleSwitch {
   const text = excerpt(name);
-  return (
-    ruleNamed(name) ??
-    refuse({ type: 'unknownRule', text, hint: closestSpelling(text, Object.entries(RULE_NAMES).flat()) })
-  );
+  return ruleNamed(name) ?? refuse({ type: 'unknownRule', text, hint: nearestRuleNames(text).join(', ') || null });
 }

@@ -3,6 +3,7 @@
  * "without".
  */
 import { RULE_SWITCHES, type RuleSwitch } from '../../raft';
+import { closestSpelling } from '../../spelling-suggestions';
 
 export const RULE_NAMES: Readonly<Record<RuleSwitch, string>> = {
   voteTwice: 'one-vote-per-term',
@@ -44,3 +45,23 @@ export const squeezed = (name: string): string => name.toLowerCase().replaceAll(
 /** By the name of the rule or of its switch. */
 export const ruleNamed = (name: string): RuleSwitch | undefined =>
   RULE_SWITCHES.find((rule) => [rule, RULE_NAMES[rule]].map(squeezed).includes(squeezed(name)));
+
+const wordsOf = (name: string): string[] =>
+  name
+    .replace(/[a-z](?=[A-Z])/g, '$& ')
+    .toLowerCase()
+    .match(/[a-z]{3,}/g) ?? [];
+
+/** The name that was misspelt, or else up to three that share the most words with it. */
+export function nearestRuleNames(name: string): string[] {
+  const misspelt = ruleNamed(closestSpelling(name, Object.entries(RULE_NAMES).flat()) ?? '');
+  if (misspelt !== undefined) return [RULE_NAMES[misspelt]];
+  const typed = wordsOf(name);
+  const sharedWith = (other: string) =>
+    typed.filter((word) => wordsOf(other).some((own) => own.slice(0, 5) === word.slice(0, 5))).length;
+  return RULE_SWITCHES.map((rule) => ({ rule, shared: sharedWith(RULE_NAMES[rule]) + sharedWith(rule) / 2 }))
+    .filter(({ shared }) => shared > 0)
+    .sort((a, b) => b.shared - a.shared)
+    .slice(0, 3)
+    .map(({ rule }) => RULE_NAMES[rule]);
+}

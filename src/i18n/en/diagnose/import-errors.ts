@@ -93,6 +93,7 @@ export const recordingImportTexts = {
   mistake: mistakeSentence,
   /** Opens a scenario in which the same happens. */
   example: logReportTexts.page.example,
+  realBug: logReportTexts.page.realBug,
   protocol: logReportTexts.page.protocol,
   nobodyLed: logReportTexts.open({ type: 'noLeader' }),
   remarksTitle: 'What it leaves out',

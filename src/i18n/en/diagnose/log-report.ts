@@ -385,6 +385,7 @@ const page = {
   protocol: (name: string): string => `About ${name}`,
   /** Opens a scenario in which the same happens. */
   example: 'See how this comes about',
+  realBug: 'See a real bug of this kind',
   /** Opens a scenario that explains terms. */
   clocks: 'Why Raft needs no clocks',
   more: (rest: number): string => `Show more of ${formatNumber(rest)}`,

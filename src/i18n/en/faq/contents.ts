@@ -11,6 +11,7 @@ export const faqListTexts = {
     members: 'Members and snapshots',
     paper: 'Properties and messages, as in the paper',
     practice: 'Practice: running etcd, Consul, Kafka or ZooKeeper',
+    bugs: 'Writing your own Raft: bugs that real libraries had',
   },
   all: 'All questions',
   /** Before the picture. */
@@ -25,6 +26,12 @@ export const faqListTexts = {
   again: 'Back to the moment',
   safeWay: 'Show the safe way',
   harm: 'Show the harm',
+  withBug: 'With the bug',
+  byRaft: 'By Raft’s rules',
+  hadBug: ({ project, year, isFixed }: { project: string; year: number; isFixed: boolean }) =>
+    `${project} had this bug in ${year}${isFixed ? ', and fixed it' : ''}.`,
+  ourRun: 'The run shown here is ours.',
+  readReport: 'Read the report',
   terms: 'Words of Raft',
   unknown: 'This link names a question that does not exist. Here are all of them.',
   /** For a title in the browser and for search engines. */

@@ -46,7 +46,7 @@ export const faqTexts = {
       'reply: voteGranted': 'whether it gets the vote',
     },
     tryIt: 'Let another server time out, and select one of its requests to see these fields.',
-    also: 'RequestVote RPC, RequestVote fields, RequestVote arguments, lastLogIndex, lastLogTerm, figure 2',
+    also: 'RequestVote RPC, RequestVote fields, RequestVote arguments, lastLogIndex, lastLogTerm',
   },
   'append-entries': {
     ask: 'What is in an AppendEntries message?',
@@ -62,7 +62,7 @@ export const faqTexts = {
       'reply: success': 'whether the term was current and the follower had the entry before the new ones',
     },
     tryIt: 'Write something, and select one of the messages to see these fields.',
-    also: 'AppendEntries RPC, AppendEntries fields, AppendEntries arguments, term and index, leaderCommit, figure 2',
+    also: 'AppendEntries RPC, AppendEntries fields, AppendEntries arguments, term and index, leaderCommit',
   },
   liveness: {
     ask: 'Safety and liveness: can Raft get stuck?',

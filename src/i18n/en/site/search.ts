@@ -81,13 +81,18 @@ export const siteSearchTexts = {
     },
     summary: {
       title: 'Raft on one page',
-      text: 'State, messages, rules, properties and glossary, to revise from and to print.',
-      also: 'summary, cheat sheet, revision, revise, review, exam, figure 2, all rules, overview',
+      text: 'The paper’s Figure 2 in plain words, with properties and glossary, to revise from and to print.',
+      also: 'summary, cheat sheet, revision, revise, review, exam, figure 2, fig 2, all rules, overview',
     },
     'summary=glossary': {
       title: 'Glossary',
       text: 'The words of Raft, each in a sentence.',
       also: 'vocabulary, definitions, terminology',
+    },
+    'summary=own': {
+      title: 'Writing your own Raft?',
+      text: 'Bugs that real libraries had, rules to program, and a debugger for your lab.',
+      also: 'implement Raft, implementation, common bugs, common mistakes, pitfalls, real bugs',
     },
     'quiz=core': {
       title: 'Test yourself',

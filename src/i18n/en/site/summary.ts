@@ -1,7 +1,21 @@
 /** Raft on one page. Names between backticks are the paper's. */
 export const summaryTexts = {
   title: 'Raft on one page',
-  about: 'All that a server keeps, sends and does, and what that guarantees. Choose a line to watch it.',
+  heading: 'Raft on one page: Figure 2 in plain words',
+  about: 'What the paper’s Figure 2 says, and what its other sections add. Choose a line to watch it.',
+  inFigure2: 'Figure 2',
+  notInFigure2: 'not in Figure 2',
+  puzzle: 'Solve its puzzle',
+  write: 'Write it as a function',
+  hadBug: (project: string, year: number) => `${project} had this bug in ${year}:`,
+  own: {
+    title: 'Writing your own Raft?',
+    write: 'Write a rule.',
+    writeSays: 'Program one decision of a server, and a thousand clusters look for your mistake.',
+    debug: 'Debug your lab.',
+    debugSays: 'Record a failing test of MIT’s 6.824 or 6.5840, and learn which rule your code broke.',
+    bugs: 'Bugs that real libraries had',
+  },
   print: 'Print',
   test: 'Test yourself',
   beside: 'Beside a cluster',
@@ -58,7 +72,7 @@ export const summaryTexts = {
     },
     'older-term': {
       name: 'An older term',
-      says: 'It refuses such a request, naming its own term, and ignores such a reply.',
+      says: 'It refuses such a request, naming its own term, and ignores such a reply (Figure 2 leaves that out).',
     },
     apply: { name: 'Apply in order', says: 'It carries out entry after entry, up to commitIndex and never beyond.' },
     timer: {
@@ -71,7 +85,7 @@ export const summaryTexts = {
     },
     'up-to-date': {
       name: 'No vote for an older log',
-      says: 'The candidate’s log must end in a later term than its own, or in the same term and be at least as long.',
+      says: 'The candidate’s log must end in a later term than its own, or in the same term and be at least as long (§5.4.1).',
     },
     check: {
       name: 'The entry before must fit',

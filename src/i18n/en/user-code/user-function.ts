@@ -240,6 +240,7 @@ export const userFunctionTexts = {
     'Your result depends on me.matchIndex[0], which is no server and always 0. me.servers.map((id) => me.matchIndex[id]) has only the servers.',
   console: 'Console',
   watch: 'Watch it',
+  realBug: 'See a real bug of this kind',
   failed: 'Your code gave no answer. It may be stuck, or this site does not let code run.',
   errors: {
     syntax: (line: number): string => `Line ${line} is not JavaScript.`,

@@ -68,6 +68,7 @@ export const recordingImportTexts: typeof english = {
   mistakesTitle: '出了什么问题',
   mistake: mistakeSentence,
   example: logReportTexts.page.example,
+  realBug: logReportTexts.page.realBug,
   protocol: logReportTexts.page.protocol,
   nobodyLed: logReportTexts.open({ type: 'noLeader' }),
   remarksTitle: '记录中没有的内容',

@@ -330,6 +330,7 @@ const page: (typeof english)['page'] = {
   stage: '观看这一刻',
   protocol: (name) => `了解 ${name}`,
   example: '看看这是怎么发生的',
+  realBug: '看一个同类的真实错误',
   clocks: '为什么 Raft 不依赖时钟',
   more: (rest) => `还有 ${formatNumber(rest)} 条`,
 };

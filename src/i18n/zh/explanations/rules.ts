@@ -146,7 +146,7 @@ export const ruleExplanations: typeof en = {
   refuseStaleLog: defineExplanation(
     (f) => `为什么 ${actingServerName(f)} 拒绝了 ${otherServerName(f)}？`,
     (f) =>
-      `${otherServerName(f)} 的日志${lastEntryPhrase(f.lastIndex, f.lastTerm)}；${actingServerName(f)} 的日志${lastEntryPhrase(f.ownIndex, f.ownTerm)}，${f.lastTerm > f.ownTerm ? '只是更长。按 Raft 的规则，最后任期更新的一方应当得票' : `比对方新。${otherServerName(f)} 可能缺少已提交的条目`}。`,
+      `${otherServerName(f)} 的日志${lastEntryPhrase(f.lastIndex, f.lastTerm)}；${actingServerName(f)} 的日志${lastEntryPhrase(f.ownIndex, f.ownTerm)}，${f.lastTerm > f.ownTerm ? '只是更长。按 Raft 的规则，最后任期更大的一方应当得票' : `比对方新。${otherServerName(f)} 可能缺少已提交的条目`}。`,
     (f) => `${actingServerName(f)} 拒绝：自己的日志比对方${f.lastTerm > f.ownTerm ? '长' : '新'}`,
     '日志较旧的候选人得不到投票。',
   ),

@@ -47,7 +47,7 @@ export const faqTexts: typeof en = {
       'reply: voteGranted': '是否投给它',
     },
     tryIt: '让另一个节点超时，再选中它的一条请求，就能看到这些字段。',
-    also: 'RequestVote 参数, RequestVote 字段, 投票请求, 图 2',
+    also: 'RequestVote 参数, RequestVote 字段, 投票请求',
   },
   'append-entries': {
     ask: 'AppendEntries 消息里有什么？',
@@ -63,7 +63,7 @@ export const faqTexts: typeof en = {
       'reply: success': '任期没有过时，而且跟随者有前一个条目',
     },
     tryIt: '写入一个值，再选中一条消息，就能看到这些字段。',
-    also: 'AppendEntries 参数, AppendEntries 字段, 任期和索引, 追加条目, 图 2',
+    also: 'AppendEntries 参数, AppendEntries 字段, 任期和索引, 追加条目',
   },
   liveness: {
     ask: '安全性和活性：Raft 会卡住吗？',

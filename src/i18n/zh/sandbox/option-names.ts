@@ -31,7 +31,7 @@ export const ruleNames: typeof enRules = {
   preVoteIgnoresLowerTerm: '旧任期的预投票也要回复',
   removeSelfEarly: '移除提交之后才离任',
   noCheckQuorum: '收不到回复就退位',
-  termAndLength: '任期更新就不看长度',
+  termAndLength: '任期更大就不看长度',
   matchWholeLog: '回复只确认检查过的部分',
 };
 

@@ -77,13 +77,18 @@ export const siteSearchTexts: typeof en = {
     },
     summary: {
       title: '一页 Raft',
-      text: '状态、消息、规则、性质和术语表，可供复习和打印。',
+      text: '论文图 2 的大白话版，附性质和术语表，可供复习和打印。',
       also: '总结, 复习, 考试, 考前, 速查表, 知识点, 要点, 图 2, 面试',
     },
     'summary=glossary': {
       title: '术语表',
       text: 'Raft 的每个术语，一句话讲清。',
       also: '术语, 词汇表, 名词解释, 定义',
+    },
+    'summary=own': {
+      title: '要自己实现 Raft？',
+      text: '真实的库出过的错、可以动手写的规则，以及实验的调试器。',
+      also: '实现 Raft, 手写 Raft, 常见错误, 常见 bug, 踩坑',
     },
     'quiz=core': {
       title: '自测',

@@ -2,7 +2,21 @@ import type { summaryTexts as en } from '../../en/site/summary';
 
 export const summaryTexts: typeof en = {
   title: '一页 Raft',
-  about: '节点存什么、发什么、做什么，由此保证什么，都在这里。点任意一条，看它怎样运行。',
+  heading: '一页 Raft：论文图 2 的大白话版',
+  about: '论文图 2 说了什么，其他章节又补充了什么，都在这里。点任意一条，看它怎样运行。',
+  inFigure2: '图 2',
+  notInFigure2: '图 2 之外',
+  puzzle: '去解它的谜题',
+  write: '把它写成函数',
+  hadBug: (project, year) => `${project} 在 ${year} 年出过这个错：`,
+  own: {
+    title: '要自己实现 Raft？',
+    write: '写一条规则。',
+    writeSays: '写出节点的一个决定，让一千个集群找你的错。',
+    debug: '调试你的实验。',
+    debugSays: '录下 MIT 6.824 或 6.5840 里失败的测试，看代码违反了哪条规则。',
+    bugs: '真实的库出过的错',
+  },
   print: '打印',
   test: '去自测',
   beside: '对照集群看',
@@ -48,11 +62,17 @@ export const summaryTexts: typeof en = {
       says: '领导者发出：`term`、`leaderId`、`entries`（心跳里为空），前一个条目的 `prevLogIndex` 和 `prevLogTerm`，以及提交进度 `leaderCommit`。回复：`term`、`success`。',
     },
     'newer-term': { name: '见到更高的任期', says: '不论来自什么消息，都进入那个任期，清空投票，成为跟随者。' },
-    'older-term': { name: '见到过时的任期', says: '是请求就拒绝，并告知自己的任期；是回复就忽略。' },
+    'older-term': {
+      name: '见到过时的任期',
+      says: '是请求就拒绝，并告知自己的任期；是回复就忽略（回复这一点，图 2 没有写）。',
+    },
     apply: { name: '按顺序应用', says: '逐条执行命令，到 commitIndex 为止，绝不超前。' },
     timer: { name: '定时器', says: '收到领导者的消息，或者投出一票，就重新计时。定时器到期，就成为候选人。' },
     'one-vote': { name: '一个任期一票', says: '投给最先来拉票的合格候选人，这个任期里不再投给别人。' },
-    'up-to-date': { name: '日志旧的不投', says: '候选人最后的任期必须比自己的大；如果相同，日志不能比自己的短。' },
+    'up-to-date': {
+      name: '日志旧的不投',
+      says: '候选人最后的任期必须比自己的大；如果相同，日志不能比自己的短（§5.4.1）。',
+    },
     check: {
       name: '前一条要对得上',
       says: '自己在 `prevLogIndex` 处没有任期为 `prevLogTerm` 的条目，就拒绝 AppendEntries。',

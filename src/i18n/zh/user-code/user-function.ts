@@ -208,6 +208,7 @@ export const userFunctionTexts: typeof en = {
     '你的结果受 me.matchIndex[0] 影响，可它不对应任何节点，永远是 0。me.servers.map((id) => me.matchIndex[id]) 才只含节点。',
   console: '控制台',
   watch: '看经过',
+  realBug: '看一个同类的真实错误',
   failed: '你的代码没有回应：可能卡住了，也可能是这个网站不允许运行代码。',
   errors: {
     syntax: (line) => `第 ${line} 行不是 JavaScript。`,

@@ -37,6 +37,11 @@ const SYNONYMS: readonly string[] = [
   'snapshot 快照',
   'client 客户端',
   'timeout 超时',
+  'stale outdated obsolete 过期 过时 陈旧',
+  'refuse reject deny decline 拒绝',
+  'apply execute 应用 执行',
+  'overwrite clobber 覆盖',
+  'disappear vanish 消失',
 ];
 
 /** Without the endings of plurals and verbs: "crashes", "crashed" and "crashing" are one word. */

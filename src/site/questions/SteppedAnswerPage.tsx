@@ -1,0 +1,75 @@
+import { useMemo } from 'react';
+import { LessonScene } from '../../activities/reader/LessonScene';
+import { ReaderControls, useAutoplay, useToldIndex } from '../../activities/reader/ReaderControls';
+import { TOUR_TEXTS, useTexts } from '../../i18n';
+import type { Step } from '../../steps/step';
+import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { usePlayer } from '../../steps/usePlayer';
+import { useAppStore } from '../../store';
+import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import { storePlayback } from '../../store/playback/store-playback';
+import { Button } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
+import type { AnswerPageProps } from './answer-props';
+import { FaqAnswer } from './FaqAnswer';
+
+interface Way {
+  readonly label: string;
+  readonly steps: readonly Step[];
+}
+
+/** A question whose runs are told step by step, as in a tour. */
+export function SteppedAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) {
+  const store = useAppStore();
+  const { withBug, byRaft } = answered.contents;
+  const ways = useMemo((): readonly Way[] => {
+    const harm = { label: withBug, steps: found.steps };
+    if (safeWay === undefined) return [harm];
+    const safe = { label: byRaft, steps: safeWay.steps };
+    // A reader who may decide does so before she has seen the outcome.
+    return safe.steps.some(({ question }) => question?.turn) ? [safe, harm] : [harm, safe];
+  }, [found, safeWay, withBug, byRaft]);
+  const player = usePlayer(() => createStepPlayer(storePlayback(store), joined(ways)));
+  if (player === null) return null;
+  const onTakeOver = () => {
+    store.pause();
+    const { run, time } = found.release(player.steps[player.position().index]);
+    continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
+  };
+  return (
+    <FaqAnswer {...answered} onTakeOver={onTakeOver}>
+      <Runs player={player} ways={ways} />
+    </FaqAnswer>
+  );
+}
+
+/** The last button of one run names the next run. */
+const joined = (ways: readonly Way[]): readonly Step[] =>
+  ways.flatMap(({ steps }, way) =>
+    steps.map((step, i) => (i + 1 < steps.length ? step : { ...step, next: ways[way + 1]?.label })),
+  );
+
+function Runs({ player, ways }: { readonly player: StepPlayer; readonly ways: readonly Way[] }) {
+  const { startAgain } = useTexts(TOUR_TEXTS);
+  const isWide = usePageLayout().form === 'wide';
+  const autoplay = useAutoplay(player);
+  const second = ways[0].steps.length;
+  const shown = useToldIndex(player) < second ? 0 : 1;
+  return (
+    <div className={`question__lesson reader${isWide ? '' : ' reader--narrow'}`}>
+      {ways.length > 1 && (
+        <div className="question__ways wrap">
+          {ways.map(({ label }, way) => (
+            <Button key={label} variant="plain" aria-pressed={way === shown} onClick={() => player.goTo(way * second)}>
+              {label}
+            </Button>
+          ))}
+        </div>
+      )}
+      <LessonScene player={player} word="" onWord={() => undefined} />
+      <ReaderControls player={player} autoplay={autoplay} end={{ label: startAgain, go: () => player.goTo(0) }} />
+      <ScreenReaderText announces={false} />
+    </div>
+  );
+}

@@ -1,0 +1,15 @@
+import type { FaqQuestion } from '../../content/faq/faq-types';
+import type { FaqListTexts, FaqTexts } from '../../i18n/faq-text-loaders';
+import type { AnswerStep } from './load-answer-step';
+
+/** What the page of a question says. */
+export interface LoadedFaqAnswer {
+  readonly question: FaqQuestion;
+  readonly words: FaqTexts;
+}
+
+export interface AnswerPageProps extends LoadedFaqAnswer {
+  readonly contents: FaqListTexts;
+  readonly found: AnswerStep;
+  readonly safeWay: AnswerStep | undefined;
+}

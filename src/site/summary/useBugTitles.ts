@@ -1,0 +1,7 @@
+import { createLazyCache, useLocalizedResource } from '../../i18n';
+import { loadFaqTexts } from '../../i18n/faq-text-loaders';
+
+const BUG_TEXTS = createLazyCache((language) => loadFaqTexts(language, ['bugs']));
+
+/** The answers about real bugs, by id; undefined while they load. */
+export const useBugTitles = () => useLocalizedResource(BUG_TEXTS).data;

@@ -1,0 +1,24 @@
+import { bugAddressOf } from '../../content/faq/bugs';
+import type { ImplementationMistake } from '../../diagnose/causes';
+import type { RuleSwitch } from '../../engine/raft';
+
+const RULES: Partial<Record<ImplementationMistake['type'], RuleSwitch>> = {
+  clearedVote: 'sameTermClearsVote',
+  forgotVote: 'noPersistVote',
+  forgotTerm: 'noPersistVote',
+  forgotEntries: 'ackBeforeFsync',
+  timerReset: 'timerOnAnyRpc',
+  refusedVotes: 'termAndLength',
+  cutAcknowledged: 'overTruncate',
+  committedOther: 'commitNoMin',
+  committedOldTerm: 'commitOldTerm',
+  committedTooEarly: 'matchWholeLog',
+  confirmedMore: 'matchWholeLog',
+};
+
+/** The address of the answer about a real bug of this kind; null if there is none. */
+export function bugOfMistake(mistake: ImplementationMistake): string | null {
+  if (mistake.type === 'votedTwice') return bugAddressOf(mistake.isRestarted ? 'noPersistVote' : null);
+  if (mistake.type === 'tooFewVotes') return bugAddressOf(mistake.oldTerm === null ? null : 'countStaleReplies');
+  return bugAddressOf(RULES[mistake.type] ?? null);
+}
