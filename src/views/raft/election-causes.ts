@@ -47,7 +47,15 @@ export function failureOf(trace: Trace, frame: Frame, term: Term): 'split' | 'sl
   if (isSlow(then) || isSlow(frame)) return isSlow(then) && isSlow(frame) ? 'slow' : null;
   const counted = Math.min(frame.time, from + then.timing.electionMin);
   const isVote = (mark: string) => mark === 'vote' || mark === 'granted';
-  if (lostBetween(trace, from, counted).some((one) => isVote(trace.kit.appearanceOf(one).mark))) return 'lostVotes';
+  // With enough rivals, who vote for themselves, nobody would have won without the loss either.
+  const hasVotersEnough = ({ server }: ServerRolePeriod) => {
+    const own = then.servers[server - 1];
+    return (
+      own !== undefined && hasMajority(then, own, ({ id }) => id === server || able.every((one) => one.server !== id))
+    );
+  };
+  const isVoteLost = lostBetween(trace, from, counted).some((one) => isVote(trace.kit.appearanceOf(one).mark));
+  if (isVoteLost && able.some(hasVotersEnough)) return 'lostVotes';
   const isDisturbed = trace.run.actions.some(
     ({ at, action }) => from < at && at <= counted && action.type !== 'clientRequest' && action.type !== 'expireTimer',
   );

@@ -7,27 +7,40 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour/heartbeats': 'The leader keeps sending **heartbeats**. Each one refills the followers’ timers.',
   'tour/log': 'Your word goes to the leader, and becomes an **entry** in its **log**.',
   'tour/confirm': 'One copy is not safe. The leader sends more, and the followers confirm them.',
+  'tour/committed':
+    'A majority has confirmed the new entry: it is **committed**. Dark: known to be so. Pale: not known there yet.',
   'tour/answer': 'Only now does S1 take it as the word to remember, and tell you: done.',
   'tour/enough': 'Next is “milk”. The copy for S3 gets lost, but two of three commit it.',
   'tour/silence': 'S1 is down. No heartbeats come, so the timers run down.',
   'tour/split': 'Each has voted for itself, and refuses the other. Nobody wins: a **split vote**.',
   'tour/first': 'But every election timeout has a **random** length. Now S3 is first, in term 3.',
+  'tour/lacks': 'You are S2. Whoever wins, all will copy its log. S3 lacks “milk”, and wants your vote.',
   'tour/never': 'S1 has “milk”, too, and would refuse. A server that lacks a committed word **cannot win**.',
   'tour/two-leaders': 'To three servers, this looks like a crash. They elect S5: two leaders, in different terms!',
   'tour/stuck': 'A client sends “milk” to the old leader, S2. Two of five cannot commit it.',
   'tour/commits': 'You send “{word}” to the new leader, S5. Three of five have it: **only this side** commits.',
   'tour/steps-down': 'The network heals. Every message names its term: S2 sees a higher one, and steps down.',
+  'tour/overwritten': 'The new leader’s log wins: “{word}” replaces “milk”, whose client was never told “done”.',
+  'tour/roles': 'S1 and S4 time out, and are candidates in vain. S1 tries again and wins term 4, so S5 steps down.',
   'tour-2/append-again':
     'Three new servers. Each entry has an **index**, and its leader’s term. S1 once led; its entry 2 never committed.',
   'tour-2/prev-log': 'The leader’s **AppendEntries** brings “milk”, and names the entry before it: index 2, term 2.',
   'tour-2/log-matching':
     'S3’s entry 2 matches, so it takes “milk”. Logs that match at one entry are equal up to it: **Log Matching**.',
   'tour-2/repair': 'How is S1 repaired? Say that S2 has committed “milk”, and has just won again, in term 3.',
-  'tour-2/no-holes': 'A heartbeat names the entry before nextIndex. S1 has no entry 3, and refuses.',
+  'tour-2/no-holes':
+    'A heartbeat is an empty AppendEntries, and names the entry before nextIndex. S1 has no entry 3, and refuses.',
+  'tour-2/steps-back': 'S2 lowers nextIndex, and S1 refuses again, at entry 2. The third try names entry 1.',
+  'tour-2/turn-delete': 'A new case. You are S3. “{word}” arrives as entry 3, and your entry 2 passes the check.',
   'tour-2/longest-again': 'Another case: S2 committed your word, and crashed. S1’s log is longer. May S1 lead?',
-  'tour-2/on-majority':
-    'So far, leaders counted only their new entries. Try a rule that Raft lacks: whatever is on a majority is committed.',
-  'tour-2/disk-first': 'A restart must break no promise. So term, vote and log reach the disk before a server answers.',
+  'tour-2/length': 'So a later last term is more **up-to-date**. Only between equal last terms does length decide.',
+  'tour-2/restriction': 'Then S3 times out, and S1 votes for it. Under this **election restriction**, your word stays.',
+  'tour-2/turn-vote': 'A new case. You are S3, and S2 asks for your vote in term 3.',
+  'tour-2/on-majority': 'Raft’s leaders count copies only of their own new entries. Why? Try it without that rule.',
+  'tour-2/returns': 'S1 comes back, and wins term 3 with the vote of S2.',
+  'tour-2/turn-count': 'A new case, of five. You are S1, and lead term 4. S2 and now S3 have confirmed entry 2.',
+  'tour-2/disk-first':
+    'One more rule. A server that restarts must not vote twice. So term, vote and log reach the disk before it answers.',
 };
 
 /** For the lecturer, after the notes of the section's parts. */
@@ -39,7 +52,7 @@ const notes: Readonly<Record<string, string | undefined>> = {
 
 export const readyLectureTexts = {
   title: 'Raft in 45 minutes',
-  subtitle: 'How servers agree, although some of them crash',
+  subtitle: 'How servers agree, although some of them crash. After the paper by Ongaro and Ousterhout (2014).',
   sections: {
     problem: 'The problem',
     election: 'An election',
