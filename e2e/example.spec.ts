@@ -219,11 +219,12 @@ test('an embed plays the steps of a scenario, and asks its question', async ({ p
 
 test('an example downloads as PNG, as a GIF that loops, and as a video that can be sought', async ({ page }) => {
   await openPage(page, exampleAddress('# Crash\nservers 3\n> It crashes.\ncrash S1'));
+  await button(page, 'Download').click();
   const download = async (name: string) => {
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
   };
-  const [png, gif, video] = [await download('PNG'), await download('GIF'), await download('Video')];
+  const [png, gif, video] = [await download('Picture'), await download('GIF'), await download('Video')];
   const h264 = await page.evaluate(() =>
     VideoEncoder.isConfigSupported({ codec: 'avc1.64001f', width: 1280, height: 720 }),
   );
@@ -233,6 +234,7 @@ test('an example downloads as PNG, as a GIF that loops, and as a video that can 
     h264.supported ? 'Crash.mp4' : 'Crash.webm',
   ]);
   expect(png.bytes.toString('latin1', 1, 4)).toBe('PNG');
+  await expect(page.getByRole('textbox', { name: /^Alt text/ })).toHaveValue('Crash\nIt crashes.');
   // A page of its own, since the site's policy allows no video.
   const viewer = await page.context().newPage();
   const seen = await viewer.evaluate(

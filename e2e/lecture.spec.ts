@@ -255,8 +255,9 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await expect(colleague.getByRole('alert')).toHaveText(/a question that does not exist/);
   await colleague.context().close();
 
+  await page.getByRole('button', { name: 'Download', exact: true }).click();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download slides' }).click();
+  await page.getByRole('button', { name: 'reveal.js' }).click();
   const files = unzipSync(await readFile(await (await download).path()));
   expect(Object.keys(files)).toContain('reveal/LICENSE');
   // The size of a PNG is in its head.
@@ -289,7 +290,7 @@ test('a slide is drawn once all it shows is there', async ({ page }) => {
   await page.getByRole('button', { name: 'Download “Four protocols, the same trouble”' }).click();
   const slides = page.getByRole('dialog');
   const download = page.waitForEvent('download');
-  await slides.getByRole('button', { name: 'Download pictures' }).click();
+  await slides.getByRole('button', { name: 'Pictures' }).click();
   const files = unzipSync(await readFile(await (await download).path()));
   // An empty one has a few thousand bytes.
   expect(files['01.png'].length).toBeGreaterThan(100_000);
@@ -321,6 +322,19 @@ test('no step of the tour is alone on a page of its handout', async ({ page }) =
   await page.goto('./#handout=tour');
   await expect(page.locator('.handout__steps .stage-svg').last()).toBeVisible();
   expect(await countPages(page, 'Letter')).toBeLessThanOrEqual(12);
+});
+
+test('nothing on paper leads to this computer', async ({ page }) => {
+  for (const [address, last] of [
+    ['#handout=tour', '.handout__steps'],
+    ['#sheet', '.solution'],
+  ]) {
+    await page.goto(`./${address}`);
+    await expect(page.locator(last).last()).toBeVisible();
+    const { host } = new URL(page.url());
+    await expect(page.locator('body')).not.toContainText(host);
+    expect((await page.pdf()).includes(host), address).toBe(false);
+  }
 });
 
 test('exercises are printed two on a page, on any paper', async ({ page }) => {

@@ -70,9 +70,16 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   for (const fold of ['Chapters', 'Two courses to copy']) await page.getByText(fold, { exact: true }).click();
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'Copy the list' }).first().click();
+  await page.getByLabel('At which address do they find Raftarium?').fill('raft.example.org');
+  await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#story=tour-2&cue=repair)');
-  await page.getByRole('link', { name: 'Handout for “Figure 8' }).click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(
+    '(https://raft.example.org/#story=tour-2&cue=repair)',
+  );
+  await page.getByRole('button', { name: 'Download “Figure 8' }).click();
+  await expect(page.getByRole('button', { name: 'GIF' })).toBeVisible();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await page.getByRole('link', { name: 'Handout' }).click();
   const steps = page.locator('.handout__steps > li:not(.is-heading)');
   await expect(steps).toHaveCount(22);
   await expect(steps.first()).toContainText('reach a majority');

@@ -30,7 +30,8 @@ test('some parts become a lecture with a changed sentence, and a sheet with its 
   await page.keyboard.type(' Watch!');
   await expect(page.locator('.example__sentence')).toContainText('Watch!');
 
-  await chooseFromMenu(page, 'More', 'Print an exercise sheet');
+  await button(page, 'Download').click();
+  await page.getByRole('link', { name: 'Exercise sheet' }).click();
   await expect(page.locator('.exercise')).toHaveCount(2);
   await expect(page.locator('.solution--written .tick').first()).toBeVisible();
 

@@ -33,6 +33,8 @@ export interface DrawingOptions {
   readonly title?: string | null;
   /** A picture with the theme `auto` always has a background, since the page around it may not change its theme. */
   readonly hasBackground?: boolean;
+  /** The `@font-face` rules of our own type, with the fonts inside. Only browsers read them. */
+  readonly fontFaces?: string;
 }
 
 export interface Drawing {
@@ -43,6 +45,7 @@ export interface Drawing {
 
 /** LibreOffice and PowerPoint try only the first. Every system has Arial, or a font of its widths in its place. */
 const FONTS = "Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
+const OWN_FONTS = `'Source Sans 3', 'Raftarium Arrows', ${FONTS}`;
 const MARGIN = 6;
 const SENTENCE = { font: 15, leading: 21, gap: 26 };
 
@@ -51,11 +54,11 @@ const WIDER = 1.08;
 
 const boxesOf = (mark: Mark): Box[] => [boxOfMark(mark) ?? []].flat();
 
-function around(boxes: readonly Box[]): Box {
-  const x = Math.floor(Math.min(...boxes.map((box) => box.x))) - MARGIN;
-  const y = Math.floor(Math.min(...boxes.map((box) => box.y))) - MARGIN;
-  const right = Math.ceil(Math.max(...boxes.map((box) => box.x + box.width))) + MARGIN;
-  const bottom = Math.ceil(Math.max(...boxes.map((box) => box.y + box.height))) + MARGIN;
+export function around(boxes: readonly Box[], margin = MARGIN): Box {
+  const x = Math.floor(Math.min(...boxes.map((box) => box.x))) - margin;
+  const y = Math.floor(Math.min(...boxes.map((box) => box.y))) - margin;
+  const right = Math.ceil(Math.max(...boxes.map((box) => box.x + box.width))) + margin;
+  const bottom = Math.ceil(Math.max(...boxes.map((box) => box.y + box.height))) + margin;
   return { x, y, width: right - x, height: bottom - y };
 }
 
@@ -81,8 +84,9 @@ export function lineAt(x: number, y: number, text: string, style?: Partial<TextM
 const warningAt = (x: number, y: number, { warning }: Still) =>
   warning ? [lineAt(x + MARGIN, y, warning, { look: 'fault' })] : [];
 
-function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
-  const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement);
+/** @param moreHeight beyond that of a figure */
+export function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions, moreHeight = 0) {
+  const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
   const view = still.sentence || still.move !== undefined ? still.view : { ...still.view, subject: undefined };
   const drawn = { ...still, view };
   const { marks, cuts } = stagePicture(drawn, still.move ?? null, {
@@ -105,35 +109,18 @@ export const drawStills = (stills: readonly Still[], options: DrawingOptions): D
 export const drawEachStill = (stills: readonly Still[], options: DrawingOptions): Drawing[] =>
   panelsOf(stills, options).map((panel) => drawPanels([panel], options));
 
-/** The frames of a film, all of one size. Each is drawn when it is asked for. */
-export function drawFrames(frames: readonly Still[], options: DrawingOptions) {
-  // Every fifth frame is enough to find the box that holds all moving marks.
-  const [{ box }] = panelsOf([...new Set(frames.filter((_, n) => n % 5 === 0))], options);
-  const sentences = [...new Set(frames.map(({ sentence }) => sentence ?? ''))];
-  const lines = Math.max(...sentences.map((sentence) => linesOf(sentence, box.width - 2 * MARGIN).length));
-  const height = box.height + heightOfLines(lines);
-  let drawn = { still: null as Still | null, svg: '' };
-  const frame = (n: number) => {
-    const still = frames[n];
-    if (still !== drawn.still)
-      drawn = { still, svg: drawPanels([{ ...layOut(still, options), box }], options, height).svg };
-    return drawn.svg;
-  };
-  return { width: box.width, height, frame };
-}
-
 const heightOfLines = (count: number) => count * SENTENCE.leading + (count > 0 ? MARGIN : 0);
 
 function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
   const panels = stills.map((still) => layOut(still, options));
-  const { x, y, width, height } = around(panels.map(({ box }) => box));
-  const box = { x: x + MARGIN, y: y + MARGIN, width: width - 2 * MARGIN, height: height - 2 * MARGIN };
+  const boxes = panels.map(({ box }) => box);
+  const box = around(boxes, 0);
   return panels.map((panel) => ({ ...panel, box }));
 }
 
 export const viewsOf = (marks: readonly Mark[]) => marks.map((mark) => <MarkView key={mark.key} mark={mark} />);
 
-function drawPanels(panels: readonly Panel[], options: DrawingOptions, leastHeight = 0): Drawing {
+function drawPanels(panels: readonly Panel[], options: DrawingOptions): Drawing {
   const { width } = panels[0].box;
   let height = -SENTENCE.gap;
   const drawn = panels.map(({ still, marks, box }) => {
@@ -150,24 +137,21 @@ function drawPanels(panels: readonly Panel[], options: DrawingOptions, leastHeig
       </g>
     );
   });
-  return fileOf(
-    drawn,
-    { width, height: Math.max(height, leastHeight), still: panels[panels.length - 1].still },
-    options,
-  );
+  return fileOf(drawn, { width, height, still: panels[panels.length - 1].still }, options);
 }
 
 /** The still is described to screen readers. */
 export function fileOf(
   drawn: ReactNode,
   { width, height, still }: Size & Pick<Panel, 'still'>,
-  { texts, theme, title, hasBackground }: DrawingOptions,
+  { texts, theme, title, hasBackground, fontFaces }: DrawingOptions,
 ): Drawing {
   const background = <rect width={width} height={height} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
   const content = [(hasBackground || theme === 'auto') && background, drawn];
   const described = describeInLines(still, { texts, broken: still.broken });
   const svg = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${FONTS}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${fontFaces ? OWN_FONTS : FONTS}">`,
+    ...(fontFaces ? [`<style>${escapeXml(fontFaces)}</style>`] : []),
     `<title>${escapeXml(title ?? texts.name)}</title>`,
     `<desc>${escapeXml(described.join('\n'))}</desc>`,
     svgMarkup(content, ['stage-svg', `is-${still.view.arrangement}`], theme),

@@ -39,8 +39,8 @@ export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts:
 }
 
 /** The sentence of a step, or its question with a line for each answer. */
-export function wordsOf({ sentence, question }: TextStep, isAnswered = false): string {
-  const options = (question?.options ?? []).map(({ text, correct }) => `${isAnswered && correct ? '✓' : '○'} ${text}`);
+export function wordsOf({ sentence, question }: TextStep): string {
+  const options = (question?.options ?? []).map(({ text }) => `○ ${text}`);
   return [sentence.text, question?.sentence?.text ?? [], options].flat().join('\n');
 }
 

@@ -28,7 +28,7 @@ export type FigurePicture = StageMoment & { readonly move: StageMove | null; rea
 export type FigureEnvironment = Omit<StandaloneEnvironment, 'isHidden' | 'onVisibility'>;
 
 /** How long a loop stays on a step, in real milliseconds: time to read its sentence, and to see the end. */
-export const holdOf = (step: TextStep, isLast: boolean) => 700 + 40 * wordsOf(step).length + (isLast ? 1500 : 0);
+const holdOf = (step: TextStep, isLast: boolean) => 700 + 40 * wordsOf(step).length + (isLast ? 1500 : 0);
 
 export class FigurePlayer {
   readonly steps: readonly TextStep[];

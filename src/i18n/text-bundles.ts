@@ -34,6 +34,7 @@ import type { progressTexts } from './en/site/progress';
 import type { summaryTexts } from './en/site/summary';
 import type { tourTexts } from './en/site/tour';
 import type { classPollTexts } from './en/teaching/class-poll';
+import type { downloadTexts } from './en/teaching/download';
 import type { lectureTexts } from './en/teaching/lecture';
 import type { lectureEditorTexts } from './en/teaching/lecture-editor';
 import type { readyLectureTexts } from './en/teaching/ready-lecture';
@@ -135,6 +136,10 @@ export const LAB_TEXTS = lazyTextBundle(import.meta.glob<typeof labTexts>('./*/s
 export type LectureTexts = typeof lectureTexts;
 export const LECTURE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof lectureTexts>('./*/teaching/lecture.ts', { import: 'lectureTexts' }),
+);
+
+export const DOWNLOAD_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof downloadTexts>('./*/teaching/download.ts', { import: 'downloadTexts' }),
 );
 
 /** The lecture editor. */

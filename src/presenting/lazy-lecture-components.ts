@@ -1,4 +1,4 @@
-import { TEACH_PAGE_TEXTS } from '../i18n';
+import { DOWNLOAD_TEXTS, TEACH_PAGE_TEXTS } from '../i18n';
 import { lazyComponent } from '../store/loading/lazy-component';
 
 // The forms of “Add to a lecture”.
@@ -8,9 +8,9 @@ export const LazyAddChapterStepToLecture = lazyComponent(async () => (await load
 export const LazyAddChallengeToLecture = lazyComponent(async () => (await loadForms()).AddChallengeToLecture);
 export const LazyAddRunToLecture = lazyComponent(async () => (await loadForms()).AddRunToLecture);
 
-/** Downloads of a lecture. */
-export const LazyLectureDownloads = lazyComponent(
-  async () => (await import('./slides/LectureDownloads')).LectureDownloads,
+export const LazyDownloadDialog = lazyComponent(
+  async (language) =>
+    (await Promise.all([import('./download/DownloadDialog'), DOWNLOAD_TEXTS.load(language)]))[0].DownloadDialog,
 );
 
 export const LazyAddScenarioToLecture = lazyComponent(

@@ -7,9 +7,9 @@ import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim'
 import type { Frame } from '../../engine/trace/frame-types';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
+import { publicPageUrl, setPublicPageUrl, toPublicUrl } from '../../store/address/public-url';
 import { Button } from '../../ui';
 import { useLecturerState } from '../sync/lecturer-client';
-import { publicPageUrl, setPublicPageUrl, toPublicUrl } from './public-url';
 import { MAX_QR_LENGTH, QrCode } from './QrCode';
 
 const timeOf = (frame: Frame) => frame.time;

@@ -23,18 +23,20 @@ async function read(address: string): Promise<string> {
 }
 
 /** All style rules of the page, with its fonts inside. */
-async function stylesOfPage(): Promise<string> {
+async function rulesOfPage(): Promise<string[]> {
   const rules = [...document.styleSheets].flatMap((sheet) =>
     [...sheet.cssRules].map((rule) => ({ text: rule.cssText, home: sheet.href ?? document.baseURI })),
   );
-  const texts = await Promise.all(
+  return Promise.all(
     rules.map(async ({ text, home }) => {
       const font = text.startsWith('@font-face') ? /url\("?([^")]+)"?\)/.exec(text)?.[1] : undefined;
       return font === undefined ? text : text.replace(font, await within(new URL(font, home).href));
     }),
   );
-  return texts.join('\n');
 }
+
+export const fontFacesOfPage = async (): Promise<string> =>
+  (await rulesOfPage()).filter((rule) => rule.startsWith('@font-face')).join('\n');
 
 /**
  * A PNG of an element, in the light theme. Rejects if a font cannot be loaded.
@@ -52,7 +54,7 @@ export async function pngOfElement(element: HTMLElement, scale: number): Promise
   root.setAttribute('data-theme', 'light');
   const sheet = document.createElementNS(XML, 'style');
   // Lazy chunks bring their own styles, so each picture collects them again.
-  sheet.textContent = await stylesOfPage();
+  sheet.textContent = (await rulesOfPage()).join('\n');
   const copy = element.cloneNode(true) as HTMLElement;
   // On the page it may stand outside of the window.
   copy.style.position = 'static';

@@ -2,25 +2,16 @@
 import { useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import { LazyAddChapterStepToLecture } from '../../presenting/lazy-lecture-components';
+import { LazyAddChapterStepToLecture, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
-import { lazyComponent } from '../../store/loading/lazy-component';
-import {
-  type ChapterLink,
-  chapterAddress,
-  chapterLectureAddress,
-  exampleAddress,
-  handoutAddress,
-} from '../../store/route';
+import { type ChapterLink, chapterAddress, chapterLectureAddress, exampleAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
 import { MenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { HeaderFrame } from '../shell/PageHeader';
 import { LanguageButton } from '../shell/PreferenceButtons';
 import { linkItem, useSiteMenuItems } from '../shell/site-menu';
-
-const DownloadsDialog = lazyComponent(async () => (await import('../../presenting/DownloadsDialog')).DownloadsDialog);
 
 interface StoryHeaderProps {
   readonly story: Story;
@@ -67,7 +58,7 @@ function PartMenu({ story, player }: StoryHeaderProps) {
   );
 }
 
-/** The menu with the other ways to use a story, such as a lecture or a handout, and the rest of the site. */
+/** The menu with the other ways to use a story, such as a lecture or a download, and the rest of the site. */
 function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: StoryHeaderProps) {
   const { pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
@@ -86,7 +77,6 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
     ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.stepId))] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
-    linkItem('handout', texts.handout, handoutAddress(lecture)),
     ...(steps[0].together ? [] : [linkItem('embed', texts.embed, chapterAddress(link).replace('#', '#embed&'))]),
     { type: 'item', id: 'download', label: texts.download, onSelect: () => setDialog('download') },
     { type: 'rule' },
@@ -95,7 +85,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
   return (
     <>
       <ReaderMenu player={player} autoplay={autoplay} items={items} />
-      {dialog === 'download' && <DownloadsDialog title={texts.download} address={lecture} onClose={close} />}
+      {dialog === 'download' && <LazyDownloadDialog address={lecture} stepId={link.stepId} onClose={close} />}
       {dialog === 'lecture' && <LazyAddChapterStepToLecture chapter={link.chapter} onClose={close} />}
     </>
   );

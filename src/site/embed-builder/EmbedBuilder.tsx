@@ -19,10 +19,11 @@ import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
-import { protocolAddress, scenarioAddress } from '../../store/route';
+import { chapterLectureAddress, protocolAddress, scenarioAddress } from '../../store/route';
 import { Checkbox, SegmentedControl, useSize } from '../../ui';
 import { useSettled } from '../../ui/useSettled';
 import { CopyButton } from './CopyButton';
+import { DownloadButton } from './DownloadButton';
 import { EmbedOptionsForm, SCENARIO_CHOICES } from './EmbedOptionsForm';
 import {
   DEFAULT_EMBED_DRAFT,
@@ -150,6 +151,7 @@ function Code({ place, draft, options, width, height, preview, shown, onChange }
   const { common } = useTexts();
   const { names } = useTexts(PROTOCOL_TEXTS);
   const { base } = place;
+  const { story: chapter, run, t } = options;
   const { story, part } = useChosenStory(draft);
   const address = `${base}${embedRelativeUrl(options)}`;
   const isChallenge = draft.content === 'challenge';
@@ -187,6 +189,12 @@ function Code({ place, draft, options, width, height, preview, shown, onChange }
       <FilesPlaceField place={place} />
       <div className="flow quiet">
         <CopyButton label={texts.copy} text={code} renew={renew} />
+        {chapter && (
+          <DownloadButton
+            addressOf={() => chapterLectureAddress({ chapter, run: run ?? undefined, stepId: null })}
+            stepId={t?.type === 'cue' ? t.id : part?.id}
+          />
+        )}
         <span>{texts.length(code.length)}</span>
         <span>{common.labelled(texts.addressTitle, texts.length(address.length))}</span>
       </div>

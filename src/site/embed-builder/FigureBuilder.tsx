@@ -2,13 +2,15 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { FIGURE_MARKS, type FigureOptions, parseScenario } from '../../engine/scenario-text';
+import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { compileLesson, FIGURE_MARKS, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
 import { exampleAddress } from '../../store/route';
 import { Checkbox, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
 import { CopyButton } from './CopyButton';
+import { DownloadButton } from './DownloadButton';
 import { CheckboxGroup } from './EmbedOptionsForm';
 import { type FilesPlace, FilesPlaceField, siteFolder } from './FilesPlace';
 import { FIGURE_CODE_KINDS, type FigureCodeKind, figureCode, withFigureLine } from './figure-code';
@@ -66,6 +68,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
             onChange={setKind}
           />
           <CopyButton text={code} label={texts.copy} />
+          <DownloadButton addressOf={() => lectureAddressOf(text)} disabled={!parsed.ok} />
         </div>
         <p className="builder__hint">{kind === 'React' ? texts.reactHint : texts.scriptHint}</p>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
@@ -75,6 +78,11 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
       </div>
     </section>
   );
+}
+
+function lectureAddressOf(text: string): string | null {
+  const lesson = compileLesson(text);
+  return lesson.ok ? `#lecture=own&run=${encodeAnyRun(lesson.value.scenes[0].run)}` : null;
 }
 
 /** Offers each part of the tours as the figure's text. */

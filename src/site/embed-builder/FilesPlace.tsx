@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { EMBED_FILES, EMBED_INDEX_PAGE } from '../../engine/share/embed-files';
 import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
-import { toPublicUrl } from '../../presenting/qr/public-url';
+import { toPublicUrl } from '../../store/address/public-url';
 import { browserStorage, saveToStorage } from '../../store/browser-storage';
 import { Button, Icon, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';

@@ -1,11 +1,13 @@
-/** Takes an example elsewhere: to the projector, into a link, a file, a lecture, an embed or a handout. */
+/** Takes an example elsewhere: to the projector, into a link, a file, a lecture, an embed or a download. */
 import { useState } from 'react';
 import { hasPuzzle, type Lesson } from '../../engine/scenario-text';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
-import { DownloadsDialog } from '../../presenting/DownloadsDialog';
-import { LazyAddScenarioToLecture, LazyClassDialog } from '../../presenting/lazy-lecture-components';
-import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
+import {
+  LazyAddScenarioToLecture,
+  LazyClassDialog,
+  LazyDownloadDialog,
+} from '../../presenting/lazy-lecture-components';
 import { hasLecture } from '../../store/stored-keys';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -50,19 +52,6 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
     item('translate', () => whole && onText(withLabelLines(whole, stage.labels, language))),
     item('class', () => setInClass(true)),
     ...(hasLecture() ? [item('lecture', () => setAdding(true))] : []),
-    item(
-      'handout',
-      go((run) => handoutAddress(lectureOf(run))),
-    ),
-    item(
-      'slides',
-      go((run) => slidesAddress(lectureOf(run))),
-    ),
-    item(
-      'sheet',
-      go((run) => sheetAddress(lectureOf(run))),
-    ),
-    item('download', () => setDownloading(true)),
     ...(availablePages().some(({ id }) => id === 'embed')
       ? [
           item(
@@ -91,15 +80,14 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
       <Button icon={<Icon name="save" />} onClick={save}>
         {words.save}
       </Button>
+      <Button disabled={whole === null} onClick={() => setDownloading(true)}>
+        {words.download}
+      </Button>
       <MenuButton label={words.more} items={others}>
         {words.more}
       </MenuButton>
       {isDownloading && whole ? (
-        <DownloadsDialog
-          title={words.download}
-          address={lectureOf(runFieldOf(whole))}
-          onClose={() => setDownloading(false)}
-        />
+        <LazyDownloadDialog address={lectureOf(runFieldOf(whole))} onClose={() => setDownloading(false)} />
       ) : null}
       {isInClass && whole && (
         <LazyClassDialog

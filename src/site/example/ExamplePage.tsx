@@ -16,7 +16,6 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
 import { ExampleActions } from './ExampleActions';
-import { ExampleDownloads } from './ExampleDownloads';
 import { ExamplePicture } from './ExamplePicture';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
@@ -128,7 +127,6 @@ function Example({ example }: { readonly example: ExampleText }) {
         </ul>
         {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
         <ExampleActions text={example.text} whole={whole} onText={example.replace} />
-        <ExampleDownloads whole={whole} />
         <Grammar />
       </div>
       <ExamplePicture

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { DownloadsDialog } from '../../presenting/DownloadsDialog';
+import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { CHAPTER_SYLLABUS } from '../../store/texts/syllabus';
 import { Icon, IconButton } from '../../ui';
 
-/** Links to each chapter as a lecture, a handout and slides. */
+/** Links to each chapter as a lecture, and its downloads. */
 export function ChapterOutlets() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
@@ -18,9 +18,6 @@ export function ChapterOutlets() {
             <a href={`#lecture=${id}`} aria-label={texts.presentOf(chapters[id].title)}>
               {texts.present}
             </a>
-            <a href={`#handout=${id}`} aria-label={texts.handoutOf(chapters[id].title)}>
-              {texts.handout}
-            </a>
             <IconButton
               label={texts.downloadOf(chapters[id].title)}
               icon={<Icon name="save" />}
@@ -31,11 +28,7 @@ export function ChapterOutlets() {
         ))}
       </ol>
       {downloaded !== null && (
-        <DownloadsDialog
-          title={chapters[downloaded].title}
-          address={`#lecture=${downloaded}`}
-          onClose={() => setDownloaded(null)}
-        />
+        <LazyDownloadDialog address={`#lecture=${downloaded}`} onClose={() => setDownloaded(null)} />
       )}
     </>
   );

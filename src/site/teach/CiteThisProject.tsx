@@ -1,19 +1,14 @@
 import { useState } from 'react';
 import citation from '../../../CITATION.cff?raw';
 import type { TeachPageTexts } from '../../i18n';
+import { publicPageUrl } from '../../store/address/public-url';
 import { Button, Icon } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 
-interface CiteProps {
-  readonly texts: TeachPageTexts;
-  /** This page's URL, without `#`. */
-  readonly address: string;
-}
-
 /** A line to copy, and the file that reference managers read. */
-export function CiteThisProject({ texts, address }: CiteProps) {
+export function CiteThisProject({ texts }: { readonly texts: TeachPageTexts }) {
   const [isCopied, setCopied] = useState(false);
-  const line = texts.citation(2026, address);
+  const line = texts.citation(2026, publicPageUrl() ?? '').trim();
   const copy = () => {
     navigator.clipboard?.writeText(line).then(
       () => setCopied(true),

@@ -7,6 +7,8 @@ import { parseWorksheet } from '../../content/challenges/worksheet-items';
 import { COURSES, COURSES_OF_CHAPTERS, type CourseItem, courseItemAddress } from '../../content/courses';
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { PublicUrlPrompt } from '../../presenting/qr/CurrentStateQrCode';
+import { publicPageUrl } from '../../store/address/public-url';
 import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -15,14 +17,12 @@ import { lectureAddress } from './useLectureFileActions';
 
 interface CourseProps {
   readonly id: keyof typeof COURSES;
-  /** This page's URL, without `#`. */
-  readonly address: string;
   /** On a page of its own. */
   readonly alone?: boolean;
 }
 
 /** What to read, answer and try, in order, to copy into a page for students. */
-export function CourseOutline({ id, address, alone = false }: CourseProps) {
+export function CourseOutline({ id, alone = false }: CourseProps) {
   const { common } = useTexts();
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const parts = useTexts(TOUR_PARTS);
@@ -31,6 +31,7 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
   const challenges = useTexts(CHALLENGE_LIST_TEXTS);
   const puzzles = useTexts(PUZZLE_TEXTS);
   const [copied, setCopied] = useState(false);
+  const [isAsking, setAsking] = useState(false);
   const items: readonly CourseItem[] = COURSES[id];
   const titles: Readonly<Record<string, string>> = challenges.titles;
   const titleOf = (item: CourseItem): string => {
@@ -65,6 +66,9 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
     items.flatMap((item) => partOf(item) ?? []),
   );
   const copy = () => {
+    const address = publicPageUrl();
+    setAsking(address === null);
+    if (address === null) return;
     const lines = items.map((item) => ({
       when: common.labelled(whenOf(item), texts.kinds[item.kind]),
       title: titleOf(item),
@@ -102,6 +106,7 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
           </a>
         )}
       </div>
+      {isAsking && <PublicUrlPrompt onKnown={copy} />}
       {alone && (
         <details className="teach__fold">
           <summary>{texts.courseOfChapters}</summary>

@@ -27,6 +27,7 @@ import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { SlideWords } from '../../presenting/SlideWords';
 import { SlidePicture } from '../../presenting/slides/SlidePicture';
 import { importLinkCodec } from '../../store';
+import { publicPageUrl } from '../../store/address/public-url';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Button, Checkbox } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -107,7 +108,7 @@ function Handout(props: HandoutProps) {
   const firsts = steps.flatMap((_, i) =>
     i === 0 || (steps[i - 1].isQuestion && (solutions || steps[i - 1].asks)) ? i : [],
   );
-  const page = `${window.location.origin}${window.location.pathname}`;
+  const page = publicPageUrl();
   const partOf = (first: number, end?: number) =>
     steps.slice(first, end).map((step, i) => [headingOf(step, steps[first + i - 1]), stepOf(step, first + i)]);
   const headingOf = ({ id, inPart, heading }: SlideStep, before: SlideStep | undefined) =>
@@ -167,8 +168,8 @@ function Handout(props: HandoutProps) {
       <PageHeading>{title}</PageHeading>
       {plan === null ? null : (
         <small>
-          {voice?.isForeign ? 'Raftarium' : texts.source} ·{' '}
-          {source?.type === 'chapter' && plan.home === undefined ? `${page}#story=${source.id}` : page}
+          {voice?.isForeign ? 'Raftarium' : texts.source}
+          {page && ` · ${page}${source?.type === 'chapter' && plan.home === undefined ? `#story=${source.id}` : ''}`}
         </small>
       )}
       <Suspense fallback={null}>

@@ -17,13 +17,13 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { LazyClassDialog, LazyLectureDownloads } from '../../presenting/lazy-lecture-components';
+import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { exampleAddress, handoutAddress, sheetAddress } from '../../store/route';
+import { exampleAddress } from '../../store/route';
 import { Button, Icon, IconButton, TextField, useStoreSelector } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
@@ -271,8 +271,9 @@ interface ToTakeAwayProps {
 }
 
 function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
-  const { hall, sheet } = useTexts(TEACH_PAGE_TEXTS);
+  const { hall, download } = useTexts(TEACH_PAGE_TEXTS);
   const [isInClass, setInClass] = useState(false);
+  const [isDownloading, setDownloading] = useState(false);
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   return (
     <>
@@ -290,17 +291,10 @@ function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
         <Button icon={<Icon name="save" />} onClick={() => tools.save(lecture)}>
           {texts.save}
         </Button>
-        <a className="button" href={handoutAddress(lectureAddress(lecture))}>
-          {texts.handout}
-        </a>
-        {lecture.steps.some(({ type }) => type === 'part' || type === 'scenario') && (
-          <a className="button" href={sheetAddress(lectureAddress(lecture))}>
-            {sheet}
-          </a>
-        )}
+        <Button onClick={() => setDownloading(true)}>{download}</Button>
         <Button onClick={() => setInClass(true)}>{hall.title}</Button>
       </div>
-      <LazyLectureDownloads address={lectureAddress(lecture)} />
+      {isDownloading && <LazyDownloadDialog address={lectureAddress(lecture)} onClose={() => setDownloading(false)} />}
       {isInClass && (
         <LazyClassDialog
           title={lecture.name}

@@ -10,10 +10,11 @@ import {
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
-import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, useTexts } from '../../i18n';
+import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { lectureStepsOfFile } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture } from '../../presenting/saved-lectures';
-import { exampleAddress, handoutAddress } from '../../store/route';
+import { exampleAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
 import { LectureOutlets } from './LectureOutlets';
 import { plannedLectureMinutes } from './lecture-edits';
@@ -176,6 +177,8 @@ interface RowProps {
 
 function Row({ kept: { id, lecture }, tools, onRemove }: RowProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const { download } = useTexts(TEACH_PAGE_TEXTS);
+  const [isDownloading, setDownloading] = useState(false);
   const { name, steps } = lecture;
   const item = (key: string, label: string, onSelect: () => void): MenuItem => ({
     type: 'item',
@@ -187,9 +190,7 @@ function Row({ kept: { id, lecture }, tools, onRemove }: RowProps) {
     item('link', texts.link, () => tools.copyLink(lecture, false)),
     item('notes', texts.linkWithNotes, () => tools.copyLink(lecture, true)),
     item('save', texts.save, () => tools.save(lecture)),
-    item('handout', texts.handout, () => {
-      window.location.hash = handoutAddress(lectureAddress(lecture));
-    }),
+    item('download', download, () => setDownloading(true)),
     { type: 'rule' },
   ];
   const items = (): MenuItem[] => [
@@ -213,6 +214,7 @@ function Row({ kept: { id, lecture }, tools, onRemove }: RowProps) {
       <MenuButton hideArrow className="button button--plain button--icon" label={texts.more(name)} items={items}>
         <Icon name="more" />
       </MenuButton>
+      {isDownloading && <LazyDownloadDialog address={lectureAddress(lecture)} onClose={() => setDownloading(false)} />}
     </div>
   );
 }

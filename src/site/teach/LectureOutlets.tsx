@@ -1,9 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { DownloadsDialog } from '../../presenting/DownloadsDialog';
-import { LazyClassDialog } from '../../presenting/lazy-lecture-components';
-import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
-import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { Button, Icon, type MenuItem } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
 
 interface LectureOutletsProps {
@@ -42,20 +40,6 @@ export function LectureOutlets(props: LectureOutletsProps) {
     const opened = open();
     setDialog(opened && { kind, address: opened.address });
   };
-  const papers = () => [
-    menuItem(
-      texts.handout,
-      go((address) => handoutAddress(address)),
-    ),
-    menuItem(
-      editor.pdf,
-      go((address) => slidesAddress(address)),
-    ),
-    menuItem(
-      texts.sheet,
-      go((address) => sheetAddress(address)),
-    ),
-  ];
   const close = () => setDialog(null);
   return (
     <>
@@ -69,9 +53,6 @@ export function LectureOutlets(props: LectureOutletsProps) {
           {texts.present}
         </Button>
         <Button onClick={show('class')}>{texts.hall.title}</Button>
-        <MenuButton label={texts.papers} items={papers}>
-          {texts.papers}
-        </MenuButton>
         <Button onClick={show('download')}>{texts.download}</Button>
         {isEmbeddable && availablePages().some(({ id }) => id === 'embed') && (
           <Button onClick={go((address, embedAddress) => embedAddress?.() ?? address)}>{texts.embed}</Button>
@@ -82,7 +63,7 @@ export function LectureOutlets(props: LectureOutletsProps) {
         <LazyClassDialog title={name} file={file} address={dialog.address} onClose={close} />
       )}
       {dialog?.kind === 'download' && (
-        <DownloadsDialog title={texts.download} address={dialog.address} hasOurNotes={hasOurNotes} onClose={close} />
+        <LazyDownloadDialog address={dialog.address} hasOurNotes={hasOurNotes} onClose={close} />
       )}
     </>
   );

@@ -36,7 +36,7 @@ export function TeachPage({ lecture = null, course = null }: TeachPageProps) {
         <LectureEditor key={lecture} id={lecture} />
       ) : isCourse(course) ? (
         <main className="teach teach--course page-body">
-          <CourseOutline id={course} address={pageAddress()} alone />
+          <CourseOutline id={course} alone />
         </main>
       ) : course !== null ? (
         <main className="teach teach--course page-body">
@@ -62,13 +62,10 @@ export function TeachPage({ lecture = null, course = null }: TeachPageProps) {
 const COURSE_IDS = Object.keys(COURSES) as (keyof typeof COURSES)[];
 const isCourse = (id: string | null): id is keyof typeof COURSES => id !== null && Object.hasOwn(COURSES, id);
 
-const pageAddress = () => `${window.location.origin}${window.location.pathname}`;
-
 function Teach() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const parts = useTexts(TOUR_PARTS);
   const second = parts.filter(({ key }) => SECOND_LECTURE.includes(key));
-  const address = pageAddress();
   return (
     <main className="teach page-body">
       <PageHeading>{texts.title}</PageHeading>
@@ -90,7 +87,7 @@ function Teach() {
           <p>{texts.coursesAbout}</p>
           <div className="teach__courses">
             {COURSE_IDS.map((id) => (
-              <CourseOutline key={id} id={id} address={address} />
+              <CourseOutline key={id} id={id} />
             ))}
           </div>
         </Fold>
@@ -128,7 +125,7 @@ function Teach() {
           <p>
             {texts.licenceAbout} {import.meta.env.MODE !== 'single' && <a href="licences.txt">{texts.notices}</a>}
           </p>
-          <CiteThisProject texts={texts} address={address} />
+          <CiteThisProject texts={texts} />
         </Fold>
       </div>
     </main>

@@ -13,7 +13,7 @@ import {
 } from '../../content/challenges/worksheet-items';
 import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
 import { PublicUrlPrompt } from '../../presenting/qr/CurrentStateQrCode';
-import { publicPageUrl } from '../../presenting/qr/public-url';
+import { publicPageUrl } from '../../store/address/public-url';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { retryDownload } from '../../store/loading/retry-download';
 import { Button, Checkbox } from '../../ui';

@@ -200,9 +200,8 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { parts, outcome } = situation;
   const place = { challenge: challenge.id, variant };
-  const page = site ?? `${window.location.origin}${window.location.pathname}`;
-  const run = `${page}${withSandboxOrigin(address, place)}`;
-  const letters = `${page}${challengeAddress(place)}`;
+  const run = `${site}${withSandboxOrigin(address, place)}`;
+  const letters = `${site}${challengeAddress(place)}`;
   return (
     <li className="solution">
       <div>
@@ -223,17 +222,17 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
         <p className="solution__rule">
           <Source situation={situation} text={words.rule} />
         </p>
-        <p className="solution__watch">
-          <a href={letters}>{letters.replace(/^https?:\/\//, '')}</a>
-        </p>
-      </div>
-      <a className="solution__code" href={run} aria-label={texts.watchHere}>
-        {site === null ? (
-          texts.watchHere
-        ) : (
-          <QrCode text={run.length > CODE_MOST ? letters : run} tooLong={texts.watchHere} />
+        {site !== null && (
+          <p className="solution__watch">
+            <a href={letters}>{letters.replace(/^https?:\/\//, '')}</a>
+          </p>
         )}
-      </a>
+      </div>
+      {site !== null && (
+        <a className="solution__code" href={run} aria-label={texts.watchHere}>
+          <QrCode text={run.length > CODE_MOST ? letters : run} tooLong={texts.watchHere} />
+        </a>
+      )}
     </li>
   );
 }

@@ -19,6 +19,7 @@ import {
 } from '../../i18n';
 import { pictureOfRun } from '../../steps/step-stage';
 import { type AppStore, latestViolationOf, useAppState, useAppStore } from '../../store';
+import { publicPageUrl } from '../../store/address/public-url';
 import { downloadRunFile } from '../../store/commands/download-run';
 import { scenarioAddress } from '../../store/route';
 import { violationSentence } from '../../store/texts/violation-text';
@@ -48,7 +49,7 @@ export function ExportOptions({ address }: ExportOptionsProps) {
   return (
     <>
       <TextCopies address={address} />
-      <Pictures address={address} />
+      <Pictures />
     </>
   );
 }
@@ -135,7 +136,7 @@ function TextCopies({ address }: ExportOptionsProps) {
   );
 }
 
-function Pictures({ address }: ExportOptionsProps) {
+function Pictures() {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const title = useTitle();
@@ -143,7 +144,7 @@ function Pictures({ address }: ExportOptionsProps) {
   const scenario = useAppState(({ session }) => session.scenario);
   // A link to the run itself is too long to be typed from a picture.
   const place = useIsScenarioModified() || scenario === null ? '' : scenarioAddress(scenario);
-  const shown = address.replace(/#.*$/, place);
+  const site = publicPageUrl();
   const { rulesOff, switches } = useTexts(DIALOG_TEXTS);
   const notes = useTexts(NOTICE_TEXTS);
   const { stage } = useTexts();
@@ -169,7 +170,7 @@ function Pictures({ address }: ExportOptionsProps) {
         title: title(time),
         sentence: sentence(trace, time),
         ...warningsAt(trace, time, broken),
-        foot: place === '' ? shown : `${shown}&t=${formatLinkTime(time)}`,
+        foot: site === null ? 'Raftarium' : `${site}${place && `${place}&t=${formatLinkTime(time)}`}`,
       };
       const move = since === undefined ? null : { from: { trace, time: since, view }, lead: 1, settle: 0 };
       return drawCaptioned({ trace, time, view, move, broken }, caption, lookOf(false));

@@ -180,6 +180,7 @@ button "Crash the leader": crash leader`,
     jupyter: 'Paste it into a code cell.',
   },
   copy: 'Copy',
+  withoutScripts: 'Download as a picture',
   copied: 'Copied',
   failed: 'The builder could not be loaded.',
 };

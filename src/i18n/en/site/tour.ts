@@ -46,7 +46,6 @@ export const tourTexts = {
   secondCase: 'Try another case',
   backToStory: 'Back to the story',
   present: 'Present',
-  handout: 'Handout',
   embed: 'Embed',
-  download: 'Video and slides',
+  download: 'Download',
 };

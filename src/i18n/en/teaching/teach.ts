@@ -12,8 +12,6 @@ export const teachPageTexts = {
   ticked: (count: number, minutes: number) => `${count} ${count === 1 ? 'part' : 'parts'}, ${minutes} minutes`,
   lectureOf: (minutes: number) => `My lecture of ${minutes} minutes`,
   readOf: (title: string) => `Read “${title}”`,
-  papers: 'Print',
-  sheet: 'Exercise sheet',
   download: 'Download',
   downloadOf: (title: string) => `Download “${title}”`,
   embed: 'Embed',
@@ -21,9 +19,7 @@ export const teachPageTexts = {
   editOrder: 'Reorder, or add other steps',
   chapters: 'Chapters',
   present: 'Present',
-  handout: 'Handout',
   presentOf: (title: string) => `Present “${title}”`,
-  handoutOf: (title: string) => `Handout for “${title}”`,
   keys: 'Keys in a lecture',
   keyRows: [
     ['PageDown', 'next point'],

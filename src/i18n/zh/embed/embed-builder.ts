@@ -178,6 +178,7 @@ button "让领导者宕机": crash leader`,
     jupyter: '粘贴到代码单元格里。',
   },
   copy: '复制',
+  withoutScripts: '下载成图片',
   copied: '已复制',
   failed: '生成器未能加载。',
 };

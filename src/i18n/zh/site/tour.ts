@@ -42,7 +42,6 @@ export const tourTexts: typeof english = {
   secondCase: '再试一题',
   backToStory: '回到讲解',
   present: '演示',
-  handout: '讲义',
   embed: '嵌入网页',
-  download: '视频和幻灯片',
+  download: '下载',
 };

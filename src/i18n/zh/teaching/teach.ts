@@ -13,8 +13,6 @@ export const teachPageTexts: typeof english = {
   ticked: (count, minutes) => `${count} 个小节，共 ${minutes} 分钟`,
   lectureOf: (minutes) => `我的 ${minutes} 分钟课`,
   readOf: (title) => `阅读《${title}》`,
-  papers: '打印',
-  sheet: '练习卷',
   download: '下载',
   downloadOf: (title) => `下载《${title}》`,
   embed: '嵌入网页',
@@ -22,9 +20,7 @@ export const teachPageTexts: typeof english = {
   editOrder: '调整顺序，或加入别的步骤',
   chapters: '章节',
   present: '演示',
-  handout: '讲义',
   presentOf: (title: string) => `演示《${title}》`,
-  handoutOf: (title: string) => `《${title}》的讲义`,
   keys: '讲课时的按键',
   keyRows: [
     ['PageDown', '下一个要点'],

@@ -1,5 +1,5 @@
 /** The public address of the page: other devices cannot open local files or localhost. */
-import { browserStorage, saveToStorage } from '../../store/browser-storage';
+import { browserStorage, saveToStorage } from '../browser-storage';
 
 const KEY = 'raftarium.public-page';
 

@@ -1,27 +1,23 @@
 /** Downloads of a lecture: slides for PowerPoint or reveal.js, pictures for other programs, and a video. */
 
 import { useRef, useState } from 'react';
-import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
+import { DOWNLOAD_TEXTS, useTexts } from '../../i18n';
 import { describeInLines } from '../../picture/stage/describe-marks';
 import { showsStage } from '../../steps/step';
-import { importLinkCodec } from '../../store';
-import { slidesAddress } from '../../store/route';
+import { publicPageUrl } from '../../store/address/public-url';
 import { canEncodeVideo, renderVideo, type VideoJob } from '../../tools/export/render-video';
 import { useExportJob } from '../../tools/export/useExportJob';
 import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
-import { Button, Checkbox, Icon } from '../../ui';
+import { Button, Checkbox } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
-import { parseLectureAddress } from '../lecture-address';
 import { type StepStill, stillOfSlide } from '../PrintedStepPicture';
 import { type LecturePlan, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
-import { loadLecturePlan } from '../plan/load-plan';
-import { publicPageUrl } from '../qr/public-url';
-import { pngOfElement } from './element-to-png';
-import { lectureVideoClipsOf } from './lecture-video-clips';
-import type { DeckSlide } from './powerpoint';
-import { withoutAnyNotes } from './reveal-deck';
-import { SLIDE_PIXEL_RATIO, SlidePicture } from './SlidePicture';
-import { zipRevealDeck, zipSlideImages } from './zip-slides';
+import { pngOfElement } from '../slides/element-to-png';
+import { lectureVideoClipsOf } from '../slides/lecture-video-clips';
+import type { DeckSlide } from '../slides/powerpoint';
+import { withoutAnyNotes } from '../slides/reveal-deck';
+import { SLIDE_PIXEL_RATIO, SlidePicture } from '../slides/SlidePicture';
+import { zipRevealDeck, zipSlideImages } from '../slides/zip-slides';
 
 type Download = 'powerpoint' | 'slides' | 'pictures' | 'film';
 
@@ -42,25 +38,20 @@ const BARE_SCALE = 4;
 /** Diagrams measure their place before they draw themselves. In milliseconds. */
 const SETTLED = 40;
 
-export interface LectureDownloadsProps {
-  /** Of the lecture, from `#` on. */
-  readonly address: string;
-  /** It consists of parts of the tours. */
-  readonly hasOurNotes?: boolean;
+interface SlideDownloadsProps {
+  readonly plan: LecturePlan;
+  readonly hasOurNotes: boolean;
 }
 
-export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps) {
+export function SlideDownloads({ plan, hasOurNotes }: SlideDownloadsProps) {
   const all = useTexts();
-  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const texts = useTexts(DOWNLOAD_TEXTS);
   const studio = useRef<HTMLDivElement>(null);
   const [shot, setShot] = useState<Shot | null>(null);
   const [said, say] = useState('');
-  // The notes of a chapter are ours; those of a lecture may be private.
-  const [withNotes, setWithNotes] = useState(
-    () => hasOurNotes || parseLectureAddress(address)?.source.type === 'chapter',
-  );
-  // A PowerPoint file stays with the lecturer, whereas the other slides are often put on the web.
-  const [withSpeakerNotes, setWithSpeakerNotes] = useState(true);
+  // Slides are often put on the web, and a lecturer's own notes may be private.
+  const [withNotes, setWithNotes] = useState(hasOurNotes);
+  const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
   const [isWhole, setWhole] = useState(false);
   const { running, start, cancel } = useExportJob<Download>();
   const isBusy = running !== null;
@@ -96,8 +87,8 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
   };
   const powerPoint = async ({ title, steps }: LecturePlan) => {
     const [{ powerPointOf }, { deckStepsOf, liveUrlOf }] = await Promise.all([
-      import('./powerpoint'),
-      import('./deck-steps'),
+      import('../slides/powerpoint'),
+      import('../slides/deck-steps'),
     ]);
     const site = publicPageUrl();
     const chosen = deckStepsOf(steps, isWhole);
@@ -112,18 +103,13 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
     const file = await powerPointOf(slides, {
       title,
       language: all.language,
-      withNotes: withSpeakerNotes,
+      withNotes,
       linkLabel: texts.liveLink,
     });
     downloadBlobWithSafeName(new Blob([file as BlobPart]), title, 'pptx');
-    say(texts.powerPointMade(withSpeakerNotes));
+    say(`${texts.powerPointMade} ${aboutNotes}`);
   };
   const make = async (what: Download, progress: VideoJob['progress']) => {
-    const source = parseLectureAddress(address);
-    const links = await importLinkCodec();
-    const loaded = source === null ? null : await loadLecturePlan(source, all, links);
-    if (loaded === null) throw new Error('There is no such lecture.');
-    const { plan } = loaded;
     if (what === 'powerpoint') return powerPoint(plan);
     if (what === 'film') return film(plan, progress);
     const pictures: Uint8Array[] = [];
@@ -135,7 +121,6 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
       what === 'slides' ? await zipRevealDeck(withNotes ? plan : withoutAnyNotes(plan), pictures, all.language) : null;
     const zip = deck?.zip ?? zipSlideImages(pictures);
     downloadBlobWithSafeName(new Blob([zip as BlobPart], { type: 'application/zip' }), plan.title, `${what}.zip`);
-    const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
     say(deck === null ? texts.picturesMade : `${deck.isLive ? texts.slidesMade : texts.slidesStill} ${aboutNotes}`);
   };
   const begin = (what: Download) => {
@@ -145,50 +130,40 @@ export function LectureDownloads({ address, hasOurNotes }: LectureDownloadsProps
     void start(what, (progress) => make(what, progress), fail);
   };
   return (
-    <>
-      <div className="wrap take-away__options">
-        <Button
-          variant="primary"
-          icon={<Icon name="save" />}
-          aria-disabled={isBusy}
-          onClick={() => begin('powerpoint')}
-        >
+    <section className="download">
+      <h3>{texts.slides}</h3>
+      <div className="wrap">
+        <Button variant="primary" aria-disabled={isBusy} onClick={() => begin('powerpoint')}>
           PowerPoint
         </Button>
-        <Checkbox label={texts.speakerNotes} checked={withSpeakerNotes} onChange={setWithSpeakerNotes} />
-        <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />
-      </div>
-      <p className="take-away">{texts.powerPointAbout(withSpeakerNotes)}</p>
-      <div className="wrap">
-        <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('slides')}>
-          {texts.slides}
+        <Button aria-disabled={isBusy} onClick={() => begin('slides')}>
+          reveal.js
         </Button>
-        <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('pictures')}>
+        <Button aria-disabled={isBusy} onClick={() => begin('pictures')}>
           {texts.pictures}
         </Button>
-        <a className="button" href={slidesAddress(address)}>
-          {texts.pdf}
-        </a>
         {running?.kind === 'film' ? (
-          <Button onClick={cancel}>{texts.stopFilm}</Button>
+          <Button onClick={cancel}>{texts.cancel}</Button>
         ) : (
-          <Button icon={<Icon name="save" />} aria-disabled={isBusy} onClick={() => begin('film')}>
+          <Button aria-disabled={isBusy} onClick={() => begin('film')}>
             {canEncodeVideo() ? texts.film : texts.frames}
           </Button>
         )}
-        <Checkbox label={texts.withNotes} checked={withNotes} onChange={setWithNotes} />
       </div>
-      <p className="take-away" role="status">
-        {running?.kind === 'film'
-          ? texts.filming(Math.round(running.part * 100))
-          : said || texts.slidesAbout(withNotes)}
+      <div className="download__choices">
+        <Checkbox label={texts.speakerNotes} checked={withNotes} onChange={setWithNotes} />
+        {plan.steps.some(({ isMinor }) => isMinor) && (
+          <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />
+        )}
+      </div>
+      <p role="status">
+        {running?.kind === 'film' ? texts.filming(Math.round(running.part * 100)) : said || texts.slidesAbout}
       </p>
-      {canEncodeVideo() ? null : <p className="take-away">{texts.cannotRecord}</p>}
       {shot === null ? null : (
         <div aria-hidden="true" inert>
           <SlidePicture ref={studio} step={shot.step} still={shot.still} isBare={shot.isBare} onDrawn={shot.done} />
         </div>
       )}
-    </>
+    </section>
   );
 }

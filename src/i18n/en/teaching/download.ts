@@ -1,0 +1,46 @@
+/** The dialog "Download". */
+export const downloadTexts = {
+  title: 'Download',
+  titleOf: (title: string) => `Download “${title}”`,
+  notLoaded: 'This could not be loaded.',
+  retry: 'Try again',
+  cancel: 'Cancel',
+  notMade: 'The download could not be made. Try again.',
+
+  slides: 'For my slides',
+  pictures: 'Pictures',
+  film: 'Film',
+  frames: 'Frames of the film',
+  speakerNotes: 'Speaker’s notes',
+  allSteps: 'All steps in PowerPoint',
+  slidesAbout: 'PowerPoint has the key steps, with text that you can edit. In reveal.js, the clusters are live.',
+  making: (done: number, count: number) => `Drawing ${done} of ${count}…`,
+  filming: (percent: number) => `Filming, ${percent} %.`,
+  powerPointMade: 'The PowerPoint file is in your downloads.',
+  slidesMade: 'The slides are in your downloads. Unpack them and open index.html.',
+  slidesStill:
+    'The slides are in your downloads, with pictures only. For live clusters, download them from the website while you are online.',
+  hasNotes: 'Anybody who gets the file can read the notes.',
+  hasNoNotes: 'The notes are left out.',
+  picturesMade: 'The pictures are in your downloads.',
+  filmMade: 'The film is in your downloads.',
+  framesMade: (milliseconds: number) =>
+    `This browser cannot encode video here, so you get numbered pictures of ${milliseconds} ms each.`,
+  liveLink: 'See it move in Raftarium',
+
+  paper: 'For paper',
+  handout: 'Handout',
+  pdf: 'Slides as PDF',
+  sheet: 'Exercise sheet',
+
+  post: 'For a post',
+  part: 'Part',
+  steps: 'Steps',
+  keySteps: 'The key steps',
+  wholePart: 'All steps',
+  oneStep: 'One step',
+  formats: { picture: 'Picture', gif: 'GIF', video: 'Video' },
+  postAbout: 'For Medium, Zhihu or a README. The picture numbers the key steps; the GIF plays the decisive ones.',
+  altText: 'Alt text',
+  altTextHint: 'Paste it into your post with the file',
+};

@@ -1,0 +1,46 @@
+import type { downloadTexts as english } from '../../en/teaching/download';
+
+/** The dialog "Download". */
+export const downloadTexts: typeof english = {
+  title: '下载',
+  titleOf: (title) => `下载《${title}》`,
+  notLoaded: '内容没能加载。',
+  retry: '再试一次',
+  cancel: '取消',
+  notMade: '没能生成下载文件，请再试一次。',
+
+  slides: '放进幻灯片',
+  pictures: '每页的图片',
+  film: '影片',
+  frames: '影片的逐帧图片',
+  speakerNotes: '演讲者备注',
+  allSteps: 'PowerPoint 包含全部步骤',
+  slidesAbout: 'PowerPoint 默认只有关键步骤，文字可以编辑。reveal.js 里的集群是活的。',
+  making: (done, count) => `正在绘制第 ${done} 张，共 ${count} 张…`,
+  filming: (percent) => `正在录制，${percent}%。`,
+  powerPointMade: 'PowerPoint 文件已下载。',
+  slidesMade: '幻灯片已下载。解压后打开 index.html。',
+  slidesStill: '幻灯片已下载，但只有图片。想让里面的集群活起来，请联网打开网站再下载。',
+  hasNotes: '拿到文件的人都能看到备注。',
+  hasNoNotes: '其中不含备注。',
+  picturesMade: '图片已下载。',
+  filmMade: '影片已下载。',
+  framesMade: (milliseconds) => `这个浏览器在这里无法编码视频，所以下载的是逐帧图片，每张 ${milliseconds} ms。`,
+  liveLink: '到 Raftarium 看动画',
+
+  paper: '打印出来',
+  handout: '讲义',
+  pdf: 'PDF 幻灯片',
+  sheet: '练习卷',
+
+  post: '给文章配图',
+  part: '小节',
+  steps: '步骤',
+  keySteps: '关键步骤',
+  wholePart: '全部步骤',
+  oneStep: '单独一步',
+  formats: { picture: '图片', gif: '动图', video: '视频' },
+  postAbout: '适合知乎、公众号这类不能运行脚本的地方。图片按顺序列出关键步骤，动图只演最要紧的两三步。',
+  altText: '替代文字',
+  altTextHint: '插图时一起贴进文章',
+};

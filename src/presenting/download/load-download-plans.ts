@@ -1,0 +1,38 @@
+import { compileLesson } from '../../engine/scenario-text';
+import { stepsOfFigure } from '../../figure/figure-content';
+import type { Texts } from '../../i18n';
+import { importLinkCodec } from '../../store';
+import { parseLectureAddress } from '../lecture-address';
+import type { LecturePlan } from '../plan/lecture-plan';
+import { loadLecturePlan } from '../plan/load-plan';
+import { type PostPart, postPartsOf } from '../post/post-steps';
+
+export interface DownloadPlans {
+  readonly lecture: LecturePlan;
+  readonly parts: readonly PostPart[];
+  /** It is a tour or a chapter, whose notes are no secret. */
+  readonly isOurs: boolean;
+}
+
+/** Rejects if the lecture does not exist, or cannot be loaded. */
+export async function loadDownloadPlans(address: string, texts: Texts): Promise<DownloadPlans> {
+  const place = parseLectureAddress(address);
+  const loaded = place && (await loadLecturePlan(place, texts, await importLinkCodec()));
+  if (place === null || loaded === null) throw new Error('There is no such lecture.');
+  const { plan } = loaded;
+  const parts = postPartsOf(place.source.type === 'own' ? asFigure(plan) : plan);
+  return { lecture: plan, parts, isOurs: place.source.type === 'chapter' };
+}
+
+/** A post takes the place of a figure, so it follows the `figure` lines of its text, which slides ignore. */
+function asFigure(plan: LecturePlan): LecturePlan {
+  const text = plan.steps.find(({ run }) => run.text !== undefined)?.run.text;
+  const lesson = text === undefined ? null : compileLesson(text);
+  if (!lesson?.ok) return plan;
+  const figure = stepsOfFigure(lesson.value);
+  const steps = plan.steps.map((step) => {
+    const { arrangement, without } = figure.find(({ id }) => id === step.origin?.stepId)?.picture ?? {};
+    return arrangement === undefined ? step : { ...step, picture: { ...step.picture, arrangement, without } };
+  });
+  return { title: lesson.value.title ?? '', steps };
+}

@@ -1,0 +1,174 @@
+/** A post as SVG: one numbered picture, or the frames of a film. Both are cut to what is drawn. */
+import type { ReactNode } from 'react';
+import type { SentenceSpan } from '../../engine/scenario-text';
+import { around, type Drawing, fileOf, layOut, lineAt, linesOf, viewsOf } from '../../figure/draw-stills';
+import type { Box } from '../../picture/primitives/geometry';
+import { framesOfPost, type Post, type PostStill, stillsOfPost } from './post-stills';
+
+/** The room of one picture. Posts are read on phones, too. */
+const WIDTH = { alone: 520, paired: 440 };
+/** A lost entry falls out of its row, and is named there. What stays empty is cut off. */
+const HARM_ROOM = 110;
+/** More steps stand in two columns. */
+const MAX_IN_ONE_COLUMN = 3;
+const MARGIN = 20;
+const GAP = 32;
+/** The room of a step's number. */
+const INDENT = 30;
+const SERIF = "'Source Serif 4', 'Raftarium Arrows', 'Noto Serif CJK SC', 'Songti SC', SimSun, serif";
+const VOICE = { font: 18, leading: 25 };
+/** `linesOf` measures a smaller and narrower type. */
+const VOICE_WIDTH = 1.24;
+
+/** Something to draw below the block before it. */
+interface Block {
+  readonly height: number;
+  readonly drawn: ReactNode;
+}
+
+const NOTHING: Block = { height: 0, drawn: null };
+const space = (height: number): Block => ({ height, drawn: null });
+const moved = (x: number, y: number, drawn: ReactNode) => <g transform={`translate(${x} ${y})`}>{drawn}</g>;
+
+const stacked = (blocks: readonly Block[]): Block =>
+  blocks.reduce(
+    (above, { height, drawn }) => ({
+      height: above.height + height,
+      drawn: [above.drawn, drawn && moved(0, above.height, drawn)],
+    }),
+    NOTHING,
+  );
+
+/** The narrator's words. */
+function wordsOf(spans: readonly SentenceSpan[], width: number, colour = 'var(--ink)'): Block {
+  const text = spans.map((span) => span.text).join('');
+  const isBold = spans.flatMap((span) => Array<boolean>(span.text.length).fill(span.bold === true));
+  let end = 0;
+  const lines = linesOf(text, width / VOICE_WIDTH).map((line, row) => {
+    const start = text.indexOf(line, end);
+    end = start + line.length;
+    const cuts = isBold.flatMap((bold, i) =>
+      i === start || (i > start && i < end && bold !== isBold[i - 1]) ? i : [],
+    );
+    const y = VOICE.font + row * VOICE.leading;
+    return (
+      <text key={y} y={y} fontFamily={SERIF} fontSize={VOICE.font} fill={colour}>
+        {cuts.map((cut, i) => (
+          <tspan key={cut} fontWeight={isBold[cut] ? 600 : 400}>
+            {text.slice(cut, cuts[i + 1] ?? end)}
+          </tspan>
+        ))}
+      </text>
+    );
+  });
+  return { height: lines.length * VOICE.leading, drawn: lines };
+}
+
+function labelOf(text: string, width: number, font: number, look: 'strong' | 'fault'): Block {
+  const leading = Math.round(font * 1.4);
+  const lines = linesOf(text, (width * 15) / font);
+  const drawn = viewsOf(lines.map((line, row) => lineAt(0, font + row * leading, line, { font, look })));
+  return { height: lines.length * leading, drawn };
+}
+
+const warningOf = ({ warning = '' }: PostStill, width: number) => labelOf(warning, width, 14, 'fault');
+
+const laidOut = (still: PostStill, { texts }: Post, width: number) =>
+  layOut(
+    { ...still, warning: undefined },
+    { texts, theme: 'light', width },
+    still.view.arrangement === 'rows' ? HARM_ROOM : 0,
+  );
+
+/** What lies in `box`, in the middle of `width`. */
+const stageOf = ({ marks }: ReturnType<typeof layOut>, box: Box, width: number): Block => ({
+  height: box.height,
+  drawn: moved(Math.round((width - box.width) / 2) - box.x, -box.y, viewsOf(marks)),
+});
+
+function sheetOf({ drawn, height }: Block, width: number, still: PostStill, post: Post, fontFaces: string) {
+  const size = { width: width + 2 * MARGIN, height: Math.ceil(height) + 2 * MARGIN };
+  const options = {
+    texts: post.texts,
+    theme: 'light',
+    hasBackground: true,
+    title: post.part.title,
+    fontFaces,
+  } as const;
+  return fileOf(moved(MARGIN, MARGIN, drawn), { ...size, still }, options);
+}
+
+/** Several steps stand between the part's opening and its rule. One step is its picture alone. */
+export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
+  const stills = stillsOfPost(post);
+  const last = stills[stills.length - 1];
+  const columns = stills.length > MAX_IN_ONE_COLUMN ? 2 : 1;
+  const panels = stills.map((still) => laidOut(still, post, columns > 1 ? WIDTH.paired : WIDTH.alone));
+  if (stills.length === 1) {
+    const [{ box }] = panels;
+    const picture = stacked([warningOf(last, box.width), stageOf(panels[0], box, box.width)]);
+    return sheetOf(picture, box.width, last, post, fontFaces);
+  }
+  const column = Math.max(WIDTH.paired, ...panels.map(({ box }) => box.width));
+  const width = columns * column + (columns - 1) * GAP;
+  const heads = stills.map((still, i): Block => {
+    const words = stacked([wordsOf(still.spans, column - INDENT), warningOf(still, column - INDENT)]);
+    const number = viewsOf([lineAt(0, VOICE.font, String(i + 1), { font: 20, look: 'strong' })]);
+    return { height: Math.max(VOICE.leading, words.height), drawn: [number, moved(INDENT, 0, words.drawn)] };
+  });
+  // The steps of a scene are cut alike at the sides, and those of a row at the top, so that servers stay in line.
+  const boxOf = (i: number, row: readonly number[]): Box => {
+    const alike = (j: number) =>
+      stills[j].trace === stills[i].trace && stills[j].view.arrangement === stills[i].view.arrangement;
+    const { x, width } = around(
+      panels.flatMap(({ box }, j) => (alike(j) ? box : [])),
+      0,
+    );
+    const inRow = row.filter(alike).map((j) => panels[j].box);
+    return { ...around(inRow, 0), x, width };
+  };
+  const { title, opening, rule: closing } = post.part;
+  const rule = <rect width={width} height={1} fill="var(--rule)" />;
+  const divider = stacked([space(16), { height: 16, drawn: rule }]);
+  const rows = Array.from({ length: Math.ceil(stills.length / columns) }, (_, n): Block => {
+    const row = [...stills.keys()].slice(n * columns, (n + 1) * columns);
+    const height = Math.max(...row.map((i) => heads[i].height)) + 8;
+    const cells = row.map((i) => stacked([{ ...heads[i], height }, stageOf(panels[i], boxOf(i, row), column)]));
+    const drawn = cells.map((cell, i) => moved(i * (column + GAP), 0, cell.drawn));
+    const isTop = n === 0 && title === '' && opening === '';
+    return stacked([isTop ? NOTHING : divider, { height: Math.max(...cells.map((cell) => cell.height)), drawn }]);
+  });
+  const picture = stacked([
+    labelOf(title, width, 26, 'strong'),
+    wordsOf([{ text: opening }], width, 'var(--ink-2)'),
+    ...rows,
+    ...(closing === '' ? [] : [divider, wordsOf([{ text: closing, bold: true }], width)]),
+  ]);
+  return sheetOf(picture, width, last, post, fontFaces);
+}
+
+/** The frames of a film, all of one size. Each is drawn when it is asked for. */
+export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
+  const frames = framesOfPost(post, frameMs);
+  // Every fifth frame is enough to find the box that holds all moving marks.
+  const boxes = [...new Set(frames.filter((_, n) => n % 5 === 0))].map((one) => laidOut(one, post, WIDTH.alone).box);
+  const box = around(boxes, 0);
+  const width = Math.max(WIDTH.paired, box.width);
+  const held = [...new Set(frames.filter(({ move }) => move === null))];
+  const tallest = (blockOf: (still: PostStill) => Block) => {
+    const height = Math.max(...held.map((still) => blockOf(still).height));
+    return (still: PostStill) => ({ ...blockOf(still), height });
+  };
+  const title = labelOf(post.part.title, width, 18, 'strong');
+  const [warning, words] = [tallest((one) => warningOf(one, width)), tallest(({ spans }) => wordsOf(spans, width))];
+  const draw = (still: PostStill) => {
+    const stage = stageOf(laidOut(still, post, WIDTH.alone), box, width);
+    return sheetOf(stacked([title, warning(still), stage, space(8), words(still)]), width, still, post, fontFaces);
+  };
+  let drawn = { still: frames[0], ...draw(frames[0]) };
+  const frame = (n: number) => {
+    if (frames[n] !== drawn.still) drawn = { still: frames[n], ...draw(frames[n]) };
+    return drawn.svg;
+  };
+  return { width: drawn.width, height: drawn.height, count: frames.length, frame };
+}

@@ -1,0 +1,52 @@
+/** A post as a file for places without scripts. It is dark on light, as most of them are. */
+import { escapeXml } from '../../figure/svg-markup';
+import { renderGif } from '../../tools/export/render-gif';
+import { renderVideo, type VideoJob } from '../../tools/export/render-video';
+import { svgToPng } from '../../tools/export/svg-file';
+import { fontFacesOfPage } from '../slides/element-to-png';
+import { drawFilm, drawNumberedPicture } from './draw-post';
+import type { Post } from './post-stills';
+
+export type PostFormat = 'picture' | 'gif' | 'video';
+
+/** A GIF is large for what it shows, so it has fewer frames and pixels. */
+const FILMS = { gif: { frameMs: 100, scale: 1.5 }, video: { frameMs: 40, scale: 2 } };
+
+/** Safari draws no larger canvas. */
+const MAX_PIXELS = 16_000_000;
+
+const FONT_LOAD_MS = 200;
+
+/** The first image that uses a font may be drawn before the font is decoded, and no event tells when it is. */
+async function preloadFonts(fontFaces: string): Promise<void> {
+  const texts = [
+    "400 9px 'Source Serif 4'",
+    "600 9px 'Source Serif 4'",
+    "9px 'Source Sans 3'",
+    "9px 'Raftarium Arrows'",
+  ].map((font) => `<text y="9" style="font: ${font}">a←</text>`);
+  const content = `<style>${escapeXml(fontFaces)}</style>${texts.join('')}`;
+  await svgToPng(`<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9">${content}</svg>`, 9, 9, 1);
+  await new Promise((done) => setTimeout(done, FONT_LOAD_MS));
+}
+
+/** Null if cancelled. */
+export async function postFile(
+  post: Post,
+  format: PostFormat,
+  progress: VideoJob['progress'],
+): Promise<{ readonly blob: Blob; readonly ending: string } | null> {
+  const fontFaces = await fontFacesOfPage();
+  await preloadFonts(fontFaces);
+  if (format === 'picture') {
+    const { svg, width, height } = drawNumberedPicture(post, fontFaces);
+    const blob = await svgToPng(svg, width, height, Math.min(2, Math.sqrt(MAX_PIXELS / width / height)));
+    if (blob === null) throw new Error('The browser has drawn nothing.');
+    return { blob, ending: 'png' };
+  }
+  const film = drawFilm(post, FILMS[format].frameMs, fontFaces);
+  const job = { ...film, ...FILMS[format], frame: async (n: number) => film.frame(n), progress };
+  if (format === 'video') return renderVideo(job);
+  const blob = await renderGif(job);
+  return blob && { blob, ending: 'gif' };
+}

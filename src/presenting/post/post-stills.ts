@@ -1,0 +1,93 @@
+/** The steps of a post as stills with their words, as the frames of a film, and as alt text. */
+import type { SentenceSpan } from '../../engine/scenario-text';
+import type { Still } from '../../figure/draw-stills';
+import { describeInLines } from '../../picture/stage/describe-marks';
+import type { StageTexts } from '../../picture/stage/stage-types';
+import { planMove, sampleMove } from '../../steps/move';
+import { readingTimeOf } from '../../steps/pacing';
+import type { TextStep } from '../../steps/scenario-steps';
+import type { Step } from '../../steps/step';
+import { ruleOffNoteOf, stageMoveOf, stillOfStep } from '../../steps/step-stage';
+import type { SlideStep } from '../plan/lecture-plan';
+import { type PostPart, violationOf } from './post-steps';
+
+export interface Post {
+  readonly part: PostPart;
+  /** Those of its steps that are shown. */
+  readonly steps: readonly SlideStep[];
+  readonly texts: StageTexts;
+}
+
+export interface PostStill extends Still {
+  readonly sentence: string;
+  /** The sentence with its bold words. */
+  readonly spans: readonly SentenceSpan[];
+}
+
+/** A prediction only interrupts the story, so it is asked only where all steps are shown. */
+function spansOf({ sentence, asks, lines = [], isQuestion }: SlideStep, { part, steps }: Post) {
+  const isAsked = asks === undefined || steps.length === part.steps.length;
+  const more = isAsked ? [(isQuestion && asks?.text) || [], lines].flat() : [];
+  return [...sentence.spans, ...more.map((line) => ({ text: `\n${line}` }))];
+}
+
+function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hidesRules = false): PostStill {
+  const spans = spansOf(step, post);
+  return {
+    ...stillOfStep(step, among),
+    broken: violationOf(step),
+    warning: step.showsFaults ? ruleOffNoteOf({ ...step, hidesRules }, post.texts) : '',
+    sentence: spans.map(({ text }) => text).join(''),
+    spans,
+    move: null,
+  };
+}
+
+const rulesOffIn = (step: SlideStep | undefined) => step?.run.config.options.off.join();
+
+/** A rule that is off is named once. The steps after that only say that one is. */
+export function stillsOfPost(post: Post): PostStill[] {
+  const { part, steps } = post;
+  const among = steps.length === 1 ? part.steps : steps;
+  return steps.map((step, i) => stillOf(step, among, post, rulesOffIn(step) === rulesOffIn(steps[i - 1])));
+}
+
+/** How long a step's result stays at least, and the last one before the film begins again. In milliseconds. */
+const HOLD_MS = { least: 1000, last: 3000 };
+
+/** A sentence is read while its step plays. While a step holds, its frames are the same object. */
+export function framesOfPost(post: Post, frameMs: number): PostStill[] {
+  const { part, steps } = post;
+  const lead = part.steps[part.steps.indexOf(steps[0]) - 1];
+  const among = lead?.run === steps[0].run ? [lead, ...steps] : steps;
+  return steps.flatMap((step) => {
+    const still = stillOf(step, among, post);
+    const before = among[among.indexOf(step) - 1];
+    const move = before && planMove(before, step);
+    const played = frameMs * ((step as Step as Partial<TextStep>).scene?.figure.speed ?? 1);
+    const moving = Array.from({ length: Math.ceil((move?.duration ?? 0) / played) }, (_, frame): PostStill => {
+      const { time, motion } = sampleMove(move, frame * played);
+      return {
+        ...still,
+        time,
+        broken: violationOf(step, time),
+        move: motion && stageMoveOf(motion, among, still.trace),
+      };
+    });
+    const unread = readingTimeOf(still.sentence) - moving.length * frameMs;
+    const held = Math.max(unread, step === steps.at(-1) ? HOLD_MS.last : HOLD_MS.least);
+    return [...moving, ...Array<PostStill>(Math.ceil(held / frameMs)).fill(still)];
+  });
+}
+
+/** The title and the sentences. A step without a sentence is described. */
+export function altTextOf(post: Post): string {
+  const { part, steps, texts } = post;
+  const stills = stillsOfPost(post);
+  const lines = stills.flatMap((still, i) => {
+    const said = still.sentence || describeInLines(still, { texts, broken: still.broken }).join('; ');
+    const warning = still.warning && rulesOffIn(steps[i]) !== rulesOffIn(steps[i - 1]) ? `(${still.warning}) ` : '';
+    return `${stills.length > 1 ? `${i + 1}. ` : ''}${warning}${said.replaceAll('\n', ' ')}`;
+  });
+  return [part.title, ...lines].filter(Boolean).join('\n');
+}

@@ -1,0 +1,74 @@
+import { describe, expect, test } from 'vitest';
+import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { compileLesson } from '../../engine/scenario-text';
+import { loadTexts } from '../../i18n';
+import { loadDownloadPlans } from '../download/load-download-plans';
+import { drawFilm, drawNumberedPicture } from './draw-post';
+import { decisiveStepsOf, keyStepsOfPost } from './post-steps';
+import { altTextOf, framesOfPost } from './post-stills';
+
+const FRAME_MS = 100;
+
+async function postsOf(address: string, stepId?: string, language: 'en' | 'zh' = 'en') {
+  const all = await loadTexts(language);
+  const { parts } = await loadDownloadPlans(address, all);
+  const part = parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ?? parts[0];
+  const postOf = (steps: typeof part.steps) => ({ part, steps, texts: all.stage });
+  return { key: postOf(keyStepsOfPost(part)), decisive: postOf(decisiveStepsOf(part)), whole: postOf(part.steps) };
+}
+
+function postsOfText(options: string, more = '') {
+  const lesson = compileLesson(`${options}\nservers 3\n> S1 wins.\nS1 times out\n> It **crashes**.\ncrash S1${more}`);
+  if (!lesson.ok) throw new Error(lesson.error.type);
+  return postsOf(`#lecture=own&run=${encodeAnyRun(lesson.value.scenes[0].run)}`);
+}
+
+describe.each(['en', 'zh'] as const)('in %s', (language) => {
+  test.each([
+    ['tour-2', ['counted', 'rival-wins', 'figure-8']],
+    ['tour', ['replicate', 'confirm', 'committed']],
+  ])('a GIF of %s plays %s in about 20 seconds', async (tour, ids) => {
+    const { decisive } = await postsOf(`#lecture=${tour}`, ids[0], language);
+    expect(decisive.steps.map(({ id }) => id)).toEqual(ids);
+    expect(Math.abs(framesOfPost(decisive, FRAME_MS).length * FRAME_MS - 20_000)).toBeLessThan(5000);
+  });
+});
+
+test('picture, GIF and alt text of Figure 8 show the harm, and say that a rule is off', async () => {
+  const { key, decisive } = await postsOf('#lecture=tour-2', 'figure-8');
+  const film = drawFilm(decisive, FRAME_MS, '');
+  for (const svg of [drawNumberedPicture(key, '').svg, film.frame(film.count - 1)]) {
+    expect(svg).toContain('>committed, yet lost<');
+    expect(svg).toContain('>Not Raft');
+  }
+  expect(altTextOf(decisive)).toMatch(/^On a majority\?\n1\. \(Not Raft.*\n2\. S1 crashes.*\n3\. .*overwritten/);
+  expect(key.steps.filter(({ question }) => question?.turn)).toEqual([]);
+});
+
+test('a film tells each step, moves between them, and keeps one size', async () => {
+  const { width, height, count, frame } = drawFilm((await postsOfText('')).decisive, FRAME_MS, '');
+  const files = Array.from({ length: count }, (_, n) => frame(n));
+  expect(files.filter((svg) => !svg.includes(`width="${width}" height="${height}"`))).toEqual([]);
+  expect(files[0]).toContain('>S1 wins.<');
+  expect(files.some((svg) => svg.includes('>Candidate<'))).toBe(true);
+  expect(files.at(-1)).toContain('<tspan font-weight="600">crashes</tspan>');
+});
+
+test('a post follows the figure lines of its text', async () => {
+  const [usual, changed] = await Promise.all(['', 'figure ring, speed 2'].map((line) => postsOfText(line)));
+  const moving = ({ whole }: typeof usual) => framesOfPost(whole, FRAME_MS).filter(({ move }) => move).length;
+  expect(changed.key.steps.map(({ picture }) => picture?.arrangement)).toEqual(['ring', 'ring']);
+  expect(moving(changed) / moving(usual)).toBeCloseTo(0.5, 1);
+});
+
+test('a film asks, and then gives the answer', async () => {
+  const { whole } = await postsOfText('', '\n? Lost?\n- [ ] Yes\n- [x] No');
+  const said = [...new Set(framesOfPost(whole, FRAME_MS).map(({ sentence }) => sentence))];
+  expect(said.slice(-2)).toEqual(['Lost?\nA. Yes\nB. No', expect.stringMatching(/^Lost\?\n[^\n]*B\. No/)]);
+});
+
+test('only a scene with a rule off says so, in the words of its author', async () => {
+  const options = 'label rule-off "Kein Raft"\nwithout election-restriction';
+  const { count, frame } = drawFilm((await postsOfText(options, '\nscene\nservers 3\n> Raft.')).whole, FRAME_MS, '');
+  expect([0, count - 1].map((n) => frame(n).includes('>Kein Raft<'))).toEqual([true, false]);
+});
