@@ -88,7 +88,7 @@ const CAUGHT: readonly [off: RuleSwitch, rules: readonly string[]][] = [
   ['removeSelfEarly', ['membership']],
   ['noPreVote', ['prevote']],
   ['timerOnAnyRpc', ['timer']],
-  ['termAndLength', ['vote']],
+  ['termAndLength', ['reply']],
   ['matchWholeLog', ['leader-completeness']],
 ];
 
