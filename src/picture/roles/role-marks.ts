@@ -44,11 +44,11 @@ function arrowMarks(
   const says = taken
     .map(({ server, to }) => `${scene.nameOf(server)} ${text} → ${to === 'crashed' ? texts.crashed : texts.role[to]}`)
     .join('; ');
-  const key = `beat ${name} 0`;
+  const key = `cause ${name}`;
   const words =
     light > 0.5
       ? ({ key, text, says, look: 'strong' } as const)
-      : ({ key: `cause ${name}`, text: causes[name], look: 'quiet' } as const);
+      : ({ key, text: causes[name], says: '', look: 'quiet' } as const);
   const sizes = { ...layout.sizes, note: layout.sizes.cause };
   return [
     { ...line, key: `arrow ${name}`, look: 'rule', opacity: usual },

@@ -22,7 +22,8 @@ function momentOf(...lines: string[]): StageMoment {
   return { trace: createTrace(run), time: end, view: { arrangement: 'roles', subject: {}, playedFrom: 0 } };
 }
 
-const litIn = (marks: readonly Mark[]) => wordsOf(marks.filter(({ key }) => key.startsWith('beat '))).join(' ');
+const litIn = (marks: readonly Mark[]) =>
+  wordsOf(marks.filter(({ key, says }) => key.startsWith('cause ') && says)).join(' ');
 
 /** The box in which each server stands. */
 function stationsIn(moment: StageMoment) {
@@ -71,7 +72,7 @@ test('the tour takes all five arrows, one after the other, and no server jumps',
     'finds the leader, or a higher term',
     'wins a majority',
   ]);
-  expect(findMotionFaults(film, move.duration, LAPTOP_STAGE).filter((fault) => fault.endsWith('jumps'))).toEqual([]);
+  expect(findMotionFaults(film, move.duration, LAPTOP_STAGE)).toEqual([]);
 });
 
 test('it is spoken with its latest change and its partition, and without logs', () => {

@@ -63,8 +63,8 @@ const marksOf = ({ view, ...moment }: StageMoment, options: SpokenOptions) =>
 const discsOf = (marks: readonly Mark[]) => marks.filter((mark) => mark.type === 'server');
 
 const subjectOf = (marks: readonly Mark[]): string[] =>
-  [/^(violation|harm)/, /^((?:beat \w+|deleted) \d+)/, /^(verdict)/, /^((?:tally|claim) \w+)/].flatMap((pattern) =>
-    sentencesOf(marks, pattern),
+  [/^(violation|harm)/, /^((?:beat \w+|deleted) \d+)/, /^(cause \w+)/, /^(verdict)/, /^((?:tally|claim) \w+)/].flatMap(
+    (pattern) => sentencesOf(marks, pattern),
   );
 
 /** What is said of its disc, and what else stands at it. */

@@ -37,7 +37,8 @@ export function framingOf(
   const [left = 0, right = 0] = extent(boxes.flatMap(({ x, width }) => [x, x + width]));
   const [top = 0, bottom = 0] = extent(boxes.flatMap(({ y, height }) => [y, y + height]));
   const below = note === null ? 0 : 2 * (size.height - note.y);
-  const verdict = scene.shows('verdicts') || subject.claim !== undefined ? WIDTH_OF_VERDICT * sizes.note : 0;
+  const hasClaim = subject.claim !== undefined || (!isPart && Boolean(view.room?.claims.length));
+  const verdict = scene.shows('verdicts') || hasClaim ? WIDTH_OF_VERDICT * sizes.note : 0;
   const fit = Math.min(
     size.width / Math.max(verdict, right - left + 2 * PADDING),
     size.height / (bottom - top + below + 2 * PADDING),

@@ -112,7 +112,8 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
   const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
   const claimsOfScene = (view.subject && view.room?.claims) ?? [];
   const strips = Math.max(
-    ...[scene.subject.claim ?? [], claimsOfScene].flat().map((claim) => stripsOfClaim(scene, claim)),
+    scene.subject.claim === undefined ? 0 : stripsOfClaim(scene.subject.claim) + Number(countsHalves(scene)),
+    ...claimsOfScene.map(stripsOfClaim),
     !scene.shows('tallies') ? 0 : changesMembers || hasRoomForRivals ? 2 : 1,
     changesMembers && claimsOfScene.some(({ type }) => type === 'members') ? 2 : 0,
   );
@@ -161,14 +162,15 @@ function widthOfValues(scene: StageInstant, labels: readonly string[], values: n
   return widest([...labels, '99'].map((label) => (isBare ? label : texts.holds([label]))));
 }
 
-function stripsOfClaim({ frame }: StageInstant, claim: StepClaim): number {
-  if (claim.type === 'lastEntries') return 0;
-  if (claim.type !== 'members') return claim.type === 'copies' ? 1 : claim.of.length;
-  // The claim may be that of a later step, about a server that has yet to join.
-  const { configuration, log } = frame.servers[claim.of[0] - 1] ?? frame.servers[0];
+const stripsOfClaim = (claim: StepClaim): number =>
+  claim.type === 'lastEntries' ? 0 : claim.type === 'copies' ? 1 : claim.of.length;
+
+/** Whether the step counts the members of a joint configuration, whose second half needs a strip of its own. */
+function countsHalves({ subject: { claim }, frame }: StageInstant): boolean {
+  if (claim?.type !== 'members') return false;
+  const { configuration, log } = frame.servers[claim.of[0] - 1];
   const command = typeof claim.count === 'number' ? entryAtIndex(log, claim.count)?.command : undefined;
-  const { next } = command?.type === 'configuration' ? command.configuration : configuration;
-  return claim.of.length + Number(next !== null);
+  return (command?.type === 'configuration' ? command.configuration : configuration).next !== null;
 }
 
 /** All that a server's caption may say, but for its role, which the disc shows. */

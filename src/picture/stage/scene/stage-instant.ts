@@ -101,7 +101,7 @@ export class StageInstant {
     const full: StageView = {
       ...view,
       without: without?.filter((part) => !room.parts.includes(part)),
-      subject: { ...subject, ...room.subject, claim: subject.claim ?? room.claims[0] },
+      subject: { ...subject, ...room.subject },
       you: you ?? room.you,
       isVeiled: false,
     };

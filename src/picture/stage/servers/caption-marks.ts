@@ -102,11 +102,13 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
     parts: [{ key: `${name} ${id}`, text, look, font }],
     rank,
   });
-  // Beside a beat, "You" would read as a part of it: "refuses You".
+  // Beside the beat that a step ends with, "You" would read as a part of it: "refuses You".
   const own = [
     say(
       'you',
-      view.you === id && !hasBeat && !isYouAtLeft(scene, id) ? texts.verdicts.you : '',
+      view.you === id && beatStatement(scene.atEnd(), id, 0) === null && !isYouAtLeft(scene, id)
+        ? texts.verdicts.you
+        : '',
       'strong',
       RANK.own,
       layout.sizes.word,

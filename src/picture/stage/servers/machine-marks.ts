@@ -97,10 +97,10 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
     box,
     ...(isWrong ? [{ ...box, key: `harm machine ${id}`, look: 'broken' } as const] : []),
     { ...arrow, key: `apply ${id}`, look: 'rule', opacity: 1 },
-    { ...arrow, key: `apply ${id} taken`, look: 'taken', opacity: light },
+    { ...arrow, key: `apply ${id} taken ${word}`, look: 'taken', opacity: light },
     {
       ...textMark(
-        { key: `beat applies ${id}`, text: verb, says, look: 'strong' },
+        { key: `beat applies ${id} ${word}`, text: verb, says, look: 'strong' },
         (a.x + b.x) / 2,
         y - Math.max(sizes.line, height * 0.31 + sizes.cause * 0.6),
         sizes.cause,
