@@ -52,7 +52,7 @@ export const faqTexts = {
     ask: 'The leader died, a majority runs, and nobody is elected. Why?',
     answer:
       'Running is not enough: the survivors must reach each other, which nothing tested while they only talked to the leader. Check their addresses and firewalls first. Then check that they are a majority of all configured members, dead ones included, and that votes return before the election timeout, even while a call to the dead server hangs. If all that holds, suspect how your code compares logs or restarts its timer.',
-    tryIt: 'Cut the link between the two survivors, and let them run. What happens to their terms?',
+    tryIt: 'Take over before the last step, and let the two survivors run. What happens to their terms?',
     also: 'no re-election after killing the leader, remaining two nodes cannot elect a leader, no failover, followers stay candidates after the leader is stopped, no leader although quorum is alive',
   },
   'short-timeouts': {
