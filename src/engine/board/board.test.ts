@@ -52,7 +52,11 @@ const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, in
     3,
     'S3 asks for term 2, but S2 refuses: its own log is longer.',
   ],
-  half: ['“tea” was committed, and is lost.', 2, 'S1 copies “tea” to S2. Confirmed to it: two of four, no majority.'],
+  half: [
+    '“tea” was committed, and is lost.',
+    2,
+    'S1 copies “tea” to S2. Confirmed in this term: two of four, no majority.',
+  ],
   'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
   'old-leader': ['“tea” was committed, and is lost.', 3, 'S3 refuses S1, and tells it of term 2: S1 steps down.'],
   'last-term-only': [

@@ -47,7 +47,7 @@ function waitOf({ waits }: Replication): string {
   if (waits === null) return '';
   if (waits.type === 'unaware') return ` It does not know yet that ${quoted(waits.word, 'this entry')} is committed.`;
   if (waits.type === 'oldTerm') return ' It waits: an entry of an older term is not committed by counting copies.';
-  return ` Confirmed to it: ${share(waits.copies, waits.of)}, no majority.`;
+  return ` Confirmed in this term: ${share(waits.copies, waits.of)}, no majority.`;
 }
 
 function outcome(what: MoveOutcome): string {

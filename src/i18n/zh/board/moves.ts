@@ -44,7 +44,7 @@ function waitOf({ waits }: Replication): string {
   if (waits === null) return '';
   if (waits.type === 'unaware') return `它还不知道${quoted(waits.word, '这个条目')}已经提交。`;
   if (waits.type === 'oldTerm') return '它先不提交：旧任期的条目不能靠数副本提交。';
-  return `${number(waits.of)}个里只有${number(waits.copies)}个向它确认过，不够多数派。`;
+  return `${number(waits.of)}个里只有${number(waits.copies)}个在本任期确认过，不够多数派。`;
 }
 
 function outcome(what: MoveOutcome): string {
