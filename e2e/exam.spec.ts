@@ -50,7 +50,7 @@ test('on a phone, a quiz has its answers in sight, and the logs are there in wor
   await page.setViewportSize({ width: 390, height: 700 });
   await page.goto('./#quiz=short-log.99');
   await expect(answersIn(page).last()).toBeInViewport({ ratio: 1 });
-  await expect(page.getByText(/^Log of S2: .*Entry 3, term 1: y←2\. S2: \d+ ms left$/)).toBeAttached();
+  await expect(page.getByText(/^Log of S2: .*Entry 3, term 1: milk\. S2: \d+ ms left$/)).toBeAttached();
 });
 
 test('on a small phone, an exercise opens with its answers in sight', async ({ page }) => {

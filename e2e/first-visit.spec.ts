@@ -116,7 +116,7 @@ test('while the first page is read, the tour is fetched, and needs no compiler',
 test('a first visit has the fonts before the scripts', async ({ page }) => {
   const release = await holdScripts(page);
   await page.goto('./', { waitUntil: 'commit' });
-  await expect(page.locator('h1')).toHaveCSS('font-family', /^"Source (Sans 3|Serif 4)",/);
+  await expect(page.locator('h1')).toHaveCSS('font-family', /^"Raftarium Arrows", "Source Serif 4",/);
   const loaded = () =>
     page.evaluate(() => [...document.fonts].flatMap(({ family, status }) => (status === 'loaded' ? family : [])));
   await expect.poll(loaded).toEqual(expect.arrayContaining(['Source Sans 3', 'Source Serif 4']));
@@ -329,7 +329,7 @@ test('from page to page nothing is lost', async ({ page }) => {
   await expect.poll(() => page.url()).toContain('#run=');
   const address = page.url();
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft, one idea at a time');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('How servers agree');
 
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Search' }).fill('split brain');
