@@ -86,6 +86,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     veil: { note: () => '', unknown: '?', restUnknown: '?' },
     doneYetLost: '✓ → ✕',
     lost: `${committed} ✕`,
+    deletedCopy: `${committed} ✕`,
     stalls: { noLeader: `${leader} ✕`, clientWaits: `${client} …`, noCommit: `${committed} ✕` },
     beats: {
       leads: leader,
