@@ -95,8 +95,9 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
   const fourth = await practise(page, laterTermWins);
   expect([third[0].isRight, fourth[0].isRight]).toEqual([true, true]);
   expect(fourth[0].request).not.toBe(third[0].request);
-  await beginDay(page, 5, '#practise');
-  await expect(page.getByRole('heading', { name: 'Nothing to practise today.' })).toBeVisible();
+  // Only the puzzle that she keeps putting off is left.
+  await beginDay(page, 5, '#learn');
+  expect(await practise(page, laterTermWins)).toEqual([]);
 });
 
 test('she explains a part, marks her own answer, and takes it to another device', async ({ page }) => {

@@ -38,7 +38,9 @@ export function useLocalizedResource<Value>(
       isWanted = false;
     };
   }, [source, language, id, tries, isHere]);
-  const data = now ?? (last.current?.source === source && last.current.id === id ? last.current.data : undefined);
+  const earlier = last.current?.source === source && last.current.id === id ? last.current.data : undefined;
+  // Not `??`: a resource may be null.
+  const data = isHere ? now : earlier;
   return {
     data: data === undefined ? undefined : withProtocolTextOverrides(texts, source, data),
     failed,
