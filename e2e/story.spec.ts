@@ -362,6 +362,8 @@ test('axe finds nothing on the first page, in the list and in the story in any t
     '#story=where-raft-stands&cue=paxos-cut',
     '#story=where-raft-stands&cue=raft-stays',
   ]) {
+    // Or the page before, which stays while this one loads, would pass for it.
+    await page.goto('about:blank');
     await goTo(page, hash);
     const stepId = /cue=(.+)/.exec(hash)?.[1];
     await expect(stepId === undefined ? page.getByRole('heading', { level: 1 }) : caption(page)).toBeVisible();

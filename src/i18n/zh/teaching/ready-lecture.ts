@@ -44,7 +44,7 @@ export const readyLectureTexts: typeof english = {
     'tour-2/steps-back': 'S2 把 nextIndex 减一，S1 在条目 2 上又拒绝了。第三次，注明的是条目 1。',
     'tour-2/turn-delete': '换个例子。你是 S3。“{word}”作为条目 3 发来，你的条目 2 通过了检查。',
     'tour-2/longest-again': '换个例子：S2 提交了你的词，随后宕机。S1 的日志更长，它能当选吗？',
-    'tour-2/length': '可见末尾任期更大的日志**更新**。只有末尾任期相同，才比长短。',
+    'tour-2/length': '可见两份日志谁**较新**，先看末尾任期。只有末尾任期相同，才比长短。',
     'tour-2/restriction': '接着 S3 超时，S1 投了它一票。有了这条**选举限制**，你的词保住了。',
     'tour-2/turn-vote': '换个例子。你是 S3，S2 在任期 3 向你拉票。',
     'tour-2/on-majority': 'Raft 的领导者只清点自己的新条目有几份副本。为什么？关掉这条规则试试。',
