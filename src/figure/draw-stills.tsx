@@ -10,7 +10,7 @@ import { type Box, boxAround, estimateTextWidth, type Size } from '../picture/pr
 import { describeInLines } from '../picture/stage/describe-marks';
 import { stagePicture } from '../picture/stage/stage-picture';
 import type { StageTexts } from '../picture/stage/stage-types';
-import type { StageMoment, StageMove } from '../picture/stage/stage-view';
+import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
 import { stageHeightOf, USUAL_WIDTH } from './figure-content';
 import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
 
@@ -21,7 +21,7 @@ export interface Still extends StageMoment {
   /** Written above it. */
   readonly warning?: string;
   /** In a film: how far it has come from the still before. */
-  readonly move?: StageMove | null;
+  readonly animation?: StageAnimation | null;
 }
 
 export interface DrawingOptions {
@@ -87,9 +87,9 @@ const warningAt = (x: number, y: number, { warning }: Still) =>
 /** @param moreHeight beyond that of a figure */
 export function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions, moreHeight = 0) {
   const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
-  const view = still.sentence || still.move !== undefined ? still.view : { ...still.view, subject: undefined };
+  const view = still.sentence || still.animation !== undefined ? still.view : { ...still.view, subject: undefined };
   const drawn = { ...still, view };
-  const { marks, cuts } = stagePicture(drawn, still.move ?? null, {
+  const { marks, cuts } = stagePicture(drawn, still.animation ?? null, {
     size: { width, height },
     texts,
     broken: still.broken,

@@ -49,9 +49,9 @@ test('a step plays, and then the figure is idle', () => {
   expect(isIdle()).toBe(true);
   player.next();
   run(1);
-  expect([player.picture().move === null, leaders()]).toEqual([false, []]);
+  expect([player.picture().animation === null, leaders()]).toEqual([false, []]);
   run();
-  expect([player.picture().move, leaders(), isIdle()]).toEqual([null, [1], true]);
+  expect([player.picture().animation, leaders(), isIdle()]).toEqual([null, [1], true]);
 });
 
 test('with reduced motion a step fades in', () => {
@@ -64,7 +64,7 @@ test('out of sight, prose puts a figure at its step without a move', () => {
   const { player, leaders } = figureOf(STEPS);
   player.setSeen(false);
   player.playStep(1);
-  expect([leaders(), player.picture().move]).toEqual([[1], null]);
+  expect([leaders(), player.picture().animation]).toEqual([[1], null]);
 });
 
 test('a loop begins again, and does nothing while it is paused or out of sight', () => {

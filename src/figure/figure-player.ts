@@ -1,11 +1,11 @@
 /** Plays one figure: its author's steps, their loop, and what the reader does. It touches no page until it is seen. */
 import type { Lesson, ScenarioError } from '../engine/scenario-text';
-import type { StageMoment, StageMove } from '../picture/stage/stage-view';
+import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
 import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
 import { toldStepIndex } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
-import { stageMoveOf, viewOfStep } from '../steps/step-stage';
+import { stageAnimationOf, viewOfStep } from '../steps/step-stage';
 import { narratedStep, sequelOf } from '../steps/turns';
 import { stepsOfFigure, wordsOf } from './figure-content';
 import { stepAfterAction } from './reader-action';
@@ -23,7 +23,10 @@ export interface FigureState {
   readonly refusal: ScenarioError | null;
 }
 
-export type FigurePicture = StageMoment & { readonly move: StageMove | null; readonly reducedMotion: boolean };
+export type FigurePicture = StageMoment & {
+  readonly animation: StageAnimation | null;
+  readonly reducedMotion: boolean;
+};
 
 export type FigureEnvironment = Omit<StandaloneEnvironment, 'isHidden' | 'onVisibility'>;
 
@@ -77,8 +80,14 @@ export class FigurePlayer {
     const { time, motion } = progress.getSnapshot();
     const trace = this.playback.trace();
     const view = viewOfStep(motion?.to ?? this.currentState.step, steps);
-    const move = motion && stageMoveOf(motion, steps, trace);
-    this.currentPicture = { trace, time, view, move, reducedMotion: move !== null && this.playback.isMotionReduced() };
+    const animation = motion && stageAnimationOf(motion, steps, trace);
+    this.currentPicture = {
+      trace,
+      time,
+      view,
+      animation,
+      reducedMotion: animation !== null && this.playback.isMotionReduced(),
+    };
     return this.currentPicture;
   };
 
@@ -125,7 +134,7 @@ export class FigurePlayer {
     else if (index > 0) this.player.next();
   }
 
-  /** A loop that is paused stops in the middle of its move. */
+  /** A loop that is paused stops in the middle of its animation. */
   setLooping(isLooping: boolean, isFrozen = !isLooping): void {
     if (isLooping) this.reset();
     this.isFrozen = isFrozen;

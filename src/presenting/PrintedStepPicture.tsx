@@ -5,7 +5,7 @@ import { protocolIdOf } from '../engine/protocols/kit-registry';
 import { useTexts } from '../i18n';
 import { StageDrawing, type StageProps } from '../picture/stage/Stage';
 import { type StepMotion, showsStage } from '../steps/step';
-import { ruleOffNoteOf, stageMoveOf, stillOfStep } from '../steps/step-stage';
+import { ruleOffNoteOf, stageAnimationOf, stillOfStep } from '../steps/step-stage';
 import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
 import type { SlideStep } from './plan/lecture-plan';
@@ -19,7 +19,7 @@ const Results = lazy(async () => ({
 }));
 
 /** A still of the stage, or a frame of a film. */
-export type StepStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'move' | 'groups'>;
+export type StepStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'animation' | 'groups'>;
 
 interface PrintedStepPictureProps {
   readonly step: SlideStep;
@@ -71,7 +71,7 @@ const NOTE_HEIGHT = 18;
 
 /**
  * @param steps those of the whole lecture
- * @param motion how far the move to the step has come, in a film
+ * @param motion how far the animation to the step has come, in a film
  */
 export function stillOfSlide(
   step: SlideStep,
@@ -79,5 +79,5 @@ export function stillOfSlide(
   motion?: StepMotion<SlideStep> | null,
 ): StepStill {
   const still = { ...stillOfStep(motion?.to ?? step, steps), time: step.time };
-  return { ...still, move: motion && stageMoveOf(motion, steps, still.trace) };
+  return { ...still, animation: motion && stageAnimationOf(motion, steps, still.trace) };
 }

@@ -37,7 +37,7 @@ test('a question keeps the entries and servers of the step before it, but no ver
   expect([told, asking].map((marks) => marks.some(({ key }) => key.startsWith('verdict')))).toEqual([true, false]);
 });
 
-test('a later scene that begins with a move opens with the title of its part', () => {
+test('a later scene that begins with an animation opens with the title of its part', () => {
   const steps = stepsOf('# A\nservers 3\n> One.\nscene\n## B\nservers 5\n> Two.\nname two\ncrash S1');
   expect(steps.map(({ id, number, part, sentence }) => [id, number, part, sentence.text])).toEqual([
     ['1', 1, undefined, 'One.'],

@@ -5,9 +5,9 @@ import type { AnyRun } from '../engine/sim';
 import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { storePlayback } from '../store/playback/store-playback';
-import { planMove, sampleMove } from './move';
 import { createStandalonePlayback } from './standalone-playback';
 import { toldStepIndex } from './step';
+import { planAnimation, sampleAnimation } from './step-animation';
 import { createStepPlayer, pressNext, type StepPlayer, type StepPlayerOptions } from './step-player';
 
 let page: ReturnType<typeof createFakeEnvironment>['page'];
@@ -71,7 +71,7 @@ describe('next', () => {
     expect(player.next()).toBe(false);
   });
 
-  it('only finishes the move when a reader presses during it', () => {
+  it('only finishes the animation when a reader presses during it', () => {
     pressNext(player);
     expect(pressNext(player)).toBe(true);
     pass(6000);
@@ -177,7 +177,7 @@ it('notifies listeners until it is disposed', () => {
   expect(store.getState().playback.playing).toBe(false);
 });
 
-/** The phases that the player reports during the next move, each listed once. */
+/** The phases that the player reports during the next animation, each listed once. */
 function phasesOf(watched: StepPlayer): string[] {
   const phases = new Set<string>();
   watched.progress.subscribe(() => {
@@ -208,13 +208,13 @@ it('has a lead and a settle between two runs', () => {
   expect(own.getState().session.run.seed).toBe(5);
 });
 
-it('shows what sampling the move gives', () => {
-  const move = planMove(player.steps[0], player.steps[1]);
+it('shows what sampling the animation gives', () => {
+  const animation = planAnimation(player.steps[0], player.steps[1]);
   player.next();
-  for (let elapsed = 50; elapsed < move.arrival; elapsed += 50) {
+  for (let elapsed = 50; elapsed < animation.arrival; elapsed += 50) {
     page.pass(50);
-    expect(player.progress.getSnapshot()).toEqual(sampleMove(move, elapsed));
-    expect(store.time()).toBe(sampleMove(move, elapsed).time);
+    expect(player.progress.getSnapshot()).toEqual(sampleAnimation(animation, elapsed));
+    expect(store.time()).toBe(sampleAnimation(animation, elapsed).time);
   }
 });
 
@@ -233,7 +233,7 @@ it('goes on after a pause, and forgets its request on arrival', () => {
   expect(store.time()).toBeGreaterThan(positions[1].time);
 });
 
-it('makes the move of another window, and leaves the arrival to it', () => {
+it('makes the animation of another window, and leaves the arrival to it', () => {
   const follower = createChapterPlayer(store, chapter, positions, { drivesPlayback: () => false });
   follower.follow({ index: 0, goal: 1 });
   expect(store.getState().playback.playing).toBe(false);
@@ -245,7 +245,7 @@ it('makes the move of another window, and leaves the arrival to it', () => {
   expect(store.time()).toBe(positions[1].time);
   store.pause();
   follower.follow({ index: 1, goal: null });
-  const { arrival, settling, duration } = planMove(follower.steps[0], follower.steps[1]);
+  const { arrival, settling, duration } = planAnimation(follower.steps[0], follower.steps[1]);
   pass((settling + duration) / 2 - arrival);
   expect(follower.progress.getSnapshot().motion?.settle).toBeCloseTo(0.5, 1);
 });

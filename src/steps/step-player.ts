@@ -1,7 +1,6 @@
 /** Goes through steps: plays to the next, and rewinds to the previous. */
 import { MILLISECOND } from '../engine/sim';
 import { clamp } from '../engine/utils';
-import { elapsedAt, type Move, planCut, planMove, planRewind, sampleMove } from './move';
 import {
   type Step,
   type StepPlayback,
@@ -11,6 +10,7 @@ import {
   type TurnState,
   toldStepIndex,
 } from './step';
+import { elapsedAt, planAnimation, planCut, planRewind, type StepAnimation, sampleAnimation } from './step-animation';
 import { isSameTurn } from './step-position';
 import { isTurnAt, sequelOf, stepsInTurn, turnAfterChoice } from './turns';
 
@@ -27,19 +27,19 @@ export interface StepPlayer<S extends Step = Step> {
     getSnapshot(): StepProgress<S>;
     subscribe(listener: () => void): () => void;
   };
-  /** Plays to the next step. A move to a later step is finished first, so two presses are two steps. Returns false at the end. */
+  /** Plays to the next step. An animation to a later step is finished first, so two presses are two steps. Returns false at the end. */
   next(): boolean;
   /** Plays an option of the turn that is asked. Next plays the right one, or takes a wrong one back. */
   choose(option: number): void;
-  /** Ends a move at the later of its two steps. */
+  /** Ends an animation at the later of its two steps. */
   finish(): void;
-  /** Rewinds to the previous step. A move to an earlier step is finished first. Returns false at the start. */
+  /** Rewinds to the previous step. An animation to an earlier step is finished first. Returns false at the start. */
   back(): boolean;
   /** Plays the way to the current step once more. */
   again(): void;
   /** Cuts to a step, as it is in this state of its turn. */
   goTo(index: number, turn?: TurnState): void;
-  /** Makes the move that another window has made. That window also sends its run and time. */
+  /** Plays the animation that another window has begun. That window also sends its run and time. */
   follow(position: StepPosition): void;
   /** Takes the position of another player on the same playback, which does the moving. */
   mirror(position: StepPosition): void;
@@ -60,7 +60,7 @@ export interface StepPlayerOptions {
 }
 
 /**
- * What a reader's press on Next does. During a move it only finishes that move, so no question passes unseen.
+ * What a reader's press on Next does. During an animation it only finishes that animation, so no question passes unseen.
  *
  * @param isEnd the reader leaves the steps here, although more follow
  */
@@ -83,8 +83,8 @@ export function createStepPlayer<S extends Step>(
   if (first !== null) playback.show(steps[first]);
   let position: StepPosition = { index: first ?? stepIndexAt(steps, 0, playback.time()), goal: null };
   let progress: StepProgress<S> = { time: playback.time(), motion: null };
-  let move: Move<S> | null = null;
-  /** Real milliseconds since the move began. */
+  let animation: StepAnimation<S> | null = null;
+  /** Real milliseconds since the animation began. */
   let elapsed = 0;
   let stopAnimation = () => {};
   let withdrawPlayRequest = () => {};
@@ -98,24 +98,24 @@ export function createStepPlayer<S extends Step>(
     for (const listener of onPosition) listener(isOwn);
   };
   const publish = (time = playback.time()) => {
-    const motion = move === null ? null : sampleMove(move, elapsed).motion;
+    const motion = animation === null ? null : sampleAnimation(animation, elapsed).motion;
     if (motion === null && progress.motion === null && time === progress.time) return;
     progress = { time, motion };
     for (const listener of onProgress) listener();
   };
   /**
-   * Starts a move at this many milliseconds; null ends it. Virtual time is frozen in lead and settle, so they need no
+   * Starts an animation at this many milliseconds; null ends it. Virtual time is frozen in lead and settle, so they need no
    * playback.
    */
-  const enter = (next: Move<S> | null, at = 0) => {
+  const enter = (next: StepAnimation<S> | null, at = 0) => {
     stopAnimation();
     withdrawPlayRequest();
     // With reduced motion only cuts are made, in which the stage fades.
-    move = playback.isMotionReduced() && next?.segments.length ? null : next;
+    animation = playback.isMotionReduced() && next?.segments.length ? null : next;
     elapsed = at;
     publish();
-    if (move === null) return;
-    const end = at < move.departure && move.segments.length > 0 ? move.departure : move.duration;
+    if (animation === null) return;
+    const end = at < animation.departure && animation.segments.length > 0 ? animation.departure : animation.duration;
     stopAnimation = playback.animate((passed) => {
       if (elapsed >= end) return false;
       elapsed = Math.min(end, elapsed + passed);
@@ -123,13 +123,13 @@ export function createStepPlayer<S extends Step>(
       return elapsed < end;
     });
   };
-  const arrive = (index: number, next: Move<S> | null = null, at = 0) => {
+  const arrive = (index: number, next: StepAnimation<S> | null = null, at = 0) => {
     withdrawPlayRequest();
     playback.show(steps[index]);
     enter(next, at);
     set({ index, goal: null });
   };
-  const setPlayRequest = (next: Move<S>, goal: number, choosesRate: boolean) => {
+  const setPlayRequest = (next: StepAnimation<S>, goal: number, choosesRate: boolean) => {
     const { start, to, departure, arrival } = next;
     const backwards = to.time < start;
     const rate = (to.time - start) / MILLISECOND / (arrival - departure);
@@ -143,25 +143,25 @@ export function createStepPlayer<S extends Step>(
       drivesPlayback,
       onArrive: () => arrive(goal, next, arrival),
       pace: (passed) => {
-        if (move === null) return (backwards ? -passed : passed) * MILLISECOND;
+        if (animation === null) return (backwards ? -passed : passed) * MILLISECOND;
         catchUp(next);
         if (elapsed < departure || elapsed >= arrival) return 0;
         elapsed = Math.min(arrival, elapsed + passed);
-        publish(elapsed < arrival ? sampleMove(next, elapsed).time : to.time);
+        publish(elapsed < arrival ? sampleAnimation(next, elapsed).time : to.time);
         return progress.time - playback.time();
       },
     });
   };
   /** Goes on from wherever somebody else has put the play head. */
-  const catchUp = (current: Move<S>) => {
+  const catchUp = (current: StepAnimation<S>) => {
     const time = playback.time();
     if (time === progress.time) return;
     if (time !== current.start || elapsed > current.departure) elapsed = elapsedAt(current, time);
     publish();
   };
-  const planTo = (goal: number, plan: typeof planMove) =>
+  const planTo = (goal: number, plan: typeof planAnimation) =>
     plan(steps[position.index], steps[goal], playback.isOnStage(steps[goal].run) ? playback.time() : null);
-  const go = (goal: number, plan: typeof planMove) => {
+  const go = (goal: number, plan: typeof planAnimation) => {
     const next = playback.isMotionReduced() ? planCut(steps[position.index], steps[goal]) : planTo(goal, plan);
     if (next.segments.length === 0) return arrive(goal, next);
     playback.turnTo?.(next.to);
@@ -179,7 +179,7 @@ export function createStepPlayer<S extends Step>(
     const { index, goal } = position;
     const time = playback.time();
     const isOnStage = playback.isOnStage(steps[goal ?? index].run);
-    if (goal !== null && move !== null) catchUp(move);
+    if (goal !== null && animation !== null) catchUp(animation);
     if (time !== progress.time) publish();
     if (!drivesPlayback()) return;
     if (goal !== null && !isOnStage) {
@@ -212,7 +212,7 @@ export function createStepPlayer<S extends Step>(
     const sequel = sequelOf(steps, position);
     if (turn === undefined || sequel === null) return false;
     if (sequel === 'takeBack') go(turn.index, planRewind);
-    else cutTo(turn.index + (sequel === 'recap' ? 1 : 0), { ...turn, stage: sequel, tried: [], isMissed: false });
+    else cutTo(turn.index + (sequel === 'recap' ? 1 : 0), { ...turn, phase: sequel, tried: [], isMissed: false });
     return true;
   };
   const stopListening = playback.subscribeTime(look);
@@ -237,7 +237,7 @@ export function createStepPlayer<S extends Step>(
       const told = toldStepIndex(position);
       // A lesson in another language stores other words, so its run differs.
       const changesRun = playback.isOnStage(before[told].run) && steps[told]?.run !== before[told].run;
-      if (changesRun || move !== null) arrive(within(told));
+      if (changesRun || animation !== null) arrive(within(told));
       else set(limited(position), false);
     },
     position: () => position,
@@ -251,13 +251,13 @@ export function createStepPlayer<S extends Step>(
       if (turn !== undefined && position.index < turn.index) setTurn(undefined);
       leaveDetour();
       const to = position.index + (side() < 0 ? 0 : 1);
-      if (to < steps.length) go(to, planMove);
+      if (to < steps.length) go(to, planAnimation);
       return to < steps.length || goal !== null;
     },
     choose: (option) => {
       if (position.goal !== null || !isTurnAt(steps, position.index)) return;
       switchRun(turnAfterChoice(steps, position, option));
-      go(position.index + 1, planMove);
+      go(position.index + 1, planAnimation);
     },
     back: () => {
       const { index, goal } = position;
@@ -272,7 +272,7 @@ export function createStepPlayer<S extends Step>(
       leaveDetour();
       const index = toldStepIndex(position);
       arrive(Math.max(0, index - 1));
-      if (index > 0) go(index, planMove);
+      if (index > 0) go(index, planAnimation);
     },
     goTo: cutTo,
     follow: (sent) => {
@@ -281,12 +281,12 @@ export function createStepPlayer<S extends Step>(
       const from = steps[index];
       setTurn(sent.turn);
       if (next.goal === null) {
-        if (next.index === goal) enter(move, move?.arrival);
+        if (next.index === goal) enter(animation, animation?.arrival);
         else if (next.index !== index) enter(planCut(from, steps[next.index]));
         else if (goal !== null) enter(null);
       } else if (next.goal !== goal) {
         position = next;
-        const planned = planTo(next.goal, steps[next.goal].time < playback.time() ? planRewind : planMove);
+        const planned = planTo(next.goal, steps[next.goal].time < playback.time() ? planRewind : planAnimation);
         if (planned.segments.length > 0) setPlayRequest(planned, next.goal, false);
         else enter(null);
       }

@@ -1,4 +1,4 @@
-/** What the stage shows of a step, and of the move to it. */
+/** What the stage shows of a step, and of the animation to it. */
 
 import type { Entry } from '../engine/cluster-model';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
@@ -8,7 +8,7 @@ import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import { logCommandLabel } from '../picture/logs/entry-labels';
 import type { StageTexts } from '../picture/stage/stage-types';
-import type { SceneRoom, StageMoment, StageMove, StageView } from '../picture/stage/stage-view';
+import type { SceneRoom, StageAnimation, StageMoment, StageView } from '../picture/stage/stage-view';
 import { type Step, type StepMotion, type StepPicture, showsStage } from './step';
 
 /** The length of the longest log up to an instant. */
@@ -156,11 +156,11 @@ export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => 
 });
 
 /** @param trace that of the step which is being played to */
-export function stageMoveOf(
+export function stageAnimationOf(
   { to, lead, settle, hold, ...motion }: StepMotion,
   steps: readonly Step[],
   trace: Trace,
-): StageMove {
+): StageAnimation {
   // A step of words has no picture that could turn into this one.
   const from = motion.from.heading === undefined ? motion.from : to;
   const isSameRun = from.run === to.run && (from.group ?? 1) === (to.group ?? 1);

@@ -39,7 +39,7 @@ export interface StepTurn {
 export interface TurnState {
   /** Of the step that asks. */
   readonly index: number;
-  readonly stage: 'first' | 'second' | 'recap';
+  readonly phase: 'first' | 'second' | 'recap';
   /** The options of this case that were chosen, the latest last. */
   readonly tried: readonly number[];
   /** One of them was wrong. */
@@ -149,10 +149,10 @@ export interface StepPosition {
   readonly turn?: TurnState;
 }
 
-/** The step whose sentence is shown: during a move, the one that it leads to. */
+/** The step whose sentence is shown: during an animation, the one that it leads to. */
 export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
 
-/** How far a move between two steps has come, besides its time. */
+/** How far an animation between two steps has come, besides its time. */
 export interface StepMotion<S extends Step = Step> {
   readonly from: S;
   readonly to: S;

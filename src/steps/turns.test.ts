@@ -46,9 +46,9 @@ function begin(steps = STEPS): void {
   player = createStepPlayer(storePlayback(store), steps, { first: 1 });
 }
 
-/** The sentence and the roles on stage once a move has ended. */
-function after(move: () => unknown): string {
-  move();
+/** The sentence and the roles on stage once an animation has ended. */
+function after(animation: () => unknown): string {
+  animation();
   while (player.position().goal !== null) page.pass(100);
   const { roles } = clusterFacts(store.getState().session.run as Run, store.time());
   return `${player.steps[player.position().index].sentence.text} ${roles}`;
@@ -82,7 +82,7 @@ test('a wrong choice is played and taken back, and gets the second case', () => 
   expect(player.steps.map(({ id }) => id)).toEqual(STEPS.map(({ id }) => id));
 });
 
-test('a choice is played as a move, on one run', () => {
+test('a choice is played as an animation, on one run', () => {
   player.choose(0);
   const { motion } = player.progress.getSnapshot();
   expect(player.position().goal).toBe(2);

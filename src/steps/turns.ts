@@ -2,8 +2,8 @@
 import type { Step, StepPair, StepPosition, TurnState } from './step';
 
 /** The question and the answer of the case that is being played. */
-function caseOf(steps: readonly Step[], { index, stage }: TurnState): StepPair {
-  const second = stage === 'second' ? steps[index].question?.turn?.secondCase : undefined;
+function caseOf(steps: readonly Step[], { index, phase }: TurnState): StepPair {
+  const second = phase === 'second' ? steps[index].question?.turn?.secondCase : undefined;
   return second ?? [steps[index], steps[index + 1]];
 }
 
@@ -39,8 +39,8 @@ export function stepsBehindTurn(steps: readonly Step[], index: number) {
       index: index + 1,
       turn: { ...turn, tried: [Number(option)], isMissed: true, detour: Number(option) },
     }));
-  const first: TurnState = { index, stage: 'first', tried: [], isMissed: false, detour: null };
-  const turn: TurnState = { ...first, stage: 'second' };
+  const first: TurnState = { index, phase: 'first', tried: [], isMissed: false, detour: null };
+  const turn: TurnState = { ...first, phase: 'second' };
   const ofSecond = second && [
     ...second.map((step, i) => ({ step, index: index + i, turn })),
     ...detoursOf(second[0], turn),
@@ -50,7 +50,7 @@ export function stepsBehindTurn(steps: readonly Step[], index: number) {
 
 /** @param steps as they are on stage */
 export function turnAfterChoice(steps: readonly Step[], { index, turn }: StepPosition, option: number): TurnState {
-  const before = turn?.index === index ? turn : ({ index, stage: 'first', tried: [], isMissed: false } as const);
+  const before = turn?.index === index ? turn : ({ index, phase: 'first', tried: [], isMissed: false } as const);
   const isRight = steps[index].question?.options[option]?.correct === true;
   return {
     ...before,
@@ -70,8 +70,8 @@ export function sequelOf(steps: readonly Step[], { index, goal, turn }: StepPosi
   if (turn === undefined || (goal ?? index) !== turn.index + 1) return null;
   if (turn.detour !== null) return 'takeBack';
   const { secondCase, goesOn } = steps[turn.index].question?.turn ?? {};
-  if (turn.stage === 'first') return turn.isMissed && secondCase ? 'second' : null;
-  return turn.stage === 'second' && goesOn ? 'recap' : null;
+  if (turn.phase === 'first') return turn.isMissed && secondCase ? 'second' : null;
+  return turn.phase === 'second' && goesOn ? 'recap' : null;
 }
 
 /**

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react';
 import type { AnyRun } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Stage, type StageProps } from '../picture/stage/Stage';
-import type { Arrangement, StageMove, StageView } from '../picture/stage/stage-view';
+import type { Arrangement, StageAnimation, StageView } from '../picture/stage/stage-view';
 import type { Step } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
-import { pictureOfRun, stageMoveOf, viewOfStep } from '../steps/step-stage';
+import { pictureOfRun, stageAnimationOf, viewOfStep } from '../steps/step-stage';
 import { useToldStep } from '../steps/usePlayer';
 import { useAppState, useAppStore, useLatestViolation } from '../store';
 import { useReducedMotion } from './layout/document-hooks';
@@ -52,18 +52,18 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
   const view = { ...own, ...(isAway && { subject: undefined, focus: null, notice: undefined }), ...changesAt(step) };
   useShareView({ trace, view });
   const glide = useGlide(view.arrangement, !player && !reducedMotion);
-  let move: StageMove | null = null;
+  let animation: StageAnimation | null = null;
   if (player && motion !== null) {
-    const { from, ...rest } = stageMoveOf(motion, player.steps, trace);
-    move = { ...rest, from: { ...from, view: { ...from.view, ...changesAt(motion.from) } } };
+    const { from, ...rest } = stageAnimationOf(motion, player.steps, trace);
+    animation = { ...rest, from: { ...from, view: { ...from.view, ...changesAt(motion.from) } } };
   } else if (glide !== null) {
-    move = {
+    animation = {
       from: { trace, time, view: { ...view, arrangement: glide.from } },
       until: time,
       lead: glide.lead,
       settle: 1,
     };
-  } else if (!paused) move = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
+  } else if (!paused) animation = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
   return (
     <Stage
       onSelect={store.select}
@@ -71,7 +71,7 @@ export function LiveStage<S extends Step>({ player, view: changes, ...handlers }
       trace={trace}
       time={time}
       view={view}
-      move={move}
+      animation={animation}
       detail={detail}
       texts={texts}
       selection={selection}

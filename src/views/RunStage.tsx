@@ -22,13 +22,13 @@ export function RunStage({ trace, at, shift = 0, view, ...handlers }: RunStagePr
   const isPlaying = useAppState(({ playback }) => playback.playing) && at === undefined;
   const [restedAt, setRestedAt] = useState(time);
   if ((!isPlaying || time < restedAt) && time !== restedAt) setRestedAt(time);
-  const move = isPlaying ? { from: { trace, time: restedAt, view }, lead: 1, settle: 0 } : null;
+  const animation = isPlaying ? { from: { trace, time: restedAt, view }, lead: 1, settle: 0 } : null;
   return (
     <Stage
       trace={trace}
       time={time}
       view={view}
-      move={move}
+      animation={animation}
       {...handlers}
       texts={useTexts().stage}
       reducedMotion={useReducedMotion()}

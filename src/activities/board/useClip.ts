@@ -1,8 +1,8 @@
 /** Plays a few steps in a row, at the pace of a game. */
 import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
 import { clamp } from '../../engine/utils';
-import { type Move, planMove } from '../../steps/move';
 import type { Step } from '../../steps/step';
+import { planAnimation, type StepAnimation } from '../../steps/step-animation';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { useAppStore } from '../../store';
 import { storePlayback } from '../../store/playback/store-playback';
@@ -15,14 +15,14 @@ export interface Clip<S extends Step> {
   readonly isRewind?: boolean;
 }
 
-/** How long a move should take, in real milliseconds, and how much faster than in a tour it may play for that. */
+/** How long a move's animation should take, in real milliseconds, and how much faster than in a tour it may play. */
 export const MOVE_MS = 1100;
 const MOST_SPEED = 4;
 
 /** What each beat, such as a win or a commit, adds to that. */
 const BEAT_MS = 350;
 
-const speedOf = ({ duration, holds }: Move): number =>
+const speedOf = ({ duration, holds }: StepAnimation): number =>
   clamp(duration / (MOVE_MS + holds.length * BEAT_MS), 1, MOST_SPEED);
 
 /** `index` is the step that was reached last. The player is null in the first render. */
@@ -39,7 +39,7 @@ export function useClip<S extends Step>(clip: Clip<S>) {
     const goOn = () => {
       const { index, goal } = player.position();
       if (goal !== null || index === end || player.progress.getSnapshot().motion !== null) return;
-      if (!isRewind) speed = speedOf(planMove(steps[index], steps[index + 1]));
+      if (!isRewind) speed = speedOf(planAnimation(steps[index], steps[index + 1]));
       if (isRewind) player.back();
       else player.next();
     };

@@ -1,7 +1,7 @@
 /** Runs a challenge: the run stands still until the reader has answered, and then plays to the decisive moment. */
 import type { RunSegment } from '../../content/challenges/challenge-builders';
 import type { AppStore } from '../../store';
-import { createExerciseStage, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
+import { createExercisePlayer, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
 import { outcomeSteps, type PosedChallenge, questionStep } from './challenge-steps';
 
 export interface ChallengePlayer extends ExercisePlayer {
@@ -14,7 +14,7 @@ export interface ChallengePlayer extends ExercisePlayer {
 }
 
 export function createChallengePlayer(store: AppStore, posed: PosedChallenge): ChallengePlayer {
-  const { player, set, show, play } = createExerciseStage<{ phase: ExercisePhase }>(store);
+  const { player, set, show, play } = createExercisePlayer<{ phase: ExercisePhase }>(store);
   const { play: outcome } = posed.situation;
   // With the outcome among its steps, the question has the same columns.
   const ask = () => show([questionStep(posed), outcomeSteps(posed, outcome)[1]], { phase: 'predict' });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { planMove, planRewind } from '../../steps/move';
+import { planAnimation, planRewind } from '../../steps/step-animation';
 import {
   CORE_CHAPTER_IDS,
   LAPTOP_STAGE,
@@ -11,11 +11,11 @@ import {
 describe.each(STAGED_CHAPTER_IDS)('every step of %s can be followed', (id) => {
   // The quick tests play the core chapters on a laptop.
   test.runIf(!CORE_CHAPTER_IDS.includes(id))('on a laptop', async () => {
-    expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
+    expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planAnimation)).toEqual([]);
   });
 
   test('on a phone', async () => {
-    expect(await motionFaultsOfChapter(id, PHONE_STAGE, planMove)).toEqual([]);
+    expect(await motionFaultsOfChapter(id, PHONE_STAGE, planAnimation)).toEqual([]);
   });
 
   test('backwards', async () => {

@@ -7,9 +7,9 @@ import { type AnyRun, type Run, SECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHAPTER_LIST_TEXTS } from '../../i18n';
-import { planMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
 import { stepsWithWord } from '../../steps/step';
+import { planAnimation } from '../../steps/step-animation';
 import { stillsOfChapter } from '../../testing/pictures/chapter-films';
 import { runToTakeOver } from '../reader/take-over';
 import { loadTour } from './load-lesson';
@@ -28,7 +28,7 @@ test.each(TOURS)('the catalogue tells the truth about $id', async ({ id }) => {
 test.each(['en', 'zh-CN'])('in %s the first tour plays by itself in less than ten minutes', async (language) => {
   const { steps } = await loadTour(language, 'tour');
   const lengths = steps.map(
-    (step, i) => readingTimeOf(step.sentence.text) + (i === 0 ? 0 : planMove(steps[i - 1], step).duration),
+    (step, i) => readingTimeOf(step.sentence.text) + (i === 0 ? 0 : planAnimation(steps[i - 1], step).duration),
   );
   expect(lengths.reduce((sum, ms) => sum + ms)).toBeLessThan(10 * 60_000);
 });

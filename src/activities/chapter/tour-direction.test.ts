@@ -8,7 +8,7 @@ import type { Mark } from '../../picture/marks/mark-types';
 import { distance } from '../../picture/primitives/geometry';
 import { describeMarks } from '../../picture/stage/describe-marks';
 import { stagePicture } from '../../picture/stage/stage-picture';
-import { planMove } from '../../steps/move';
+import { planAnimation } from '../../steps/step-animation';
 import { stillOfStep } from '../../steps/step-stage';
 import { violationAt } from '../../steps/violation-at';
 import {
@@ -25,8 +25,8 @@ const { stage: texts } = loadAllTextsSync('en');
 async function moveTo(tour: string, id: string) {
   const steps = await stepsOfChapter(tour);
   const at = steps.findIndex((step) => step.id === id);
-  const move = planMove(steps[at - 1], steps[at]);
-  return { move, film: filmOf(move, steps, LAPTOP_STAGE) };
+  const animation = planAnimation(steps[at - 1], steps[at]);
+  return { animation, film: filmOf(animation, steps, LAPTOP_STAGE) };
 }
 
 async function spoken(tour: string, id: string) {
@@ -83,22 +83,22 @@ test.each([
   ['tour-2', 'conflict', 'deleted'],
   ['tour-3', 'joint-commits', 'committed'],
 ])('%s/%s holds still while it says "%s"', async (tour, id, word) => {
-  const { move, film } = await moveTo(tour, id);
-  const [{ begins, lasts }] = move.holds.slice(-1);
+  const { animation, film } = await moveTo(tour, id);
+  const [{ begins, lasts }] = animation.holds.slice(-1);
   expect(lasts).toBeGreaterThanOrEqual(500);
   expect(wordsOf(film(begins + lasts - 150))).toContain(word);
   expect(film(begins + lasts - 150)).toEqual(film(begins + lasts - 1));
 });
 
 test('the entry that follows a commit appears only after its beat', async () => {
-  const { move, film } = await moveTo('tour-3', 'joint-commits');
-  expect(wordsOf(film(move.settling - 1))).not.toContain('new only');
-  expect(wordsOf(film(move.duration))).toContain('new only');
+  const { animation, film } = await moveTo('tour-3', 'joint-commits');
+  expect(wordsOf(film(animation.settling - 1))).not.toContain('new only');
+  expect(wordsOf(film(animation.duration))).toContain('new only');
 });
 
 test.each(['asks', 'replicate'])('the messages of tour/%s are first seen at their sender', async (id) => {
-  const { move, film } = await moveTo('tour', id);
-  const frames = Array.from({ length: move.duration / 20 }, (_, i) => film(i * 20));
+  const { animation, film } = await moveTo('tour', id);
+  const frames = Array.from({ length: animation.duration / 20 }, (_, i) => film(i * 20));
   const marks = frames.find((frame) => frame.some(({ message }) => message)) ?? [];
   const [message, sender] = [marks.find((mark) => mark.message), marks.find(({ key }) => key === 'server 1')];
   expect(message && sender?.type === 'server' && distance(message, sender) / sender.r).toBeLessThan(1.6);
@@ -111,8 +111,8 @@ test.each([
 ])(
   'in %s/%s, the state machine of S%i holds "%s" only once that entry has reached it',
   async (tour, id, server, word) => {
-    const { move, film } = await moveTo(tour, id);
-    const frames = Array.from({ length: move.duration / 25 + 2 }, (_, i) => film(i * 25));
+    const { animation, film } = await moveTo(tour, id);
+    const frames = Array.from({ length: animation.duration / 25 + 2 }, (_, i) => film(i * 25));
     const markOf = (marks: readonly Mark[], key: string) => marks.find((mark) => mark.key === key);
     const way = frames.flatMap((marks) => markOf(marks, `applied ${server}`)?.x ?? []);
     expect(way.length).toBeGreaterThan(12);
@@ -143,8 +143,8 @@ test('the surprise of Figure 8 is seen as soon as it is told', async () => {
 });
 
 test('the next case of a turn never leaves the stage blank', async () => {
-  const { move, film } = await moveTo('tour-2', 'turn-vote-2');
-  for (let elapsed = 0; elapsed < move.duration; elapsed += 50)
+  const { animation, film } = await moveTo('tour-2', 'turn-vote-2');
+  for (let elapsed = 0; elapsed < animation.duration; elapsed += 50)
     expect(film(elapsed).some(({ type, opacity }) => type === 'server' && opacity >= 0.5)).toBe(true);
 });
 

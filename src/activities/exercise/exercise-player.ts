@@ -1,7 +1,7 @@
-/** What the players of challenges and levels share: a state, and a move that is played like a step of a tour. */
+/** What the players of challenges and levels share: a state, and an animation that is played like a step of a tour. */
 import type { Microseconds } from '../../engine/sim';
-import { planMove } from '../../steps/move';
 import type { Step } from '../../steps/step';
+import { planAnimation } from '../../steps/step-animation';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
 import { storePlayback } from '../../store/playback/store-playback';
@@ -14,17 +14,17 @@ export interface ExercisePlayer<State = unknown> {
   subscribe(listener: () => void): () => void;
   /** The latest instant that the reader may see. */
   seenUntil(): Microseconds;
-  /** Jumps to the end of the move that is playing. */
+  /** Jumps to the end of the animation that is playing. */
   skip(): void;
   /** After the outcome: plays it again. */
   watch(): void;
   dispose(): void;
 }
 
-/** Longer moves are played faster, in real milliseconds. */
-const LONGEST_MOVE_MS = 7000;
+/** Longer animations are played faster, in real milliseconds. */
+const LONGEST_ANIMATION_MS = 7000;
 
-export function createExerciseStage<State extends { readonly phase: ExercisePhase }>(store: AppStore) {
+export function createExercisePlayer<State extends { readonly phase: ExercisePhase }>(store: AppStore) {
   const listeners = new Set<() => void>();
   let current: State & { readonly steps: StepPlayer };
   let speed = 1;
@@ -39,9 +39,9 @@ export function createExerciseStage<State extends { readonly phase: ExercisePhas
     set(state, createStepPlayer(playback, steps));
   };
   const play = (from: Step, to: Step, meanwhile: State, then: State) => {
-    // With reduced motion, an exercise that opens with a move opens at its end.
+    // With reduced motion, an exercise that opens with an animation opens at its end.
     if (current === undefined && store.isMotionReduced()) return show([to], then);
-    speed = Math.max(1, planMove(from, to).duration / LONGEST_MOVE_MS);
+    speed = Math.max(1, planAnimation(from, to).duration / LONGEST_ANIMATION_MS);
     show([from, to], meanwhile);
     const { steps } = current;
     steps.subscribe(() => steps.position().index === 1 && set(then));

@@ -53,7 +53,7 @@ const harmsOf = (steps: readonly Step[]) =>
     .filter(({ turn }) => turn.detour !== null)
     .map(({ index, turn }) => {
       const shown = stepsInTurn(steps, turn);
-      return { id: `${shown[index].id} ${turn.stage} ${turn.detour}`, still: stillOfStep(shown[index], shown) };
+      return { id: `${shown[index].id} ${turn.phase} ${turn.detour}`, still: stillOfStep(shown[index], shown) };
     });
 
 const faultsOf = (harms: ReturnType<typeof harmsOf>, sizesOf: (still: StageMoment) => readonly Size[]) =>

@@ -12,7 +12,7 @@ import type { BeAServerLevel } from '../../content/levels/level-types';
 import { consequenceOfMistake, type MistakeConsequence } from '../../content/levels/mistake-consequences';
 import type { Run } from '../../engine/sim';
 import type { AppStore } from '../../store';
-import { createExerciseStage, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
+import { createExercisePlayer, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
 import { clusterStep, decisionStep } from './level-steps';
 
 interface LevelState {
@@ -34,7 +34,7 @@ export interface LevelPlayer extends ExercisePlayer<LevelState> {
 }
 
 export function createLevelPlayer(store: AppStore, level: BeAServerLevel): LevelPlayer {
-  const { player, play } = createExerciseStage<LevelState>(store);
+  const { player, play } = createExercisePlayer<LevelState>(store);
   /** Plays from the last of these answers to what follows it. */
   const playOn = (answers: LevelAnswers) => {
     const run = levelRunWithAnswers(level, answers);

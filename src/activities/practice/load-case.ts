@@ -9,11 +9,11 @@ import { stepsOfLesson } from '../../steps/scenario-steps';
 import { plainSentence, type Step } from '../../steps/step';
 import { puzzleOfText } from '../board/load-puzzle';
 import { COMPILED_TOURS } from '../chapter/load-lesson';
-import type { Exercise } from '../progress/exercises';
+import type { BookExercise } from '../progress/exercises';
 import { otherCaseOf } from './other-case';
 
 /** The question and its answer. @param number of the case, from 1 */
-export async function loadTurnCase(language: Language, { id, key }: Exercise, number: number) {
+export async function loadTurnCase(language: Language, { id, key }: BookExercise, number: number) {
   const [textId, stepId] = id.split('/');
   const [{ text, scenes }, words] = await Promise.all([
     COMPILED_TOURS.load(language, textId),
@@ -54,7 +54,7 @@ function inSharedWords(
 }
 
 /** @param number of the case, from 1 */
-export async function loadPuzzleCase(language: Language, { id }: Exercise, number: number): Promise<Puzzle> {
+export async function loadPuzzleCase(language: Language, { id }: BookExercise, number: number): Promise<Puzzle> {
   const entry = findPuzzle(id);
   const text = entry && (await PUZZLE_TEXTS.load(language))[entry.id];
   const puzzle = text && puzzleOfText(otherCaseOf(text, number, language), language);

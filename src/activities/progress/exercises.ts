@@ -4,7 +4,7 @@ import { CORE_TOPICS } from '../../content/core-topics';
 import { PRACTICE_RULES } from '../../content/practice-rules';
 import { findPuzzle, PUZZLES } from '../../content/puzzles';
 
-export interface Exercise {
+export interface BookExercise {
   readonly kind: 'turn' | 'puzzle' | 'challenge' | 'written';
   /** Of the puzzle or the challenge; `TEXT/STEP` of a turn, and the key of a written question's part. */
   readonly id: string;
@@ -16,13 +16,13 @@ export interface Exercise {
 }
 
 /** @param place the step that teaches it, as `TOUR/STEP` */
-function taughtAt(kind: Exercise['kind'], id: string, place = ''): Exercise | [] {
+function taughtAt(kind: BookExercise['kind'], id: string, place = ''): BookExercise | [] {
   const [tour, stepId] = place.split('/');
   const part = partWithStep(tour, stepId);
   return part === undefined ? [] : { kind, id, key: `${kind}/${id}`, part, isAside: isAside(tour, stepId) };
 }
 
-export const EXERCISES: readonly Exercise[] = [
+export const BOOK_EXERCISES: readonly BookExercise[] = [
   ...BOOK.flatMap(({ tour, turns }) => turns.flatMap((turn) => taughtAt('turn', `${tour}/${turn}`, `${tour}/${turn}`))),
   // A case that no tour has is taught where its rule's first case is.
   ...PRACTICE_RULES.flatMap((rule) => {
@@ -35,7 +35,7 @@ export const EXERCISES: readonly Exercise[] = [
     ),
   ),
   ...PUZZLES.flatMap(({ id }) => taughtAt('puzzle', id, findPuzzle(id)?.taughtAt)),
-  ...BOOK.map((part): Exercise => ({ kind: 'written', id: part.key, key: writtenKeyOf(part), part })),
+  ...BOOK.map((part): BookExercise => ({ kind: 'written', id: part.key, key: writtenKeyOf(part), part })),
 ];
 
-export const findExercise = (key: string): Exercise | undefined => EXERCISES.find((one) => one.key === key);
+export const findExercise = (key: string): BookExercise | undefined => BOOK_EXERCISES.find((one) => one.key === key);

@@ -5,7 +5,7 @@ import { BOOK } from '../../content/book';
 import { exerciseKeysOf, PRACTICE_RULES, ruleOfExercise } from '../../content/practice-rules';
 import { giveEachTestADevice, goToDay, readParts } from '../../testing/teaching/reader-device';
 import { loadTurnCase } from '../practice/load-case';
-import { EXERCISES, type Exercise } from './exercises';
+import { BOOK_EXERCISES, type BookExercise } from './exercises';
 import { loadPractice, saveAttempt, saveFinishedRound } from './practice-record';
 import { drawExercise, dueRules, todaysRound } from './practice-round';
 import { loadProgress } from './progress';
@@ -13,12 +13,12 @@ import { saveSolvedPuzzle } from './solved-puzzles';
 
 giveEachTestADevice();
 
-const rulesIn = (round: readonly Exercise[]) => round.map(({ key }) => ruleOfExercise(key)?.id);
+const rulesIn = (round: readonly BookExercise[]) => round.map(({ key }) => ruleOfExercise(key)?.id);
 
 /** Reads the whole book, and decides rightly in all its turns but these. */
 function readAll(missed: readonly string[] = []) {
   readParts(...BOOK.map(({ key }) => key));
-  for (const { kind, key, id, isAside } of EXERCISES)
+  for (const { kind, key, id, isAside } of BOOK_EXERCISES)
     if (kind === 'turn' && !isAside && id.startsWith('tour')) saveAttempt(key, missed.includes(id) ? 'wrong' : 'right');
 }
 
@@ -33,10 +33,10 @@ function practise(day: number) {
 
 test('fifteen rules have all turns, core challenges and puzzles among them, each once', () => {
   const keys = PRACTICE_RULES.flatMap(exerciseKeysOf);
-  const isRuled = ({ kind, key }: Exercise) => kind !== 'written' || keys.includes(key);
+  const isRuled = ({ kind, key }: BookExercise) => kind !== 'written' || keys.includes(key);
   expect(PRACTICE_RULES).toHaveLength(15);
   expect(keys.sort()).toEqual(
-    EXERCISES.filter(isRuled)
+    BOOK_EXERCISES.filter(isRuled)
       .map(({ key }) => key)
       .sort(),
   );
@@ -68,7 +68,7 @@ test('a round takes five minutes, and there is one a day', () => {
   }
   const met = Object.keys(loadPractice().attempts);
   for (const kind of ['written', 'puzzle', 'challenge']) expect(met.join()).toContain(`${kind}/`);
-  expect(EXERCISES.filter(({ key, isAside }) => isAside && met.includes(key))).toEqual([]);
+  expect(BOOK_EXERCISES.filter(({ key, isAside }) => isAside && met.includes(key))).toEqual([]);
 });
 
 test('a puzzle that she has solved never returns, unless the hints dictated its moves', () => {

@@ -1,26 +1,26 @@
 /** Which rules are due, and which exercise asks for each of them. */
 import { latestAnswerOf } from '../../content/challenges/challenge-progress';
 import { caseKeysOf, exerciseKeysOf, PRACTICE_RULES, type PracticeRule } from '../../content/practice-rules';
-import { type Exercise, findExercise } from './exercises';
+import { type BookExercise, findExercise } from './exercises';
 import { attemptsOfRule } from './practice-record';
 import type { Progress } from './progress';
 import { type Attempts, daysAfter, daysUntil, isMissed, withAttempt } from './schedule';
 
 /** Whether her latest answer was wrong, if it is older than the practice record. */
-const wasMissedEarlier = ({ kind, id, key }: Exercise, { practice, answers }: Progress): boolean =>
+const wasMissedEarlier = ({ kind, id, key }: BookExercise, { practice, answers }: Progress): boolean =>
   kind === 'challenge' && !(key in practice.attempts) && latestAnswerOf(id, answers)?.right === false;
 
 /** The rule's exercises that she has tried, or whose part she has read. A puzzle that she knows never returns. */
-function exercisesFor(rule: PracticeRule, progress: Progress): readonly Exercise[] {
+function exercisesFor(rule: PracticeRule, progress: Progress): readonly BookExercise[] {
   const { attempts, read } = progress.practice;
   const all = exerciseKeysOf(rule).flatMap((key) => findExercise(key) ?? []);
-  const isKnown = ({ kind, id, key }: Exercise) =>
+  const isKnown = ({ kind, id, key }: BookExercise) =>
     kind === 'puzzle' && id in progress.puzzles && attempts[key]?.result !== 'skipped';
-  const hasMet = (one: Exercise) =>
+  const hasMet = (one: BookExercise) =>
     one.key in attempts || wasMissedEarlier(one, progress) || (!one.isAside && one.part.key in read);
   // Whoever has decided in one of a part's turns can decide in the others.
   const begun = all.filter((one) => one.kind === 'turn' && !one.isAside && hasMet(one)).map(({ part }) => part);
-  const isCase = (one: Exercise) => caseKeysOf(rule).includes(one.key);
+  const isCase = (one: BookExercise) => caseKeysOf(rule).includes(one.key);
   return all.filter((one) => !isKnown(one) && (hasMet(one) || (isCase(one) && begun.includes(one.part))));
 }
 
@@ -63,7 +63,7 @@ export function daysToNextRound(progress: Progress, now = Date.now()): number | 
  * The exercise that asks for a rule next: the one that she has not met for longest. Its cases take turns with its other
  * exercises, and a missed rule gets a case.
  */
-export function drawExercise(rule: PracticeRule, progress: Progress): Exercise | undefined {
+export function drawExercise(rule: PracticeRule, progress: Progress): BookExercise | undefined {
   const { attempts } = progress.practice;
   const all = exercisesFor(rule, progress);
   const own = attemptsOf(rule, progress);
@@ -72,19 +72,19 @@ export function drawExercise(rule: PracticeRule, progress: Progress): Exercise |
   const pool = wanted.length > 0 ? wanted : all;
   // Of those that she has never met, each rule begins with another, so that a round is not all challenges.
   const shift = PRACTICE_RULES.findIndex(({ id }) => id === rule.id) % Math.max(1, pool.length);
-  const metAt = ({ key }: Exercise) => attempts[key]?.at ?? -1;
+  const metAt = ({ key }: BookExercise) => attempts[key]?.at ?? -1;
   return [...pool.slice(shift), ...pool.slice(0, shift)].sort((a, b) => metAt(a) - metAt(b)).at(0);
 }
 
 /** Estimates, with the time to watch the outcome. */
-const SECONDS: Readonly<Record<Exercise['kind'], number>> = { turn: 30, challenge: 60, puzzle: 120, written: 120 };
+const SECONDS: Readonly<Record<BookExercise['kind'], number>> = { turn: 30, challenge: 60, puzzle: 120, written: 120 };
 const ROUND_SECONDS = 300;
 
 export const hasPractisedToday = ({ practice: { practisedAt } }: Progress, now = Date.now()): boolean =>
   practisedAt !== undefined && daysUntil(now, practisedAt) === 0;
 
 /** An exercise for each of the first due rules that fit into five minutes. There is one round a day. */
-export function todaysRound(progress: Progress, now = Date.now()): readonly Exercise[] {
+export function todaysRound(progress: Progress, now = Date.now()): readonly BookExercise[] {
   if (hasPractisedToday(progress, now)) return [];
   let left = ROUND_SECONDS;
   return dueRules(progress, now).flatMap((rule) => {

@@ -5,7 +5,7 @@ import type { AttemptResult } from './schedule';
 /** Reports the first choice in each turn. Later ones do not count, because the reader has seen an outcome. */
 export function useFirstChoice(player: StepPlayer, onChoice: (stepId: string, result: AttemptResult) => void): void {
   const { turn } = useSyncExternalStore(player.subscribe, player.position);
-  const stepId = turn?.stage === 'first' && turn.tried.length === 1 ? player.steps[turn.index].id : null;
+  const stepId = turn?.phase === 'first' && turn.tried.length === 1 ? player.steps[turn.index].id : null;
   const report = useEffectEvent((id: string) => onChoice(id, turn?.isMissed ? 'wrong' : 'right'));
   useEffect(() => {
     if (stepId !== null) report(stepId);

@@ -6,7 +6,7 @@ import { stepOfLocated } from '../../activities/chapter/chapter-steps';
 import { CHAPTERS, locateSteps, raftGroupOfStep, runOfChapterAct } from '../../content/chapters';
 import { nonRaftScenarioById, SCENARIO_PLANS } from '../../content/protocols';
 import { SCENARIOS } from '../../content/scenarios';
-import { elapsedAt, planMove } from '../../steps/move';
+import { elapsedAt, planAnimation } from '../../steps/step-animation';
 import { protocolKitOf } from '../protocols/kit-registry';
 import { type AnyRun, type AnyTransition, isServerToServerPacket, type Microseconds, runOfRaftGroup } from '../sim';
 import { autoSpeedSlowdownWeight, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from './auto-speed';
@@ -135,7 +135,7 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       if (before?.act !== act || before.step.figure !== undefined || step.figure !== undefined) continue;
       const { run } = runOfChapterAct(chapter, act);
       const group = raftGroupOfStep(step);
-      const move = planMove(stepOfLocated(chapter, before), stepOfLocated(chapter, found.value[i]));
+      const move = planAnimation(stepOfLocated(chapter, before), stepOfLocated(chapter, found.value[i]));
       const clock = (at: Microseconds) => elapsedAt(move, at) - move.departure;
       expect(clock(time), `the way to ${step.id}`).toBeLessThanOrEqual(STEP_MOST);
       const { elections } = whatHappens(runOfRaftGroup(run, group), time);

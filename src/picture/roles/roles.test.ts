@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { planMove } from '../../steps/move';
+import { planAnimation } from '../../steps/step-animation';
 import { filmOf, LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
 import { findCoveredMarks, findHiddenWords } from '../../testing/pictures/find-covered-marks';
 import { findMotionFaults } from '../../testing/pictures/find-motion-faults';
@@ -63,16 +63,16 @@ test.each(cross(SIZES, ['en', 'zh-CN'] as const))('nine servers have room at %j 
 test('the tour takes all five arrows, one after the other, and no server jumps', async () => {
   const steps = await stepsOfChapter('tour');
   const at = steps.findIndex(({ id }) => id === 'roles');
-  const move = planMove(steps[at - 1], steps[at]);
-  const film = filmOf(move, steps, LAPTOP_STAGE);
-  expect([...new Set(move.holds.map(({ begins, lasts }) => litIn(film(begins + lasts / 2))))]).toEqual([
+  const animation = planAnimation(steps[at - 1], steps[at]);
+  const film = filmOf(animation, steps, LAPTOP_STAGE);
+  expect([...new Set(animation.holds.map(({ begins, lasts }) => litIn(film(begins + lasts / 2))))]).toEqual([
     'times out',
     'times out again',
     'sees a higher term',
     'finds the leader, or a higher term',
     'wins a majority',
   ]);
-  expect(findMotionFaults(film, move.duration, LAPTOP_STAGE)).toEqual([]);
+  expect(findMotionFaults(film, animation.duration, LAPTOP_STAGE)).toEqual([]);
 });
 
 test('it is spoken with its latest change and its partition, and without logs', () => {

@@ -18,11 +18,11 @@ import { type PointHandler, useStageEvents } from './pointer/useStageEvents';
 import type { StageSelectionTarget } from './scene/decision-to-show';
 import type { StageOptions } from './scene/stage-instant';
 import { stagePicture } from './stage-picture';
-import type { StageMoment, StageMove } from './stage-view';
+import type { StageAnimation, StageMoment } from './stage-view';
 
 export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   /** The step that is being played; null for a still. */
-  readonly move?: StageMove | null;
+  readonly animation?: StageAnimation | null;
   /** In pixels. By default the stage fills its parent. */
   readonly size?: Size;
   /** Without it, nothing on the stage can be chosen. */
@@ -79,10 +79,10 @@ interface StageDrawingProps extends StageProps {
 
 /** The stage as one SVG element. It measures nothing, so it also renders without a browser. */
 export function StageDrawing(props: StageDrawingProps) {
-  const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onPoint, onCut } = props;
+  const { view, animation = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onPoint, onCut } = props;
   const onDragCut = view.arrangement === 'ring' ? props.onDragCut : undefined;
   const room = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
-  const { marks, layout, viewBox, columns, sides } = stagePicture(props, move, { ...props, size: room });
+  const { marks, layout, viewBox, columns, sides } = stagePicture(props, animation, { ...props, size: room });
   const svg = useRef<SVGSVGElement>(null);
   const events = useStageEvents({
     selection,
@@ -99,7 +99,7 @@ export function StageDrawing(props: StageDrawingProps) {
   const isOnServer = (mark: Mark) =>
     mark.message !== undefined && layout.seats.some((seat) => distance(seat, mark) < Math.max(layout.r, 25));
   const reachOf = ({ type, opacity }: Mark) =>
-    onSelect === undefined || opacity === 0 ? 'none' : type === 'server' || move === null ? 'keyboard' : 'pointer';
+    onSelect === undefined || opacity === 0 ? 'none' : type === 'server' || animation === null ? 'keyboard' : 'pointer';
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no element for a group of buttons.
     <svg
@@ -131,7 +131,7 @@ export function StageDrawing(props: StageDrawingProps) {
           reach={reachOf(mark)}
         />
       ))}
-      {move?.isNewCluster && move.lead < 1 ? null : props.overlay?.(layout, columns, marks)}
+      {animation?.isNewCluster && animation.lead < 1 ? null : props.overlay?.(layout, columns, marks)}
       {cutting.line !== null && <path className="cut-preview" d={`M${cutting.line.map(formatSvgPoint).join('L')}`} />}
     </svg>
   );

@@ -5,9 +5,9 @@ import { LAYER, type Mark } from '../marks/mark-types';
 import { recentHistory } from './scene/recent-history';
 import type { StageOptions } from './scene/stage-instant';
 import type { StagePicture, StageScene } from './scene/stage-scene';
-import type { StageMoment, StageMove, StageView } from './stage-view';
+import type { StageAnimation, StageMoment, StageView } from './stage-view';
 
-type Draw = (moment: StageMoment, move: StageMove | null, options: StageOptions) => StagePicture;
+type Draw = (moment: StageMoment, animation: StageAnimation | null, options: StageOptions) => StagePicture;
 
 const HEAD = 42;
 const GUTTER = 8;
@@ -36,7 +36,7 @@ export const hasGroupColumns = ({ groups = [], view }: StageMoment, { size, isSp
 /** The reader acts on the group of `moment.trace`; the others are there to be seen. */
 export function groupColumns(
   moment: StageMoment,
-  move: StageMove | null,
+  animation: StageAnimation | null,
   options: StageOptions,
   draw: Draw,
 ): StagePicture {
@@ -62,7 +62,10 @@ export function groupColumns(
         ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes', 'tallies'] as const) : []),
       ],
     });
-    const from = move && { ...move, from: { trace, time: move.from.time, view: viewOf(move.from.view) } };
+    const from = animation && {
+      ...animation,
+      from: { trace, time: animation.from.time, view: viewOf(animation.from.view) },
+    };
     const { selection, broken, ...shared } = options;
     const chosen = isOwn ? { selection, broken } : null;
     const picture = draw({ trace, time: moment.time, view: viewOf(moment.view) }, from, {

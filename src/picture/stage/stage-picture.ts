@@ -32,23 +32,24 @@ import { captionMarks } from './servers/caption-marks';
 import { machineMarks, revealsMachines } from './servers/machine-marks';
 import { serverMarks } from './servers/server-marks';
 import { timerMarks } from './servers/timer-marks';
-import type { StageMoment, StageMove } from './stage-view';
+import type { StageAnimation, StageMoment } from './stage-view';
 
-/** @param move the step that is being played; null for a still */
-export function stagePicture(moment: StageMoment, move: StageMove | null, usual: StageOptions): StagePicture {
+/** @param animation the step that is being played; null for a still */
+export function stagePicture(moment: StageMoment, animation: StageAnimation | null, usual: StageOptions): StagePicture {
   const options = { ...usual, texts: moment.view.wording?.(usual.texts) ?? usual.texts };
   return withServerNames(moment.trace.run.config.names, () =>
     hasGroupColumns(moment, options)
-      ? groupColumns(moment, move, options, groupPicture)
-      : groupPicture(moment, move, options),
+      ? groupColumns(moment, animation, options, groupPicture)
+      : groupPicture(moment, animation, options),
   );
 }
 
-function groupPicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
-  if (move === null) return pictureOf(moment, atRest(moment.time), options);
+function groupPicture(moment: StageMoment, animation: StageAnimation | null, options: StageOptions): StagePicture {
+  if (animation === null) return pictureOf(moment, atRest(moment.time), options);
   // Free play has no picture before, but only an instant from which it plays.
-  if (move.until === undefined && move.lead >= 1) return pictureOf(moment, progressOf(moment, move), options);
-  const { from, lead, isNewCluster, isAsked } = move;
+  if (animation.until === undefined && animation.lead >= 1)
+    return pictureOf(moment, progressOf(moment, animation), options);
+  const { from, lead, isNewCluster, isAsked } = animation;
   const { selection, broken, detail, reducedMotion } = options;
   const id = JSON.stringify([idOf(from, options), selection, broken?.property, detail, reducedMotion]);
   // The violation belongs to the new cluster, so the previous picture does not show it.
@@ -56,10 +57,10 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
   const before = remember(from.trace, `lead from ${isNewCluster} ${id}`, () =>
     withServerNames(from.trace.run.config.names, () => pictureOf(from, atRest(from.time), earlier)),
   );
-  const draw = () => pictureOf(moment, progressOf(moment, move, before), options);
+  const draw = () => pictureOf(moment, progressOf(moment, animation, before), options);
   if (lead >= 1) return draw();
-  // Time does not pass during a move's lead, so its picture can be cached.
-  const key = `lead to ${from.trace === moment.trace} ${idOf(moment, options)} ${move.until} ${move.settle} ${id}`;
+  // Time does not pass during an animation's lead, so its picture can be cached.
+  const key = `lead to ${from.trace === moment.trace} ${idOf(moment, options)} ${animation.until} ${animation.settle} ${id}`;
   const picture = remember(moment.trace, key, draw);
   const notice = moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '';
   const isParted = isNewCluster && !isAsked;
@@ -95,7 +96,7 @@ const stacked = (marks: readonly Mark[]): Mark[] =>
 
 function progressOf(
   moment: StageMoment,
-  { from, until, settle, hold }: StageMove,
+  { from, until, settle, hold }: StageAnimation,
   before?: StagePicture,
 ): SceneProgress {
   const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);

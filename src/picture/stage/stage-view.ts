@@ -79,7 +79,7 @@ export interface StageMoment {
 }
 
 /** The way from one still to the next. */
-export interface StageMove {
+export interface StageAnimation {
   readonly from: StageMoment;
   /** It comes from another cluster, which fades out before this one fades in. */
   readonly isNewCluster?: boolean;
@@ -94,7 +94,7 @@ export interface StageMove {
   readonly hold?: Hold;
 }
 
-/** The latest instant at which a move has stopped time for a beat. */
+/** The latest instant at which an animation has stopped time for a beat. */
 export interface Hold {
   readonly at: Microseconds;
   /** How far the effects of the events up to then have come, 0 to 1. */

@@ -154,7 +154,7 @@ export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
   const boxes = [...new Set(frames.filter((_, n) => n % 5 === 0))].map((one) => laidOut(one, post, WIDTH.alone).box);
   const box = around(boxes, 0);
   const width = Math.max(WIDTH.paired, box.width);
-  const held = [...new Set(frames.filter(({ move }) => move === null))];
+  const held = [...new Set(frames.filter(({ animation }) => animation === null))];
   const tallest = (blockOf: (still: PostStill) => Block) => {
     const height = Math.max(...held.map((still) => blockOf(still).height));
     return (still: PostStill) => ({ ...blockOf(still), height });

@@ -3,11 +3,11 @@ import type { SentenceSpan } from '../../engine/scenario-text';
 import type { Still } from '../../figure/draw-stills';
 import { describeInLines } from '../../picture/stage/describe-marks';
 import type { StageTexts } from '../../picture/stage/stage-types';
-import { planMove, sampleMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
 import type { TextStep } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
-import { ruleOffNoteOf, stageMoveOf, stillOfStep } from '../../steps/step-stage';
+import { planAnimation, sampleAnimation } from '../../steps/step-animation';
+import { ruleOffNoteOf, stageAnimationOf, stillOfStep } from '../../steps/step-stage';
 import type { SlideStep } from '../plan/lecture-plan';
 import { type PostPart, violationOf } from './post-steps';
 
@@ -39,7 +39,7 @@ function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hides
     warning: step.showsFaults ? ruleOffNoteOf({ ...step, hidesRules }, post.texts) : '',
     sentence: spans.map(({ text }) => text).join(''),
     spans,
-    move: null,
+    animation: null,
   };
 }
 
@@ -63,15 +63,15 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
   return steps.flatMap((step) => {
     const still = stillOf(step, among, post);
     const before = among[among.indexOf(step) - 1];
-    const move = before && planMove(before, step);
+    const animation = before && planAnimation(before, step);
     const played = frameMs * ((step as Step as Partial<TextStep>).scene?.figure.speed ?? 1);
-    const moving = Array.from({ length: Math.ceil((move?.duration ?? 0) / played) }, (_, frame): PostStill => {
-      const { time, motion } = sampleMove(move, frame * played);
+    const moving = Array.from({ length: Math.ceil((animation?.duration ?? 0) / played) }, (_, frame): PostStill => {
+      const { time, motion } = sampleAnimation(animation, frame * played);
       return {
         ...still,
         time,
         broken: violationOf(step, time),
-        move: motion && stageMoveOf(motion, among, still.trace),
+        animation: motion && stageAnimationOf(motion, among, still.trace),
       };
     });
     const unread = readingTimeOf(still.sentence) - moving.length * frameMs;

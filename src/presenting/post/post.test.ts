@@ -56,7 +56,7 @@ test('a film tells each step, moves between them, and keeps one size', async () 
 
 test('a post follows the figure lines of its text', async () => {
   const [usual, changed] = await Promise.all(['', 'figure ring, speed 2'].map((line) => postsOfText(line)));
-  const moving = ({ whole }: typeof usual) => framesOfPost(whole, FRAME_MS).filter(({ move }) => move).length;
+  const moving = ({ whole }: typeof usual) => framesOfPost(whole, FRAME_MS).filter(({ animation }) => animation).length;
   expect(changed.key.steps.map(({ picture }) => picture?.arrangement)).toEqual(['ring', 'ring']);
   expect(moving(changed) / moving(usual)).toBeCloseTo(0.5, 1);
 });

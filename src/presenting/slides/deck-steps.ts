@@ -9,7 +9,7 @@ export function deckStepsOf(steps: readonly SlideStep[], isWhole: boolean) {
   return all.flatMap((step, index) => {
     const wrong = index + 1 < all.length ? Object.keys(step.question?.turn?.detours ?? {}).map(Number) : [];
     const harms = wrong.map((detour) => {
-      const among = stepsInTurn(all, { index, stage: 'first', tried: [detour], isMissed: true, detour });
+      const among = stepsInTurn(all, { index, phase: 'first', tried: [detour], isMissed: true, detour });
       return { step: among[index + 1], among };
     });
     return [{ step, among: all }, ...harms];

@@ -1,8 +1,8 @@
 /** A lecture as video frames: each step is held long enough to read, then the run plays to the next. */
 
-import { planMove, sampleMove } from '../../steps/move';
 import { readingTimeOf } from '../../steps/pacing';
 import type { StepMotion } from '../../steps/step';
+import { planAnimation, sampleAnimation } from '../../steps/step-animation';
 import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
 import type { SlideStep } from '../plan/lecture-plan';
 
@@ -10,7 +10,7 @@ export interface LectureVideoClip {
   readonly step: SlideStep;
   /** The number of video frames for which it is shown. */
   readonly frames: number;
-  /** How far the move to the step has come; undefined while it holds. */
+  /** How far the animation to the step has come; undefined while it holds. */
   readonly motion?: StepMotion<SlideStep> | null;
 }
 
@@ -25,13 +25,13 @@ export function lectureVideoClipsOf(steps: readonly SlideStep[]): readonly Lectu
   });
 }
 
-/** The move from one step to the next, as clips of one frame each. */
+/** The animation from one step to the next, as clips of one frame each. */
 function wayTo(next: SlideStep, step: SlideStep): readonly LectureVideoClip[] {
-  const move = planMove(step, next);
+  const animation = planAnimation(step, next);
   // An answer waits until the run has given it.
-  const said = step.isQuestion && move.segments.length > 0 ? step : next;
-  return Array.from({ length: Math.ceil(move.duration / VIDEO_FRAME_MS) }, (_, frame) => {
-    const { time, motion } = sampleMove(move, frame * VIDEO_FRAME_MS);
+  const said = step.isQuestion && animation.segments.length > 0 ? step : next;
+  return Array.from({ length: Math.ceil(animation.duration / VIDEO_FRAME_MS) }, (_, frame) => {
+    const { time, motion } = sampleAnimation(animation, frame * VIDEO_FRAME_MS);
     return { step: time === next.time ? next : { ...said, time }, frames: 1, motion };
   });
 }

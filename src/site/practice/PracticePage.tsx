@@ -1,6 +1,6 @@
 /** Five minutes of the rules that are due, one exercise a screen. */
 import { useEffect, useState } from 'react';
-import { type Exercise, findExercise } from '../../activities/progress/exercises';
+import { type BookExercise, findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
 import {
   daysToNextRound,
@@ -21,7 +21,7 @@ import { Buttons, PracticeFrame } from './PracticeFrame';
 import { PractisedExercise } from './PractisedExercise';
 
 interface Round {
-  readonly queue: readonly Exercise[];
+  readonly queue: readonly BookExercise[];
   /** Of the exercises so far, by their places in the queue. */
   readonly results: readonly AttemptResult[];
   readonly place: number;
@@ -30,7 +30,7 @@ interface Round {
 }
 
 /** A missed rule comes once more at the end, in another case if it has one. After a second miss, it waits. */
-function withResult(round: Round, result: AttemptResult, again?: Exercise): Round {
+function withResult(round: Round, result: AttemptResult, again?: BookExercise): Round {
   const { queue, results, place } = round;
   if (place < results.length) return round;
   const rule = ruleOfExercise(queue[place].key);

@@ -10,7 +10,7 @@ import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan
 import { keyStepsOf, plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
-import { stageMoveOf, traceOfStep } from '../../steps/step-stage';
+import { stageAnimationOf, traceOfStep } from '../../steps/step-stage';
 import { importLinkCodec } from '../../store';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
@@ -73,8 +73,12 @@ test('each part stands between its opening and its rule, and names a few key ste
     // The first step may be left out, and its answer is not that of later questions.
     expect(slides[0].notes).toContain(own[0].notes);
     expect(presenterNotesOf(slides[slides.length - 1])).not.toContain('Right answer');
-    const move = stageMoveOf({ from: slides[0], to: slides[1], lead: 0, settle: 0 }, steps, traceOfStep(slides[1]));
-    expect(move.from.trace, 'no other cluster is seen after the opening').toBe(traceOfStep(slides[1]));
+    const animation = stageAnimationOf(
+      { from: slides[0], to: slides[1], lead: 0, settle: 0 },
+      steps,
+      traceOfStep(slides[1]),
+    );
+    expect(animation.from.trace, 'no other cluster is seen after the opening').toBe(traceOfStep(slides[1]));
   }
 });
 

@@ -9,9 +9,9 @@ import type { Mark } from '../../picture/marks/mark-types';
 import type { Size } from '../../picture/primitives/geometry';
 import { stagePicture } from '../../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
-import { type Move, sampleMove } from '../../steps/move';
 import type { Step } from '../../steps/step';
-import { isNewCluster, stageMoveOf, stillOfStep } from '../../steps/step-stage';
+import { type StepAnimation, sampleAnimation } from '../../steps/step-animation';
+import { isNewCluster, stageAnimationOf, stillOfStep } from '../../steps/step-stage';
 import { stepsBehindTurn, stepsInTurn } from '../../steps/turns';
 import { violationAt } from '../../steps/violation-at';
 import { type Film, findMotionFaults } from './find-motion-faults';
@@ -35,22 +35,24 @@ export async function stepsOfChapter(id: string, language: Language = 'en'): Pro
   return story.steps;
 }
 
-export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
-  const { trace, view, groups } = stillOfStep(move.to, steps);
+export function filmOf(animation: StepAnimation, steps: readonly Step[], size: Size): Film {
+  const { trace, view, groups } = stillOfStep(animation.to, steps);
   const texts = inProtocol(english, trace.kit.id).stage;
   return (elapsed) => {
-    const { time, motion } = sampleMove(move, elapsed);
-    return stagePicture({ trace, time, view, groups }, motion && stageMoveOf(motion, steps, trace), { size, texts })
-      .marks;
+    const { time, motion } = sampleAnimation(animation, elapsed);
+    return stagePicture({ trace, time, view, groups }, motion && stageAnimationOf(motion, steps, trace), {
+      size,
+      texts,
+    }).marks;
   };
 }
 
-/** @param plan the move between a step and the next */
+/** @param plan the animation between a step and the next */
 /** @param only the ids of the steps whose moves are checked; all by default */
 export async function motionFaultsOfChapter(
   id: string,
   size: Size,
-  plan: (step: Step, next: Step) => Move,
+  plan: (step: Step, next: Step) => StepAnimation,
   only?: readonly string[],
 ) {
   const steps = await stepsOfChapter(id);
@@ -58,8 +60,10 @@ export async function motionFaultsOfChapter(
     if (only?.includes(step.id) === false) return [];
     // Another cluster fades in after this one has gone.
     if (step.figure || steps[i].figure || isNewCluster(steps[i], step)) return [];
-    const move = plan(steps[i], step);
-    return findMotionFaults(filmOf(move, steps, size), move.duration, size).map((fault) => `${step.id}: ${fault}`);
+    const animation = plan(steps[i], step);
+    return findMotionFaults(filmOf(animation, steps, size), animation.duration, size).map(
+      (fault) => `${step.id}: ${fault}`,
+    );
   });
 }
 
@@ -87,7 +91,7 @@ export async function stillsOfTour(id: string, size = LAPTOP_STAGE) {
       const shown = stepsInTurn(steps, turn);
       const still = stillOfStep(shown[at], shown);
       const broken = still.view.isHarm ? violationAt(still.trace, still.time) : null;
-      const variant = [turn?.stage === 'second' && 'second case', turn?.detour != null && `option ${turn.detour + 1}`];
+      const variant = [turn?.phase === 'second' && 'second case', turn?.detour != null && `option ${turn.detour + 1}`];
       return {
         id: [shown[at].id, ...variant].filter(Boolean).join(', '),
         moment: still,

@@ -147,7 +147,7 @@ test.each(sampleUnlessFull(TOURS, 1))('with labels, no word of ours is left in t
   const labels = LESSON_LABELS.map((label) => `label ${label} "λέξη"`).join('\n');
   const steps = stepsOfFigure(lessonOf(`${(await loadTour('zh-CN', id)).lesson?.text}\nlanguage el\n${labels}`));
   const drawings = drawEachStill(
-    steps.map((step) => ({ ...stillOfFigure(step, steps, texts.stage), move: null })),
+    steps.map((step) => ({ ...stillOfFigure(step, steps, texts.stage), animation: null })),
     { texts: texts.stage, theme: 'light', width: 1000 },
   );
   const written = drawings.flatMap(({ svg }) =>

@@ -173,7 +173,7 @@ function Pictures() {
         foot: site === null ? 'Raftarium' : `${site}${place && `${place}&t=${formatLinkTime(time)}`}`,
       };
       const move = since === undefined ? null : { from: { trace, time: since, view }, lead: 1, settle: 0 };
-      return drawCaptioned({ trace, time, view, move, broken }, caption, lookOf(false));
+      return drawCaptioned({ trace, time, view, animation, broken }, caption, lookOf(false));
     };
   };
   const draw = async (adapts: boolean) => {

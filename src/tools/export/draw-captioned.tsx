@@ -12,7 +12,7 @@ type Caption = Readonly<Record<'title' | 'sentence' | 'off' | 'broken' | 'foot',
 
 export function drawCaptioned(still: Still, { title, sentence, off, broken, foot }: Caption, options: DrawingOptions) {
   const { width, height } = EXPORT_IMAGE_SIZE;
-  const { marks } = stagePicture(still, still.move ?? null, {
+  const { marks } = stagePicture(still, still.animation ?? null, {
     size: STAGE,
     texts: options.texts,
     broken: still.broken,

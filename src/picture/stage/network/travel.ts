@@ -67,7 +67,7 @@ function reachOf(scene: StageScene, { flight }: Journey, { curve }: Way): number
   return Math.max(0.04, (at ?? BLOCKED_AT.broken) - 0.04);
 }
 
-/** Whether the reader has seen a message on its way before this move. */
+/** Whether the reader has seen a message on its way before this animation. */
 const hadLeft = ({ progress }: StageScene, { flight }: Journey): boolean =>
   flight.sentAt <= progress.since && progress.wasDrawn?.(flight.key) !== false;
 

@@ -39,7 +39,7 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
     const isReason = named.length > 0 && question.type !== 'stand';
     if (progress.until !== null && progress.until >= at && progress.until - at <= recent)
       return subject.claim === undefined && (isReason || at >= (subject.since ?? at));
-    // During a move, only refusals, overwrites and new candidates get a verdict. The picture shows the rest.
+    // During an animation, only refusals, overwrites and new candidates get a verdict. The picture shows the rest.
     const isNews = answer === 'no' || question.type === 'overwrite' || question.type === 'stand';
     return isNews && at > progress.since && evidence?.type !== 'count' && (progress.until ?? 0) - at > LINGER;
   });
@@ -77,7 +77,7 @@ export function endsWithNote(scene: StageScene): boolean {
   return view.isHarm === true || (hasVerdicts && (Boolean(options.broken) || verdictMarks(scene.atEnd()).length > 0));
 }
 
-/** Says that a move has cut or healed the network, unless it has a more important change. */
+/** Says that an animation has cut or healed the network, unless it has a more important change. */
 function networkNote(scene: StageScene): readonly Mark[] {
   const { view, history, frame, beats, texts, layout } = scene;
   const sides = sidesAmong(layout.seating, frame.network);

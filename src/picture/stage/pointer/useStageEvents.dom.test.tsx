@@ -68,5 +68,5 @@ test('the keyboard reaches messages only while paused', () => {
   const reachable = (page: HTMLElement) =>
     [...page.querySelectorAll('[data-message] [tabindex="0"]')].map((hit) => hit.getAttribute('aria-label'));
   expect(reachable(show({ onSelect: vi.fn() })).join()).toMatch(/RequestVote from S3 to S1/);
-  expect(reachable(show({ onSelect: vi.fn(), move: { from: moment, lead: 1, settle: 0 } }))).toEqual([]);
+  expect(reachable(show({ onSelect: vi.fn(), animation: { from: moment, lead: 1, settle: 0 } }))).toEqual([]);
 });

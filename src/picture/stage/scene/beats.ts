@@ -1,6 +1,6 @@
 /**
- * The changes of a move, each of which gets one word. A decisive one also gets a moment in which nothing else moves.
- * Lesser ones are named where nothing more important is, so that every move ends with what has just happened.
+ * The changes of an animation, each of which gets one word. A decisive one also gets a moment in which nothing else moves.
+ * Lesser ones are named where nothing more important is, so that every animation ends with what has just happened.
  */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { type AnyTransition, MILLISECOND, type Microseconds } from '../../../engine/sim';
@@ -22,7 +22,7 @@ import type { StagePart, StageView } from '../stage-view';
 import { remember } from './remember';
 
 const DECISIVE = ['leads', 'committed', 'deleted', 'refuses', 'stepsDown'] as const;
-/** Of the lesser changes of logs, a move names only the first of these kinds that it has. */
+/** Of the lesser changes of logs, an animation names only the first of these kinds that it has. */
 const LESSER_IN_LOG = ['compacted', 'copied', 'appended', 'learned'] as const;
 
 export type BeatKind = (typeof DECISIVE | typeof LESSER_IN_LOG)[number] | 'crashes' | 'restarts' | 'timesOut';

@@ -30,7 +30,7 @@ export function detailAt({ run }: Trace, speed: number): Detail {
   return realMs((min + max) / 2) >= LEAST_FLIGHT_MS ? 'messages' : 'states';
 }
 
-/** The progress of a move towards the still picture of its step. */
+/** The progress of an animation towards the still picture of its step. */
 export interface SceneProgress {
   /** The effects of events up to this time are finished. */
   readonly since: Microseconds;
@@ -43,7 +43,7 @@ export interface SceneProgress {
   /** How far the state machines that the step is the first to show have taken their words, 0 to 1. */
   readonly revealed?: number;
   readonly hold?: Hold;
-  /** Whether the picture before the move showed a message. One that it did not show starts at its sender. */
+  /** Whether the picture before the animation showed a message. One that it did not show starts at its sender. */
   wasDrawn?(flight: number): boolean;
 }
 

@@ -37,7 +37,7 @@ export class StageScene extends StageInstant {
   readonly viewBox: Box;
   /** The line below the picture. */
   readonly note: LabelPlace | null;
-  /** Those of the step's whole move, also the ones that are still to come. */
+  /** Those of the step's whole animation, also the ones that are still to come. */
   readonly beats: readonly Beat[];
   /** The servers and clients that are drawn. */
   readonly servers: readonly ServerView[];
@@ -75,7 +75,7 @@ export class StageScene extends StageInstant {
     const { width = 0, spare = 0 } = layout.arrangement === 'rows' && needs.entries !== 0 ? (layout.logs ?? {}) : {};
     const used = Math.max(this.frame.firstIndex, ...servers.map((server) => this.reachOf(server)));
     const slack = layout.machines ? 0 : Math.max(0, width - spare - this.columns.left(used + 1));
-    // Room for the entries of a move is made before it begins, so that nothing shifts when they come.
+    // Room for the entries of an animation is made before it begins, so that nothing shifts when they come.
     const end = this.atEnd();
     this.slack = end === this ? slack : Math.min(slack, end.slack);
     // In a step, the seats of a count are not on their rows, so no cut runs between them.
@@ -92,7 +92,7 @@ export class StageScene extends StageInstant {
     return length + Math.max(0, last - length) * (deletion?.opacity ?? 0);
   }
 
-  /** The still that a step's move leads to. */
+  /** The still that a step's animation leads to. */
   atEnd(): StageScene {
     const { trace, view, groups, options, progress } = this;
     const { since, until, settle } = progress;

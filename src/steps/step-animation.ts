@@ -1,5 +1,5 @@
 /**
- * A move from one step to another, as a function of real time. A move has three phases: the lead, in which the picture
+ * The animation from one step to another, as a function of real time. It has three phases: the lead, in which the picture
  * turns to the new subject; the motion, which plays the run and holds it at each beat; and the settle, in which the last
  * effects finish.
  */
@@ -29,23 +29,23 @@ const REWIND_MS = 500;
 const HOLD_MS = { usual: 500, long: 900, role: 1400 };
 /** The end of a hold, in which the change is made and the picture stands still. */
 const STILL_MS = 200;
-/** Of more beats, a move holds only the last. */
+/** Of more beats, an animation holds only the last. */
 const MAX_HOLDS = { usual: 3, roles: 8 };
 
-/** Time stands still at `to`, from `begins` real milliseconds into the move. */
+/** Time stands still at `to`, from `begins` real milliseconds into the animation. */
 interface Pause extends PacingSegment {
   readonly begins: number;
 }
 
-export interface Move<S extends Step = Step> {
+export interface StepAnimation<S extends Step = Step> {
   readonly from: S;
   readonly to: S;
   /** Where the play head stands during the lead. */
   readonly start: Microseconds;
-  /** The motion, without its holds. Empty if the move is a cut, with only a lead and a settle. */
+  /** The motion, without its holds. Empty if the animation is a cut, with only a lead and a settle. */
   readonly segments: readonly PacingSegment[];
   readonly holds: readonly Pause[];
-  /** In real milliseconds from the start of the move: when time sets out and arrives, and when the settle begins and ends. */
+  /** In real milliseconds from the start of the animation: when time sets out and arrives, and when the settle begins and ends. */
   readonly departure: number;
   readonly arrival: number;
   readonly settling: number;
@@ -54,14 +54,14 @@ export interface Move<S extends Step = Step> {
 
 const totalOf = (parts: readonly PacingSegment[]) => parts.reduce((sum, { lasts }) => sum + lasts, 0);
 
-function moveOf<S extends Step>(
+function animationOf<S extends Step>(
   from: S,
   to: S,
   start: Microseconds,
   segments: readonly PacingSegment[],
   { leadMs, settleMs }: typeof FORWARD,
   beats: readonly PacingSegment[] = [],
-): Move<S> {
+): StepAnimation<S> {
   const plain = { start, segments, departure: leadMs };
   const holds = beats.map((beat, i) => ({ ...beat, begins: playedUntil(plain, beat.to) + totalOf(beats.slice(0, i)) }));
   const settling = leadMs + totalOf(segments) + totalOf(holds);
@@ -79,11 +79,11 @@ function timingOf(from: Step, to: Step) {
   return endsInDeparture(to) ? TO_DEPARTURE : FORWARD;
 }
 
-/** A move that plays nothing: the new step's instant is on stage from the start. */
-export function planCut<S extends Step>(from: S, to: S): Move<S> {
+/** An animation that plays nothing: the new step's instant is on stage from the start. */
+export function planCut<S extends Step>(from: S, to: S): StepAnimation<S> {
   if (showsStage(from) && showsStage(to) && isNewCluster(from, to) && to.question === undefined)
-    return moveOf(from, to, to.time, [], TO_NEW_CLUSTER);
-  return moveOf(from, to, to.time, [], timingOf(from, to));
+    return animationOf(from, to, to.time, [], TO_NEW_CLUSTER);
+  return animationOf(from, to, to.time, [], timingOf(from, to));
 }
 
 /** The instant of `to`'s run from which it can be played to; null if there is none. */
@@ -123,36 +123,36 @@ const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != nul
  *
  * @param start the play head; null if another run is on stage
  */
-export function planMove<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
+export function planAnimation<S extends Step>(from: S, to: S, start = startOf(from, to)): StepAnimation<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
   const segments = pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about);
-  return moveOf(from, to, start, segments, timingOf(from, to), holdsOf(to, start));
+  return animationOf(from, to, start, segments, timingOf(from, to), holdsOf(to, start));
 }
 
 /** Plays backwards to a step, fast, or cuts if nothing lies between. */
-export function planRewind<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
+export function planRewind<S extends Step>(from: S, to: S, start = startOf(from, to)): StepAnimation<S> {
   // A veiled picture shows what a server knew at one instant, so nothing can be rewound in it.
   if (start === null || start <= to.time || hasFigure(from, to) || to.picture?.isVeiled)
-    return moveOf(from, to, to.time, [], BACKWARD);
-  return moveOf(from, to, start, [{ to: to.time, lasts: REWIND_MS }], BACKWARD);
+    return animationOf(from, to, to.time, [], BACKWARD);
+  return animationOf(from, to, start, [{ to: to.time, lasts: REWIND_MS }], BACKWARD);
 }
 
-/** What is on stage this many real milliseconds into a move. */
-export function sampleMove<S extends Step>(move: Move<S>, elapsed: number): StepProgress<S> {
-  const { from, to, holds, departure, settling, duration } = move;
+/** What is on stage this many real milliseconds into an animation. */
+export function sampleAnimation<S extends Step>(animation: StepAnimation<S>, elapsed: number): StepProgress<S> {
+  const { from, to, holds, departure, settling, duration } = animation;
   if (elapsed >= duration) return { time: to.time, motion: null };
   const lead = clamp(elapsed / departure, 0, 1);
   const settle = clamp((elapsed - settling) / (duration - settling), 0, 1);
   const begun = holds.filter(({ begins }) => begins <= elapsed);
   const last = begun.at(-1);
-  if (last === undefined) return { time: timeAt(move, elapsed), motion: { from, to, lead, settle } };
+  if (last === undefined) return { time: timeAt(animation, elapsed), motion: { from, to, lead, settle } };
   const held = elapsed - last.begins;
   const hold: Hold = { at: last.to, done: clamp(held / (last.lasts - STILL_MS)), before: begun.at(-2)?.to ?? -1 };
-  const time = held < last.lasts ? last.to : Math.max(last.to, timeAt(move, elapsed - totalOf(begun)));
+  const time = held < last.lasts ? last.to : Math.max(last.to, timeAt(animation, elapsed - totalOf(begun)));
   return { time, motion: { from, to, lead, settle, hold } };
 }
 
-type Motion = Pick<Move, 'start' | 'segments' | 'departure'>;
+type Motion = Pick<StepAnimation, 'start' | 'segments' | 'departure'>;
 
 /** @param played real milliseconds, without those of holds */
 function timeAt({ start, segments, departure }: Motion, played: number): Microseconds {
@@ -177,6 +177,6 @@ function playedUntil({ start, segments, departure }: Motion, time: Microseconds)
   return played;
 }
 
-/** How far into a move its motion reaches an instant, in real milliseconds. */
-export const elapsedAt = (move: Move, time: Microseconds): number =>
-  playedUntil(move, time) + totalOf(move.holds.filter(({ to }) => to < time));
+/** How far into an animation its motion reaches an instant, in real milliseconds. */
+export const elapsedAt = (animation: StepAnimation, time: Microseconds): number =>
+  playedUntil(animation, time) + totalOf(animation.holds.filter(({ to }) => to < time));
