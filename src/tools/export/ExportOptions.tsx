@@ -172,7 +172,7 @@ function Pictures() {
         ...warningsAt(trace, time, broken),
         foot: site === null ? 'Raftarium' : `${site}${place && `${place}&t=${formatLinkTime(time)}`}`,
       };
-      const move = since === undefined ? null : { from: { trace, time: since, view }, lead: 1, settle: 0 };
+      const animation = since === undefined ? null : { from: { trace, time: since, view }, lead: 1, settle: 0 };
       return drawCaptioned({ trace, time, view, animation, broken }, caption, lookOf(false));
     };
   };
