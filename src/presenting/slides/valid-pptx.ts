@@ -10,7 +10,8 @@ const withFirstPropertiesOnly = (paragraph: string) =>
   paragraph.replace(PROPERTIES, (properties, at) => (at === '<a:p>'.length ? properties : ''));
 
 /** The size of its bullets is the default, in a form that the standard's schema does not know. */
-const mended = (xml: string) => xml.replace(PARAGRAPH, withFirstPropertiesOnly).replaceAll('<a:buSzPct val="100000"/>', '');
+const mended = (xml: string) =>
+  xml.replace(PARAGRAPH, withFirstPropertiesOnly).replaceAll('<a:buSzPct val="100000"/>', '');
 
 /** `notesMasterIdLst` stays in its wrong place: the library's source warns that PowerPoint needs it there. */
 export function withValidXml(pptx: Uint8Array): Uint8Array {

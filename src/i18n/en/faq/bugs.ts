@@ -22,7 +22,8 @@ export const faqTexts = {
         command: 'npm run --silent instrument -- ~/6.5840 --undo',
       },
     ],
-    tryIt: 'A server has won although its log ends in an older term. Step back to the vote that Raft would have refused.',
+    tryIt:
+      'A server has won although its log ends in an older term. Step back to the vote that Raft would have refused.',
     also: 'MIT lab, 6.824, 6.5840, lab 3, lab 2, lab 3A, lab 3B, lab 3C, lab 3D, 2A, 2B, 2C, 2D, debugger, debug my Raft, my test fails, flaky test, go test, labrpc, tracer, homework, assignment, Maelstrom, DSLabs',
   },
   'bug-vote-cleared': {
