@@ -174,7 +174,7 @@ describe('a line', () => {
     ['servers 3\ncrash leader', 'Line 2: Nobody leads'],
     ['servers 3\n\nelct S1', 'Line 3: “elct S1” is not understood. Such a line reads “elect S1 by S2 S3”.'],
     ['servers 3\ncrash S4', 'Line 2: There is no server “S4”, only S1, S2 and S3.'],
-    ['servers 3\nwithout commitOldTerms', 'Did you mean commitOldTerm?'],
+    ['servers 3\nwithout commitOldTerms', 'Did you mean own-term-rule?'],
     ['S1: 1\nS2: 2 1\nS3: 1', 'Line 2: S2 has term 1 after term 2.'],
     ['2 4 3', 'Line 1: S1 has term 3 after term 4.'],
     ['S1\t1\t\t2\nS2\t1\nS3\t1', 'Line 1: The log of S1 has a hole.'],
