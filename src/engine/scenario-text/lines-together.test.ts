@@ -87,6 +87,16 @@ test('a released link keeps its run and its steps, though its text now plays oth
   expect(compiled(run.value.text ?? '').run).not.toEqual(run.value);
 });
 
+test('a link in which servers that timed out together heard each other keeps its run and its step', () => {
+  const run = decodeRun(
+    'BgBICza0UjDUUShJLcpVMOYKNkLwDLmCjZF5dgpO-SUZCsUliXkpelzBhgpAWiHYSKEkMzdVIb-0REchPy-nUqEkXyEvPyk_pRIAAQBH_guiRkNAQE-xhgXgGAwLwDAYEwDwXglK4aCwABnZ99QEEH1AL27j1AgfCA',
+  );
+  if (!run.ok) throw new Error(run.error);
+  const [scene] = lessonOfRun(run.value)?.scenes ?? [];
+  expect([scene.run, scene.steps.at(-1)?.sentence.text]).toEqual([run.value, 'Both stand.']);
+  expect(compiled(run.value.text ?? '').run).not.toEqual(run.value);
+});
+
 describe('in random texts', () => {
   const server = fc.constantFrom('S1', 'S2', 'S3');
   const works = (text: string) => compileScenario(text.replaceAll(' / ', '\n')).ok;

@@ -241,8 +241,9 @@ export class ExchangeRunner {
     const isOwn = ({ from, to }: Packet) => isAboutAll || senders.includes(from) || senders.includes(to);
     // Servers that time out together hear each other only if the line names them. Rivals for one term are let through,
     // as they always were: they just refuse each other.
-    const areApart = only?.length === 0 || new Set(senders.map(this.servers.termOf)).size > 1;
-    const isNamed = this.servers.audienceOf([], type === 'timeout' && areApart && !isAboutAll ? only : null);
+    const areApart =
+      this.recorder.version >= 3 && (only?.length === 0 || new Set(senders.map(this.servers.termOf)).size > 1);
+    const isNamed = this.servers.audienceOf([], type === 'timeout' && areApart ? only : null);
     const isToRival = (packet: Packet) => senders.includes(packet.to) && !isAnswer(packet) && !isNamed(packet.to);
     return (packet) =>
       isServerToServerPacket(packet)

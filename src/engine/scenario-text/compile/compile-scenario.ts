@@ -20,7 +20,7 @@ import { arithmeticNotesIn } from './arithmetic-notes';
 import { InstructionRunner, startsFromSending } from './carry-out';
 import { DecisionNotes } from './decision-notes';
 import { judgeOption } from './judge-turn';
-import { RunRecorder } from './run-recorder';
+import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-recorder';
 import { highestIndexIn } from './step-subject';
 
 /** Messages that leave together arrive one after another, but before any answer. */
@@ -38,11 +38,12 @@ const EXACT: readonly Instruction['type'][] = [
 ];
 
 /** The same text always gives the same runs. Each of them holds the whole text. Never throws. */
-export const compileLesson = (text: string): ScenarioResult<Lesson> => attempt(() => lessonOf(text, false));
+export const compileLesson = (text: string): ScenarioResult<Lesson> =>
+  attempt(() => lessonOf(text, COMPILER_VERSIONS[0]));
 
 /** The first scene of a text. Never throws. */
 export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
-  attempt(() => lessonOf(text, false).scenes[0]);
+  attempt(() => lessonOf(text, COMPILER_VERSIONS[0]).scenes[0]);
 
 /** The lesson of which a run is a scene; null if it has no text, or if somebody has changed it since. */
 export function lessonOfRun(run: AnyRun): Lesson | null {
@@ -50,20 +51,20 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
   if (text === undefined || bookmarks !== undefined) return null;
   const courseOf = ({ actions, config }: AnyRun) =>
     `${actions.map(({ at, action }) => [at, action.type])} ${config.timerStops?.map(({ from, to }) => [from, to]) ?? ''}`;
-  for (const isLegacy of [false, true]) {
-    const lesson = attempt(() => lessonOf(text, isLegacy));
+  for (const version of COMPILER_VERSIONS) {
+    const lesson = attempt(() => lessonOf(text, version));
     if (lesson.ok && lesson.value.scenes.some((scene) => courseOf(scene.run) === courseOf(run))) return lesson.value;
   }
   return null;
 }
 
-function lessonOf(typed: string, isLegacy: boolean): Lesson {
+function lessonOf(typed: string, version: CompilerVersion): Lesson {
   // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
   let events = 0;
   const scenes = lesson.scenes.map((scene) =>
     withTurns(scene, (steps) => {
-      const recorder = new RunRecorder({ ...runOf(scene), text: lesson.text }, 0, isLegacy);
+      const recorder = new RunRecorder({ ...runOf(scene), text: lesson.text }, 0, version);
       const compiled = compileScene(scene, steps, recorder);
       events += recorder.cluster.transitions;
       atLine(scene.line, () => withinLimit('events', events));

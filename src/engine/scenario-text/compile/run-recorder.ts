@@ -36,11 +36,16 @@ export interface Watch {
   readonly ends?: (transition: Transition) => boolean;
 }
 
+/**
+ * How lines are carried out, the latest first. Released links hold runs of the older versions, bugs included, and finding
+ * their steps needs the same behaviour. Version 1 lasted up to 536c8a58, and version 2 up to 9b781bf4.
+ */
+export const COMPILER_VERSIONS = [3, 2, 1] as const;
+export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
+
 export class RunRecorder {
-  /**
-   * Carries lines out as versions up to 536c8a58 did, bugs included. Links from those versions hold such runs, and
-   * finding their steps needs the same behaviour.
-   */
+  readonly version: CompilerVersion;
+  /** Whether it is version 1. */
   readonly isLegacy: boolean;
   readonly cluster: SimulatedCluster;
   /** The requests whose answer gets lost, whenever it is sent. */
@@ -60,8 +65,9 @@ export class RunRecorder {
   private readonly actionsBefore: number;
 
   /** Goes on from an instant of a run, and forgets what was to happen later. */
-  constructor(run: Run, time: Microseconds, isLegacy = false) {
-    this.isLegacy = isLegacy;
+  constructor(run: Run, time: Microseconds, version: CompilerVersion = COMPILER_VERSIONS[0]) {
+    this.version = version;
+    this.isLegacy = version === 1;
     this.now = time;
     this.actions = run.actions.filter(({ at }) => at <= time);
     this.run = this.withTimersStopped(run, time === 0 ? 0 : time + 1);
