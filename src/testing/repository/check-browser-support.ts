@@ -23,6 +23,8 @@ interface KnownCalls {
 
 /** These are feature-detected before they are used. */
 const FEATURE_DETECTED = new Set([
+  // Behind `connection?.`, before the tour is fetched ahead
+  'saveData',
   // WebCodecs, behind `canEncodeVideo`
   'VideoEncoder',
   'VideoFrame',
