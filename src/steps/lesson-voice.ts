@@ -118,6 +118,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     stateMachine: '=',
     applies: '',
     progress: (id, next, match) => `${server(id)}: nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
+    confirmedTo: (what, id) => `${what} ✓ ${server(id)}`,
     counts: { ...usual.counts, votes: vote, prevotes: `${vote}?` },
     ofAll: (count, all) => `${count}/${all}`,
     majority: (isReached) => `${majority} ${sign(isReached)}`,

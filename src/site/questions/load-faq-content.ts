@@ -13,7 +13,6 @@ import {
 } from '../../i18n/faq-text-loaders';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 import type { LoadedFaqAnswer } from './answer-props';
-import { SteppedAnswerPage } from './lazy-stepped-answer';
 import { type AnswerStep, loadAnswerStep } from './load-answer-step';
 
 export interface LoadedFaq {
@@ -44,7 +43,7 @@ async function loadFaqContent(language: Language, id: string): Promise<LoadedFaq
     ),
     question && loadMoment(question.at, language),
     question?.safeWay && loadMoment(question.safeWay, language),
-    question && 'from' in question.at && SteppedAnswerPage.load(language),
+    question && 'from' in question.at && loadSteppedAnswerPage(language),
   ]);
   if (question === null || shown === null) return { contents, words, current: null };
   return { contents, words, current: { answered: { question, words: words[question.id] }, shown, safeWay } };
@@ -58,3 +57,7 @@ async function loadMoment(at: FaqIllustration, language: Language): Promise<Answ
   await preloadProtocolPageTexts(language, protocolIdOf(shown.step.run));
   return shown;
 }
+
+/** Imported late, because this module loads before React. */
+const loadSteppedAnswerPage = async (language: Language) =>
+  (await import('./lazy-stepped-answer')).SteppedAnswerPage.load(language);

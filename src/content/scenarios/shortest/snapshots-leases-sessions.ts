@@ -88,7 +88,7 @@ const matchWholeLog = way(
   [220, act.cut(2, 1)],
   [222, act.cut(2, 3)],
   [250, act.put('x', '1', { to: 2 })],
-  [350, { type: 'release', from: 1, to: 2 }],
+  [290, { type: 'release', from: 1, to: 2 }],
   [450, act.crash(2)],
   [550, act.expireTimer(1)],
 );
