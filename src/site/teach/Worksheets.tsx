@@ -200,8 +200,10 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { parts, outcome } = situation;
   const place = { challenge: challenge.id, variant };
-  const run = `${site}${withSandboxOrigin(address, place)}`;
-  const letters = `${site}${challengeAddress(place)}`;
+  const run = `${site ?? ''}${withSandboxOrigin(address, place)}`;
+  const letters = `${site ?? ''}${challengeAddress(place)}`;
+  // Without a public address, the links work on this screen only, and are not printed.
+  const local = site === null ? ' is-local' : '';
   return (
     <li className="solution">
       <div>
@@ -222,17 +224,17 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
         <p className="solution__rule">
           <Source situation={situation} text={words.rule} />
         </p>
-        {site !== null && (
-          <p className="solution__watch">
-            <a href={letters}>{letters.replace(/^https?:\/\//, '')}</a>
-          </p>
-        )}
+        <p className={`solution__watch${local}`}>
+          <a href={letters}>{letters.replace(/^https?:\/\//, '')}</a>
+        </p>
       </div>
-      {site !== null && (
-        <a className="solution__code" href={run} aria-label={texts.watchHere}>
+      <a className={`solution__code${local}`} href={run} aria-label={texts.watchHere}>
+        {site === null ? (
+          texts.watchHere
+        ) : (
           <QrCode text={run.length > CODE_MOST ? letters : run} tooLong={texts.watchHere} />
-        </a>
-      )}
+        )}
+      </a>
     </li>
   );
 }
