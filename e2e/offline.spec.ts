@@ -69,11 +69,10 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: 'Learn' }).click();
-  await page.getByRole('heading', { name: 'Majorities and elections' }).click();
-  await page.getByRole('link', { name: /Leader election/ }).click();
+  await page.getByRole('link', { name: /^2 / }).click();
   await expect(page.locator('.tour__sentence')).toBeVisible();
   await page.keyboard.press('ArrowRight');
-  await expect(page).toHaveURL(/#story=leader-election&cue=/);
+  await expect(page).toHaveURL(/#story=tour&cue=followers/);
 
   await expectCodeToRun(page);
 
