@@ -1,10 +1,9 @@
 /** All that can be taken away from a lecture or a lesson, by its purpose. */
 import './download.css';
-import { useEffect, useState } from 'react';
-import { DOWNLOAD_TEXTS, useTexts } from '../../i18n';
+import { DOWNLOAD_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
 import { Button, Dialog, PanelBody } from '../../ui';
-import { type DownloadPlans, loadDownloadPlans } from './load-download-plans';
+import { loadDownloadPlans } from './load-download-plans';
 import { PostDownloads } from './PostDownloads';
 import { SlideDownloads } from './SlideDownloads';
 
@@ -19,22 +18,17 @@ interface DownloadDialogProps {
 }
 
 export function DownloadDialog({ address, stepId, hasOurNotes, onClose }: DownloadDialogProps) {
-  const all = useTexts();
+  const { app } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
-  const [plans, setPlans] = useState<DownloadPlans | 'loading' | 'failed'>('loading');
-  useEffect(() => {
-    if (plans !== 'loading') return;
-    loadDownloadPlans(address, all).then(setPlans, () => setPlans('failed'));
-  }, [plans, address, all]);
-  const title =
-    typeof plans === 'string' || plans.lecture.title === '' ? texts.title : texts.titleOf(plans.lecture.title);
+  const { data: plans, failed, retry } = useLocalizedResource(loadDownloadPlans, address);
+  const title = plans?.lecture.title ? texts.titleOf(plans.lecture.title) : texts.title;
   return (
-    <Dialog title={title} closeLabel={all.app.close} onClose={onClose}>
+    <Dialog title={title} closeLabel={app.close} onClose={onClose}>
       <PanelBody label={title}>
-        {typeof plans === 'string' ? (
+        {plans === undefined ? (
           <div className="download">
-            <p role="status">{plans === 'failed' ? texts.notLoaded : all.app.missing.loading}</p>
-            {plans === 'failed' && <Button onClick={() => setPlans('loading')}>{texts.retry}</Button>}
+            <p role="status">{failed ? texts.notLoaded : app.missing.loading}</p>
+            {failed && <Button onClick={retry}>{texts.retry}</Button>}
           </div>
         ) : (
           <>

@@ -1,6 +1,6 @@
 import { compileLesson } from '../../engine/scenario-text';
 import { stepsOfFigure } from '../../figure/figure-content';
-import type { Texts } from '../../i18n';
+import { type Language, loadTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
 import { parseLectureAddress } from '../lecture-address';
 import type { LecturePlan } from '../plan/lecture-plan';
@@ -15,9 +15,10 @@ export interface DownloadPlans {
 }
 
 /** Rejects if the lecture does not exist, or cannot be loaded. */
-export async function loadDownloadPlans(address: string, texts: Texts): Promise<DownloadPlans> {
+export async function loadDownloadPlans(language: Language, address: string): Promise<DownloadPlans> {
   const place = parseLectureAddress(address);
-  const loaded = place && (await loadLecturePlan(place, texts, await importLinkCodec()));
+  const [texts, links] = await Promise.all([loadTexts(language), importLinkCodec()]);
+  const loaded = place && (await loadLecturePlan(place, texts, links));
   if (place === null || loaded === null) throw new Error('There is no such lecture.');
   const { plan } = loaded;
   const parts = postPartsOf(place.source.type === 'own' ? asFigure(plan) : plan);

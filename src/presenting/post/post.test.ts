@@ -11,7 +11,7 @@ const FRAME_MS = 100;
 
 async function postsOf(address: string, stepId?: string, language: 'en' | 'zh' = 'en') {
   const all = await loadTexts(language);
-  const { parts } = await loadDownloadPlans(address, all);
+  const { parts } = await loadDownloadPlans(all.language, address);
   const part = parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ?? parts[0];
   const postOf = (steps: typeof part.steps) => ({ part, steps, texts: all.stage });
   return { key: postOf(keyStepsOfPost(part)), decisive: postOf(decisiveStepsOf(part)), whole: postOf(part.steps) };

@@ -7,7 +7,7 @@ import { compileLesson, FIGURE_MARKS, type FigureOptions, parseScenario } from '
 import { forAudience } from '../../engine/share/for-audience';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
-import { exampleAddress } from '../../store/route';
+import { chapterLectureAddress, exampleAddress } from '../../store/route';
 import { Checkbox, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
 import { CopyButton } from './CopyButton';
 import { DownloadButton } from './DownloadButton';
@@ -82,7 +82,8 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
 
 function lectureAddressOf(text: string): string | null {
   const lesson = compileLesson(text);
-  return lesson.ok ? `#lecture=own&run=${encodeAnyRun(lesson.value.scenes[0].run)}` : null;
+  if (!lesson.ok) return null;
+  return chapterLectureAddress({ chapter: 'own', run: encodeAnyRun(lesson.value.scenes[0].run), stepId: null });
 }
 
 /** Offers each part of the tours as the figure's text. */
