@@ -16,7 +16,7 @@ export interface LiveStageProps<S extends Step = Step>
   extends Partial<
     Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection' | 'broken'>
   > {
-  /** The stage shows its steps, and the moves between them. */
+  /** The stage shows its steps, and the animations between them. */
   readonly player?: StepPlayer<S> | null;
   /** What differs from the view of the step, or from the usual view of the run. */
   readonly view?: Partial<StageView> | ((step: S) => Partial<StageView>);

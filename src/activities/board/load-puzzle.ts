@@ -2,8 +2,6 @@ import { DARE, findPuzzle } from '../../content/puzzles';
 import { type Puzzle, puzzleOfText } from '../../engine/board';
 import type { PuzzleTexts } from '../../i18n';
 
-export { puzzleOfText };
-
 /** Null if there is no such puzzle. */
 export function builtInPuzzle(id: string, texts: PuzzleTexts, language: string): Puzzle | null {
   const entry = findPuzzle(id);

@@ -1,13 +1,12 @@
 /** Makes the case in which a turn or a puzzle returns. */
 import { ruleOfExercise } from '../../content/practice-rules';
 import { findPuzzle } from '../../content/puzzles';
-import type { Puzzle } from '../../engine/board';
+import { type Puzzle, puzzleOfText } from '../../engine/board';
 import { compileLesson } from '../../engine/scenario-text';
 import { joinExcerpts } from '../../engine/scenario-text/excerpt';
 import { type Language, PROGRESS_TEXTS, PUZZLE_TEXTS } from '../../i18n';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { plainSentence, type Step } from '../../steps/step';
-import { puzzleOfText } from '../board/load-puzzle';
 import { COMPILED_TOURS } from '../chapter/load-lesson';
 import type { BookExercise } from '../progress/exercises';
 import { otherCaseOf } from './other-case';

@@ -78,6 +78,9 @@ export interface StageMoment {
   readonly groups?: readonly Trace[];
 }
 
+/** Whether it is a step, or is drawn like one. */
+export const isTelling = (view: StageView): boolean => view.subject !== undefined || view.isTelling === true;
+
 /** The way from one still to the next. */
 export interface StageAnimation {
   readonly from: StageMoment;

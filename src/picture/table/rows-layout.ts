@@ -119,13 +119,11 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       : Math.min(widthOfColumn(needs, sizes, sizes.wideColumn), free / (entries + reserve || 1));
   // After the longest log there is room for what is pushed out, and for a pointer.
   const spare =
-    entries === 0
-      ? 0
-      : needs.hasMachines && entries !== null
+    entries === null
+      ? Math.min(column, free / 7)
+      : entries === 0 || needs.hasMachines
         ? 0
-        : entries === null
-          ? Math.min(column, free / 7)
-          : Math.min(column, sizes.wideColumn * SHARE.spare, free - entries * column);
+        : Math.min(column, sizes.wideColumn * SHARE.spare, free - entries * column);
   const columns = entries === null ? free : entries * column + spare;
   // Discs and entries are centred without regard to strips, so that they do not move when a strip appears.
   const left = clamp(

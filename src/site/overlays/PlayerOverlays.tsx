@@ -5,10 +5,10 @@ import type { NoticeToastProps } from '../../views/notices/NoticeToast';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { OpenPanel } from './OpenPanel';
 
-export function PlayerOverlays({ tellsViolations = false }: NoticeToastProps) {
+export function PlayerOverlays({ hidesViolations = false }: NoticeToastProps) {
   return (
     <>
-      <Notices tellsViolations={tellsViolations} />
+      <Notices hidesViolations={hidesViolations} />
       <OpenPanel />
       <ScreenReaderText announces />
       <StepAnnouncer />

@@ -1,7 +1,7 @@
 /** The page of a puzzle. Its address holds the moves, so a game is a link. */
 import { useEffect, useMemo, useReducer, useState } from 'react';
 import { Board } from '../../activities/board/Board';
-import { builtInPuzzle, puzzleOfText } from '../../activities/board/load-puzzle';
+import { builtInPuzzle } from '../../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';
 import { saveWonGame, wonGames } from '../../activities/board/won-games';
 import { PuzzleRow } from '../../activities/progress/PuzzleRow';
@@ -9,7 +9,7 @@ import { solvedPuzzles } from '../../activities/progress/solved-puzzles';
 import { usePuzzleResult } from '../../activities/progress/usePuzzleResult';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
-import { formatMoves, movesOf, type Puzzle, parseMoves, winOf } from '../../engine/board';
+import { formatMoves, movesOf, type Puzzle, parseMoves, puzzleOfText, winOf } from '../../engine/board';
 import { decodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
 import { type PuzzleLink, puzzleAddress, replaceAddressUnlessNavigated, stepAddress } from '../../store/route';

@@ -129,7 +129,7 @@ function Panes({ back, taken }: PanesProps) {
       <footer ref={foot} className="page__foot">
         {narrow || isComparing ? <TimelinePane /> : <TimeBar hasTimeline={hasTimeline} />}
       </footer>
-      <PlayerOverlays tellsViolations={!recorded && !isComparing} />
+      <PlayerOverlays hidesViolations={!recorded && !isComparing} />
       <LogReport />
     </PageBox>
   );

@@ -9,12 +9,12 @@ import { NoticeBox } from './NoticeBox';
 
 export interface NoticeToastProps {
   /** The page tells of a broken guarantee itself, so no notice does. */
-  readonly tellsViolations?: boolean;
+  readonly hidesViolations?: boolean;
 }
 
 /** The latest notice with its undo button, announced to screen readers. */
-export function NoticeToast({ tellsViolations }: NoticeToastProps) {
-  const notice = useAppState(({ view }) => (tellsViolations && view.notice?.type === 'broken' ? null : view.notice));
+export function NoticeToast({ hidesViolations }: NoticeToastProps) {
+  const notice = useAppState(({ view }) => (hidesViolations && view.notice?.type === 'broken' ? null : view.notice));
   return (
     <div className="notices" data-notice={notice?.type}>
       <div role="status">

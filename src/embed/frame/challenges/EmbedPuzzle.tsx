@@ -2,10 +2,10 @@
 import '../views/embed-story.css';
 import { useEffect, useMemo, useReducer, useState } from 'react';
 import { Board } from '../../../activities/board/Board';
-import { builtInPuzzle, puzzleOfText } from '../../../activities/board/load-puzzle';
+import { builtInPuzzle } from '../../../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../../../activities/board/puzzle-state';
 import { DARE, PUZZLES } from '../../../content/puzzles';
-import { formatMoves, type Puzzle, parseMoves } from '../../../engine/board';
+import { formatMoves, type Puzzle, parseMoves, puzzleOfText } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
 import { puzzleAddress, stepAddress } from '../../../store/route';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';

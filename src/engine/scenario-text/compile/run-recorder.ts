@@ -45,8 +45,6 @@ export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 
 export class RunRecorder {
   readonly version: CompilerVersion;
-  /** Whether it is version 1. */
-  readonly isLegacy: boolean;
   readonly cluster: SimulatedCluster;
   /** The requests whose answer gets lost, whenever it is sent. */
   unanswered: { readonly client: number; readonly serial: number }[] = [];
@@ -67,7 +65,6 @@ export class RunRecorder {
   /** Goes on from an instant of a run, and forgets what was to happen later. */
   constructor(run: Run, time: Microseconds, version: CompilerVersion = COMPILER_VERSIONS[0]) {
     this.version = version;
-    this.isLegacy = version === 1;
     this.now = time;
     this.actions = run.actions.filter(({ at }) => at <= time);
     this.run = this.withTimersStopped(run, time === 0 ? 0 : time + 1);
@@ -79,6 +76,10 @@ export class RunRecorder {
   /** Whether nothing more will happen by itself. */
   get isQuiet(): boolean {
     return nextTransitionTime(this.cluster, this.run) >= OPEN_END;
+  }
+
+  get isLegacy(): boolean {
+    return this.version === 1;
   }
 
   /** When a flight will be lost; never, if the text lets it arrive. */

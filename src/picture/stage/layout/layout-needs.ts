@@ -2,6 +2,7 @@
  * Which servers and clients are drawn, and what needs room. It looks at the whole run, so that the layout rarely
  * changes during playback.
  */
+
 import { max, range, sort } from 'd3';
 import type { Entry, Operation, ServerId } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
@@ -13,6 +14,7 @@ import { MAX_VALUES } from '../../table/table-layout';
 import { remember } from '../scene/remember';
 import type { StageInstant } from '../scene/stage-instant';
 import { gaugeSamples } from '../servers/gauges';
+import { isTelling } from '../stage-view';
 import { bordersIn, seatingOf, serversOfClient, sidesAmong } from './sides';
 import type { LayoutNeeds } from './stage-layout';
 
@@ -108,7 +110,6 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
 
   const changesMembers = actions.some(({ type }) => type === 'changeMembers');
   const isHubCrossed = seating.length > MAX_SERVERS_AROUND_COUNT || actions.some(({ type }) => type === 'partition');
-  const isTelling = view.subject !== undefined || view.isTelling === true;
   const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
   const claimsOfScene = (view.subject && view.room?.claims) ?? [];
   const strips = Math.max(
@@ -132,8 +133,8 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
         : Math.max(1, view.entries + 1 - frame.firstIndex),
     hasIndexes: scene.shows('indexes') && scene.shows('logs'),
     hasLane: scene.shows('messages') || view.you !== undefined,
-    hasNote: scene.shows('captions') && (isTelling || (scene.shows('verdicts') && !view.isQuestion)),
-    isCrowded: view.arrangement === 'ring' && isTelling && isHubCrossed,
+    hasNote: scene.shows('captions') && (isTelling(view) || (scene.shows('verdicts') && !view.isQuestion)),
+    isCrowded: view.arrangement === 'ring' && isTelling(view) && isHubCrossed,
     strips,
     command: widest([
       ...given.map((one) => scene.labelOf(one)),
