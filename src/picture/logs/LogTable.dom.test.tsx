@@ -248,12 +248,6 @@ test.each([
   expect([...box.querySelectorAll('.log-cell')].at(-1)?.textContent).toBe(shown);
 });
 
-test('the twelve columns of Figure 7 are shown rather than their commands', () => {
-  const box = show(logTable({ ...at(runOfScenario('figure-7'), 0), minColumns: 13, width: 340 }));
-  expect(box.querySelector('.log-gap')).toBeNull();
-  expect(box.querySelectorAll('tbody tr')[4].textContent).toContain('111445566677');
-});
-
 test('a run of entries names its term once', () => {
   const box = show(logTable({ ...at(runOfScenario('figure-7'), 0), width: 900 }));
   const tabs = box.querySelectorAll('tbody tr')[4].querySelectorAll('.entry__term');
@@ -276,7 +270,7 @@ test('overwritten entries are struck out, and fade while it plays', () => {
   let time = 0;
   while (!isDeleting(time)) time += 5000;
   const opacity = (more: Partial<LogTableProps>) => {
-    const box = show(logTable({ trace: repaired, frame: frameAt(repaired, time + 10_000), minColumns: 13, ...more }));
+    const box = show(logTable({ trace: repaired, frame: frameAt(repaired, time + 10_000), width: 900, ...more }));
     const found = box.querySelector('.entry.is-deleted')?.parentElement?.getAttribute('opacity');
     end();
     return found;

@@ -1,11 +1,9 @@
 import './LogTable.css';
-import { range } from 'd3';
 import { type CSSProperties, memo, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
-import { clamp } from '../../engine/utils';
 import { useTexts } from '../../i18n';
 import { tabWidth } from '../marks/MarkShape';
 import { MarkView } from '../marks/MarkView';
@@ -51,10 +49,6 @@ export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differi
   together?: { readonly from: number; readonly last: number };
   /** Without a title, for phones. */
   compact?: boolean;
-  /** Shows only terms, if that is needed for this many columns. */
-  minColumns?: number;
-  /** Long logs wrap into so many tables below each other. `height` is that of the first. */
-  lines?: number;
 }
 
 const TITLE_HEIGHT_PX = 26;
@@ -71,8 +65,6 @@ export function LogTable({
   of,
   together,
   compact = false,
-  minColumns = 0,
-  lines = 1,
   decision,
   ...size
 }: LogTableProps) {
@@ -94,16 +86,11 @@ export function LogTable({
     ...frame.servers.map(({ id, name }) => (name === `S${id}` ? 0 : estimateTextWidth(name, 14))),
   );
   const widest = used < MAX_COLUMNS_FOR_WIDE_CELLS ? widestCell(frame, floor) : 0;
-  const needs = { width, height: room, servers: count, minColumns, hasLongNumbers, promiseHeading, nameWidth };
+  const needs = { width, height: room, servers: count, hasLongNumbers, promiseHeading, nameWidth };
   // The same object while its sizes stay, so that rows and cells need not render again.
   const layout = useShallow(logTableLayout)({ ...needs, widest, used });
-  const wrapped = { ...layout, room: layout.room * clamp(Math.ceil(used / layout.room), 1, lines) };
-  const scroll = useLogScroll(table, wrapped, last, floor);
-  const all = useColumns(frame, wrapped, last, floor, scroll.start ?? together?.from ?? null);
-  const parts = useMemo(
-    () => range(0, all.length, layout.room).map((at) => ({ at, columns: all.slice(at, at + layout.room) })),
-    [all, layout.room],
-  );
+  const scroll = useLogScroll(table, layout, last, floor);
+  const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
   const seen = leaderWhoseIndexesAreShown(frame.servers, selected);
   // Only Raft's leaders have nextIndex and matchIndex.
   const leader = seen?.nextIndex == null ? null : seen;
@@ -112,7 +99,7 @@ export function LogTable({
   return (
     <section
       className="logs"
-      style={{ width, height: height + room * (parts.length - 1), zoom }}
+      style={{ width, height, zoom }}
       aria-label={of === undefined ? texts.title : common.parts([texts.title, of])}
     >
       {!compact && <LogHead leader={leader} scroll={scroll} />}
@@ -124,56 +111,53 @@ export function LogTable({
         aria-label={texts.title}
         tabIndex={scroll.scrollable ? 0 : -1}
         onKeyDown={scroll.onKeyDown}
+        style={{ height: room }}
       >
-        {parts.map(({ at, columns }) => (
-          <div key={at} className="logs-line" style={{ height: room }}>
-            <table
-              aria-label={texts.title}
-              style={
-                {
-                  '--cell': `${layout.cellWidth}px`,
-                  '--gap': `${CELL_GAP}px`,
-                  '--row': `${layout.rowPitch}px`,
-                  '--name': `${layout.left - layout.aside}px`,
-                  '--aside': `${layout.aside}px`,
-                } as CSSProperties
-              }
-            >
-              <ColumnNumbers layout={layout} columns={columns} promiseHeading={promiseHeading} />
-              <tbody translate="no">
-                {frame.servers.map((server) => (
-                  <LogRow
-                    key={server.id}
-                    layout={layout}
-                    columns={columns}
-                    id={server.id}
-                    role={server.role}
-                    status={server.status}
-                    term={server.term}
-                    apart={apartOf(membershipStatusOf(server, reigning))}
-                    log={server.log}
-                    stored={server.stored}
-                    promisedNumber={server.promisedNumber}
-                    base={server.base}
-                    firstVoters={frame.firstVoters}
-                    commitIndex={server.commitIndex}
-                    committedUpTo={Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))}
-                    durable={durableIndex(server)}
-                    match={leader?.id === server.id ? undefined : leader?.matchIndex?.[server.id]}
-                    next={leader?.nextIndex?.[server.id]}
-                    selected={server.id === selected}
-                    onSelect={onSelect}
-                  />
-                ))}
-              </tbody>
-            </table>
-            <svg className="log-overlay" width="100%" height="100%" aria-hidden="true">
-              {logTableMarks({ frame, layout, columns, leader, committed, decision, differingRanges }).map((mark) => (
-                <MarkView key={mark.key} mark={mark} />
-              ))}
-            </svg>
-          </div>
-        ))}
+        <table
+          aria-label={texts.title}
+          style={
+            {
+              '--cell': `${layout.cellWidth}px`,
+              '--gap': `${CELL_GAP}px`,
+              '--row': `${layout.rowPitch}px`,
+              '--name': `${layout.left - layout.aside}px`,
+              '--aside': `${layout.aside}px`,
+            } as CSSProperties
+          }
+        >
+          <ColumnNumbers layout={layout} columns={columns} promiseHeading={promiseHeading} />
+          <tbody translate="no">
+            {frame.servers.map((server) => (
+              <LogRow
+                key={server.id}
+                layout={layout}
+                columns={columns}
+                id={server.id}
+                role={server.role}
+                status={server.status}
+                term={server.term}
+                apart={apartOf(membershipStatusOf(server, reigning))}
+                log={server.log}
+                stored={server.stored}
+                promisedNumber={server.promisedNumber}
+                base={server.base}
+                firstVoters={frame.firstVoters}
+                commitIndex={server.commitIndex}
+                committedUpTo={Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))}
+                durable={durableIndex(server)}
+                match={leader?.id === server.id ? undefined : leader?.matchIndex?.[server.id]}
+                next={leader?.nextIndex?.[server.id]}
+                selected={server.id === selected}
+                onSelect={onSelect}
+              />
+            ))}
+          </tbody>
+        </table>
+        <svg className="log-overlay" width="100%" height="100%" aria-hidden="true">
+          {logTableMarks({ frame, layout, columns, leader, committed, decision, differingRanges }).map((mark) => (
+            <MarkView key={mark.key} mark={mark} />
+          ))}
+        </svg>
       </div>
     </section>
   );

@@ -145,7 +145,6 @@ describe('layout', () => {
     width: fc.integer({ min: 280, max: 1000 }),
     height: fc.integer({ min: 210, max: 700 }),
     servers: fc.integer({ min: 3, max: 9 }),
-    minColumns: fc.nat(13),
     hasLongNumbers: fc.boolean(),
     widest: fc.nat(200),
     used: fc.nat(30),
@@ -170,8 +169,6 @@ describe('layout', () => {
     expect(logTableLayout({ ...phone, width: 300 }).hasCommands).toBe(false);
     for (const promiseHeading of ['promised', 'its epoch', '已承诺', '所在纪元'])
       expect(logTableLayout({ ...phone, hasLongNumbers: true, promiseHeading }).hasCommands, promiseHeading).toBe(true);
-    // A question about a log needs all of it.
-    expect(logTableLayout({ ...phone, minColumns: 9 })).toMatchObject({ hasCommands: false, room: 9 });
   });
 
   test('has wider cells for long numbers, unless that leaves too few columns', () => {

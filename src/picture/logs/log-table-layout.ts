@@ -44,8 +44,6 @@ interface LogTableNeeds {
   /** Of rows and column numbers; 9 servers need 210. */
   readonly height: number;
   readonly servers: number;
-  /** At least this many columns, even if that leaves no room for commands. */
-  readonly minColumns?: number;
   /** Entries have numbers such as 1.1. */
   readonly hasLongNumbers?: boolean;
   /** The head of a column for what servers have promised, which belongs to no entry. */
@@ -57,21 +55,21 @@ interface LogTableNeeds {
 }
 
 export function logTableLayout(needs: LogTableNeeds): LogTableLayout {
-  const { width, height, servers, minColumns = 0, promiseHeading = '', nameWidth = 0, widest = 0, used = 0 } = needs;
+  const { width, height, servers, promiseHeading = '', nameWidth = 0, widest = 0, used = 0 } = needs;
   const rowPitch = clamp(Math.floor((height - HEADER_HEIGHT_PX - 4) / servers), 20, 44);
   const cellHeight = Math.round(rowPitch * 0.74);
   const aside = promiseHeading === '' ? 0 : Math.ceil(estimateTextWidth(promiseHeading, 12)) + 12;
   const left = Math.max(52, Math.min(width / 3, BADGE_ROOM_PX + nameWidth)) + aside;
   const space = width - left - 2 + CELL_GAP;
   // The column of promises counts towards the minimum, or phones would have to drop the commands for it.
-  const fewest = Math.max(MIN_COLUMNS - Math.ceil(aside / PITCH.commands.least), minColumns);
+  const fewest = MIN_COLUMNS - Math.ceil(aside / PITCH.commands.least);
   const hasCommands = space / fewest >= PITCH.commands.least;
   const { least, usual } = hasCommands ? PITCH.commands : PITCH.terms;
   const more = needs.hasLongNumbers ? LONG_NUMBER_PX : 0;
   const columnsOf = (pitch: number) => Math.floor(space / pitch);
   // Long commands get wider cells, as long as the columns in use still fit.
-  const usualRoom = Math.max(columnsOf(usual + more), hasCommands ? fewest : minColumns);
-  const wanted = hasCommands ? Math.max(columnsOf(widest + CELL_GAP), used, minColumns) : usualRoom;
+  const usualRoom = Math.max(columnsOf(usual + more), hasCommands ? fewest : 0);
+  const wanted = hasCommands ? Math.max(columnsOf(widest + CELL_GAP), used) : usualRoom;
   const room = Math.max(3, Math.min(wanted, usualRoom, columnsOf(hasCommands ? least : least + more)));
   const pitch = Math.floor((2 * space) / room) / 2;
   const font = cellHeight >= 22 ? 13 : 12;
