@@ -106,13 +106,13 @@ function Head({ state }: { readonly state: InspectorServerState }) {
   const name = status === 'crashed' ? words.crashed : status === 'paused' ? words.paused : does;
   return (
     <div className="inspector__head">
-      <svg width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true">
+      <svg width="44" height="44" viewBox="-12 -10 24 24" aria-hidden="true">
         <ServerBadge look={apart === null ? role : 'outsider'} status={status} term={term} y={4} />
       </svg>
       <h2>{words.title(id, name)}</h2>
       {isolated ? <span className="inspector__note">{words.isolated}</span> : null}
       {chip === '' ? null : (
-        <svg className="inspector__chip" width="52" height="22" viewBox="-26 -11 52 22" role="img" aria-label={chip}>
+        <svg className="inspector__chip" width="66" height="28" viewBox="-26 -11 52 22" role="img" aria-label={chip}>
           <TermChip term={term} text={chip} />
         </svg>
       )}
