@@ -49,6 +49,17 @@ test('a client that gives up on a read has no answer, but there is no effect tha
   );
 });
 
+test('a pre-vote that is refused for a shorter log of a later term is explained by the length', () => {
+  const { run, until } = SCENARIOS.find(({ id }) => id === 'break-termAndLength') ?? expect.fail();
+  const trace = createTrace({ ...run, config: { ...run.config, options: { ...run.config.options, preVote: true } } });
+  const refusal = transitionsBetween(trace, 0, until).findLast(
+    (step) => explanationTopicOf(step) === 'refusePreVote' && step.server === 1,
+  );
+  const { facts } = explainTransition(trace, refusal ?? expect.fail());
+  expect(topicTextsOf(loadAllTextsSync('en'), 'refusePreVote').why(facts)).toContain('is only longer');
+  expect(topicTextsOf(loadAllTextsSync('zh-CN'), 'refusePreVote').why(facts)).toContain('只是更长');
+});
+
 test('a leader that takes a confirmation for a copy is not said to have a majority of copies', () => {
   const { run, until } = SCENARIOS.find(({ id }) => id === 'break-ackBeforeFsync') ?? expect.fail();
   const trace = createTrace(run);

@@ -14,7 +14,6 @@ import {
   believesLeaderExists,
   isCandidateUpToDate,
   isRuleDisabled,
-  isUpToDate,
   mayLoseWritesWithout,
   type RaftOptions,
   type RaftServer,
@@ -232,7 +231,7 @@ function refusalReason({ flight }: Transition, server: RaftServer): RuleReason {
   const packet = flight?.packet;
   if (packet?.type !== 'PreVote') return '';
   if (believesLeaderExists(server)) return 'leader';
-  return isUpToDate(packet.lastLogTerm, packet.lastLogIndex, server.log) ? 'term' : 'log';
+  return isCandidateUpToDate(server, packet) ? 'term' : 'log';
 }
 
 function secondChangeReason({ catchUp, configuration }: RaftServer): RuleReason {

@@ -28,7 +28,7 @@ const hears = (f: TransitionFacts): string => {
 const REFUSALS = {
   leader: (f: TransitionFacts): string => `${hears(f)}. While there is a leader, nobody needs to win an election.`,
   log: (f: TransitionFacts): string =>
-    `The log of ${otherServerName(f)} ${lastEntryPhrase(f.lastIndex, f.lastTerm)}; the log of ${actingServerName(f)} ${lastEntryPhrase(f.ownIndex, f.ownTerm)} and is more up to date. It would not vote for ${otherServerName(f)}.`,
+    `The log of ${otherServerName(f)} ${lastEntryPhrase(f.lastIndex, f.lastTerm)}; the log of ${actingServerName(f)} ${lastEntryPhrase(f.ownIndex, f.ownTerm)} and is ${f.lastTerm > f.ownTerm ? 'only longer. By Raft’s rules, the later last term would get the vote' : `more up to date. It would not vote for ${otherServerName(f)}`}.`,
   term: (f: TransitionFacts): string =>
     `${otherServerName(f)} asks for term ${f.nextTerm}, but ${actingServerName(f)} is already in term ${f.term}.`,
 };

@@ -27,7 +27,7 @@ const hears = (f: TransitionFacts): string => {
 const REFUSALS = {
   leader: (f: TransitionFacts): string => `${hears(f)}。已有领导者，不需要再选。`,
   log: (f: TransitionFacts): string =>
-    `${otherServerName(f)} 的日志${lastEntryPhrase(f.lastIndex, f.lastTerm)}；${actingServerName(f)} 的日志${lastEntryPhrase(f.ownIndex, f.ownTerm)}，比对方新。它不会投票给 ${otherServerName(f)}。`,
+    `${otherServerName(f)} 的日志${lastEntryPhrase(f.lastIndex, f.lastTerm)}；${actingServerName(f)} 的日志${lastEntryPhrase(f.ownIndex, f.ownTerm)}，${f.lastTerm > f.ownTerm ? '只是更长。按 Raft 的规则，最后任期更大的一方应当得票' : `比对方新。它不会投票给 ${otherServerName(f)}`}。`,
   term: (f: TransitionFacts): string =>
     `${otherServerName(f)} 要在任期 ${f.nextTerm} 参选，而 ${actingServerName(f)} 已处于任期 ${f.term}。`,
 };
