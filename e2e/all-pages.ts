@@ -30,7 +30,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   example: [['#example', '.log-questions']],
   questions: [
     ['#questions', `main:has(.opening ${STAGE}) a[href^="#question="]`],
-    ...randomSample(FAQ_QUESTIONS, 2).map(({ id }) => [`#question=${id}`, '.question__answer'] as const),
+    ...randomSample(FAQ_QUESTIONS, 2).map(({ id }) => [`#question=${id}`, '.question__said'] as const),
   ],
   lab: [['#lab', `main:has(.opening ${STAGE}) a[href^="#lab="]`]],
   embed: [['#embed', 'iframe']],

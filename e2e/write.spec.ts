@@ -93,6 +93,15 @@ test('a frame that cannot be loaded is named as the cause', async ({ page, fault
   faults.length = 0;
 });
 
+test('the answer about a bug stays folded until the reader has decided', async ({ page }) => {
+  await page.goto('./#question=bug-stale-vote');
+  const no = page.getByRole('button', { name: 'No', exact: true });
+  await expect(no).toBeVisible();
+  await expect(page.locator('.question__answer')).toBeHidden();
+  await no.click();
+  await expect(page.locator('.question__answer')).toBeVisible();
+});
+
 test('code from a link is shown, and waits for a click', async ({ page }) => {
   await page.goto('./#question=witness');
   await expect(serversInState(page, 'crashed')).toHaveCount(1);

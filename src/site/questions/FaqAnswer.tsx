@@ -10,21 +10,33 @@ import { FurtherReading } from './FurtherReading';
 interface AnsweredProps extends LoadedFaqAnswer {
   readonly contents: FaqListTexts;
   readonly onTakeOver: () => void;
+  /** The run has put a question that the answer would give away. */
+  readonly isAsking?: boolean;
   /** The run. */
   readonly children: ReactNode;
 }
 
 /** The answer, the run that shows it, what to try, and where to read on. */
-export function FaqAnswer({ contents, question, words, onTakeOver, children }: AnsweredProps) {
+export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, children }: AnsweredProps) {
   const sources = question.sources ?? [];
+  const answer = (
+    <p className="question__answer">
+      <GlossaryText>{words.answer}</GlossaryText>
+    </p>
+  );
   return (
     <main className="page-body question">
       <div className="question__said">
         <BackToListLink href="#questions">{contents.all}</BackToListLink>
         <PageHeading className="question__ask">{words.ask}</PageHeading>
-        <p className="question__answer">
-          <GlossaryText>{words.answer}</GlossaryText>
-        </p>
+        {isAsking ? (
+          <details className="question__folded">
+            <summary>{contents.decideFirst}</summary>
+            {answer}
+          </details>
+        ) : (
+          answer
+        )}
         {question.bug && (
           <p className="question__report">
             <strong>{contents.hadBug(question.bug)}</strong> {words.report} {contents.ourRun}{' '}

@@ -31,14 +31,24 @@ export function SteppedAnswerPage({ found, safeWay, ...answered }: AnswerPagePro
     return safe.steps.some(({ question }) => question?.turn) ? [safe, harm] : [harm, safe];
   }, [found, safeWay, withBug, byRaft]);
   const player = usePlayer(() => createStepPlayer(storePlayback(store), joined(ways)));
-  if (player === null) return null;
+  return player && <SteppedAnswer {...answered} found={found} player={player} ways={ways} />;
+}
+
+interface SteppedAnswerProps extends Omit<AnswerPageProps, 'safeWay'> {
+  readonly player: StepPlayer;
+  readonly ways: readonly Way[];
+}
+
+function SteppedAnswer({ found, player, ways, ...answered }: SteppedAnswerProps) {
+  const store = useAppStore();
+  const isAsking = useToldIndex(player) <= ways[0].steps.findIndex(({ question }) => question?.turn);
   const onTakeOver = () => {
     store.pause();
     const { run, time } = found.release(player.steps[player.position().index]);
     continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
   };
   return (
-    <FaqAnswer {...answered} onTakeOver={onTakeOver}>
+    <FaqAnswer {...answered} onTakeOver={onTakeOver} isAsking={isAsking}>
       <Runs player={player} ways={ways} />
     </FaqAnswer>
   );

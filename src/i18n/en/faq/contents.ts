@@ -26,6 +26,7 @@ export const faqListTexts = {
   again: 'Back to the moment',
   safeWay: 'Show the safe way',
   harm: 'Show the harm',
+  decideFirst: 'Decide for the server first, or read the answer now',
   withBug: 'With the bug',
   byRaft: 'By Raft’s rules',
   hadBug: ({ project, year, isFixed }: { project: string; year: number; isFixed: boolean }) =>

@@ -26,6 +26,7 @@ export const faqListTexts: typeof en = {
   again: '回到这一刻',
   safeWay: '看安全的做法',
   harm: '看出事的做法',
+  decideFirst: '先替节点做个决定，或者直接看答案',
   withBug: '带着错误运行',
   byRaft: '按 Raft 的规则',
   hadBug: ({ project, year, isFixed }) => `${project} 在 ${year} 年出过这个错${isFixed ? '，已修复' : ''}。`,
