@@ -5,6 +5,7 @@ import type { ChapterListTexts } from './chapter-text-loaders';
 import type { boardTexts } from './en/board/board';
 import type { puzzleTexts } from './en/board/puzzles';
 import type { scenarioClimaxTexts, scenarioNames } from './en/core/scenarios';
+import type { recordingImportTexts } from './en/diagnose/import-errors';
 import type { logReportTexts } from './en/diagnose/log-report';
 import type { traceFormatTexts } from './en/diagnose/trace-format';
 import type { embedTexts } from './en/embed/embed';
@@ -163,6 +164,12 @@ export const NEW_VERSION_TEXTS = lazyTextBundle(
 export type LinkPreviewTexts = typeof linkPreviewTexts;
 export const LINK_PREVIEW_TEXTS = lazyTextBundle(
   import.meta.glob<typeof linkPreviewTexts>('./*/site/link-previews.ts', { import: 'linkPreviewTexts' }),
+);
+
+/** Recordings of other Rafts, and why a file was not opened. */
+export type RecordingTexts = typeof recordingImportTexts;
+export const RECORDING_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof recordingImportTexts>('./*/diagnose/import-errors.ts', { import: 'recordingImportTexts' }),
 );
 
 /** The report on the logs of a cluster. */

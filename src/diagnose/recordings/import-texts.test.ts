@@ -1,8 +1,7 @@
 /** Every error and remark about a recording has a sentence in each language. */
 import { expect, test } from 'vitest';
 import { RECORDING_CAVEAT_TYPES } from '../../engine/trace/trace-types';
-import { LANGUAGES } from '../../i18n';
-import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { LANGUAGES, RECORDING_TEXTS } from '../../i18n';
 import { type ExpectedFieldValue, formatRecordingParseError, type RecordingParseError } from '.';
 
 const EXPECTED: readonly ExpectedFieldValue[] = [
@@ -20,8 +19,8 @@ const EXPECTED: readonly ExpectedFieldValue[] = [
   { type: 'shorter', most: 64 },
 ];
 
-test.each(LANGUAGES)('in %s', (language) => {
-  const { imports } = loadAllTextsSync(language);
+test.each(LANGUAGES)('in %s', async (language) => {
+  const imports = await RECORDING_TEXTS.load(language);
   const sentences = EXPECTED.flatMap((expected) => {
     const problem: RecordingParseError = { line: 12, field: 'state.log', expected, found: '"x"' };
     expect(formatRecordingParseError(problem)).toMatch(/line 12, field state\.log/);

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
-import { DIALOG_TEXTS, languageSuffix, NOTICE_TEXTS, useTexts } from '../../i18n';
+import { DIALOG_TEXTS, languageSuffix, RECORDING_TEXTS, useTexts } from '../../i18n';
 import { CurrentStateQrCode } from '../../presenting/qr/CurrentStateQrCode';
 import { type UiCommandId, uiCommandById, useAppState, useAppStore } from '../../store';
 import { uiCommandContextOf, useIsViewingRecording } from '../../store/commands/command-hooks';
@@ -14,7 +14,7 @@ const IS_SINGLE_FILE = import.meta.env.MODE === 'single';
 
 /** A recording has no link, only its file. */
 function NoLink() {
-  return <p>{useTexts(NOTICE_TEXTS).imports.noLink}</p>;
+  return <p>{useTexts(RECORDING_TEXTS).noLink}</p>;
 }
 
 /** The link to this run and instant, and downloads of the run and its trace. */

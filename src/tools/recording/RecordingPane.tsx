@@ -1,5 +1,5 @@
 import type { RecordingOrigin } from '../../engine/trace/trace-types';
-import { NOTICE_TEXTS, serverName, useTexts } from '../../i18n';
+import { NOTICE_TEXTS, RECORDING_TEXTS, serverName, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
 import { Button, Icon, useFocusableScroll } from '../../ui';
 import { recordingFindings } from '../../views/why/findings';
@@ -10,7 +10,7 @@ const useOrigin = (): RecordingOrigin | null => useAppState((state) => state.ses
 
 /** Shows that this is a recording, with its file name. */
 export function RecordingSourceBadge() {
-  const words = useTexts(NOTICE_TEXTS).imports;
+  const words = useTexts(RECORDING_TEXTS);
   const origin = useOrigin();
   if (origin === null) return null;
   return (
@@ -24,7 +24,7 @@ export function RecordingSourceBadge() {
 export function RecordingPane() {
   const store = useAppStore();
   const texts = useTexts(NOTICE_TEXTS);
-  const words = texts.imports;
+  const words = useTexts(RECORDING_TEXTS);
   const trace = useAppState((state) => state.session.trace);
   const { origin } = trace.source;
   const opened = useAppState((state) => state.view.report);
@@ -32,7 +32,7 @@ export function RecordingPane() {
   if (origin === null) return null;
   const { format, name, lines, nodes, remarks } = origin;
   const isOfReport = format === 'logs' && opened !== null;
-  const wrongs = format === 'trace' ? recordingFindings(trace, texts) : [];
+  const wrongs = format === 'trace' ? recordingFindings(trace, words, texts) : [];
   const isLed = trace.spans.some((spans) => spans.some(({ role }) => role === 'leader'));
   const isRenamed = nodes.some((node, i) => node !== serverName(i + 1));
   return (

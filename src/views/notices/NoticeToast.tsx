@@ -3,9 +3,11 @@ import { useEffect, useRef, useState } from 'react';
 import type { AnyAction } from '../../engine/sim';
 import { NOTICE_TEXTS, type NoticeTexts, useTexts } from '../../i18n';
 import { type Notice, useAppState, useAppStore } from '../../store';
+import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { violationSentence } from '../../store/texts/violation-text';
 import { Button, Icon, IconButton } from '../../ui';
 import { NoticeBox } from './NoticeBox';
+import { isAboutRecording, ReadingCard, type RecordingNotice, RecordingNoticeText } from './RecordingNotices';
 
 export interface NoticeToastProps {
   /** The page tells of a broken guarantee itself, so no notice does. */
@@ -15,6 +17,7 @@ export interface NoticeToastProps {
 /** The latest notice with its undo button, announced to screen readers. */
 export function NoticeToast({ hidesViolations }: NoticeToastProps) {
   const notice = useAppState(({ view }) => (hidesViolations && view.notice?.type === 'broken' ? null : view.notice));
+  const reading = useAppState(({ view }) => view.reading);
   return (
     <div className="notices" data-notice={notice?.type}>
       <div role="status">
@@ -24,7 +27,11 @@ export function NoticeToast({ hidesViolations }: NoticeToastProps) {
         </AnimatePresence>
       </div>
       <SavingCard />
-      <ReadingCard />
+      {reading && (
+        <LoadBoundary>
+          <ReadingCard {...reading} />
+        </LoadBoundary>
+      )}
     </div>
   );
 }
@@ -53,21 +60,21 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
   }, [passes, store]);
   const { undo } = useTexts().actions;
   const texts = useTexts(NOTICE_TEXTS);
-  const protocol = notice.type === 'noLog' && notice.what.type === 'program' ? notice.what.program.protocol : null;
   const act = (work: () => void) => () => {
     store.dismissNotice();
     work();
   };
   return (
     <NoticeBox ref={card}>
-      <p>{noticeText(notice, texts)}</p>
+      {isAboutRecording(notice) ? (
+        <LoadBoundary fallback={(failure) => failure}>
+          <RecordingNoticeText notice={notice} />
+        </LoadBoundary>
+      ) : (
+        <p>{noticeText(notice, texts)}</p>
+      )}
       {notice.type === 'branchKept' || notice.type === 'branchDeleted' || notice.type === 'opened' ? (
         <Button onClick={act(() => store.undo())}>{undo.label}</Button>
-      ) : null}
-      {protocol ? (
-        <Button onClick={act(() => (window.location.hash = `protocol=${protocol.toLowerCase()}`))}>
-          {texts.imports.protocol(protocol)}
-        </Button>
       ) : null}
       {notice.type === 'broken' ? (
         <Button onClick={act(() => store.showPanel('safety'))}>{texts.safety.open}</Button>
@@ -88,7 +95,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
 }
 
 /** Builds the text of a notice from its data. */
-export function noticeText(notice: Notice, texts: NoticeTexts): string {
+export function noticeText(notice: Exclude<Notice, RecordingNotice>, texts: NoticeTexts): string {
   const { notices, refusals } = texts;
   switch (notice.type) {
     case 'refused':
@@ -109,12 +116,6 @@ export function noticeText(notice: Notice, texts: NoticeTexts): string {
       return notices.badLink(notice);
     case 'notOpened':
       return notices.notOpened(notice);
-    case 'notRecorded':
-      return texts.imports.notOpened(notice.name, notice.problem);
-    case 'noLog':
-      return texts.imports.noLog(notice.name, notice.what);
-    case 'recordingEnds':
-      return texts.imports.ends;
     case 'opened':
       return notices.opened(notice);
     case 'saved':
@@ -152,23 +153,6 @@ function SavingCard() {
       <progress className="saving__bar" aria-label={texts.trace} value={saving} />
       <span className="saving__share">{texts.share(saving)}</span>
       <Button onClick={() => store.setSaving(null)}>{texts.cancel}</Button>
-    </NoticeBox>
-  );
-}
-
-/** The progress of reading a recording. */
-function ReadingCard() {
-  const store = useAppStore();
-  const { imports, saving } = useTexts(NOTICE_TEXTS);
-  const reading = useAppState((state) => state.view.reading);
-  if (reading === null) return null;
-  const label = imports.reading(reading.name);
-  return (
-    <NoticeBox>
-      <p>{label}</p>
-      <progress className="saving__bar" aria-label={label} value={reading.share} />
-      <span className="saving__share">{saving.share(reading.share)}</span>
-      <Button onClick={() => store.setReading(null)}>{saving.cancel}</Button>
     </NoticeBox>
   );
 }

@@ -1,16 +1,17 @@
-import { NOTICE_TEXTS, useTexts } from '../../i18n';
+import { NOTICE_TEXTS, RECORDING_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
 import { type RecordingFinding, recordingFindings } from './findings';
 
 /** The finding at this instant of a recording, in the place of the explanation. */
 export function RecordingFindingPane({ at }: { readonly at: number }) {
   const texts = useTexts(NOTICE_TEXTS);
+  const words = useTexts(RECORDING_TEXTS);
   const trace = useAppState((state) => state.session.trace);
-  const wrong = recordingFindings(trace, texts).find((one) => one.at === at);
+  const wrong = recordingFindings(trace, words, texts).find((one) => one.at === at);
   return (
-    <section className="why why--brief why--wrong" aria-label={texts.imports.mistakesTitle}>
+    <section className="why why--brief why--wrong" aria-label={words.mistakesTitle}>
       <div className="why__head">
-        <h2>{texts.imports.mistakesTitle}</h2>
+        <h2>{words.mistakesTitle}</h2>
         {wrong === undefined ? null : <RecordingFindingLinks example={wrong.example} bug={wrong.bug} />}
       </div>
       <p className="why__sentence">{wrong?.text}</p>
@@ -21,14 +22,15 @@ export function RecordingFindingPane({ at }: { readonly at: number }) {
 /** Leads to the same mistake in a real library or a simulated cluster, or to the proof that a property is broken. */
 export function RecordingFindingLinks({ example, bug }: Pick<RecordingFinding, 'example' | 'bug'>) {
   const store = useAppStore();
-  const { imports, safety } = useTexts(NOTICE_TEXTS);
+  const { safety } = useTexts(NOTICE_TEXTS);
+  const words = useTexts(RECORDING_TEXTS);
   return example === null ? (
     <button type="button" className="why__more" onClick={() => store.showPanel('safety')}>
       {safety.open}
     </button>
   ) : (
     <a className="why__more" href={bug ?? `#scenario=${example}`} target="_blank" rel="noreferrer">
-      {bug ? imports.realBug : imports.example}
+      {bug ? words.realBug : words.example}
     </a>
   );
 }

@@ -1,7 +1,7 @@
 /** What went wrong in a recording, in the words and the order of `explain`. */
 import type { Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
-import type { NoticeTexts } from '../../i18n';
+import type { NoticeTexts, RecordingTexts } from '../../i18n';
 import { recordingMistakes, violationsOf } from '../../store';
 import { violationSentence } from '../../store/texts/violation-text';
 import { bugOfMistake } from './bug-of-mistake';
@@ -16,11 +16,15 @@ export interface RecordingFinding {
   readonly bug?: string | null;
 }
 
-export function recordingFindings(trace: Trace, texts: NoticeTexts): readonly RecordingFinding[] {
+export function recordingFindings(
+  trace: Trace,
+  words: RecordingTexts,
+  texts: NoticeTexts,
+): readonly RecordingFinding[] {
   return [
     ...recordingMistakes(trace).map((one) => ({
       at: one.at,
-      text: texts.imports.mistake(one),
+      text: words.mistake(one),
       example: exampleScenarioForMistake(one),
       bug: bugOfMistake(one),
     })),

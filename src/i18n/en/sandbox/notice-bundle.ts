@@ -3,7 +3,6 @@ import type { Role } from '../../../engine/cluster-model';
 import type { Breakpoint, BreakpointHitDetails } from '../../../engine/trace/breakpoints';
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
-import { recordingImportTexts } from '../diagnose/import-errors';
 import { actionRefusalTexts, branchTexts, noticeTexts } from './notices';
 import { safetyTexts } from './safety';
 
@@ -138,7 +137,6 @@ export const noticeTextBundle = {
   refusals: actionRefusalTexts,
   branches: branchTexts,
   safety: safetyTexts,
-  imports: recordingImportTexts,
   stops: breakpointTexts,
   saving: {
     trace: 'Saving the trace',

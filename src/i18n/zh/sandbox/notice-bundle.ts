@@ -6,7 +6,6 @@ import type {
 } from '../../en/sandbox/notice-bundle';
 import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
-import { recordingImportTexts } from '../diagnose/import-errors';
 import { actionRefusalTexts, branchTexts, noticeTexts } from './notices';
 import { safetyTexts } from './safety';
 
@@ -113,7 +112,6 @@ export const noticeTextBundle: typeof en = {
   refusals: actionRefusalTexts,
   branches: branchTexts,
   safety: safetyTexts,
-  imports: recordingImportTexts,
   stops,
   saving: {
     trace: '正在保存轨迹',

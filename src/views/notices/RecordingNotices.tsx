@@ -1,0 +1,43 @@
+/** Notices about recordings and logs. Their texts are long, so they load only when one is shown. */
+import { NOTICE_TEXTS, RECORDING_TEXTS, useTexts } from '../../i18n';
+import { type Notice, useAppStore } from '../../store';
+import { Button } from '../../ui';
+import { NoticeBox } from './NoticeBox';
+
+export type RecordingNotice = Extract<Notice, { type: 'notRecorded' | 'noLog' | 'recordingEnds' }>;
+
+export const isAboutRecording = (notice: Notice): notice is RecordingNotice =>
+  notice.type === 'notRecorded' || notice.type === 'noLog' || notice.type === 'recordingEnds';
+
+export function RecordingNoticeText({ notice }: { readonly notice: RecordingNotice }) {
+  const store = useAppStore();
+  const words = useTexts(RECORDING_TEXTS);
+  if (notice.type === 'recordingEnds') return <p>{words.ends}</p>;
+  if (notice.type === 'notRecorded') return <p>{words.notOpened(notice.name, notice.problem)}</p>;
+  const protocol = notice.what.type === 'program' ? notice.what.program.protocol : null;
+  const open = (name: string) => {
+    store.dismissNotice();
+    window.location.hash = `protocol=${name.toLowerCase()}`;
+  };
+  return (
+    <>
+      <p>{words.noLog(notice.name, notice.what)}</p>
+      {protocol && <Button onClick={() => open(protocol)}>{words.protocol(protocol)}</Button>}
+    </>
+  );
+}
+
+/** The progress of reading a recording. */
+export function ReadingCard({ name, share }: { readonly name: string | null; readonly share: number }) {
+  const store = useAppStore();
+  const { saving } = useTexts(NOTICE_TEXTS);
+  const label = useTexts(RECORDING_TEXTS).reading(name);
+  return (
+    <NoticeBox>
+      <p>{label}</p>
+      <progress className="saving__bar" aria-label={label} value={share} />
+      <span className="saving__share">{saving.share(share)}</span>
+      <Button onClick={() => store.setReading(null)}>{saving.cancel}</Button>
+    </NoticeBox>
+  );
+}
