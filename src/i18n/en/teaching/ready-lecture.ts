@@ -7,8 +7,7 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour/heartbeats': 'The leader keeps sending **heartbeats**. Each one refills the followers’ timers.',
   'tour/log': 'Your word goes to the leader, and becomes an **entry** in its **log**.',
   'tour/confirm': 'One copy is not safe. The leader sends more, and the followers confirm them.',
-  'tour/committed':
-    'A majority has confirmed the new entry: it is **committed**. Dark: known to be so. Pale: not known there yet.',
+  'tour/committed': 'A majority has confirmed the new entry: it is **committed**. Its dashed cell turns solid.',
   'tour/answer': 'Only now does S1 take it as the word to remember, and tell you: done.',
   'tour/enough': 'Next is “milk”. The copy for S3 gets lost, but two of three commit it.',
   'tour/silence': 'S1 is down. No heartbeats come, so the timers run down.',
@@ -21,9 +20,10 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour/commits': 'You send “{word}” to the new leader, S5. Three of five have it: **only this side** commits.',
   'tour/steps-down': 'The network heals. Every message names its term: S2 sees a higher one, and steps down.',
   'tour/overwritten': 'The new leader’s log wins: “{word}” replaces “milk”, whose client was never told “done”.',
-  'tour/roles': 'S1 and S4 time out, and are candidates in vain. S1 tries again and wins term 4, so S5 steps down.',
+  'tour/roles':
+    'Say that heartbeats go missing. S1 and S4 run in term 3, in vain. S1 tries again and wins term 4, so S5 steps down.',
   'tour-2/append-again':
-    'Three new servers. Each entry has an **index**, and its leader’s term. S1 once led; its entry 2 never committed.',
+    'New servers. An entry has an **index**, and its leader’s term. S1’s old “jam” never committed. “cake” did, but is pale until S3 hears so.',
   'tour-2/prev-log': 'The leader’s **AppendEntries** brings “milk”, and names the entry before it: index 2, term 2.',
   'tour-2/log-matching':
     'S3’s entry 2 matches, so it takes “milk”. Logs that match at one entry are equal up to it: **Log Matching**.',
@@ -32,15 +32,18 @@ const sentences: Readonly<Record<string, string | undefined>> = {
     'A heartbeat is an empty AppendEntries, and names the entry before nextIndex. S1 has no entry 3, and refuses.',
   'tour-2/steps-back': 'S2 lowers nextIndex, and S1 refuses again, at entry 2. The third try names entry 1.',
   'tour-2/turn-delete': 'A new case. You are S3. “{word}” arrives as entry 3, and your entry 2 passes the check.',
-  'tour-2/longest-again': 'Another case: S2 committed your word, and crashed. S1’s log is longer. May S1 lead?',
+  'tour-2/longest-again':
+    'Another case: S2 committed your word, then crashed and forgot that: its cells are pale. S1’s log is longer. May S1 lead?',
   'tour-2/length': 'So a later last term is more **up-to-date**. Only between equal last terms does length decide.',
-  'tour-2/restriction': 'Then S3 times out, and S1 votes for it. Under this **election restriction**, your word stays.',
+  'tour-2/restriction':
+    'No vote for a log that is behind: this **election restriction** saves your word. S3 wins instead, and repairs S1.',
   'tour-2/turn-vote': 'A new case. You are S3, and S2 asks for your vote in term 3.',
-  'tour-2/on-majority': 'Raft’s leaders count copies only of their own new entries. Why? Try it without that rule.',
+  'tour-2/on-majority':
+    'One more rule: a leader counts copies only for entries of its own term. Why? Try it without that rule.',
   'tour-2/returns': 'S1 comes back, and wins term 3 with the vote of S2.',
   'tour-2/turn-count': 'A new case, of five. You are S1, and lead term 4. S2 and now S3 have confirmed entry 2.',
   'tour-2/disk-first':
-    'One more rule. A server that restarts must not vote twice. So term, vote and log reach the disk before it answers.',
+    'The last rule: term, vote and log reach the disk before a server answers. Or else it might vote again after a restart.',
 };
 
 /** For the lecturer, after the notes of the section's parts. */
