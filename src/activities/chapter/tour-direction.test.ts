@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { TOURS } from '../../content/tours/catalogue';
 import { frameAt } from '../../engine/trace/frame-at';
+import { stageHeightOf } from '../../figure/figure-content';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import type { Mark } from '../../picture/marks/mark-types';
 import { distance } from '../../picture/primitives/geometry';
@@ -124,9 +125,12 @@ test.each([
 
 test.each([
   ['tour-2', 'state-machine-safety', ['jam', 'cake', 'Different commands were applied']],
+  ['tour-2', 'two-leaders', ['Two leaders in term 1']],
   ['tour-3', 'twice', ['applied twice']],
+  ['tour-3', 'two-majorities', ['Different commands were applied']],
+  ['tour-3', 'second-change', ['A leader lacks a committed entry']],
 ])('the harm of %s/%s is red', async (tour, id, words) => {
-  const { marks } = await stillOfChapter(tour, id);
+  const marks = (await stillsOfTour(tour)).find((still) => still.id === id)?.marks ?? [];
   const red = wordsOf(marks.filter((mark) => mark.type === 'text' && mark.look === 'fault'));
   expect(new Set(red)).toEqual(new Set(words));
 });
@@ -140,6 +144,12 @@ test('a ring has one count, and a column of one term names it once', async () =>
 test('the surprise of Figure 8 is seen as soon as it is told', async () => {
   const { film } = await moveTo('tour-2', 'figure-8');
   expect(wordsOf(film(1400))).toContain(texts.verdicts.lost);
+});
+
+test.each([300, 440, 700])('a figure %i pixels wide shows the entry that Figure 8 loses', async (width) => {
+  const { marks } = await stillOfChapter('tour-2', 'figure-8', {}, { width, height: stageHeightOf(3, 'rows') });
+  expect(marks.some((mark) => mark.type === 'entry' && mark.look === 'lost' && mark.opacity === 1)).toBe(true);
+  expect(wordsOf(marks).join()).toContain(texts.verdicts.lost);
 });
 
 test('the next case of a turn never leaves the stage blank', async () => {

@@ -39,10 +39,23 @@ export function deletedMarks(scene: StageScene): Mark[] {
     ({ at }) => at,
     ({ server }) => seats[server.id - 1].log.y,
   ).flatMap((deletion) => {
-    const place = placeBesideRow(scene, deletion.server.id, deletion.at, logs, taken);
+    const { server, at, entries } = deletion;
+    // In a step, harm is the subject, so it is drawn even where it touches the rows.
+    const isLoss = scene.view.subject !== undefined && entries.some((entry) => isHarm(scene, server, entry, at));
+    const place = placeBesideRow(scene, server.id, at, logs, taken, scene.view.isHarm || isLoss ? MIN_HEIGHT : 0);
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
-    return marksOf(scene, deletion.server, deletion, place, logs);
+    return marksOf(scene, server, deletion, place, logs);
   });
+}
+
+/** A lost disk is an accident. A committed entry that a message deletes is harm, even if others still hold it. */
+function isHarm(scene: StageScene, server: ServerView, entry: Entry, at: Microseconds): boolean {
+  if (!scene.shows('commit') || !scene.kit.hasRoles || commitmentOf(scene, server, entry).solid !== 1) return false;
+  const wasTold = senderAt(scene, server.id, at) !== undefined;
+  return (
+    isBeyondRepair(scene.frame.servers, server, entry) ||
+    (wasTold && entryAtIndex(server.log, entry.index)?.term !== entry.term)
+  );
 }
 
 function marksOf(
@@ -52,15 +65,9 @@ function marksOf(
   { y, height }: { y: number; height: number },
   logs: LogsLayout,
 ): readonly Mark[] {
-  const { id, log } = server;
+  const { id } = server;
   const isGone = (entry: Entry) => isBeyondRepair(scene.frame.servers, server, entry);
-  // A lost disk is an accident. A committed entry that a message deletes is a fault, even if others still hold it.
-  const wasTold = senderAt(scene, id, at) !== undefined;
-  const isFault = (entry: Entry) =>
-    scene.shows('commit') &&
-    scene.kit.hasRoles &&
-    commitmentOf(scene, server, entry).solid === 1 &&
-    (isGone(entry) || (wasTold && entryAtIndex(log, entry.index)?.term !== entry.term));
+  const isFault = (entry: Entry) => isHarm(scene, server, entry, at);
   const pushed = clamp(scene.effect(at) * 1.3);
   const hasRoom = height >= MIN_HEIGHT;
   const cells = gone.map((entry): EntryMark => {
@@ -86,8 +93,9 @@ function marksOf(
   const { verdicts } = scene.texts;
   const lost = gone.find(isFault);
   const word = lost === undefined ? verdicts.beats.deleted : isGone(lost) ? verdicts.lost : verdicts.deletedCopy;
-  const named = verdicts.withReason((lost ? [lost] : gone).map((entry) => scene.labelOf(entry)).join(', '), word);
-  const all = verdicts.withReason(gone.map((entry) => scene.labelOf(entry)).join(', '), verdicts.beats.deleted);
+  const labels = gone.map((entry) => scene.labelOf(entry)).join(', ');
+  const named = verdicts.withReason(lost ? scene.labelOf(lost) : labels, word);
+  const all = verdicts.withReason(labels, verdicts.beats.deleted);
   const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
   // A new leader's repair of logs is an aside to its win.
   const isAside = lost === undefined && scene.beats.some(({ kind }) => kind === 'leads');
@@ -101,7 +109,9 @@ function marksOf(
     x,
     width: scene.columns.width(scene.columnOf(gone[i]) ?? 0) * FALLEN.width,
   }));
-  const place = hasRoom ? wordBeside(scene, fallen, word, y, outward) : wordAfterLog(scene, id, [named, word]);
+  // After the entry that took its place, a bare "deleted" would seem to mean that one.
+  const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
+  const place = hasRoom ? wordBeside(scene, fallen, word, y, outward) : wordAfterLog(scene, id, [named, brief]);
   const said = textMark({ ...words, text: place.text }, place.x, place.y, place.font);
   return faded(
     [...cells, ...(place.text === '' ? [] : [{ ...said, layer: LAYER.messages, opacity: pushed }])],
@@ -120,6 +130,7 @@ function placeBesideRow(
   at: Microseconds,
   { cellHeight, table }: LogsLayout,
   taken: readonly number[],
+  leastHeight: number,
 ) {
   const { layout, viewBox } = scene;
   const { y, free = 1 } = layout.seats[id - 1].log;
@@ -138,9 +149,7 @@ function placeBesideRow(
     const bottom = scene.note === null ? viewBox.y + viewBox.height : scene.note.y - (scene.note.lines * line) / 2;
     const room = (!isOuter ? table.gap : side < 0 ? edge - viewBox.y : bottom - edge) - skipped;
     const isTaken = taken.some((other) => Math.abs(other - edge - (side * table.gap) / 2) < table.gap / 2);
-    // What a wrong answer has deleted is the subject, so it is drawn even where it touches the rows.
-    const least = scene.view.isHarm ? MIN_HEIGHT : 0;
-    const height = isTaken ? 0 : Math.max(least, Math.min(usual, room - 2 * MARGIN));
+    const height = isTaken ? 0 : Math.max(leastHeight, Math.min(usual, room - 2 * MARGIN));
     const isCut = scene.cuts.some(({ a }) => side * (a.y - edge) > 0 && side * (a.y - edge) < table.gap);
     const worth = Math.min(height, usual * (isCut ? 0.4 : 0.8));
     return { y: edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2), height, worth };

@@ -90,7 +90,7 @@ export async function stillsOfTour(id: string, size = LAPTOP_STAGE) {
     [{ step, index, turn: undefined }, ...stepsBehindTurn(steps, index)].map(({ index: at, turn }) => {
       const shown = stepsInTurn(steps, turn);
       const still = stillOfStep(shown[at], shown);
-      const broken = still.view.isHarm ? violationAt(still.trace, still.time) : null;
+      const broken = violationAt(still.trace, still.time);
       const variant = [turn?.phase === 'second' && 'second case', turn?.detour != null && `option ${turn.detour + 1}`];
       return {
         id: [shown[at].id, ...variant].filter(Boolean).join(', '),
