@@ -28,12 +28,13 @@ class Boundary extends Component<BoundaryProps, BoundaryState> {
 
   override componentDidCatch(error: unknown): void {
     console.error(error);
+    this.pause();
   }
 
   override componentDidMount(): void {
     this.stopWatching = watchOwnErrors((error) => {
       this.setState({ error });
-      attempt(() => this.props.store.pause());
+      this.pause();
     });
   }
 
@@ -43,6 +44,11 @@ class Boundary extends Component<BoundaryProps, BoundaryState> {
 
   override componentWillUnmount(): void {
     this.stopWatching?.();
+  }
+
+  /** The error page links to this instant, so the run must not go on behind it. */
+  private pause(): void {
+    attempt(() => this.props.store.pause());
   }
 
   private readonly resume = () => {
