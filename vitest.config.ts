@@ -24,7 +24,8 @@ export default defineConfig(({ mode }) => {
       setupFiles: ['src/testing/setup.ts'],
       // Other style sheets are empty in tests. Figures and drawings read these.
       css: { include: [/\?inline$/] },
-      testTimeout: 60_000,
+      // A full test may play a whole tour frame by frame.
+      testTimeout: mode === 'full' ? 300_000 : 60_000,
       // Loading modules once for all files of a worker halves the time. No module keeps what a test changes.
       isolate: false,
       pool: 'threads',

@@ -162,13 +162,14 @@ test('a level shows no verdict while its question is open', async ({ page }) => 
   await expect(page.locator('.stage-text', { hasText: /[✓✗]/ })).toHaveCount(0);
 });
 
-for (const [address, verdict] of [
-  ['#scenario=figure-8&t=395', 'but term'],
-  ['#scenario=figure-8-unsafe&t=600', 'Different commands were applied'],
+// Free play tells a broken guarantee below the stage. An exported picture has to say it itself.
+for (const [address, onStage, verdict] of [
+  ['#scenario=figure-8&t=395', 'but term', 'but term'],
+  ['#scenario=figure-8-unsafe&t=600', 'committed, yet lost', 'Different commands were applied'],
 ]) {
   test(`an exported picture says “${verdict}”`, async ({ page }) => {
     await openPage(page, address);
-    await expect(page.locator('.stage-svg')).toContainText(verdict);
+    await expect(page.locator('.stage-svg')).toContainText(onStage);
     expect(await overlapsIn(page)).toEqual([]);
     await runPaletteCommand(page, 'Share and save');
     const saved = page.waitForEvent('download');

@@ -622,8 +622,8 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   // Other content, each with its list.
   const what = page.getByLabel('Show');
   await what.selectOption('A tour or chapter');
-  await page.getByLabel('Tour or chapter', { exact: true }).selectOption('5. Split votes');
-  await expect(code).toContainText('story=split-votes');
+  await page.getByLabel('Tour or chapter', { exact: true }).selectOption('paxos');
+  await expect(code).toContainText('story=paxos');
   await what.selectOption('A challenge');
   await page.getByLabel('Challenge', { exact: true }).selectOption({ index: 1 });
   await expect(code).toContainText('challenge=');

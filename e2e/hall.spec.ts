@@ -28,7 +28,7 @@ test('the hall’s wrong choice is named, played once and taken back, and phones
   // The first words, while the choice still plays.
   expect(await projector.locator('.hall__choice').textContent()).toContain('The hall chose “Yes”');
   await projector.emulateMedia({ reducedMotion: 'reduce' });
-  await expect(phone.locator('.class__sentence')).toContainText('S3 wins without', { timeout: 15_000 });
+  await expect(phone.locator('.class__sentence')).toContainText('S3 wins without');
   await expect(projector.getByText('The hall chose “Yes”')).toBeVisible();
   await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
   await bothTell('PageDown', 'wants your vote');
