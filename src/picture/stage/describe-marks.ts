@@ -9,7 +9,7 @@ export interface SpokenCell {
   readonly label: string;
   /** Its term or its serial number, in words; empty if the picture shows neither. */
   readonly head: string;
-  readonly state: 'open' | 'unaware' | 'committed' | 'snapshot';
+  readonly state: 'open' | 'unaware' | 'committed' | 'snapshot' | 'aborted';
 }
 
 export interface SpokenPicture {
@@ -49,6 +49,8 @@ function sentencesOf(marks: readonly Mark[], pattern: RegExp): string[] {
 }
 
 function cellOf({ label, head = '', look, solid, filled }: EntryMark): SpokenCell {
+  // The only struck-out entry that stands in a row is a transaction that was called off.
+  if (look === 'deleted') return { label, head, state: 'aborted' };
   const state = solid < 1 ? 'open' : filled < 1 ? 'unaware' : 'committed';
   return { label, head, state: look === 'snapshot' ? look : state };
 }

@@ -15,6 +15,7 @@ export const screenReaderTexts = {
       unaware: 'committed, but it does not know',
       committed: 'committed',
       snapshot: 'snapshot',
+      aborted: 'called off',
     },
     cell: (parts: readonly string[]): string => parts.filter(Boolean).join(', '),
   },
