@@ -39,7 +39,8 @@ function faultsOnPhone(selector: string): string[] {
     ...all('.stage, .figure__stage')
       .filter((stage) => heightOf(stage) < 60 || heightOf(stage.querySelector('.server__disc')) < 5)
       .map((stage) => `the stage in .${stage.parentElement?.className} shows no servers`),
-    ...(has('.server__disc') && !all('.server__disc').some((one) => heightOf(one) > 10)
+    // A phone leaves out the pictures on cards.
+    ...(has('.server__disc:not(.card__figure *)') && !all('.server__disc').some((one) => heightOf(one) > 10)
       ? ['no server has a size']
       : []),
     ...all('.term')

@@ -17,6 +17,7 @@ export function SearchButton() {
       icon={<Icon name="search" size={18} />}
       label={texts.pages.search}
       hint={texts.keyName('Ctrl+k')}
+      tip="end"
       aria-haspopup="dialog"
       aria-keyshortcuts="Control+K"
       onClick={() => store.showPanel('palette')}
