@@ -194,7 +194,8 @@ test('picture, sentence, field and Crash of the first page fit a small phone', a
 test('a page opens at its top, going back returns to where one was, and settings stand above the long table', async ({
   page,
 }) => {
-  await page.goto('./#lab');
+  // The page's height is final only with its fonts and its picture.
+  await page.goto('./#lab', { waitUntil: 'networkidle' });
   const last = page.locator('main a').last();
   await last.scrollIntoViewIfNeeded();
   const place = await page.evaluate(() => window.scrollY);
@@ -272,12 +273,12 @@ test('a long press opens the menu of a server', async ({ page, context }) => {
 test('the end of a chapter is not covered by what is fixed below it, as high as that may be', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#story=terms-and-roles&cue=end');
-  const challenge = page.getByRole('link', { name: 'Challenge' });
-  await challenge.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight));
+  const exercises = page.getByRole('button', { name: 'Exercises' });
+  await exercises.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight));
   const foot = await page.locator('.reader__bar').boundingBox();
   await expect
     .poll(async () => {
-      const box = await challenge.boundingBox();
+      const box = await exercises.boundingBox();
       return (box?.y ?? 0) + (box?.height ?? 0);
     })
     .toBeLessThanOrEqual(foot?.y ?? 0);

@@ -186,7 +186,7 @@ test('a changed scenario is not shared under its name, and what is shared says w
   await presetSettings(page, { theme: 'light' });
   await emulateReducedMotion(page);
   await page.goto('./#protocol=two-phase-commit&scenario=coordinator-gone&t=20');
-  await expect(page.getByText('The coordinator dies at the worst moment', { exact: true })).toBeVisible();
+  await expect(page.getByText('Two-phase commit · The coordinator dies at the worst moment')).toBeVisible();
   await page.getByRole('button', { name: 'Crash S1' }).click();
   await expect(page.getByText('Changed: The coordinator dies')).toBeVisible();
   await runPaletteCommand(page, 'Share and save');

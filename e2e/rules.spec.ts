@@ -41,13 +41,13 @@ test('the cost of a liveness rule is measured on request', async ({ page }) => {
   await runPaletteCommand(page, 'Rules');
   const rules = page.getByRole('dialog', { name: 'Rules' });
   const cost = rules.getByRole('button', { name: /^Measure what it costs/ });
-  await expect(cost).toHaveCount(5);
+  await expect(cost).toHaveCount(6);
   await cost.and(rules.getByRole('button', { name: /Stay until the removal is committed$/ })).click();
   await expect(
     rules.getByText(/^Without a leader: \d+\sms with the rule, more than a minute without\.$/),
   ).toBeVisible();
   await expect(rules.getByText('Measured here, medians of 20 runs each way.')).toBeVisible();
-  await expect(cost).toHaveCount(4);
+  await expect(cost).toHaveCount(5);
   // Links that the panel has scrolled away look like hidden skip links.
   expect(await accessibilityViolations(page, { except: ['skip-link'] })).toEqual([]);
 });
