@@ -27,6 +27,8 @@ export interface Statement {
   readonly parts: readonly (Words | StripMark)[];
   /** If room is short, the lowest is dropped first. */
   readonly rank?: number;
+  /** Takes the place of words that would have to be cut. */
+  readonly brief?: string;
   readonly opacity?: number;
 }
 
@@ -75,9 +77,12 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     // If the line is still too wide, the tally's seats are dropped and its text is kept.
     const words = kept[0].parts.filter((part) => 'text' in part);
     if (words.length < kept[0].parts.length) return linesOf([{ ...kept[0], parts: words }]);
+    if (kept[0].brief !== undefined) return linesOf([inBrief(kept[0])]);
     return shortened(packed(ordered[0]), place.lines, (text) => fitText(`${text}…`, room, font));
   };
-  const lines = linesOf(statements.filter((statement) => partsOf(statement).length > 0));
+  const isCut = (statement: Statement) => partsOf(statement).some((part) => 'text' in part && part.text.endsWith('…'));
+  const uncut = statements.map((one) => (one.brief !== undefined && isCut(one) ? inBrief(one) : one));
+  const lines = linesOf(uncut.filter((statement) => partsOf(statement).length > 0));
   const top = place.y - (lines.length - 1) * line * { up: 1, both: 0.5, down: 0 }[place.grows];
   return lines.flatMap((parts, row) => {
     const total = widthOfLine(parts);
@@ -108,6 +113,11 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     });
   });
 }
+
+const inBrief = ({ brief = '', parts, ...statement }: Statement): Statement => ({
+  ...statement,
+  parts: parts.map((part) => ('text' in part ? { ...part, text: brief } : part)),
+});
 
 /** What a part is, whatever its numbers are. */
 const nameOf = (part: Part): string => ('text' in part ? part.text.replace(/\d/g, '') : part.key);

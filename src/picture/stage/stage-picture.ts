@@ -165,7 +165,8 @@ function marksOf(scene: StageScene): Mark[] {
   ];
   const messages = messageMarks(scene);
   if (scene.options.isSpoken) return [...standing, ...messages];
-  return [...givingWay(standing, [...standing, ...messages]), ...withoutCoveredWords(messages, scene.layout.sizes)];
+  const shown = withoutCoveredWords(messages, scene.layout.sizes);
+  return [...givingWay(standing, [...standing, ...shown]), ...shown];
 }
 
 /** Cuts, clients, servers and logs. Between transitions, they change only while an effect is under way. */

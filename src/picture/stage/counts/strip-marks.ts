@@ -85,9 +85,10 @@ export function countStatements(scene: StageScene, count: Count, rank = 0, r = s
   const statements = rows.map((row, half): Statement => {
     const { voters } = row;
     const strip = stripInLine(scene, count, half, r);
-    const text = verdicts.withReason(rows.length > 1 ? verdicts.halves[half] : title, shareOf(scene, count, row));
+    const share = shareOf(scene, count, row);
+    const text = verdicts.withReason(rows.length > 1 ? verdicts.halves[half] : title, share);
     const words: Words = { key: `${strip.key} words`, text, look: isMajority(row) ? 'strong' : 'plain' };
-    return { parts: voters.length > MAX_SEATS_IN_LINE ? [words] : [strip, words], rank, opacity };
+    return { parts: voters.length > MAX_SEATS_IN_LINE ? [words] : [strip, words], brief: share, rank, opacity };
   });
   const isJudged = owner === undefined || (scene.view.subject !== undefined && isMajority(rows[0]));
   const remark = count.remark ?? (isJudged && rows.length === 1 ? verdicts.majority(isMajority(rows[0])) : '');

@@ -101,7 +101,7 @@ export function clientMarks(scene: StageScene): Mark[] {
         ? say('result', `✓ ${request}`, 'strong', 1)
         : { parts: own.flatMap(({ parts }) => parts), rank: 2 };
     const statements = [
-      say('client name', name, 'quiet', 0),
+      { ...say('client name', name, 'quiet', 0), brief: '' },
       ...lists,
       ...(lists.length === 0 ? own : isWaiting ? [] : [besideLists]),
     ];

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { wordsOf } from '../../testing/pictures/chapter-films';
+import { labelMarks, type Statement } from './label';
+import { sizesFor } from './sizes';
+
+const wordsIn = (width: number, lines: number, text: string, brief?: string) => {
+  const statement: Statement = { parts: [{ key: 'words', text, look: 'plain' }], brief };
+  const place = { left: 0, right: width, x: 0, y: 0, lines, grows: 'down' } as const;
+  return wordsOf(labelMarks(place, [statement], sizesFor({ width: 1200, height: 480 })));
+};
+
+test('words that would be cut give way to their brief form', () => {
+  const count = 'entry 127 confirmed: 9 of 9';
+  expect(wordsIn(400, 1, count, '9 of 9')).toEqual([count]);
+  expect(wordsIn(90, 1, count, '9 of 9')).toEqual(['9 of 9']);
+  expect(wordsIn(90, 1, count)).toEqual(['entry 127…']);
+  expect(wordsIn(40, 2, 'Coordinator', '')).toEqual([]);
+});
