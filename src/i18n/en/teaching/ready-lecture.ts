@@ -39,7 +39,7 @@ const sentences: Readonly<Record<string, string | undefined>> = {
     'No vote for a log that is behind: this **election restriction** saves your word. S3 wins instead, and repairs S1.',
   'tour-2/turn-vote': 'A new case. You are S3, and S2 asks for your vote in term 3.',
   'tour-2/on-majority':
-    'One more rule: a leader counts copies only for entries of its own term. Why? Try it without that rule.',
+    'One more rule: a leader commits by counting copies only for entries that it wrote in this term. Why? Try it without.',
   'tour-2/returns': 'S1 comes back, and wins term 3 with the vote of S2.',
   'tour-2/turn-count': 'A new case, of five. You are S1, and lead term 4. S2 and now S3 have confirmed entry 2.',
   'tour-2/disk-first':
