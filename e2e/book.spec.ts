@@ -90,7 +90,7 @@ test('the contents appear without a tour, with one dark button and no mark', asy
   await expect(page.locator('.contents__mark svg, .contents__picture svg')).toHaveCount(0);
 });
 
-test('the end of a part shows its rule, and all that it offers leads back to it', async ({ page }) => {
+test('the end of a part shows its rule, and all that it offers leads back to it @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=turn-late-2-answer');
   await dark(page).click();

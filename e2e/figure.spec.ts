@@ -77,7 +77,7 @@ test('the article is read with keys, words, a button and scrolling, under a stri
   }
 });
 
-test('a loop plays only while it is in sight and not paused', async ({ page }) => {
+test('a loop plays only while it is in sight and not paused @slow', async ({ page }) => {
   await page.addInitScript(() => {
     const request = requestAnimationFrame;
     let asked = 0;
@@ -151,7 +151,9 @@ test('in a sandbox the reader may do anything, and a link opens the same', async
   await expect(page.locator('#root').getByRole('button', { name: /^S3, crashed/ })).toBeVisible();
 });
 
-test('the Embed page writes the code of a figure from the text at hand, and that code works', async ({ page }) => {
+test('the Embed page writes the code of a figure from the text at hand, and that code works @slow', async ({
+  page,
+}) => {
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), ELECTION);
   await page.goto('#embed');
   await expect(page.getByRole('heading', { level: 2 }).first()).toHaveText('A figure between two paragraphs');

@@ -109,7 +109,7 @@ test('another protocol is a new cluster, and looks the same', async ({ page }) =
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
 });
 
-test('tools open beside the stage, and stay as the reader left them', async ({ page }) => {
+test('tools open beside the stage, and stay as the reader left them @slow', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
   const regions = ['Inspector', 'Client'].map((name) => page.getByRole('region', { name, exact: true }));
   for (const region of regions) await expect(region).toHaveCount(0);

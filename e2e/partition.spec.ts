@@ -26,7 +26,7 @@ async function ask(page: Page, id: number, operation: string): Promise<void> {
   await expect(client.getByRole('textbox', { name: 'Operation' })).toHaveValue('');
 }
 
-test('two sides, two leaders: only the majority answers, and healing overwrites the rest', async ({ page }) => {
+test('two sides, two leaders: only the majority answers, and healing overwrites the rest @slow', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   const old = await serverIdOf(serversInState(page, 'leader'));
   const minority = [old, (old % 5) + 1];

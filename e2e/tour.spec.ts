@@ -90,7 +90,7 @@ test('the reader does the tour, and takes over', async ({ page }) => {
   await expect(page).toHaveURL(/#puzzle=two-votes&from=tour-2\/entries$/);
 });
 
-test('it plays by itself, and opens as a text, which can be read', async ({ page }) => {
+test('it plays by itself, and opens as a text, which can be read @slow', async ({ page }) => {
   await openPage(page, '#story=tour&cue=followers');
   await chooseFromMenu(page, 'More', 'Play by itself');
   await expect(sentence(page)).toContainText('it becomes a candidate');

@@ -26,7 +26,7 @@ test.each(sampleUnlessFull(['log-replication', 'partition'], 1))(
   'a frame of %s does not depend on the frames before it',
   async (id) => {
     const steps = await stepsOfChapter(id);
-    for (const [i, step] of sampleUnlessFull([...steps.slice(1).entries()], 5)) {
+    for (const [i, step] of sampleUnlessFull([...steps.slice(1).entries()], 2)) {
       const animation = planAnimation(steps[i], step);
       const played = filmOf(animation, steps, LAPTOP_STAGE);
       for (let frame = 0; frame * 20 < animation.duration; frame++) {

@@ -32,7 +32,7 @@ const RULES = LANGUAGES.flatMap((language) =>
   ),
 );
 
-test.each(sampleUnlessFull(RULES, 6))(
+test.each(sampleUnlessFull(RULES, 3))(
   'the cases of $id share their $language words, and differ in the answer',
   async ({ keys, language }) => {
     const cases = await Promise.all(keys.map((key) => loadTurnCase(language, findExercise(key)!, 1)));
@@ -46,7 +46,7 @@ test.each(sampleUnlessFull(RULES, 6))(
 );
 
 describe('a return is another case', () => {
-  test.each(sampleUnlessFull(casesOf('turn'), 12))('$key in $language, case $number', async (one) => {
+  test.each(sampleUnlessFull(casesOf('turn'), 6))('$key in $language, case $number', async (one) => {
     const { language, number } = one;
     const [asked, answer] = await loadTurnCase(language, one, number);
     const [askedNext] = await loadTurnCase(language, one, number + 1);

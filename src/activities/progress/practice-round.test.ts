@@ -3,6 +3,7 @@ import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { BOOK } from '../../content/book';
 import { exerciseKeysOf, PRACTICE_RULES, ruleOfExercise } from '../../content/practice-rules';
+import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { giveEachTestADevice, goToDay, readParts } from '../../testing/teaching/reader-device';
 import { loadTurnCase } from '../practice/load-case';
 import { BOOK_EXERCISES, type BookExercise } from './exercises';
@@ -86,23 +87,26 @@ test('a puzzle that she has solved never returns, unless the hints dictated its 
   expect(drawExercise(oneVote, loadProgress())?.key).toBe('written/tour/raft');
 });
 
-test('whoever repeats her last right answer for a sentence is caught in at least ten rules', async () => {
-  readAll();
-  const remembered = new Map<string, string | undefined>();
-  const caught = new Set<string | undefined>();
-  for (const day of range(2, 40)) {
-    goToDay(day);
-    for (const exercise of todaysRound(loadProgress())) {
-      const rule = ruleOfExercise(exercise.key)?.id;
-      if (exercise.kind === 'turn' && !caught.has(rule)) {
-        const [{ sentence, question }] = await loadTurnCase('en', exercise, 1);
-        const asked = `${sentence.text} ${question?.sentence?.text}`;
-        const right = question?.options.find(({ correct }) => correct)?.text;
-        if ((remembered.get(asked) ?? right) !== right) caught.add(rule);
-        remembered.set(asked, right);
+test.runIf(IS_FULL_TEST)(
+  'whoever repeats her last right answer for a sentence is caught in at least ten rules',
+  async () => {
+    readAll();
+    const remembered = new Map<string, string | undefined>();
+    const caught = new Set<string | undefined>();
+    for (const day of range(2, 40)) {
+      goToDay(day);
+      for (const exercise of todaysRound(loadProgress())) {
+        const rule = ruleOfExercise(exercise.key)?.id;
+        if (exercise.kind === 'turn' && !caught.has(rule)) {
+          const [{ sentence, question }] = await loadTurnCase('en', exercise, 1);
+          const asked = `${sentence.text} ${question?.sentence?.text}`;
+          const right = question?.options.find(({ correct }) => correct)?.text;
+          if ((remembered.get(asked) ?? right) !== right) caught.add(rule);
+          remembered.set(asked, right);
+        }
+        saveAttempt(exercise.key, 'right');
       }
-      saveAttempt(exercise.key, 'right');
     }
-  }
-  expect(caught.size).toBeGreaterThanOrEqual(10);
-});
+    expect(caught.size).toBeGreaterThanOrEqual(10);
+  },
+);

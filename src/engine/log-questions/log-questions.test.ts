@@ -12,7 +12,7 @@ import {
   type Logs,
   reachable,
 } from '../../testing/references/enumerate-histories';
-import { runsOf } from '../../testing/seeded-sample';
+import { IS_FULL_TEST, runsOf } from '../../testing/seeded-sample';
 import { findViolations } from '../invariants';
 import { entriesBetween, termAt } from '../raft';
 import { compileScenario, type LogTable, parseScenario, printTable, termsOf } from '../scenario-text';
@@ -181,7 +181,7 @@ describe('assumed terms', () => {
       const compiled = compileScenario(whole);
       expect(compiled.ok && findViolations(compiled.value.run, compiled.value.end + SECOND / 2), whole).toEqual([]);
     });
-    const numRuns = runsOf(400);
+    const numRuns = IS_FULL_TEST ? 400 : 50;
     fc.assert(property, { numRuns });
     expect(judged).toBeGreaterThan(numRuns / 20);
   });
@@ -252,8 +252,9 @@ describe('a paused cluster', () => {
         }
       },
     );
-    fc.assert(property, { numRuns: 40 });
-    expect(judged).toBeGreaterThan(20);
+    const numRuns = runsOf(60);
+    fc.assert(property, { numRuns });
+    expect(judged).toBeGreaterThan(numRuns / 2);
   });
 
   test('is not judged where members change or a rule is off', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { nonRaftScenarioById, scenarioPlansOf } from '../../content/protocols';
 import { decisionCardTexts } from '../../i18n/en/core/decision-cards';
 import { runOfScenario } from '../../testing/runs/simulator-test-helpers';
-import { sampleUnlessFull } from '../../testing/seeded-sample';
+import { IS_FULL_TEST, sampleUnlessFull } from '../../testing/seeded-sample';
 import type { AnyRun } from '../sim';
 import { type DecisionView, grantedVotersIn } from './decision-evidence';
 import { frameAt } from './frame-at';
@@ -100,7 +100,7 @@ describe('other protocols', () => {
     for (const said of elections) expect(said).toMatch(/^S\d is elected: ([23] of 3|[345] of 5) votes$/);
   });
 
-  test('Paxos shows a loss exactly where another value takes the slot of an accepted one', () => {
+  test.runIf(IS_FULL_TEST)('Paxos shows a loss exactly where another value takes the slot of an accepted one', () => {
     let losses = 0;
     for (const { run, climax } of runsOf('paxos')) {
       const trace = createTrace(run);

@@ -67,15 +67,24 @@ export async function motionFaultsOfChapter(
   });
 }
 
-/** @param about changes what each step is about */
-export async function stillsOfChapter(id: string, language: Language, size = LAPTOP_STAGE, about: Step['about'] = {}) {
+/**
+ * @param about changes what each step is about
+ * @param only the id of the one step that is drawn; all by default
+ */
+export async function stillsOfChapter(
+  id: string,
+  language: Language,
+  size = LAPTOP_STAGE,
+  about: Step['about'] = {},
+  only?: string,
+) {
   const [steps, texts, adapt] = await Promise.all([
     stepsOfChapter(id, language),
     loadTexts(language),
     LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
   ]);
   return steps
-    .filter(({ figure }) => figure === undefined)
+    .filter((step) => step.figure === undefined && (only ?? step.id) === step.id)
     .map((step) => {
       const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
       const options = { size, texts: adapt(texts, still.trace.kit.id).stage, selection: step.point?.() };
@@ -83,8 +92,17 @@ export async function stillsOfChapter(id: string, language: Language, size = LAP
     });
 }
 
-/** The stills of a tour, with those that only a wrong answer leads to. */
-export async function stillsOfTour(id: string, size = LAPTOP_STAGE) {
+const drawnTours = new Map<string, ReturnType<typeof drawTour>>();
+
+/** The stills of a tour, with those that only a wrong answer leads to. Many tests read them, so they are drawn once. */
+export function stillsOfTour(id: string, size = LAPTOP_STAGE) {
+  const key = `${id} ${size.width} ${size.height}`;
+  const stills = drawnTours.get(key) ?? drawTour(id, size);
+  drawnTours.set(key, stills);
+  return stills;
+}
+
+async function drawTour(id: string, size: Size) {
   const steps = await stepsOfChapter(id);
   return steps.flatMap((step, index) =>
     [{ step, index, turn: undefined }, ...stepsBehindTurn(steps, index)].map(({ index: at, turn }) => {
@@ -102,7 +120,7 @@ export async function stillsOfTour(id: string, size = LAPTOP_STAGE) {
 }
 
 export async function stillOfChapter(chapter: string, step: string, about: Step['about'] = {}, size = LAPTOP_STAGE) {
-  const still = (await stillsOfChapter(chapter, 'en', size, about)).find(({ id }) => id === step);
+  const [still] = await stillsOfChapter(chapter, 'en', size, about, step);
   if (still === undefined) throw new Error(`There is no step ${chapter}/${step}.`);
   return still;
 }

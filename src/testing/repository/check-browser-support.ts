@@ -192,14 +192,15 @@ const isDataset = (node: Node | undefined): boolean =>
 
 function nodesOf(root: Node): Node[] {
   const found: Node[] = [];
-  const waiting: unknown[] = [root];
-  while (waiting.length > 0) {
-    const next = waiting.pop();
-    if (typeof next !== 'object' || next === null) continue;
-    if ('type' in next) found.push(next as Node);
-    // `name` in `object.name` and `{ name: value }` is not a variable.
-    const { computed, property, key, ...rest } = next as { readonly [field: string]: unknown };
-    waiting.push(...Object.values(rest), ...(computed === false ? [] : [property, key]));
+  const waiting = [root];
+  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+    if (next.type !== undefined) found.push(next);
+    for (const field in next) {
+      const value = next[field];
+      // `name` in `object.name` and `{ name: value }` is not a variable.
+      const isName = next.computed === false && (field === 'property' || field === 'key');
+      if (typeof value === 'object' && value !== null && !isName) waiting.push(value as Node);
+    }
   }
   return found;
 }

@@ -6,6 +6,7 @@ import { topicTextsOf } from '../../../i18n';
 import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { RAFT_EXTENSION_TEST_RUNS } from '../../../testing/runs/raft-extension-test-runs';
 import { ms, type TimedTestActions, testRun } from '../../../testing/runs/simulator-test-helpers';
+import { sampleUnlessFull } from '../../../testing/seeded-sample';
 import type { RuleId } from '../../raft';
 import { type Action, defaultRunConfig, type Run, type Transition } from '../../sim';
 import { clusterAt, createTrace, transitionsBetween } from '../trace-operations';
@@ -420,7 +421,7 @@ test('only a run without a rule is said to lack it', async () => {
     .map(({ run, until }) => ({ run: run as Run, until }));
   const why = loadAllTextsSync('en');
   const wrong = new Set<string>();
-  for (const { run, until } of [...SCENARIOS, ...ofRaft]) {
+  for (const { run, until } of sampleUnlessFull([...SCENARIOS, ...ofRaft], 40)) {
     const trace = createTrace(run);
     // Goes past the end of the scenario, because readers can take a run over and continue it.
     for (const transition of transitionsBetween(trace, 0, until + ms(500))) {

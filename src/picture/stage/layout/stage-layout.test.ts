@@ -77,7 +77,7 @@ test('no cut crosses a server or a word, and no two standing marks overlap', () 
     fc.property(cluster, view, size, fc.constantFrom('en', 'zh-CN'), (one, view, size, language) => {
       expect(findCoveredMarks(pictureOf(textOf(one), one, view, size, language))).toEqual([]);
     }),
-    { numRuns: process.env.RAFTARIUM_FULL ? 2000 : 150 },
+    { numRuns: process.env.RAFTARIUM_FULL ? 2000 : 80 },
   );
 });
 
