@@ -25,7 +25,7 @@ export default defineConfig(({ mode }) => {
       // Other style sheets are empty in tests. Figures and drawings read these.
       css: { include: [/\?inline$/] },
       // A full test may play a whole tour frame by frame.
-      testTimeout: mode === 'full' ? 300_000 : 60_000,
+      testTimeout: process.env.RAFTARIUM_FULL ? 300_000 : 60_000,
       // Loading modules once for all files of a worker halves the time. No module keeps what a test changes.
       isolate: false,
       pool: 'threads',
