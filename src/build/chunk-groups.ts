@@ -74,6 +74,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'useFocusableScroll',
       'ScrollRightButton',
       'mark-overflowing-text',
+      'stored-keys',
     ),
   },
   // Loaded by every page that shows a cluster.
@@ -87,6 +88,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'StepQuestion',
       'LiveStage',
       'usePlayer',
+      'usePointing',
       'ScreenReaderText',
       'RaftGroupChooser',
       'useRaftGroups',
