@@ -106,7 +106,7 @@ function Head({ state }: { readonly state: InspectorServerState }) {
   const name = status === 'crashed' ? words.crashed : status === 'paused' ? words.paused : does;
   return (
     <div className="inspector__head">
-      <svg width="44" height="44" viewBox="-12 -10 24 24" aria-hidden="true">
+      <svg width="32" height="32" viewBox="-12 -10 24 24" aria-hidden="true">
         <ServerBadge look={apart === null ? role : 'outsider'} status={status} term={term} y={4} />
       </svg>
       <h2>{words.title(id, name)}</h2>
