@@ -23,7 +23,7 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour/roles':
     'Say that heartbeats go missing. S1 and S4 run in term 3, in vain. S1 tries again and wins term 4, so S5 steps down.',
   'tour-2/append-again':
-    'New servers. An entry has an **index**, and its leader’s term. S1’s old “jam” never committed. “cake” did, but is pale until S3 hears so.',
+    'New servers. An entry has an **index**, and its leader’s term. S1’s old “jam” never committed. “cake” did, but is faint until S3 hears so.',
   'tour-2/prev-log': 'The leader’s **AppendEntries** brings “milk”, and names the entry before it: index 2, term 2.',
   'tour-2/log-matching':
     'S3’s entry 2 matches, so it takes “milk”. Logs that match at one entry are equal up to it: **Log Matching**.',
@@ -33,7 +33,7 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour-2/steps-back': 'S2 lowers nextIndex, and S1 refuses again, at entry 2. The third try names entry 1.',
   'tour-2/turn-delete': 'A new case. You are S3. “{word}” arrives as entry 3, and your entry 2 passes the check.',
   'tour-2/longest-again':
-    'Another case: S2 committed your word, then crashed and forgot that: its cells are pale. S1’s log is longer. May S1 lead?',
+    'Another case: S2 committed your word, then crashed and forgot that: its cells are faint. S1’s log is longer. May S1 lead?',
   'tour-2/length': 'So a later last term is more **up-to-date**. Only between equal last terms does length decide.',
   'tour-2/restriction':
     'No vote for a log that is behind: this **election restriction** saves your word. S3 wins instead, and repairs S1.',
