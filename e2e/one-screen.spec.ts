@@ -23,7 +23,9 @@ const PARTS_PROJECTED = PARTS.filter((part) => part !== '.client');
 const HALL_TEXT = 21;
 
 /** Layout faults: parts out of sight, overlapping parts, truncated text. */
-function layoutFaults(page: Page, expected: readonly string[] = PARTS): Promise<string[]> {
+async function layoutFaults(page: Page, expected: readonly string[] = PARTS): Promise<string[]> {
+  // Some parts load after the first picture.
+  for (const part of expected) await expect(page.locator(part).first()).toBeAttached();
   return page.evaluate((parts) => {
     const { innerWidth: width, innerHeight: height } = window;
     const faults: string[] = [];

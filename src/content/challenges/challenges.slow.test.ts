@@ -149,7 +149,7 @@ it('variants have answers, and can be answered wrongly', async () => {
     }
     expect(unfair, id).toEqual([]);
   }
-}, 120_000);
+});
 
 it('a challenge without a fair situation reports it', () => {
   const hopeless = { id: 'hopeless', logs: false, client: false, draw: () => null };

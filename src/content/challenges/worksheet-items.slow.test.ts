@@ -19,7 +19,7 @@ it('neighbours get the same question about another run', async () => {
     expect(next.ask, entry.id).toBe(own.ask);
     expect(next.run, entry.id).not.toEqual(own.run);
   }
-}, 60_000);
+});
 
 it('printed sheets keep their neighbours', async () => {
   const load = (id: string) => findChallenge(id)?.load();

@@ -33,7 +33,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS.filter((id) => id !== 'copying'))('%s', (id)
       ),
       { seed: 20, numRuns: 200 },
     );
-  }, 120_000);
+  });
 });
 
 // Without each rule, some run violates a property. The search starts at a seed that is known to find one.
