@@ -93,6 +93,9 @@ test('focused controls keep their own keys', () => {
   const slider = { tagName: 'SPAN', getAttribute: (name: string) => (name === 'role' ? 'slider' : null) };
   expect(idOf('ArrowRight', { target: slider })).toBeNull();
   expect(idOf('c', { target: slider })).toBe('crash');
+  const range = { tagName: 'INPUT', type: 'range' };
+  expect(idOf('ArrowRight', { target: range })).toBeNull();
+  expect(idOf(' ', { target: range })).toBe('play');
 });
 
 test('single-key shortcuts can be turned off; Ctrl combinations and Esc still work', () => {

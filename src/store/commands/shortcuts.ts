@@ -106,7 +106,8 @@ function takesKeys(target: unknown, key: string): boolean {
   const element = target as ElementLike;
   const role = element.getAttribute?.('role') ?? '';
   const type = element.tagName === 'INPUT' ? String(element.type) : '';
-  if (key === ' ')
+  // A slider has no use for Space, and whoever has just dragged one wants to pause.
+  if (key === ' ' && type !== 'range')
     return (
       ['BUTTON', 'SUMMARY', 'INPUT'].includes(String(element.tagName)) ||
       role === 'button' ||
