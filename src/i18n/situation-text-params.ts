@@ -37,6 +37,8 @@ interface SituationFacts {
     readonly term: Term;
     readonly isPreVote: boolean;
     readonly cause: ElectionCause | null;
+    /** The last leader, if it has crashed since the election began. */
+    readonly fallen?: ServerId;
   } & Deposing;
   tooSlow: { readonly remedy?: Action };
   elected: { readonly leader: Leader; readonly isAfterTie: boolean };

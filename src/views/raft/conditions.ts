@@ -41,7 +41,8 @@ const CONDITIONS: Conditions = {
   leaderless: ({ fallen }, frame) =>
     !frame.servers.some(({ id }) => leads(frame, id)) && (fallen === null || !isUp(at(frame, fallen))),
   outdatedLeader: ({ leader, term }, frame) => leads(frame, leader) && at(frame, leader).term < term,
-  election: ({ candidates, term, isPreVote }, frame) =>
+  election: ({ candidates, term, isPreVote, fallen }, frame) =>
+    (fallen === undefined || !isUp(at(frame, fallen))) &&
     candidates.every((id) => stands(frame, id, term, isPreVote ? 'precandidate' : 'candidate')),
   tooSlow: (_, frame) => isSlow(frame) && ableLeaderOf(frame) === undefined,
   splitVote: ({ term, candidates }, frame) => isUnwon(frame, term) && candidates.every((id) => stands(frame, id, term)),

@@ -6,7 +6,7 @@ import { type Action, defaultRunConfig, isLinkCut, type Microseconds } from '../
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { causeOfElection, deposedBy, failureOf, isSlow } from './election-causes';
+import { causeOfElection, deposedBy, failureOf, isSlow, spansIn } from './election-causes';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
 /** A server that keeps deposing leaders, or tries to. */
@@ -116,7 +116,10 @@ export function election(trace: Trace, frame: Frame): Situation | null {
       return { type: 'splitVote', term, candidates };
   }
   const deposed = cause === null && !isPreVote ? deposedBy(trace, frame, candidates[0]) : undefined;
-  return { type: 'election', candidates, term, isPreVote, cause: cause === 'slow' ? null : cause, deposed };
+  // That the leader has crashed since then matters more than why the election began.
+  const [before] = cause === null ? [] : spansIn(trace, frame, 'leader', term - 1);
+  const fallen = before && frame.servers[before.server - 1].status === 'crashed' ? before.server : undefined;
+  return { type: 'election', candidates, term, isPreVote, cause: cause === 'slow' ? null : cause, deposed, fallen };
 }
 
 /** Gives messages their usual speed back, unless the timeouts are too short for that, too. */

@@ -207,6 +207,22 @@ test('an action that changes no situation is told itself', () => {
   expect(said(trace, 800)).toMatch(/^Two leaders/);
 });
 
+test.each([
+  ['a waiting client hides no fallen leader', 'Acm04_1QUutoChfgAN3e', 325, 'S1 is down.'],
+  ['a setting hides no new leader', 'AcjJi5oQM128WcyfAFCM', 205, 'S4 wins term 1'],
+  ['a setting hides no election', 'AcjJi5oQc128WcyfAZ-MBRc-8WskyTMnwAgX', 386, 'votes in term 2'],
+  [
+    'the cause of an election hides no fallen leader',
+    'AcjJi5oQs128WcyfAZ-MBRc-8WskyTMnwVwMGgIwOwg',
+    529,
+    'S4 is down.',
+  ],
+])('%s', (_, link, milliseconds, sentence) => {
+  const run = decodeRun(link);
+  assert(run.ok, link);
+  expect(said(createTrace(run.value), milliseconds)).toContain(sentence);
+});
+
 test('one broken link is named, with whom it leaves without heartbeats', () => {
   const cut = (at: number, from: number, to: number): Step => [at, { type: 'cut', from, to }];
   const trace = traceOf(cut(200, 3, 1), cut(300, 1, 3));

@@ -97,17 +97,25 @@ function situationAfter(
   const isTroubling = trouble !== null && 'server' in trouble && frame.servers[trouble.server - 1].role === 'candidate';
   // Its own elections are the trouble, and are not told as if they were ordinary ones.
   const isAlone = isTroubling && (voting === null || candidatesOf(voting).join() === String(trouble.server));
+  const crown = state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0));
+  const isAsking = action?.action.type === 'clientRequest';
+  const tellsRequest = crown === null ? voting === null || isNews : isNews && isAsking;
+  // A changed setting is told only until it has an effect.
+  const isSetting =
+    event?.transition.action?.type.startsWith('set') && !hasNewRoles(trace, event.transition.at, frame.time);
+  const usual = routine(trace, frame);
+  const isLeaderDown = usual.type === 'leaderless' && usual.fallen !== null;
   return (
     (isOldHarm ? null : harmed) ??
     (voting === null ? outcome(afterAction(since)) : null) ??
     (isNews ? (lostMessage(trace, action.at) ?? snapshotTaken(frame, action.action)) : null) ??
-    (voting === null || isNews ? (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since)) : null) ??
-    (event?.transition.action?.type.startsWith('set') ? event : null) ??
+    (tellsRequest ? (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since)) : null) ??
+    (isSetting ? event : null) ??
     (isStalled || isJustCut ? state : null) ??
     (isAlone ? trouble : null) ??
     (trouble === null ? disruption(trace, frame) : null) ??
     voting ??
-    (state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))) ??
+    crown ??
     aftermath(AFTERMATH) ??
     snapshotSent(frame) ??
     event ??
@@ -117,12 +125,15 @@ function situationAfter(
     matchTooHigh(frame) ??
     (action && catchUp(trace, frame, action, since)) ??
     (isNews ? mended(frame, action.action) : null) ??
-    openRequest(trace, frame) ??
+    (isLeaderDown && !(isNews && isAsking) ? null : openRequest(trace, frame)) ??
     brokenLink(frame) ??
     (jumps ? aftermath(LONG_AFTERMATH) : null) ??
-    routine(trace, frame)
+    usual
   );
 }
+
+const hasNewRoles = ({ spans }: Trace, after: Microseconds, until: Microseconds): boolean =>
+  spans.some((own) => (own.findLast(({ from }) => from <= until)?.from ?? 0) > after);
 
 const candidatesOf = (voting: Situation): readonly number[] =>
   'candidates' in voting ? voting.candidates : 'server' in voting ? [voting.server] : [];

@@ -93,13 +93,14 @@ export const situationTexts: SituationTexts = {
   outdatedLeader: ({ leader, term }) => ({
     says: `${server(leader)} still wears its crown, but others have moved on to term ${term}.`,
   }),
-  election: ({ candidates, term, isPreVote, cause, deposed }) => {
+  election: ({ candidates, term, isPreVote, cause, deposed, fallen }) => {
     const isOne = candidates.length === 1;
     const who =
       candidates.length > (cause === null ? 3 : 2) ? `${number(candidates.length)} candidates` : servers(candidates);
     if (isPreVote)
       return { says: `${capital(who)} ${isOne ? 'asks whether it' : 'ask whether they'} could win an election.` };
     const asks = `${who} ${isOne ? 'asks' : 'ask'} for votes in term ${term}.`;
+    if (fallen !== undefined) return { says: `${server(fallen)} is down. ${capital(asks)}` };
     if (deposed !== undefined) return { says: `${server(deposed)} has stepped down. ${capital(asks)}` };
     return { says: cause === null ? capital(asks) : `${CAUSES[cause]} ${asks}` };
   },

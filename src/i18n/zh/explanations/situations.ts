@@ -76,10 +76,12 @@ export const situationTexts: SituationTexts = {
     more: 'Raft 依然安全，但超时必须远长于消息在路上的时间。',
     button: '恢复网速',
   }),
-  election: ({ candidates, term, isPreVote, cause, deposed }) => {
+  election: ({ candidates, term, isPreVote, cause, deposed, fallen }) => {
     if (isPreVote) return { says: `${few(candidates)}先打听：参选的话能不能赢？` };
-    const fallen = deposed === undefined ? '' : `${server(deposed)} 下台了。`;
-    return { says: `${cause === null ? fallen : CAUSES[cause]}${few(candidates)}在任期 ${term} 拉票。` };
+    const asks = `${few(candidates)}在任期 ${term} 拉票。`;
+    if (fallen !== undefined) return { says: `${server(fallen)} 宕机了。${asks}` };
+    if (deposed !== undefined) return { says: `${server(deposed)} 下台了。${asks}` };
+    return { says: cause === null ? asks : CAUSES[cause] + asks };
   },
   elected: ({ leader: { id, term }, isAfterTie }) => ({
     says: isAfterTie
