@@ -13,7 +13,7 @@ const LIMITS = {
   '#story=tour': [370, 21],
   '#story=leader-election': [370, 23],
   '#question=two-leaders': [380, 28],
-  '#play': [460, 30],
+  '#play': [450, 28],
   'embed.html?scenario=split-vote': [290, 22],
 };
 
