@@ -27,20 +27,24 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour-2/prev-log': 'The leader’s **AppendEntries** brings “milk”, and names the entry before it: index 2, term 2.',
   'tour-2/log-matching':
     'S3’s entry 2 matches, so it takes “milk”. Logs that match at one entry are equal up to it: **Log Matching**.',
-  'tour-2/repair': 'How is S1 repaired? Say that S2 has committed “milk”, and has just won again, in term 3.',
+  'tour-2/repair':
+    'How is S1 repaired? Start anew, with only these two in sight: S2 has committed “milk”, and just won term 3.',
   'tour-2/no-holes':
     'A heartbeat is an empty AppendEntries, and names the entry before nextIndex. S1 has no entry 3, and refuses.',
   'tour-2/steps-back': 'S2 lowers nextIndex, and S1 refuses again, at entry 2. The third try names entry 1.',
   'tour-2/turn-delete': 'A new case. You are S3. “{word}” arrives as entry 3, and your entry 2 passes the check.',
   'tour-2/longest-again':
-    'Another case: S2 committed your word, then crashed and forgot that: its cells are faint. S1’s log is longer. May S1 lead?',
+    'Another case: S2 committed your word, and crashed. It keeps its entries, but no longer knows that they are committed. May S1 lead, with its longer log?',
   'tour-2/length': 'So a later last term is more **up-to-date**. Only between equal last terms does length decide.',
   'tour-2/restriction':
     'No vote for a log that is behind: this **election restriction** saves your word. S3 wins instead, and repairs S1.',
   'tour-2/turn-vote': 'A new case. You are S3, and S2 asks for your vote in term 3.',
+  'tour-2/turn-vote-answer':
+    'S2’s last term is later, so you vote. Its log replaces yours. Why “{word}” is still dashed comes next.',
   'tour-2/on-majority':
     'One more rule: a leader commits by counting copies only for entries that it wrote in this term. Why? Try it without.',
   'tour-2/returns': 'S1 comes back, and wins term 3 with the vote of S2.',
+  'tour-2/rival-refused': 'Now S1 crashes, and S3 returns. It cannot win: S2’s last entry has the later term.',
   'tour-2/turn-count': 'A new case, of five. You are S1, and lead term 4. S2 and now S3 have confirmed entry 2.',
   'tour-2/disk-first':
     'The last rule: term, vote and log reach the disk before a server answers. Or else it might vote again after a restart.',
