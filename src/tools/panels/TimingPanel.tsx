@@ -30,7 +30,10 @@ const settingsOf = (frame: Frame) => ({
 const formatRange = (min: number, max: number): string =>
   `${formatNumber(min / MILLISECOND)}–${formatNumber(max / MILLISECOND)}\u00a0ms`;
 
-const latencyAround = (mean: number) => ({ min: Math.round((mean * 2) / 3), max: Math.round((mean * 4) / 3) });
+function latencyAround(mean: number) {
+  const third = Math.round(mean / 3 / MILLISECOND) * MILLISECOND;
+  return { min: mean - third, max: mean + third };
+}
 
 /** The longest timeout has to be above the shortest. */
 const timeoutsOf = ([min, max]: readonly number[]) => ({

@@ -209,6 +209,13 @@ test('an action that changes no situation is told itself', () => {
 
 test.each([
   ['a waiting client hides no fallen leader', 'Acm04_1QUutoChfgAN3e', 325, 'S1 is down.'],
+  ['an earlier write hides no election', 'AcN0Y__Qku3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6APLl', 520, 'votes in term 2'],
+  [
+    'a setting hides no further election',
+    'AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c',
+    1299,
+    'too slow',
+  ],
   ['a setting hides no new leader', 'AcjJi5oQM128WcyfAFCM', 205, 'S4 wins term 1'],
   ['a setting hides no election', 'AcjJi5oQc128WcyfAZ-MBRc-8WskyTMnwAgX', 386, 'votes in term 2'],
   [

@@ -46,6 +46,7 @@ export function situationAt(trace: Trace, frame: Frame, jumps = false): Situatio
   const isUnmoved =
     !TOLD_BY_EFFECT.includes(action.action.type) &&
     !HARMS.includes(now.type) &&
+    !hasNewRoles(trace, action.at, frame.time) &&
     JSON.stringify(now) === saidBefore(trace, action);
   const transition = isUnmoved ? transitionAt(trace as RaftTrace, action.at) : null;
   return transition?.action ? { type: 'event', transition } : now;
@@ -98,8 +99,8 @@ function situationAfter(
   // Its own elections are the trouble, and are not told as if they were ordinary ones.
   const isAlone = isTroubling && (voting === null || candidatesOf(voting).join() === String(trouble.server));
   const crown = state?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0));
-  const isAsking = action?.action.type === 'clientRequest';
-  const tellsRequest = crown === null ? voting === null || isNews : isNews && isAsking;
+  const isAsking = isNews && ['clientRequest', 'retryRequest'].includes(action.action.type);
+  const tellsRequest = isAsking || (voting === null && crown === null);
   // A changed setting is told only until it has an effect.
   const isSetting =
     event?.transition.action?.type.startsWith('set') && !hasNewRoles(trace, event.transition.at, frame.time);
@@ -125,7 +126,7 @@ function situationAfter(
     matchTooHigh(frame) ??
     (action && catchUp(trace, frame, action, since)) ??
     (isNews ? mended(frame, action.action) : null) ??
-    (isLeaderDown && !(isNews && isAsking) ? null : openRequest(trace, frame)) ??
+    (isLeaderDown && !isAsking ? null : openRequest(trace, frame)) ??
     brokenLink(frame) ??
     (jumps ? aftermath(LONG_AFTERMATH) : null) ??
     usual
