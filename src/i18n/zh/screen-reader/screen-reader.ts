@@ -9,7 +9,13 @@ export const screenReaderTexts: typeof en = {
   announce: announcementSentence,
   logs: {
     name: '各节点存下的内容',
-    states: { open: '未提交', unaware: '已提交，但它还不知道', committed: '已提交', snapshot: '快照', aborted: '已回滚' },
+    states: {
+      open: '未提交',
+      unaware: '已提交，但它还不知道',
+      committed: '已提交',
+      snapshot: '快照',
+      aborted: '已回滚',
+    },
     cell: (parts) => parts.filter(Boolean).join('，'),
   },
   playing: '正在播放。',
