@@ -183,6 +183,13 @@ test.each([
   ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, /^S2 hears nobody.*PreVote/],
   ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, /^S1 cannot win term 2: its log is behind. So S2, S4 and S5/],
   ['AUBWUHSCjFG_FMf8AFBQ', 1771, /^After the split vote, S4 .* in term 3\./],
+  // Neither a waiting client, an earlier write nor a setting hides what has become of the leader.
+  ['Acm04_1QUutoChfgAN3e', 325, /^S1 is down/],
+  ['AcN0Y__Qku3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6APLl', 520, /votes in term 2/],
+  ['AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c', 1299, /too slow/],
+  ['AcjJi5oQM128WcyfAFCM', 205, /^S4 wins term 1/],
+  ['AcjJi5oQc128WcyfAZ-MBRc-8WskyTMnwAgX', 386, /votes in term 2/],
+  ['AcjJi5oQs128WcyfAZ-MBRc-8WskyTMnwVwMGgIwOwg', 529, /^S4 is down/],
 ])('the run %s has its cause at %i ms', (link, at, cause) => {
   const run = decodeRun(link);
   assert(run.ok, 'the link can be read');
@@ -205,29 +212,6 @@ test('an action that changes no situation is told itself', () => {
   const trace = traceOf(...CUT, crash(600, 2));
   expect(said(trace, 610)).toBe('crash');
   expect(said(trace, 800)).toMatch(/^Two leaders/);
-});
-
-test.each([
-  ['a waiting client hides no fallen leader', 'Acm04_1QUutoChfgAN3e', 325, 'S1 is down.'],
-  ['an earlier write hides no election', 'AcN0Y__Qku3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6APLl', 520, 'votes in term 2'],
-  [
-    'a setting hides no further election',
-    'AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c',
-    1299,
-    'too slow',
-  ],
-  ['a setting hides no new leader', 'AcjJi5oQM128WcyfAFCM', 205, 'S4 wins term 1'],
-  ['a setting hides no election', 'AcjJi5oQc128WcyfAZ-MBRc-8WskyTMnwAgX', 386, 'votes in term 2'],
-  [
-    'the cause of an election hides no fallen leader',
-    'AcjJi5oQs128WcyfAZ-MBRc-8WskyTMnwVwMGgIwOwg',
-    529,
-    'S4 is down.',
-  ],
-])('%s', (_, link, milliseconds, sentence) => {
-  const run = decodeRun(link);
-  assert(run.ok, link);
-  expect(said(createTrace(run.value), milliseconds)).toContain(sentence);
 });
 
 test('one broken link is named, with whom it leaves without heartbeats', () => {
