@@ -113,7 +113,8 @@ test.describe('a browser set to Chinese', () => {
   test.use({ locale: 'zh-CN' });
 
   test('a lecture shows all lines of a caption, and the logs stay in their place', async ({ page }) => {
-    await page.goto('./#lecture=partition');
+    // The stage is mounted anew when the lecture's last parts have loaded.
+    await page.goto('./#lecture=partition', { waitUntil: 'networkidle' });
     const caption = page.locator('.slide__caption');
     const logs = page.locator('.slide [data-cell="5 1"]');
     await expect(logs).toBeVisible();

@@ -377,7 +377,8 @@ test('the class votes by hand twice, and the answer is marked', async ({ page })
 });
 
 test('the keys of the sandbox drop a vote and open the panel that splits the network', async ({ page }) => {
-  await page.goto('./#lecture=leader-election&cue=requests');
+  // The stage is mounted anew when the lecture's last parts have loaded.
+  await page.goto('./#lecture=leader-election&cue=requests', { waitUntil: 'networkidle' });
   await expect(step(page)).toBeVisible();
   await page.getByRole('button', { name: / from S4 to S2/ }).click();
   await page.keyboard.press('x');
