@@ -113,16 +113,18 @@ test.describe('a browser set to Chinese', () => {
   test.use({ locale: 'zh-CN' });
 
   test('a lecture shows all lines of a caption, and the logs stay in their place', async ({ page }) => {
-    // The stage is mounted anew when the lecture's last parts have loaded.
-    await page.goto('./#lecture=partition', { waitUntil: 'networkidle' });
+    await page.goto('./#lecture=partition');
     const caption = page.locator('.slide__caption');
-    const logs = page.locator('.slide [data-cell="5 1"]');
-    await expect(logs).toBeVisible();
+    const cell = '.slide [data-cell="5 1"]';
+    await expect(page.locator(cell)).toBeVisible();
     expect(await caption.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
-    const before = await logs.boundingBox();
+    // Found and measured at once, because the stage is mounted anew when the board has loaded.
+    const boxOfLogs = () =>
+      page.evaluate((cell) => document.querySelector(cell)?.getBoundingClientRect().toJSON(), cell);
+    const before = await boxOfLogs();
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText('x←7');
-    expect(await logs.boundingBox()).toEqual(before);
+    expect(await boxOfLogs()).toEqual(before);
   });
 
   test('starts in Chinese, in every panel and menu', async ({ page }) => {

@@ -377,10 +377,14 @@ test('the class votes by hand twice, and the answer is marked', async ({ page })
 });
 
 test('the keys of the sandbox drop a vote and open the panel that splits the network', async ({ page }) => {
-  // The stage is mounted anew when the lecture's last parts have loaded.
-  await page.goto('./#lecture=leader-election&cue=requests', { waitUntil: 'networkidle' });
+  await page.goto('./#lecture=leader-election&cue=requests');
   await expect(step(page)).toBeVisible();
-  await page.getByRole('button', { name: / from S4 to S2/ }).click();
+  const request = page.getByRole('button', { name: / from S4 to S2/ });
+  // The stage is mounted anew when the board has loaded, and a click at that instant is lost.
+  await expect(async () => {
+    await request.click();
+    await expect(request).toHaveAttribute('aria-pressed', 'true', { timeout: 5000 });
+  }).toPass();
   await page.keyboard.press('x');
   await expect(page.getByText('off script')).toBeVisible();
   await page.keyboard.press('p');
