@@ -7,6 +7,7 @@ import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { violationSentence } from '../../store/texts/violation-text';
 import { Button, Icon, IconButton } from '../../ui';
 import { NoticeBox } from './NoticeBox';
+import { ProgressCard } from './ProgressCard';
 import { isAboutRecording, ReadingCard, type RecordingNotice, RecordingNoticeText } from './RecordingNotices';
 
 export interface NoticeToastProps {
@@ -147,12 +148,5 @@ function SavingCard() {
   const texts = useTexts(NOTICE_TEXTS).saving;
   const saving = useAppState((state) => state.view.saving);
   if (saving === null) return null;
-  return (
-    <NoticeBox>
-      <p>{texts.trace}</p>
-      <progress className="saving__bar" aria-label={texts.trace} value={saving} />
-      <span className="saving__share">{texts.share(saving)}</span>
-      <Button onClick={() => store.setSaving(null)}>{texts.cancel}</Button>
-    </NoticeBox>
-  );
+  return <ProgressCard label={texts.trace} share={saving} onCancel={() => store.setSaving(null)} />;
 }

@@ -1,8 +1,8 @@
 /** Notices about recordings and logs. Their texts are long, so they load only when one is shown. */
-import { NOTICE_TEXTS, RECORDING_TEXTS, useTexts } from '../../i18n';
+import { RECORDING_TEXTS, useTexts } from '../../i18n';
 import { type Notice, useAppStore } from '../../store';
 import { Button } from '../../ui';
-import { NoticeBox } from './NoticeBox';
+import { ProgressCard } from './ProgressCard';
 
 export type RecordingNotice = Extract<Notice, { type: 'notRecorded' | 'noLog' | 'recordingEnds' }>;
 
@@ -30,14 +30,6 @@ export function RecordingNoticeText({ notice }: { readonly notice: RecordingNoti
 /** The progress of reading a recording. */
 export function ReadingCard({ name, share }: { readonly name: string | null; readonly share: number }) {
   const store = useAppStore();
-  const { saving } = useTexts(NOTICE_TEXTS);
   const label = useTexts(RECORDING_TEXTS).reading(name);
-  return (
-    <NoticeBox>
-      <p>{label}</p>
-      <progress className="saving__bar" aria-label={label} value={share} />
-      <span className="saving__share">{saving.share(share)}</span>
-      <Button onClick={() => store.setReading(null)}>{saving.cancel}</Button>
-    </NoticeBox>
-  );
+  return <ProgressCard label={label} share={share} onCancel={() => store.setReading(null)} />;
 }
