@@ -30,7 +30,9 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   example: [['#example', '.log-questions']],
   questions: [
     ['#questions', `main:has(.opening ${STAGE}) a[href^="#question="]`],
-    ...randomSample(FAQ_QUESTIONS, 2).map(({ id }) => [`#question=${id}`, '.question__said'] as const),
+    ...randomSample(FAQ_QUESTIONS, 2).map(
+      ({ id }) => [`#question=${id}`, '.question__said:has(.question__answer)'] as const,
+    ),
   ],
   lab: [['#lab', `main:has(.opening ${STAGE}) a[href^="#lab="]`]],
   embed: [['#embed', 'iframe']],

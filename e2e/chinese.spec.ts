@@ -122,6 +122,7 @@ test.describe('a browser set to Chinese', () => {
     const boxOfLogs = () =>
       page.evaluate((cell) => document.querySelector(cell)?.getBoundingClientRect().toJSON(), cell);
     const before = await boxOfLogs();
+    expect(before.width).toBeGreaterThan(0);
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText('x←7');
     expect(await boxOfLogs()).toEqual(before);
