@@ -115,17 +115,14 @@ test.describe('a browser set to Chinese', () => {
   test('a lecture shows all lines of a caption, and the logs stay in their place', async ({ page }) => {
     await page.goto('./#lecture=partition');
     const caption = page.locator('.slide__caption');
-    const cell = '.slide [data-cell="5 1"]';
-    await expect(page.locator(cell)).toBeVisible();
+    const logs = page.locator('.slide [data-cell="5 1"]');
+    await expect(logs).toBeVisible();
     expect(await caption.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
-    // Found and measured at once, because the stage is mounted anew when the board has loaded.
-    const boxOfLogs = () =>
-      page.evaluate((cell) => document.querySelector(cell)?.getBoundingClientRect().toJSON(), cell);
-    const before = await boxOfLogs();
-    expect(before.width).toBeGreaterThan(0);
+    const before = await logs.boundingBox();
+    expect(before?.width).toBeGreaterThan(0);
     await page.keyboard.press('PageDown');
     await expect(caption).toContainText('x←7');
-    expect(await boxOfLogs()).toEqual(before);
+    expect(await logs.boundingBox()).toEqual(before);
   });
 
   test('starts in Chinese, in every panel and menu', async ({ page }) => {

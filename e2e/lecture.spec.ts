@@ -379,12 +379,7 @@ test('the class votes by hand twice, and the answer is marked', async ({ page })
 test('the keys of the sandbox drop a vote and open the panel that splits the network', async ({ page }) => {
   await page.goto('./#lecture=leader-election&cue=requests');
   await expect(step(page)).toBeVisible();
-  const request = page.getByRole('button', { name: / from S4 to S2/ });
-  // The stage is mounted anew when the board has loaded, and a click at that instant is lost.
-  await expect(async () => {
-    await request.click();
-    await expect(request).toHaveAttribute('aria-pressed', 'true', { timeout: 5000 });
-  }).toPass();
+  await page.getByRole('button', { name: / from S4 to S2/ }).click();
   await page.keyboard.press('x');
   await expect(page.getByText('off script')).toBeVisible();
   await page.keyboard.press('p');
@@ -392,4 +387,19 @@ test('the keys of the sandbox drop a vote and open the panel that splits the net
   await expect(panel).toBeInViewport();
   await page.keyboard.press('Escape');
   await expect(panel).toHaveCount(0);
+});
+
+test('the first stage of a lecture stays on the page, so that no click is lost', async ({ page }) => {
+  await page.addInitScript(() => {
+    const stages = new Set<Element>();
+    new MutationObserver(() => {
+      const stage = document.querySelector('.slide__zoom > *');
+      if (stage !== null) document.documentElement.dataset.stages = String(stages.add(stage).size);
+    }).observe(document, { childList: true, subtree: true });
+  });
+  await page.goto('./#lecture=leader-election&cue=requests', { waitUntil: 'networkidle' });
+  await page.getByRole('button', { name: / from S4 to S2/ }).click();
+  await page.keyboard.press('x');
+  await expect(page.getByText('off script')).toBeVisible();
+  await expect(page.locator('html')).toHaveAttribute('data-stages', '1');
 });

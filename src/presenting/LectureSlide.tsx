@@ -1,6 +1,6 @@
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { ChapterFigures } from '../activities/chapter/ChapterFigures';
-import { BOARD_TEXTS, EXAMPLE_TEXTS, LECTURE_TEXTS, useTexts } from '../i18n';
+import { BOARD_TEXTS, EXAMPLE_TEXTS, type Language, LECTURE_TEXTS, useTexts } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import type { StageView } from '../picture/stage/stage-view';
 import { showsStage } from '../steps/step';
@@ -9,7 +9,7 @@ import { useAppState } from '../store';
 import { lazyComponent } from '../store/loading/lazy-component';
 import { Button, Icon, IconButton, useSize } from '../ui';
 import { DisabledRulesNote } from '../views/DisabledRulesNote';
-import { LiveStage, type LiveStageProps } from '../views/LiveStage';
+import { LiveStage } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
 import { LazyHeadline } from '../views/why/LazyExplanationPane';
 import { takesMoves, useMoveCaption } from './board-move-caption';
@@ -26,13 +26,11 @@ import type { SlideStep } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
 import { SlideLines, SlideTask, SlideWords } from './SlideWords';
 import { TextSlide } from './TextSlide';
+import { WhatIfAnswers, WhatIfStage } from './WhatIf';
 
-const WhatIfStage = lazyComponent<LiveStageProps<SlideStep>>(
-  async (language) =>
-    (await Promise.all([import('./WhatIf'), BOARD_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]))[0].WhatIfStage,
-  ({ player, view }) => <LiveStage player={player} view={view} />,
-);
-const WhatIfAnswers = lazyComponent<object>(async () => (await import('./WhatIf')).WhatIfAnswers);
+/** Loaded before a lecture starts, so that its first slide is whole and takes every click. */
+export const loadSlideTexts = (language: Language) =>
+  Promise.all([LECTURE_TEXTS.load(language), BOARD_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]);
 
 /** The slide is laid out at this size and then scaled to the screen. */
 const WIDTH = 1090;

@@ -6,7 +6,7 @@ import { LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
 import { usePollRemoteControl } from '../../presenting/class-poll-state';
 import { useIdlePointer, useWakeLock } from '../../presenting/idle-hooks';
-import { LectureSlide } from '../../presenting/LectureSlide';
+import { LectureSlide, loadSlideTexts } from '../../presenting/LectureSlide';
 import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
 import {
   LecturePermissionsProvider,
@@ -125,7 +125,7 @@ interface LoadedLecture {
 
 /** A change of language reloads the plan; the address has the current position. */
 async function open(first: string, store: AppStore, texts: Texts): Promise<LoadedLecture | LoadError> {
-  const [links] = await Promise.all([importLinkCodec(), LECTURE_TEXTS.load(texts.language)]);
+  const [links] = await Promise.all([importLinkCodec(), loadSlideTexts(texts.language)]);
   const address = parseLectureAddress(isLecture(window.location.hash) ? window.location.hash : await named(first));
   if (address === null) return { type: 'fault', fault: 'notFound' };
   const found = await loadLecturePlan(address, texts, links);

@@ -1,9 +1,9 @@
 /** A lecture in an embed, on the embed's store. */
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { type AnyRun, type Bookmark, withBookmarks } from '../../../engine/sim';
-import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../../i18n';
+import { BOOKMARK_TEXTS, type Texts } from '../../../i18n';
 import { useIdlePointer, useWakeLock } from '../../../presenting/idle-hooks';
-import { LectureSlide } from '../../../presenting/LectureSlide';
+import { LectureSlide, loadSlideTexts } from '../../../presenting/LectureSlide';
 import { type LectureAddress, parseLectureAddress } from '../../../presenting/lecture-address';
 import {
   LecturePermissionsProvider,
@@ -43,7 +43,7 @@ export async function prepareEmbeddedLecture(
   environment: LectureEnvironment,
 ): Promise<() => LectureSession> {
   const [, marks, links] = await Promise.all([
-    LECTURE_TEXTS.load(texts.language),
+    loadSlideTexts(texts.language),
     BOOKMARK_TEXTS.load(texts.language),
     importLinkCodec(),
   ]);
