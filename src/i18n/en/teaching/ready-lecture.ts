@@ -11,30 +11,38 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour/answer': 'Only now does S1 take it as the word to remember, and tell you: done.',
   'tour/enough': 'Next is “milk”. The copy for S3 gets lost, but two of three commit it.',
   'tour/silence': 'S1 is down. No heartbeats come, so the timers run down.',
+  'tour/tie': 'By bad luck both run out at once: two candidates in term 2. Their timers start again.',
   'tour/split': 'Each has voted for itself, and refuses the other. Nobody wins: a **split vote**.',
   'tour/first': 'But every election timeout has a **random** length. Now S3 is first, in term 3.',
   'tour/lacks': 'You are S2. Whoever wins, all will copy its log. S3 lacks “milk”, and wants your vote.',
+  'tour/refused': 'The higher term makes you a follower again. But you refuse your vote: S3’s log is behind.',
   'tour/never': 'S1 has “milk”, too, and would refuse. A server that lacks a committed word **cannot win**.',
   'tour/two-leaders': 'To three servers, this looks like a crash. They elect S5: two leaders, in different terms!',
   'tour/stuck': 'A client sends “milk” to the old leader, S2. Two of five cannot commit it.',
   'tour/commits': 'You send “{word}” to the new leader, S5. Three of five have it: **only this side** commits.',
-  'tour/steps-down': 'The network heals. Every message names its term: S2 sees a higher one, and steps down.',
+  'tour/steps-down':
+    'The network heals. Every message names its term, and a lower one is refused. S2 sees a higher one, and steps down.',
   'tour/overwritten': 'The new leader’s log wins: “{word}” replaces “milk”, whose client was never told “done”.',
   'tour/roles':
-    'Say that heartbeats go missing. S1 and S4 run in term 3, in vain. S1 tries again and wins term 4, so S5 steps down.',
+    'Say that heartbeats go missing. S1 and S4 run in term 3, but their requests get lost. S1 tries again and wins term 4, so S5 steps down.',
   'tour-2/append-again':
-    'New servers. An entry has an **index**, and its leader’s term. S1’s old “jam” never committed. “cake” did, but is faint until S3 hears so.',
+    'New servers, in more detail. An entry has an **index**, and its leader’s term. “jam” is dashed: not committed. S3’s “cake” is faint: committed, but S3 does not know.',
   'tour-2/prev-log': 'The leader’s **AppendEntries** brings “milk”, and names the entry before it: index 2, term 2.',
   'tour-2/log-matching':
-    'S3’s entry 2 matches, so it takes “milk”. Logs that match at one entry are equal up to it: **Log Matching**.',
+    'S3’s entry 2 is of term 2: a match. S3 takes “milk”, and hears that “cake” is committed. Logs that match at one entry are equal up to it: **Log Matching**.',
   'tour-2/repair':
-    'How is S1 repaired? Start anew, with only these two in sight: S2 has committed “milk”, and just won term 3.',
+    'To see S1’s repair from its start, take a new case, with S3 out of sight. “milk” is committed, and S2 has only just been elected, in term 3.',
+  'tour-2/next-index':
+    'For each follower, S2 guesses what to send next: **nextIndex**. It starts just past its own log, at 4.',
   'tour-2/no-holes':
     'A heartbeat is an empty AppendEntries, and names the entry before nextIndex. S1 has no entry 3, and refuses.',
-  'tour-2/steps-back': 'S2 lowers nextIndex, and S1 refuses again, at entry 2. The third try names entry 1.',
+  'tour-2/steps-back':
+    'S2 lowers nextIndex, and S1 refuses again, at entry 2. Now a third try is on its way, and names entry 1.',
   'tour-2/turn-delete': 'A new case. You are S3. “{word}” arrives as entry 3, and your entry 2 passes the check.',
+  'tour-2/turn-delete-answer':
+    'Entry 3 has another term. It goes, with all that follows; what matched stays. S2 is down, but your copy lets S1 commit.',
   'tour-2/longest-again':
-    'Another case: S2 committed your word, and crashed. It keeps its entries, but no longer knows that they are committed. May S1 lead, with its longer log?',
+    'Another case: S2 committed your word, “{word}”, and crashed. It keeps its entries, but no longer knows that they are committed. May S1 lead, with its longer log?',
   'tour-2/length': 'So a later last term is more **up-to-date**. Only between equal last terms does length decide.',
   'tour-2/restriction':
     'No vote for a log that is behind: this **election restriction** saves your word. S3 wins instead, and repairs S1.',
@@ -44,6 +52,8 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour-2/on-majority':
     'One more rule: a leader commits by counting copies only for entries that it wrote in this term. Why? Try it without.',
   'tour-2/returns': 'S1 comes back, and wins term 3 with the vote of S2.',
+  'tour-2/counted':
+    'You got no answer, and ask again. S1 still has your entry, so it adds none. It copies it to S2, counts a majority, and says: done.',
   'tour-2/rival-refused': 'Now S1 crashes, and S3 returns. It cannot win: S2’s last entry has the later term.',
   'tour-2/turn-count': 'A new case, of five. You are S1, and lead term 4. S2 and now S3 have confirmed entry 2.',
   'tour-2/disk-first':
