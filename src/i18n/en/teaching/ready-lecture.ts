@@ -37,12 +37,12 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour-2/no-holes':
     'A heartbeat is an empty AppendEntries, and names the entry before nextIndex. S1 has no entry 3, and refuses.',
   'tour-2/steps-back':
-    'S2 lowers nextIndex, and S1 refuses again, at entry 2. Now a third try is on its way, and names entry 1.',
+    'S2 lowers nextIndex by one, and S1 refuses again, at entry 2. Now a third try is on its way, and names entry 1.',
   'tour-2/turn-delete': 'A new case. You are S3. “{word}” arrives as entry 3, and your entry 2 passes the check.',
   'tour-2/turn-delete-answer':
-    'Entry 3 has another term. It goes, with all that follows; what matched stays. S2 is down, but your copy lets S1 commit.',
+    'Entry 3 has another term: it goes, with all after it, and S1 can commit. S2 is faint, because a crashed server forgets what is committed.',
   'tour-2/longest-again':
-    'Another case: S2 committed your word, “{word}”, and crashed. It keeps its entries, but no longer knows that they are committed. May S1 lead, with its longer log?',
+    'Another case: S2 committed your word, “{word}”, and crashed, so its entries are faint. May S1 lead, with its longer log?',
   'tour-2/length': 'So a later last term is more **up-to-date**. Only between equal last terms does length decide.',
   'tour-2/restriction':
     'No vote for a log that is behind: this **election restriction** saves your word. S3 wins instead, and repairs S1.',
@@ -53,7 +53,7 @@ const sentences: Readonly<Record<string, string | undefined>> = {
     'One more rule: a leader commits by counting copies only for entries that it wrote in this term. Why? Try it without.',
   'tour-2/returns': 'S1 comes back, and wins term 3 with the vote of S2.',
   'tour-2/counted':
-    'You got no answer, and ask again. S1 still has your entry, so it adds none. It copies it to S2, counts a majority, and says: done.',
+    'With no answer, you retry. Requests are numbered, so S1 finds your old entry. It copies that to S2, counts a majority, and says: done.',
   'tour-2/rival-refused': 'Now S1 crashes, and S3 returns. It cannot win: S2’s last entry has the later term.',
   'tour-2/turn-count': 'A new case, of five. You are S1, and lead term 4. S2 and now S3 have confirmed entry 2.',
   'tour-2/disk-first':
