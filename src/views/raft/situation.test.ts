@@ -83,6 +83,13 @@ test('a restarted follower catches up', () => {
   expect(said(trace, 601)).toBe('S3 is back, but behind. S1 sends what is missing.');
 });
 
+test('only a server that had crashed is back after a restart', () => {
+  const restart: Step = [600, { type: 'restart', server: 3 }];
+  expect(typesOf(traceOf(crash(590, 3), restart), 600, 700)).toContain('back');
+  expect(typesOf(traceOf([590, { type: 'pause', server: 3 }], restart), 600, 700)).not.toContain('back');
+  expect(typesOf(traceOf(restart), 600, 700)).not.toContain('back');
+});
+
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
   const trace = traceOf(...CUT, [5000, { type: 'heal' }]);
   expect(said(trace, 210)).toMatch(/^S1 is cut off from a majority/);

@@ -125,7 +125,7 @@ function situationAfter(
     state ??
     matchTooHigh(frame) ??
     (action && catchUp(trace, frame, action, since)) ??
-    (isNews ? mended(frame, action.action) : null) ??
+    (isNews ? mended(trace, frame, action) : null) ??
     (isLeaderDown && !isAsking ? null : openRequest(trace, frame)) ??
     brokenLink(frame) ??
     (jumps ? aftermath(LONG_AFTERMATH) : null) ??
@@ -289,12 +289,14 @@ function routine({ spans }: Trace, frame: Frame): Situation {
 }
 
 /** A restart or a repair that leaves nothing to catch up with. */
-function mended(frame: Frame, action: ActionOfRun['action']): Situation | null {
+function mended(trace: Trace, frame: Frame, recorded: ActionOfRun): Situation | null {
+  const { action } = recorded;
   if (ableLeaderOf(frame) === undefined) return null;
   if (action.type === 'heal') return { type: 'healed' };
-  return action.type === 'restart' && action.server <= frame.servers.length && !frame.wiped.includes(action.server)
-    ? { type: 'back', server: action.server }
-    : null;
+  if (action.type !== 'restart' || frame.wiped.includes(action.server)) return null;
+  // A restart does nothing to a server that is running or paused.
+  const wasCrashed = frameBefore(trace, recorded).servers[action.server - 1]?.status === 'crashed';
+  return wasCrashed ? { type: 'back', server: action.server } : null;
 }
 
 function snapshotTaken({ servers }: Frame, action: ActionOfRun['action']): Situation | null {
