@@ -62,7 +62,7 @@ export const CORE_SECTIONS = [
     minutes: 7,
     tour: 'tour-2',
     slides:
-      'append-again append-entries+prev-log check chain+log-matching repair next-index heartbeat-check+no-holes steps-back conflict turn-delete turn-delete-answer',
+      'append-again append-entries+prev-log check chain+log-matching repair next-index heartbeat-check+no-holes second-try steps-back conflict turn-delete turn-delete-answer',
     notes: ['append', 'repair'],
     exercises: [],
   },

@@ -58,6 +58,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     'heartbeat-check': { flying: 'after 3/2' },
     'log-matching': { terms: '11 122 122' },
     'next-index': { nextAndMatchOfS1: '4 0' },
+    'second-try': { nextAndMatchOfS1: '3 0' },
     'steps-back': { nextAndMatchOfS1: '2 0', flying: 'after 1/1' },
     conflict: { words: all('tea cake milk'), nextAndMatchOfS1: '2 0' },
     'match-index': { nextAndMatchOfS1: '4 3' },

@@ -36,8 +36,6 @@ const sentences: Readonly<Record<string, string | undefined>> = {
     'For each follower, S2 guesses what to send next: **nextIndex**. It starts just past its own log, at 4.',
   'tour-2/no-holes':
     'A heartbeat is an empty AppendEntries, and names the entry before nextIndex. S1 has no entry 3, and refuses.',
-  'tour-2/steps-back':
-    'S2 lowers nextIndex by one, and S1 refuses again, at entry 2. Now a third try is on its way, and names entry 1.',
   'tour-2/turn-delete': 'A new case. You are S3. “{word}” arrives as entry 3, and your entry 2 passes the check.',
   'tour-2/turn-delete-answer':
     'Entry 3 has another term: it goes, with all after it, and S1 can commit. S2 is faint, because a crashed server forgets what is committed.',

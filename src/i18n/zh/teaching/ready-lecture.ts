@@ -46,7 +46,6 @@ export const readyLectureTexts: typeof english = {
     'tour-2/repair': '为了从头看 S1 怎么修好，另起一例，S3 不画出来：“牛奶”已经提交，S2 刚在任期 3 当选。',
     'tour-2/next-index': 'S2 给每个跟随者猜个位置，下次从那里发，叫 **nextIndex**。起初紧接着自己的日志末尾：4。',
     'tour-2/no-holes': '心跳就是空的 AppendEntries，注明 nextIndex 的前一条。S1 没有条目 3，于是拒绝。',
-    'tour-2/steps-back': 'S2 把 nextIndex 减一，S1 在条目 2 上又拒绝了。第三次正在路上，注明的是条目 1。',
     'tour-2/turn-delete': '换个例子。你是 S3。“{word}”作为条目 3 发来，你的条目 2 通过了检查。',
     'tour-2/turn-delete-answer':
       '条目 3 任期不同，连同后面的一起删，S1 随即提交。S2 的格子颜色淡：节点一宕机，就不记得哪些已提交。',
