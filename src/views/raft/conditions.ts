@@ -2,10 +2,10 @@
 import { isMember, membersOf, type ServerId } from '../../engine/cluster-model';
 import { isLinkCut } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import type { Situation } from '../../i18n/situation-text-params';
 import { formatOperation } from '../../store/texts/operation-text';
 import { isSlow } from './election-causes';
-import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
 type Conditions = {
   readonly [Type in Situation['type']]: (facts: Extract<Situation, { type: Type }>, frame: Frame) => boolean;

@@ -4,11 +4,11 @@ import type { ServerId, Term } from '../../engine/cluster-model';
 import { isUpToDate } from '../../engine/raft/log';
 import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
+import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 import type { ElectionCause, Situation } from '../../i18n/situation-text-params';
 import { frameBeforeSpan } from './per-action';
-import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from './reach';
 
 /** Whether a request and its answer take longer, on average, than the shortest timeout. */
 export const isSlow = ({ network, timing }: Frame): boolean =>

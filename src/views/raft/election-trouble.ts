@@ -4,10 +4,10 @@ import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
 import { type Action, defaultRunConfig, isLinkCut, type Microseconds } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { causeOfElection, deposedBy, failureOf, isSlow, spansIn } from './election-causes';
-import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
 /** A server that keeps deposing leaders, or tries to. */
 export const troublemaker = (trace: Trace, frame: Frame): Situation | null =>

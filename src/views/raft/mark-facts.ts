@@ -3,6 +3,7 @@ import { isQuorum, membersOf, type Operation } from '../../engine/cluster-model'
 import { MILLISECOND } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { ableLeaderOf, talksTo } from '../../engine/trace/reach';
 import type { StagePart } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { MarkFacts } from '../../i18n/mark-text-params';
@@ -11,7 +12,6 @@ import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { sidesAmong } from '../../picture/stage/layout/sides';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { formatOperation, withoutWordKey } from '../../store/texts/operation-text';
-import { ableLeaderOf, talksTo } from './reach';
 import { holds } from './writes';
 
 /** Null if the mark has gone, or is a message. It says nothing of the parts that the picture leaves out. */

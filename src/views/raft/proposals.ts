@@ -11,12 +11,12 @@ import {
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
+import { ableLeaderOf, isUp, talksTo } from '../../engine/trace/reach';
 import { forkTrace, transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ProposalId, Situation } from '../../i18n/situation-text-params';
 import { unusedNumber, valuesWrittenIn } from '../../store/commands/requests-by-hand';
 import { isSlow } from './election-causes';
-import { ableLeaderOf, isUp, talksTo } from './reach';
 
 const STRIDE = 5 * MILLISECOND;
 const PATIENCE = 3 * SECOND;

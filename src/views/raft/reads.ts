@@ -1,10 +1,10 @@
 /** What becomes of the reader's latest read. */
 import type { Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
+import { ableLeaderOf, isUp, reachesMajority } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { frameBefore } from './per-action';
-import { ableLeaderOf, isUp, reachesMajority } from './reach';
 import { latestRequest } from './writes';
 
 /** The answer, if it came since an instant. It is stale if it lacks a write that was applied before the read began. */

@@ -4,6 +4,7 @@ import { isServerToServerPacket, type Microseconds, type Transition } from '../.
 import { type ExplanationTopic, TOPIC_HOLD_DURATIONS } from '../../engine/trace/explain/topic-priorities';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import type { Frame } from '../../engine/trace/frame-types';
+import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
@@ -12,7 +13,6 @@ import { formatOperation } from '../../store/texts/operation-text';
 import { disruption } from './election-causes';
 import { brokenLink, election, newCrown, troublemaker } from './election-trouble';
 import { type ActionOfRun, frameBefore, perAction, readersActions } from './per-action';
-import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 import { readResult, readUnderWay } from './reads';
 import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
 

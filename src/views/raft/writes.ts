@@ -3,6 +3,7 @@ import type { Entry, Log, Operation, ServerId } from '../../engine/cluster-model
 import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
 import { findTransitionAfter } from '../../engine/trace/find-transitions';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
@@ -12,7 +13,6 @@ import { requestByHand } from '../../store/commands/requests-by-hand';
 import { formatOperation } from '../../store/texts/operation-text';
 import { logIndexOfOperation } from '../client/latest-operations';
 import { frameBeforeSpan, perAction } from './per-action';
-import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from './reach';
 
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;

@@ -158,7 +158,8 @@ function compileScene(scene: ParsedScenario, told: readonly ParsedStep[], record
   });
   const { unaskedLosses, now: end } = recorder;
   const run = recorder.finish();
-  notes.push(...decisions.notesAt(run, end, buttons.length > 0 || figure.sandbox || told.some(({ goal }) => goal)));
+  const isInteractive = buttons.length > 0 || figure.sandbox || figure.play === 'live';
+  notes.push(...decisions.notesAt(run, end, isInteractive || told.some(({ goal }) => goal)));
   // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
     if (halfWay === null) return now;

@@ -10,10 +10,19 @@ test('the options of a figure may stand anywhere, and add up', () => {
 });
 
 test.each([
+  ['figure live', 'ring'],
+  ['插图 实时', 'ring'],
+  ['figure live, rows', 'rows'],
+  ['figure rows\nfigure live', 'rows'],
+])('%j is a live cluster arranged as %s', (lines, arrangement) => {
+  expect(parseScenario(`servers 5\n${lines}`)).toMatchObject({ value: { figure: { play: 'live', arrangement } } });
+});
+
+test.each([
   ['rign', 'ring'],
   ['without timer', 'without timers'],
   ['timers', 'without timers'],
-  ['constructor', 'rows, ring, steps, loop, still, sandbox, speed, without'],
+  ['constructor', 'rows, ring, steps, loop, still, live, sandbox, speed, without'],
   ['speed', 'speed 0.25 … speed 4'],
   ['speed 0', 'speed 0.25 … speed 4'],
   ['speed 5, ring', 'speed 0.25 … speed 4'],

@@ -28,8 +28,11 @@ export const ARRANGEMENTS = ['rows', 'ring', 'roles'] as const;
 
 export interface FigureOptions {
   readonly arrangement: 'rows' | 'ring';
-  readonly play: 'steps' | 'loop' | 'still';
-  /** The reader may do anything, and gets a link to free play. */
+  /** The text names its arrangement. Otherwise, the default depends on how the figure plays. */
+  readonly isArranged?: true;
+  /** `live`: the cluster keeps running from where the scenario ends. */
+  readonly play: 'steps' | 'loop' | 'still' | 'live';
+  /** The reader may do anything, and gets a link to the sandbox. */
   readonly sandbox: boolean;
   /** How many times as fast as usual it moves; 1 if not given. */
   readonly speed?: number;
@@ -44,11 +47,12 @@ export const DEFAULT_FIGURE_OPTIONS: FigureOptions = {
 };
 
 const WORDS = new Map<string, Partial<FigureOptions>>([
-  ['rows', { arrangement: 'rows' }],
-  ['ring', { arrangement: 'ring' }],
+  ['rows', { arrangement: 'rows', isArranged: true }],
+  ['ring', { arrangement: 'ring', isArranged: true }],
   ['steps', { play: 'steps' }],
   ['loop', { play: 'loop' }],
   ['still', { play: 'still' }],
+  ['live', { play: 'live' }],
   ['sandbox', { sandbox: true }],
 ]);
 
@@ -67,7 +71,7 @@ export function withFigureOptions(before: FigureOptions, list: string): FigureOp
     else if (mark !== undefined && leavesOut) options = { ...options, without: [...options.without, mark] };
     else refuse({ type: 'unknownOption', text: excerpt(word), hint: hintFor(excerpt(word), leavesOut) });
   }
-  return options;
+  return options.isArranged ? options : { ...options, arrangement: options.play === 'live' ? 'ring' : 'rows' };
 }
 
 function speedIn(option: string): number {

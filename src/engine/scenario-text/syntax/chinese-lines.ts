@@ -145,6 +145,7 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   行: 'rows',
   分步: 'steps',
   静止: 'still',
+  实时: 'live',
   速度: 'speed',
   沙盒: 'sandbox',
   不含: 'without',

@@ -1,7 +1,7 @@
 /** Who leads, and who can talk with whom. */
-import { isQuorum, membersOf, type ServerId } from '../../engine/cluster-model';
-import { isLinkCut } from '../../engine/sim';
-import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { isQuorum, membersOf, type ServerId } from '../cluster-model';
+import { isLinkCut } from '../sim';
+import type { Frame, ServerView } from './frame-types';
 
 export const isUp = ({ status }: ServerView): boolean => status === 'up';
 
