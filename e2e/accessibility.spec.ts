@@ -102,7 +102,7 @@ test('on every page axe finds nothing, the tab key comes out again, and at 400 %
 
 const PANELS = [
   'Partition…',
-  'Exact numbers and links…',
+  'Advanced network settings…',
   'Clock and disk…',
   'Write or read…',
   'Timing and loss…',
@@ -118,7 +118,7 @@ const PANELS = [
   'Open file…',
   'Go to…',
   'Legend',
-  'Keys',
+  'Keyboard shortcuts',
   'Safety checks',
   'Search…',
 ];

@@ -77,7 +77,7 @@ test('the dark button leads through all parts and their exercises to the summary
     await dark(page).click();
   }
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ of 10 right$/);
-  await expect(dark(page)).toHaveText('Go on: Puzzles');
+  await expect(dark(page)).toHaveText('Continue: Puzzles');
   await page.goto('./#learn');
   await expect(page.locator('.contents__mark', { hasText: 'read' })).toHaveCount(19);
 });
@@ -86,7 +86,7 @@ test('the contents appear without a tour, with one dark button and no mark', asy
   await page.route(/\/assets\/tour(-\d)?\./, () => undefined);
   await page.goto('./#learn');
   await expect(page.locator('.contents__part')).toHaveCount(19);
-  await expect(dark(page)).toHaveText(['Begin']);
+  await expect(dark(page)).toHaveText(['Start']);
   await expect(page.locator('.contents__mark svg, .contents__picture svg')).toHaveCount(0);
 });
 
@@ -114,13 +114,13 @@ test('the end of a part shows its rule, and all that it offers leads back to it 
 
   await page.goto('./#story=tour-2&cue=on-majority-closing');
   await page.getByRole('link', { name: /^Go deeper/ }).click();
-  await expect(sentence(page)).toContainText('Figure 8 has five servers');
+  await expect(sentence(page)).toContainText('Figure 8 of the paper follows five servers');
   await page.reload();
-  await expect(sentence(page)).toContainText('Figure 8 has five servers');
+  await expect(sentence(page)).toContainText('Figure 8 of the paper follows five servers');
   await page.keyboard.press('End');
   await expect(page).toHaveURL(/cue=e-safe&/);
   await dark(page).click();
-  await expect(dark(page)).toHaveText('Now you break it');
+  await expect(dark(page)).toHaveText('Try to break it');
 });
 
 test('a puzzle whose moves the hints have dictated is not solved @slow', async ({ page }) => {

@@ -80,7 +80,7 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   await page.keyboard.press('Enter');
   await expect(page.locator('#narration')).toContainText('S1 and S4 both lead term 1, because you voted twice.');
   await expect(page.locator('.server.is-leader')).toHaveCount(2);
-  await page.getByRole('button', { name: 'Take it back' }).press('Enter');
+  await page.getByRole('button', { name: 'Replay with the rule on' }).press('Enter');
   await page.getByRole('button', { name: 'Refuse' }).press('Enter');
   await expect(page.locator('#narration')).toContainText('Level passed');
   await expect(page.locator('.server.is-leader')).toHaveCount(1);

@@ -126,7 +126,7 @@ test('a level of “Be a server” stands still until the reader decides, and le
   await embed.getByRole('button', { name: 'Vote for it' }).click();
   await embed.getByRole('button', { name: 'Vote for it' }).click();
   await expect(embed.locator('#narration')).toContainText(/^S1 and S4 both lead term 1/);
-  await embed.getByRole('button', { name: 'Take it back' }).click();
+  await embed.getByRole('button', { name: 'Replay with the rule on' }).click();
   await embed.getByRole('button', { name: 'Refuse' }).click();
   await embed.getByRole('button', { name: 'Next level' }).click();
   await expect(embed.getByRole('heading', { level: 1 })).toHaveText('A log that lacks entries');

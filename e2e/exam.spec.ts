@@ -21,7 +21,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await emulateReducedMotion(page);
   await haveRead(page, 2);
   await page.goto('./#home');
-  await page.getByRole('link', { name: 'Go on: No answer', exact: true }).click();
+  await page.getByRole('link', { name: 'Continue: No answer', exact: true }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
 
   await page.goto('./#story=partition&cue=down');
@@ -42,7 +42,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
 
   await page.getByRole('link', { name: 'See why: Raft in ten minutes' }).first().click();
   await expect(page.locator('#narration')).toContainText('a majority is enough');
-  await page.getByRole('link', { name: 'Go on: No answer' }).click();
+  await page.getByRole('link', { name: 'Continue: No answer' }).click();
   await expect(page).toHaveURL(/#story=tour-3&cue=no-answer$/);
 });
 

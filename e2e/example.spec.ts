@@ -57,7 +57,7 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
   await button(page, 'Give S1 one more entry').focus();
   await page.keyboard.press('6');
   await expect(editor).toContainText('S1: 3 3 6S2');
-  await expect(page.getByText('S1 can win, with the votes of S1, S2 and S3.')).toBeVisible();
+  await expect(page.getByText('S1 can win, with the votes of S1, S2, and S3.')).toBeVisible();
   await page.keyboard.press('PageUp');
   await expect(editor).toContainText('S1: 3 3S2');
 
@@ -82,7 +82,7 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
 
   await button(page, 'Take over').click();
   await expect(page).toHaveURL(/#run=/);
-  await expect(page.getByRole('group', { name: 'What you can do' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Actions' })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   await expect(page.getByText('B can win, with the votes of A, B and C.')).toBeVisible();
   await button(page, 'Play the story').click();
@@ -99,7 +99,7 @@ test('answers say that they ignore a cut, here and in the sandbox', async ({ pag
   await expect(note).toBeVisible();
   await button(page, 'Take over').click();
   await expect(page).toHaveURL(/#run=/);
-  await expect(page.getByRole('group', { name: 'What you can do' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Actions' })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   await expect(note).toBeVisible();
 });

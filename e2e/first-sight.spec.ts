@@ -149,7 +149,7 @@ for (const viewport of [
       for (const control of await controls.all()) await expect(control).toBeInViewport();
 
       const old = await serverIdOf(serversInState(page, 'leader'));
-      await press('Cut the network');
+      await press('Partition the network');
       await expect(sentence).toContainText('Two leaders');
       const leaders = await Promise.all((await serversInState(page, 'leader').all()).map(serverIdOf));
       await write(old, 'x ← 2');

@@ -241,7 +241,7 @@ test('a press in the drawing does not pass for a key', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const release = await holdScripts(page);
   await page.goto('./#play', { waitUntil: 'commit' });
-  const cut = await page.locator('[data-prerendered] button', { hasText: 'Cut' }).boundingBox();
+  const cut = await page.locator('[data-prerendered] button', { hasText: 'Partition' }).boundingBox();
   await page.mouse.click((cut?.x ?? 0) + 20, (cut?.y ?? 0) + 10);
   release();
   await expect(page.getByRole('button', { name: 'Heal the network' })).toBeVisible();
@@ -283,7 +283,7 @@ test('who hears that the search did not come can close that', async ({ page, fau
   await page.route(chunkNamed('SearchDialog'), (route) => route.abort());
   await openPage(page, '#question=two-leaders');
   await page.getByRole('button', { name: 'Search' }).click();
-  const said = page.getByText('This part could not be loaded.');
+  const said = page.getByText('Couldn’t load this part of the page.');
   await expect(said).toBeInViewport();
   await page.getByRole('button', { name: 'Close' }).click();
   await expect(said).toHaveCount(0);
@@ -344,7 +344,7 @@ test('from page to page nothing is lost', async ({ page }) => {
   await page.getByRole('link', { name: 'Back to the question' }).click();
   await expect(question).toBeVisible();
   await page.getByRole('link', { name: 'Play', exact: true }).click();
-  await page.getByRole('link', { name: /^Free play/ }).click();
+  await page.getByRole('link', { name: /^Sandbox/ }).click();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
   await expect.poll(() => page.url()).toBe(address);
   await page.keyboard.press('Control+z');
@@ -352,7 +352,7 @@ test('from page to page nothing is lost', async ({ page }) => {
 
   await page.getByRole('link', { name: 'Raftarium' }).click();
   await page.getByRole('link', { name: /^Play Crash/ }).click();
-  await page.getByRole('link', { name: /^Free play/ }).click();
+  await page.getByRole('link', { name: /^Sandbox/ }).click();
   await expect(page.getByRole('group', { name: 'Playback' })).toBeVisible();
 });
 
@@ -380,7 +380,7 @@ for (const [what, address, sign] of [
       await page.goto(before);
       if (before !== 'about:blank') await expect.poll(() => page.url()).toContain('#run=');
       await page.goto(`./${address}`);
-      await expect(page.getByText('This part could not be loaded. Are you online?')).toBeVisible();
+      await expect(page.getByText('Couldn’t load this part of the page. Check your connection.')).toBeVisible();
       await expect(page.locator('[data-prerendered]')).toHaveCount(0);
       await page.unroute(scenarios);
       await again.click();

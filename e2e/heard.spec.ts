@@ -64,7 +64,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
 
   await page.getByRole('button', { name: 'Take over' }).press('Enter');
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
-  await expect(page.getByRole('region', { name: 'The cluster in words' })).toHaveText(/\S/);
+  await expect(page.getByRole('region', { name: 'Text description of the cluster' })).toHaveText(/\S/);
   // What announces steps loads after the first picture.
   await expect(page.locator('p.unseen[aria-live]')).toHaveCount(3);
   await goTo(page, linkTo(quietRun(), 400));
@@ -146,7 +146,7 @@ test('a step is told as it is shown: the words that the servers hold, and nothin
   page,
 }) => {
   await page.goto('./#story=tour&cue=disagree');
-  const words = page.getByRole('region', { name: 'The cluster in words' });
+  const words = page.getByRole('region', { name: 'Text description of the cluster' });
   await expect(words).toContainText('holds tea');
   await expect(words).toContainText('holds milk');
   await expect(words).not.toContainText(/lead|follow|term/);

@@ -171,7 +171,7 @@ export async function entriesOf(page: Page, id: number): Promise<string[]> {
 
 /** Everything that identifies the state at the playhead: the address, and the description of the cluster with its logs. */
 export async function pageState(page: Page): Promise<string> {
-  const region = page.getByRole('region', { name: 'The cluster in words' });
+  const region = page.getByRole('region', { name: 'Text description of the cluster' });
   // Loaded after the first picture.
   await expect(region).toHaveText(/\S/);
   return `${page.url()}\n${await region.textContent()}`;

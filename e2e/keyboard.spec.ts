@@ -182,7 +182,7 @@ test('the sentence explains a mark on hover and on focus', async ({ page }) => {
   await page.mouse.move(5, 300);
   await expect(sign).not.toContainText('S3 is a follower');
 
-  const moment = page.getByRole('toolbar', { name: 'Moments' }).getByRole('button').first();
+  const moment = page.getByRole('toolbar', { name: 'Key moments' }).getByRole('button').first();
   await moment.hover();
   const name = await moment.getAttribute('aria-label');
   await expect(page.locator('.timeline-tip')).toHaveText(name ?? 'a name');
@@ -301,7 +301,7 @@ test('a key pressed while a chapter gives way to its lecture is for the lecture'
 test('a search that begins while the sandbox loads gets its words, and the cluster none', async ({ page }) => {
   await page.goto('./#games');
   const bring = await delayRequests(page, chunkNamed('SandboxPage'));
-  await page.getByRole('link', { name: /^Free play/ }).press('Enter');
+  await page.getByRole('link', { name: /^Sandbox/ }).press('Enter');
   await expect(page.getByText('Loading…')).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.keyboard.type('why two leaders');

@@ -138,7 +138,7 @@ for (const from of ['#learn', linkTo(quietRun(), 400)]) {
     await expect(title).toHaveText('Experiments with real numbers');
     expect(page.url()).toContain('#lab');
     await page.getByRole('link', { name: 'Play' }).click();
-    await page.getByRole('link', { name: /^Free play/ }).click();
+    await page.getByRole('link', { name: /^Sandbox/ }).click();
     await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(5);
     if (from.includes('run=')) await expect(page).toHaveURL((url) => url.href.includes(from));
   });

@@ -28,7 +28,7 @@ test('a server is added, catches up without a vote, and votes', async ({ page })
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/^S4, follower/);
   await expect(members.getByRole('button', { name: 'S4 votes' })).toHaveAttribute('aria-pressed', 'true');
   await expect(members.getByText('votes now')).toHaveCount(4);
-  await expect(members.getByText('S1, S2, S3 and S4: 3 of 4').first()).toBeVisible();
+  await expect(members.getByText('S1, S2, S3, and S4: 3 of 4').first()).toBeVisible();
   // The link contains everything.
   const address = page.url();
   await openPage(page, address.slice(address.indexOf('#')));
@@ -51,7 +51,7 @@ test('members change jointly, with majorities of the old and the new configurati
   await expect(change).toBeDisabled();
   await expect(members.getByText(/one server/i).last()).toBeVisible();
   await members.getByRole('radio', { name: 'Joint consensus' }).check();
-  await expect(members.getByText('S3, S4 and S5: 2 of 3')).toBeVisible();
+  await expect(members.getByText('S3, S4, and S5: 2 of 3')).toBeVisible();
   await change.click();
   await expect(change).toBeDisabled();
   await expect(serverLocator(page, 5)).toHaveAccessibleName(/^S5, learner/);
@@ -78,7 +78,7 @@ test('a follower that was away for long receives the snapshot', async ({ page })
   await page.keyboard.press('c');
   await letSecondsPass(page, 2);
   await page.keyboard.press(String(id));
-  await runPaletteCommand(page, 'Snapshot now');
+  await runPaletteCommand(page, 'Take a snapshot');
   await expect.poll(() => logOf(page, id)).toContainEqual(expect.stringContaining('snapshot'));
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText(/snapshot\s*up to \d+, term 1/);
   await page.keyboard.press(String(away));

@@ -18,7 +18,7 @@ import {
 
 test.use({ drawers: ['timeline', 'inspector', 'clients'] });
 
-const words = (page: Page): Locator => page.getByRole('region', { name: 'The cluster in words' });
+const words = (page: Page): Locator => page.getByRole('region', { name: 'Text description of the cluster' });
 
 /** The reachable messages in the picture. */
 const messages = (page: Page): Locator => page.getByRole('button', { name: /from S\d to S\d, term/ });
@@ -27,8 +27,8 @@ test('in the network panel, single directions are cut and held, and links lose m
   await openAt(page, quietRun(), 400);
   const leader = await serverIdOf(serversInState(page, 'leader'));
   const other = (leader % 5) + 1;
-  await runPaletteCommand(page, 'Exact numbers and links');
-  const panel = page.getByRole('dialog', { name: 'Exact numbers and links' });
+  await runPaletteCommand(page, 'Advanced network settings');
+  const panel = page.getByRole('dialog', { name: 'Advanced network settings' });
   const direction = (from: number, to: number) => panel.getByRole('button', { name: `S${from} to S${to}: ` });
 
   await direction(other, leader).click();
@@ -60,8 +60,8 @@ test('in the network panel, single directions are cut and held, and links lose m
 test('timing, clock and disk can be changed', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await page.getByRole('button', { name: 'Timing and loss' }).click();
-  await page.getByRole('button', { name: 'Exact numbers and links…' }).click();
-  const timing = page.getByRole('dialog', { name: 'Exact numbers and links' });
+  await page.getByRole('button', { name: 'Advanced network settings…' }).click();
+  const timing = page.getByRole('dialog', { name: 'Advanced network settings' });
   await timing.getByRole('textbox', { name: 'Heartbeat every' }).fill('400');
   await expect(timing.getByText('Heartbeats are too far apart')).toBeVisible();
   await timing.getByRole('textbox', { name: 'Heartbeat every' }).fill('20');

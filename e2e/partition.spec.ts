@@ -44,7 +44,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
   await expect(dialog).toContainText('Side B has three of five: a majority.');
   await dialog.getByRole('button', { name: 'Cut', exact: true }).click();
   await expect(dialog).toBeHidden();
-  const words = page.getByRole('region', { name: 'The cluster in words' });
+  const words = page.getByRole('region', { name: 'Text description of the cluster' });
   await expect(words).toContainText('The network is partitioned');
 
   await ask(page, old, 'x ← 1');
@@ -76,8 +76,8 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
 
 test('a line dragged across the picture cuts the network between the servers on both sides', async ({ page }) => {
   await openAt(page, quietRun(), 400);
-  await page.getByRole('button', { name: 'Cut the network' }).click();
-  await expect(page.getByText('Drag a line through the ring to cut anywhere.')).toBeVisible();
+  await page.getByRole('button', { name: 'Partition the network' }).click();
+  await expect(page.getByText('Drag a line across the cluster to partition it.')).toBeVisible();
   await page.getByRole('button', { name: 'Heal the network' }).click();
   const middle = async (id: number) => {
     const box = await serverLocator(page, id).boundingBox();
@@ -93,7 +93,7 @@ test('a line dragged across the picture cuts the network between the servers on 
   await page.mouse.move(x, top.y - 30, { steps: 4 });
   await page.mouse.up();
   expect(await page.evaluate(() => String(getSelection()))).toBe('');
-  const words = page.getByRole('region', { name: 'The cluster in words' });
+  const words = page.getByRole('region', { name: 'Text description of the cluster' });
   await expect(words).toContainText(/The network is partitioned: .*S2 and S3/);
   const heal = page.getByRole('button', { name: 'Heal the network' });
   await heal.click();

@@ -47,7 +47,7 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   const leader = serversInState(page, 'leader');
   const id = await serverIdOf(leader);
   await serverLocator(page, id).tap();
-  const actions = page.getByRole('group', { name: 'What you can do' });
+  const actions = page.getByRole('group', { name: 'Actions' });
   for (const name of ['Crash', 'Pause', 'Time out now', 'Isolate', 'Inspector'])
     await expectLarge(page.getByRole('menuitem', { name, exact: true }));
   await page.getByRole('menuitem', { name: 'Crash' }).tap();
@@ -72,7 +72,7 @@ test('the most important controls are at least 44 pixels large and not covered',
 
   // After an action in the past, a notice says that the old future is kept, and does not cover the controls.
   await serverLocator(page, 1).tap();
-  const actions = page.getByRole('group', { name: 'What you can do' });
+  const actions = page.getByRole('group', { name: 'Actions' });
   await page.getByRole('menuitem', { name: 'Crash' }).tap();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
   await actions.getByRole('button', { name: 'Restart' }).tap();
@@ -81,7 +81,7 @@ test('the most important controls are at least 44 pixels large and not covered',
 
 test('touch is enough to cut and heal the network, write, and crash the leader', async ({ page, context }) => {
   await openAt(page, quietRun(), 400);
-  const tools = page.getByRole('group', { name: 'What you can do' });
+  const tools = page.getByRole('group', { name: 'Actions' });
   const buttons = await tools.getByRole('button').all();
   expect(buttons).toHaveLength(7);
   for (const button of buttons) {
@@ -100,7 +100,7 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
     await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y }] });
   }
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  const words = page.getByRole('region', { name: 'The cluster in words' });
+  const words = page.getByRole('region', { name: 'Text description of the cluster' });
   await expect(words).toContainText(/The network is partitioned: .*S3 and S4/);
   await tools.getByRole('button', { name: 'Heal the network' }).tap();
   await expect(words).not.toContainText('partitioned');
@@ -128,7 +128,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   ]) {
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
-    await expectAbove(last, page.getByRole('group', { name: 'What you can do' }), `the stage at ${width}`);
+    await expectAbove(last, page.getByRole('group', { name: 'Actions' }), `the stage at ${width}`);
   }
   // Figure 8 is about its logs, so what to see there does not push them out of sight.
   await openPage(page, '#scenario=figure-8');
@@ -140,7 +140,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   ]) {
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
-    const below = page.getByRole('group', { name: width > height ? 'Playback' : 'What you can do' });
+    const below = page.getByRole('group', { name: width > height ? 'Playback' : 'Actions' });
     await expectAbove(last, below, `Figure 8 at ${width}`);
   }
   for (const [address, count, beside] of [
@@ -229,7 +229,7 @@ test('time is scrubbed by touch', async ({ page, context }) => {
 
   const before = timeInAddress(page);
   // Even right after a drag.
-  await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'One event forward' }).tap();
+  await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'Next event' }).tap();
   await expect.poll(() => timeInAddress(page)).toBeGreaterThan(before);
 });
 
@@ -317,10 +317,10 @@ test('at 390 pixels and at 400 % nothing scrolls sideways, in either language, w
   for (const item of [
     'Partition…',
     'Timing and loss…',
-    'Exact numbers and links…',
+    'Advanced network settings…',
     'Write or read…',
     'Legend',
-    'Keys',
+    'Keyboard shortcuts',
     'Settings…',
   ]) {
     await page.getByRole('button', { name: 'Search' }).tap();

@@ -31,10 +31,10 @@ async function vote(page: Page, belief: Belief): Promise<{ request: string; isRi
   const terms = (await row.innerText()).match(/(?<=term )\d+/g) ?? [];
   const grants = belief({ index, term }, { index: terms.length, term: Number(terms.at(-1)) });
   await button(page, grants ? 'Yes' : 'No').tap();
-  await expect(button(page, 'Take it back').or(page.getByText('You were right.'))).toBeVisible();
+  await expect(button(page, 'Replay with the rule on').or(page.getByText('You were right.'))).toBeVisible();
   const isRight = await page.getByText('You were right.').isVisible();
   if (!isRight) {
-    await button(page, 'Take it back').tap();
+    await button(page, 'Replay with the rule on').tap();
     await button(page, grants ? 'No' : 'Yes').tap();
   }
   return { request, isRight };
@@ -48,11 +48,11 @@ async function beginDay(page: Page, day: number, address: string): Promise<void>
 
 /** Answers the turns of one session, and puts off the other exercises. */
 async function practise(page: Page, belief: Belief) {
-  await link(page, 'Practise for five minutes').tap();
+  await link(page, 'Practice for five minutes').tap();
   const votes = [];
   const end = page.locator('.practice-end');
   for (let place = 1; ; place++) {
-    await expect(link(page, new RegExp(`^Practise / ${place} of`)).or(end)).toBeVisible();
+    await expect(link(page, new RegExp(`^Practice / ${place} of`)).or(end)).toBeVisible();
     if (await end.isVisible()) return votes;
     if (await button(page, 'Not today').isVisible()) {
       await button(page, 'Not today').tap();
@@ -79,7 +79,7 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
   expect(missesIn(first)).toBeGreaterThan(0);
 
   await beginDay(page, 2, '#learn');
-  await expect(link(page, 'Go on: On a majority?')).toBeInViewport();
+  await expect(link(page, 'Continue: On a majority?')).toBeInViewport();
   const second = await practise(page, longerLogWins);
   expect(missesIn(second)).toBe(2);
   await expect(page.getByRole('heading', { name: 'Done for today.' })).toBeVisible();
@@ -87,7 +87,7 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.goto('./#learn');
   await expect(page.getByRole('heading', { name: 'How servers agree' })).toBeVisible();
-  await expect(link(page, 'Practise for five minutes')).toHaveCount(0);
+  await expect(link(page, 'Practice for five minutes')).toHaveCount(0);
 
   await beginDay(page, 3, '#learn');
   const third = await practise(page, laterTermWins);
@@ -116,13 +116,13 @@ test('she explains a part, marks her own answer, and takes it to another device'
 
   await page.goto('./#learn');
   const download = page.waitForEvent('download');
-  await button(page, 'Save as a file').tap();
+  await button(page, 'Save to a file').tap();
   const file = await (await download).path();
   await page.evaluate(() => localStorage.clear());
   await page.reload();
-  await expect(link(page, 'Begin')).toBeVisible();
+  await expect(link(page, 'Start')).toBeVisible();
   await page.locator('input[type="file"]').setInputFiles(file);
-  await expect(link(page, 'Go on: Entries')).toBeVisible();
+  await expect(link(page, 'Continue: Entries')).toBeVisible();
   await page.goto('./#explain=tour/server');
   await expect(page.getByText('A <b>crashed</b> server misses writes.')).toBeVisible();
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
@@ -130,7 +130,7 @@ test('she explains a part, marks her own answer, and takes it to another device'
 
 test('the address of "My mistakes" leads to practice, with the mistakes that were stored before', async ({ page }) => {
   await page.goto('./#quiz=mistakes');
-  await expect(page.getByRole('heading', { name: 'Nothing to practise today.' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Nothing to practice today.' })).toBeVisible();
   await page.evaluate(() => localStorage.setItem('raftarium.missed-turns', '["tour-2/turn-vote"]'));
   await page.reload();
   await expect(page.locator('#narration')).toContainText('asks for your vote');

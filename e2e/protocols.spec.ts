@@ -188,12 +188,12 @@ test('a changed scenario is not shared under its name, and what is shared says w
   await page.goto('./#protocol=two-phase-commit&scenario=coordinator-gone&t=20');
   await expect(page.getByText('Two-phase commit · The coordinator dies at the worst moment')).toBeVisible();
   await page.getByRole('button', { name: 'Crash S1' }).click();
-  await expect(page.getByText('Changed: The coordinator dies')).toBeVisible();
+  await expect(page.getByText('Modified: The coordinator dies')).toBeVisible();
   await runPaletteCommand(page, 'Share and save');
   const panel = page.getByRole('dialog');
   await expect(panel.getByText('only the branch that is open').first()).toBeVisible();
   await expect(panel.getByRole('textbox', { name: 'Markdown' })).toHaveValue(
-    /^\[Two-phase commit · Changed: The coordinator dies/,
+    /^\[Two-phase commit · Modified: The coordinator dies/,
   );
 });
 

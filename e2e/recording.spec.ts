@@ -93,7 +93,7 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
   await page.keyboard.press('Escape');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, follower/);
   await expect(page.getByRole('button', { name: 'Copy link' })).toBeDisabled();
-  await expect(page.getByRole('button', { name: 'Cut the network' })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Partition the network' })).toHaveCount(0);
   await page.keyboard.press('2');
   await page.keyboard.press('c');
   await expect(page.getByText('This is a recording: you can watch it')).toBeVisible();
@@ -159,7 +159,7 @@ test('a long recording shows its progress and can be cancelled, and nothing is l
 test('the page explains how to record, with an example that opens', async ({ page }) => {
   await openAt(page, quietRun(8, 4), 500);
   await page.keyboard.press('Shift+O');
-  await page.getByRole('button', { name: 'Record your own Raft…' }).click();
+  await page.getByRole('button', { name: 'Trace your own Raft…' }).click();
   await page.getByRole('radio', { name: 'Rust' }).check();
   await expect(page.getByText('use std::fs::File;')).toBeVisible();
   await page.getByRole('button', { name: 'Open this example' }).click();

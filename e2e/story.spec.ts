@@ -77,7 +77,7 @@ function layoutFaults(page: Page): Promise<string[]> {
 const caption = (page: Page) => page.locator('.tour__sentence');
 /** Shown after the first picture. */
 const words = async (page: Page) => {
-  const region = page.getByRole('region', { name: /^(The cluster in words|集群的文字说明)$/ });
+  const region = page.getByRole('region', { name: /^(Text description of the cluster|集群的文字说明)$/ });
   await expect(region).not.toBeEmpty();
   return region.textContent();
 };
@@ -122,7 +122,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('Space');
     await expect(page).toHaveURL(/#story=tour&cue=raft$/);
     await chooseFromMenu(page, /^Raft in ten minutes/, 'Contents');
-    await expect(page.getByRole('link', { name: 'Go on: A leader' })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Continue: A leader' })).toBeVisible();
   });
 
   test('it plays to the next step by itself, and Back returns exactly', async ({ page }) => {
@@ -144,7 +144,7 @@ test.describe('on a screen of 1280 × 720', () => {
     // A press during a move finishes it, and a step can be played again.
     for (let i = 0; i < 3; i++) await pressNext(page, i);
     await expectStep(page, said[5], 5);
-    await chooseFromMenu(page, 'More', 'Play this step again');
+    await chooseFromMenu(page, 'More', 'Replay this step');
     await expect(page).toHaveURL(new RegExp(`cue=${said[4].id}$`));
     await expectStep(page, said[5], 5);
   });
@@ -269,11 +269,11 @@ test.describe('on a screen of 1280 × 720', () => {
 
   test('a link to a missing chapter or step explains the problem', async ({ page }) => {
     await page.goto('./#story=nobody');
-    await expect(page.getByRole('heading')).toHaveText(/names a chapter that does not exist/);
+    await expect(page.getByRole('heading')).toHaveText(/points to a chapter that doesn’t exist/);
     await page.getByRole('link', { name: 'Reference' }).click();
     for (const { id } of CHAPTER_SYLLABUS) await expect(page.locator(`a[href^="#story=${id}"]`).first()).toBeAttached();
     await openPage(page, '#story=split-votes&cue=nonsense');
-    await expect(page.getByText(/This chapter has no such step/)).toBeVisible();
+    await expect(page.getByText(/That step doesn’t exist/)).toBeVisible();
     await expectStep(page, (await saidIn('split-votes', 'en'))[0], 0);
   });
 });

@@ -45,7 +45,7 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await page.goto('./#home');
   await page.evaluate(() => localStorage.setItem('raftarium.example', '# Erster\nservers 3'));
   await openPage(page, '#story=tour-2&cue=index');
-  await chooseFromMenu(page, 'More', 'Make it yours');
+  await chooseFromMenu(page, 'More', 'Edit a copy');
   await expect(page.locator('.cm-activeLine')).toContainText('Your word becomes entry 1');
   await page.locator('.cm-content').focus();
   await page.keyboard.type('XY');

@@ -44,7 +44,7 @@ test('steps, breakpoints and a loop by keyboard', async ({ page }) => {
 
   await test.step('playback stops on a condition, explains it, and remembers it', async () => {
     await page.keyboard.press('Shift+p');
-    const panel = page.getByRole('dialog', { name: 'Steps, stops, loop' });
+    const panel = page.getByRole('dialog', { name: 'Stepping and breakpoints' });
     await panel.getByRole('button', { name: 'Your own condition' }).click();
     await panel.getByLabel('What', { exact: true }).selectOption({ label: 'has a commitIndex' });
     await panel.getByLabel('Number', { exact: true }).fill('4');
@@ -90,7 +90,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await expect(both).toContainText('First difference at 52 ms');
   await expect(both).toContainText('Branch A: S1 held back entry 1 of term 1');
   await expect(both).toContainText('S1 committed entry 1');
-  await expect(both).toContainText('S2, S3, S4 and S5 differ now.');
+  await expect(both).toContainText('S2, S3, S4, and S5 differ now.');
   await expect(both.getByRole('button', { name: /^S5, leader/ })).toHaveCount(2);
   await both.getByRole('button', { name: 'Go there' }).click();
   await expect(both).toContainText('S1 differs now.');

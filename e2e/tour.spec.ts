@@ -55,7 +55,7 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await goOnTo(page, 'five');
   await expect(page.locator('[data-server]')).toHaveCount(5);
   await drawBetween(page, [5, 1], [3, 4]);
-  await expect(page.getByText(/^Once more/)).toBeVisible();
+  await expect(page.getByText(/^Try again: separate/)).toBeVisible();
   await drawBetween(page, [1, 2], [3, 4]);
   await expect(sentence(page)).toContainText('In this partition');
 
@@ -71,7 +71,7 @@ for (const width of [680, 358]) {
     await doTheTour(page, ['page-has-heading-one']);
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
-    await page.getByRole('button', { name: 'Back to the story' }).click();
+    await page.getByRole('button', { name: 'Back to the lesson' }).click();
     await expect(sentence(page)).toContainText('That is Raft.');
   });
 }
@@ -86,16 +86,16 @@ test('the reader does the tour, and takes over', async ({ page }) => {
   await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
   await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
   await page.goBack();
-  await page.getByRole('button', { name: 'Now you break it' }).click();
+  await page.getByRole('button', { name: 'Try to break it' }).click();
   await expect(page).toHaveURL(/#puzzle=two-votes&from=tour-2\/entries$/);
 });
 
 test('it plays by itself, and opens as a text, which can be read @slow', async ({ page }) => {
   await openPage(page, '#story=tour&cue=followers');
-  await chooseFromMenu(page, 'More', 'Play by itself');
+  await chooseFromMenu(page, 'More', 'Autoplay');
   await expect(sentence(page)).toContainText('it becomes a candidate');
   await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: 'Make it yours' }).click();
+  await page.getByRole('menuitem', { name: 'Edit a copy' }).click();
   await expect(page.locator('.cm-activeLine')).toContainText('it becomes a **candidate**');
   await page.getByRole('button', { name: 'Read', exact: true }).click();
   await expect(sentence(page)).toContainText('A service has to remember');
@@ -112,7 +112,7 @@ test('a missed turn is played, taken back, followed by another case, and offered
   await expect(page.getByRole('img', { name: 'S1, unknown' })).toBeVisible();
   await press('No');
   await expect(sentence(page)).toContainText('Now nobody leads.');
-  await press('Take it back');
+  await press('Replay with the rule on');
   await expect(page.getByRole('button', { name: 'No (wrong)' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await press('Yes');
@@ -123,8 +123,8 @@ test('a missed turn is played, taken back, followed by another case, and offered
   await expect(page.getByText('You were right.')).toBeVisible();
 
   await page.goto('./#learn');
-  await expect(page.locator('.button--primary')).toHaveText('Go on: Longest wins?');
-  await page.getByRole('link', { name: 'Practise for five minutes' }).click();
+  await expect(page.locator('.button--primary')).toHaveText('Continue: Longest wins?');
+  await page.getByRole('link', { name: 'Practice for five minutes' }).click();
   await expect(page.locator('#narration')).toContainText('A candidate asks for your vote.');
 });
 

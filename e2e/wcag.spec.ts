@@ -26,7 +26,7 @@ test('2.1.4, 2.2.2, 2.5.7, 4.1.3: keys can be turned off, motion stops, nothing 
   await expect.poll(() => displayedTime(page)).not.toBe(1500);
   await waitForPaint(page);
   const there = page.url();
-  await page.getByRole('toolbar', { name: 'Moments' }).getByRole('button').first().click();
+  await page.getByRole('toolbar', { name: 'Key moments' }).getByRole('button').first().click();
   await expect.poll(() => page.url()).not.toBe(there);
   await runPaletteCommand(page, 'Partition');
   await expect(page.getByRole('dialog').getByRole('radio').first()).toBeVisible();

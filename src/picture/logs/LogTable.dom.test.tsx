@@ -152,7 +152,7 @@ test('servers can be selected, in Chinese too', () => {
   act(() => box.querySelectorAll<HTMLElement>('.log-server')[2].click());
   expect(onSelect).toHaveBeenCalledWith(3);
   expect(box.textContent).toContain('日志');
-  expect(box.textContent).not.toMatch(/seen by|no-op/);
+  expect(box.textContent).not.toMatch(/according to|no-op/);
 });
 
 /** The cells in a row of a scenario's log table. */
@@ -186,13 +186,13 @@ test('words look alike, whatever their length and the room', () => {
 
 test('a snapshot is one block over the entries that it replaced', () => {
   const cells = cellsOf('install-snapshot', 800, 3);
-  expect(cells[0]).toBe('snapshot up to entry 6 of term 1 | 1snapshot to 6');
+  expect(cells[0]).toBe('snapshot through entry 6, from term 1 | 1snapshot to 6');
   expect(cells[1]).toMatch(/^entry 7, term 1, x←9, /);
 });
 
 test('configuration entries show who was added or removed', () => {
   const added = cellsOf('add-server', 460, 2);
-  expect(added.find((cell) => cell?.includes('members'))).toMatch(/^entry 4, .*members S1, S2, S3 and S4.* \| \+S4$/);
+  expect(added.find((cell) => cell?.includes('members'))).toMatch(/^entry 4, .*members S1, S2, S3, and S4.* \| \+S4$/);
   end();
   const removed = cellsOf('remove-leader', 300, 2);
   expect(removed.find((cell) => cell?.includes('members'))).toContain('| −S1');

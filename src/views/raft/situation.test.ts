@@ -188,7 +188,7 @@ test('a sixth server waits, joins and has joined', () => {
 test.each([
   ['AQDQUqjHG_qB4H5H', 6000, /^S5 was removed, but does not know.*Sticky leader/],
   ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, /^S2 hears nobody.*PreVote/],
-  ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, /^S1 cannot win term 2: its log is behind. So S2, S4 and S5/],
+  ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, /^S1 cannot win term 2: its log is behind. So S2, S4, and S5/],
   ['AUBWUHSCjFG_FMf8AFBQ', 1771, /^After the split vote, S4 .* in term 3\./],
   // Neither a waiting client, an earlier write nor a setting hides what has become of the leader.
   ['Acm04_1QUutoChfgAN3e', 325, /^S1 is down/],

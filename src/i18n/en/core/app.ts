@@ -9,17 +9,18 @@ const { server } = commonPhrases;
 export const appTexts = {
   ...startupTexts.app,
   name: 'Raftarium',
-  pageTitle: 'Raftarium: Raft, running',
-  skip: 'Skip to the content',
+  pageTitle: 'Raftarium: see Raft in action',
+  skip: 'Skip to content',
   close: 'Close',
 
   header: {
     /** @param scenario its name; null for a new cluster */
     run: (scenario: string | null, seed: number) => scenario ?? `Seed ${seed}`,
-    changed: (scenario: string) => `Changed: ${scenario}`,
+    changed: (scenario: string) => `Modified: ${scenario}`,
     servers: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
     rulesOff: (count: number) => (count === 1 ? '1 rule is off' : `${count} rules are off`),
-    rulesOffHint: (ids: readonly string[]) => `This is no longer the whole protocol. Off: ${ids.join(', ')}.`,
+    rulesOffHint: (ids: readonly string[]) =>
+      `This run doesn’t follow the full protocol. Rules turned off: ${ids.join(', ')}.`,
     protocol: 'Protocol',
     protocols: {
       raft: 'Raft',
@@ -30,53 +31,53 @@ export const appTexts = {
     },
     copy: 'Copy link',
     copied: 'Link copied',
-    copyFailed: 'The browser blocked copying: copy the address above.',
+    copyFailed: 'Your browser blocked copying. Copy the link from the address bar instead.',
     theme: 'Theme',
     themes: { auto: 'System', light: 'Light', dark: 'Dark', projector: 'Projector' },
-    help: 'Help and keys',
+    help: 'Help and shortcuts',
     menu: 'Menu',
   },
 
   hints: {
-    loss: (millionths: number) => `${formatPercent(millionths)} of messages get lost`,
+    loss: (millionths: number) => `${formatPercent(millionths)} of messages are lost`,
     delay: (min: number, max: number) => `messages take ${formatDuration(min)} to ${formatDuration(max)}`,
-    cut: 'Drag a line through the ring to cut anywhere.',
+    cut: 'Drag a line across the cluster to partition it.',
   },
 
   transport: {
     label: 'Playback',
-    back: 'One event back',
-    forward: 'One event forward',
+    back: 'Previous event',
+    forward: 'Next event',
     play: 'Play',
     pause: 'Pause',
-    speed: 'Speed: virtual time per real time',
+    speed: 'Playback speed, relative to real time',
     auto: 'Auto',
     previousMoment: 'Previous key moment',
     nextMoment: 'Next key moment',
-    now: 'Current virtual time',
+    now: 'Current simulated time',
   },
 
   /** The row of buttons of free play. */
   few: {
-    label: 'What you can do',
+    label: 'Actions',
     crash: (id: number) => `Crash ${server(id)}`,
     restart: (id: number) => `Restart ${server(id)}`,
-    cut: 'Cut the network',
+    cut: 'Partition the network',
     heal: 'Heal the network',
-    cutShort: 'Cut',
+    cutShort: 'Partition',
     healShort: 'Heal',
     timing: 'Timing and loss',
     timingShort: 'Timing',
     more: 'More',
     why: 'Why?',
-    lose: 'Lose a message',
+    lose: 'Drop a message',
     back: 'Go back',
-    arrange: { ring: 'As a ring', rows: 'In rows', roles: 'By role' },
+    arrange: { ring: 'In a ring', rows: 'In rows', roles: 'By role' },
   },
 
   /** A chapter that the reader has taken over. */
   taken: {
-    wait: 'One moment: first they need a leader.',
+    wait: 'Waiting for the cluster to elect a leader.',
   },
 
   /** What opens beside the stage. */
@@ -99,10 +100,10 @@ export const appTexts = {
   error: {
     title: 'Something went wrong',
     old: oldBrowserWarning(OLDEST_SUPPORTED_BROWSERS),
-    text: 'Your run is not lost: the address below reopens it at the same instant.',
+    text: 'Your run isn’t lost. The link below reopens it where you left off.',
     detail: 'What happened',
-    copy: 'Copy the address',
-    copyDetail: 'Copy the details',
+    copy: 'Copy link',
+    copyDetail: 'Copy details',
     resume: 'Continue from here',
     fresh: 'Start a new cluster',
   },

@@ -1,5 +1,6 @@
 import { homePageTexts } from '../site/home';
 import { appTexts } from './app';
+import { commonPhrases } from './common-phrases';
 import { logAndTimelineTexts } from './log-and-timeline';
 import { startupTexts } from './startup-texts';
 import { tourTitle } from './tour-title';
@@ -13,10 +14,10 @@ export const pageTexts = {
   learn: 'Learn',
   games: 'Play',
   reference: 'Reference',
-  play: 'Free play',
+  play: 'Sandbox',
   puzzles: 'Puzzles',
   lab: 'Lab',
-  questions: 'Questions',
+  questions: 'FAQ',
   embed: 'Embed',
   summary: 'Raft on one page',
   example: 'Your own example',
@@ -25,34 +26,34 @@ export const pageTexts = {
   lectures: 'Lectures and courses',
   menu: 'Menu',
   titles: {
-    home: 'Raftarium: Raft, running',
+    home: 'Raftarium: see Raft in action',
     learn: 'Learn Raft · Raftarium',
-    lab: 'Lab: Raft in numbers · Raftarium',
-    embed: 'Embed: a cluster in your own page · Raftarium',
+    lab: 'Lab: Raft by the numbers · Raftarium',
+    embed: 'Embed a cluster in your own page · Raftarium',
     challenges: 'Challenges: predict, then watch · Raftarium',
     story: (chapter: string) => `${chapter} · Raftarium`,
   },
   backToStory: 'Back to the chapter',
   search: 'Search',
-  seeTerm: 'See it in a run',
+  seeTerm: 'See it in action',
   backToQuestion: 'Back to the question',
   backToClass: 'Back to the class',
   backToChallenges: 'Back to the challenges',
 
   /** Below the picture that a page opens with. */
   openings: {
-    lab: 'A tie. How often does that happen?',
-    questions: 'Two leaders at once: is that allowed?',
-    levels: 'One more vote, and it leads. Does it get yours?',
+    lab: 'This election is a tie. How often does that happen?',
+    questions: 'Can there really be two leaders at once?',
+    levels: 'This candidate needs one more vote. Does it get yours?',
   },
 
   hero: homePageTexts,
 
   cards: {
-    label: 'Where to go',
-    learn: 'Raft step by step, from one word on one server to a cluster that changes its members.',
-    games: 'Crash and cut a cluster, solve a puzzle, or type your own logs.',
-    teach: 'A few lines of text become a lecture, a handout or a figure in your article.',
+    label: 'Explore',
+    learn: 'Learn Raft step by step, from leader election to membership changes.',
+    games: 'Crash servers, partition the network, solve puzzles, or enter your own logs.',
+    teach: 'Turn a few lines of text into a lecture, a handout, or a figure for your article.',
   },
 
   tour: tourTitle,
@@ -66,16 +67,16 @@ export const pageTexts = {
     tryIt: 'Try it yourself',
     takeOver: 'Take over',
     healFirst: 'Heal the network first.',
-    free: 'This cluster is yours now. Crash, cut and write as you like.',
-    again: 'Play this step again',
-    takeOverHint: 'The cluster is yours from here; the chapter waits.',
+    free: 'You’re in control now. Try crashing servers, partitioning the network, or sending writes.',
+    again: 'Replay this step',
+    takeOverHint: 'Take control of the cluster. You can return to the chapter at any time.',
     narration: 'Narration',
     controls: 'Steps',
     progress: 'Step',
     progressValue: (number: number, count: number, part: string) => `${number} of ${count}, ${part}`,
     details: 'Details and sources',
-    noChapter: 'This link names a chapter that does not exist.',
-    noSuchStep: 'This chapter has no such step, so it starts from the beginning.',
+    noChapter: 'This link points to a chapter that doesn’t exist.',
+    noSuchStep: 'That step doesn’t exist, so the chapter will start from the beginning.',
   },
 };
 
@@ -90,17 +91,14 @@ export const formatPaperCitation = (section: string): string => {
   const paper = places.filter((place) => !place.startsWith('D§') && !YEAR.test(place));
   const dissertation = places.filter((place) => place.startsWith('D§')).map((place) => place.slice(1));
   return [
-    ...(paper.length > 0 ? [`Raft paper, ${join(paper)}`] : []),
-    ...(dissertation.length > 0 ? [`dissertation ${join(dissertation)}`] : []),
+    ...(paper.length > 0 ? [`Raft paper, ${commonPhrases.list(paper)}`] : []),
+    ...(dissertation.length > 0 ? [`dissertation ${commonPhrases.list(dissertation)}`] : []),
     ...others,
   ].join('; ');
 };
 
 /** Other papers are cited by authors and year. */
 const YEAR = /\(\d{4}\)/;
-
-const join = (places: readonly string[]): string =>
-  places.length < 2 ? places.join('') : `${places.slice(0, -1).join(', ')} and ${places[places.length - 1]}`;
 
 export const coreTexts = {
   ...startupTexts,

@@ -22,7 +22,7 @@ export const lessonLabels: Readonly<Record<LessonLabel, string>> = {
   ask: 'Ask the class',
   hands: 'Count hands',
   results: 'Show results',
-  right: 'Right',
-  wrong: 'Wrong',
+  right: 'Correct',
+  wrong: 'Incorrect',
   'rule-off': 'Not Raft: a rule is off here',
 };

@@ -56,7 +56,7 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'election':
       return `${somebody(id)} starts an election in term ${term}`;
     case 'leader':
-      return `${somebody(id)} becomes leader of term ${term}`;
+      return `${somebody(id)} becomes the leader in term ${term}`;
     case 'crash':
       return `${somebody(id)} crashes`;
     case 'restart':
@@ -66,23 +66,23 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'resume':
       return `${somebody(id)} resumes`;
     case 'cut':
-      return 'the network is cut';
+      return 'the network is partitioned';
     case 'heal':
-      return 'the network is healed';
+      return 'the network heals';
     case 'message':
-      return 'a message is dropped, duplicated or delivered early';
+      return 'a message is dropped, duplicated, or delivered early';
     case 'request':
       return 'a client sends a request';
     case 'members':
-      return 'the members change';
+      return 'the configuration changes';
     case 'snapshot':
       return 'a snapshot replaces a log';
     case 'rules':
-      return 'options or rules are changed';
+      return 'the options or rules change';
     case 'decision':
-      return 'something is decided';
+      return 'a decision is reached';
     case 'refusal':
-      return 'a request is called off';
+      return 'a request is aborted';
     case 'commit':
       return `${somebody(id)} commits ${commonPhrases.entries(from, to)}`;
   }
@@ -94,7 +94,7 @@ export const logAndTimelineTexts = {
     /** The empty command in a cell. */
     noop: 'no-op',
     match: 'match',
-    nextSeenBy: (id: number) => `next, seen by ${server(id)}`,
+    nextSeenBy: (id: number) => `next, according to ${server(id)}`,
     /** For screen readers: what the columns count. */
     serverColumn: 'Server',
     column: (index: number) => `Entry ${formatNumber(index)}`,
@@ -110,12 +110,12 @@ export const logAndTimelineTexts = {
     /** The snapshot block in a cell; `snapshot` is for screen readers. */
     snapshotCell: (index: number, wide: boolean) =>
       wide ? `snapshot to ${formatNumber(index)}` : `to ${formatNumber(index)}`,
-    snapshot: (index: number, term: number) => `snapshot up to entry ${formatNumber(index)} of term ${term}`,
+    snapshot: (index: number, term: number) => `snapshot through entry ${formatNumber(index)}, from term ${term}`,
     /** A configuration entry: who votes by it. */
     members: (voters: readonly number[], next: readonly number[] | null) =>
       next === null
         ? `members ${commonPhrases.servers(voters)}`
-        : `members ${commonPhrases.servers(voters)} joint with ${commonPhrases.servers(next)}`,
+        : `joint configuration: old members ${commonPhrases.servers(voters)}; new members ${commonPhrases.servers(next)}`,
     row: (id: number, badge: Badge, last: number, commit: number) =>
       `${server(id)}, ${BADGES[badge] ?? badge}, ${formatNumber(last)} ${last === 1 ? 'entry' : 'entries'}, commit index ${formatNumber(commit)}`,
     progress: (match: number, next: number) => `match index ${formatNumber(match)}, next index ${formatNumber(next)}`,
@@ -131,8 +131,8 @@ export const logAndTimelineTexts = {
     units: { ms: 'ms', s: 's', clock: '' },
     zoomIn: 'Zoom in',
     zoomOut: 'Zoom out',
-    whole: 'The whole run',
-    moments: 'Moments',
+    whole: 'Show the whole run',
+    moments: 'Key moments',
     mark: (facts: TimelineMarkerTextParams) =>
       `${formatInstant(facts.at)}: ${moment(facts)}${facts.others > 0 ? ` (and ${facts.others} more)` : ''}`,
     lost: (message: string) => `${message}, lost`,

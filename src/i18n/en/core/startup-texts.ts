@@ -39,7 +39,7 @@ const ofEach = (shares: VoterCounts): string =>
 /** The texts of the cluster picture. */
 const stage = {
   /** The accessible name of the picture. */
-  name: 'The servers of the cluster and the messages between them',
+  name: 'The servers in the cluster and the messages between them',
   server,
   chip: (term: number): string => `term ${term}`,
   role: roles,
@@ -69,7 +69,7 @@ const stage = {
   /** The accessible name of a server: "S3, leader, term 4". */
   describe: (id: number, state: string, term: number | null, rest: readonly string[]): string =>
     [server(id), state.toLowerCase(), term !== null && `term ${term}`, ...rest].filter(Boolean).join(', '),
-  holds: (values: readonly string[]): string => `holds ${values.join(' and ') || 'nothing'}`,
+  holds: (values: readonly string[]): string => `stores ${values.join(' and ') || 'nothing'}`,
   partition: (sides: readonly (readonly number[])[]): string =>
     `The network is partitioned: ${sides.map(commonPhrases.servers).join('; ')}.`,
   /** A link that is cut in one direction or in both, or whose messages are held. */
@@ -80,7 +80,7 @@ const stage = {
   labels: lessonLabels,
   /** Names the rules of Raft that are off. */
   rulesOff: (ids: readonly string[]): string =>
-    `Not Raft: without the rule${ids.length > 1 ? 's' : ''} ${ids.map((id) => `“${ruleNames[id as RuleName] ?? id}”`).join(', ')}`,
+    `Not Raft: running without the rule${ids.length > 1 ? 's' : ''} ${ids.map((id) => `“${ruleNames[id as RuleName] ?? id}”`).join(', ')}`,
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
     `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +
@@ -99,14 +99,14 @@ export const startupTexts = {
       inspector: 'Inspector',
       why: 'Why',
       time: 'Time',
-      describe: 'The cluster in words',
+      describe: 'Text description of the cluster',
     },
     /** Before anything has happened. */
-    quiet: 'Nobody leads. Each rim is a timer, running down to an election.',
+    quiet: 'There’s no leader yet. Each ring is a timer counting down to an election.',
     /** For parts of the page that load later. */
     missing: {
       loading: 'Loading…',
-      text: 'This part could not be loaded. Are you online?',
+      text: 'Couldn’t load this part of the page. Check your connection.',
       again: 'Try again',
     },
   },

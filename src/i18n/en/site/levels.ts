@@ -163,7 +163,7 @@ export const levelTexts = {
     restart: 'Without the vote on disk, the term would have had two leaders.',
     members: 'S1 and S2 could still elect a leader of their own, and did.',
   },
-  takeBack: 'Take it back',
+  takeBack: 'Replay with the rule on',
   next: 'Next level',
   open: 'Open this run in free play',
 };

@@ -1,50 +1,55 @@
 const asides: Readonly<Record<string, string>> = {
-  'tour-2/repair': 'Aside: a leader deletes nothing',
+  'tour-2/repair': 'Aside: leaders never delete their entries',
   'tour-2/completeness': 'Aside: two close calls',
-  'tour-3/swap': 'Aside: two changes, and a leader that leaves',
+  'tour-3/swap': 'Aside: overlapping changes and removing the leader',
 };
 
 /** Sets the scene of a chapter that is opened from the end of a part. */
 const openings: Readonly<Record<string, string>> = {
-  'replicated-state': 'Three servers have stored two words. Why do they always end with the same one?',
-  'log-replication': 'Real entries are commands on keys and values. Five servers have just set the key x.',
-  'repairing-logs': 'Seven servers have been through many crashes. One leader will have to repair them all.',
-  'election-restriction': 'Seven servers with very different logs, and no leader. Each voter compares for itself.',
-  'earlier-terms': 'The paper’s Figure 8 has five servers, and the pictures (a) to (e). Here they are in motion.',
-  'leader-crashes': 'A leader can crash at six moments of one write. You will see each of them, and the retry.',
-  reads: 'Asking a majority is one way to read. Real systems offer several, and each has its price.',
-  snapshots: 'A snapshot may reach a follower that has more than it covers. What becomes of the rest?',
-  members: 'Many systems change only one server at a time. That is simpler, but it has its own traps.',
+  'replicated-state': 'Three servers have each stored two writes. Why do they always end up with the same value?',
+  'log-replication':
+    'In a real system, entries are commands, such as setting a key. These five servers have just set x.',
+  'repairing-logs':
+    'After many crashes, these seven servers have different logs. The new leader has to repair them all.',
+  'election-restriction':
+    'These seven servers have very different logs and no leader. Each voter compares a candidate’s log with its own.',
+  'earlier-terms': 'Figure 8 of the paper follows five servers through panels (a) to (e). Here it is in motion.',
+  'leader-crashes':
+    'A leader can crash at six different points during a write. We’ll look at each one, and at the client’s retry.',
+  reads:
+    'Checking with a majority is one way to serve a read. Real systems offer several, each with its own trade-off.',
+  snapshots: 'A follower’s log may extend past the snapshot it receives. What happens to those extra entries?',
+  members: 'Many systems add or remove only one server at a time. That’s simpler, but it has its own pitfalls.',
 };
 
 /** Around the sentences of a tour, a chapter or a lesson. */
 export const tourTexts = {
   word: 'Your word',
-  clickToCrash: (server: string) => `Click ${server} to crash it.`,
-  drawCut: 'Draw the cut along the dots.',
-  cutAgain: (sides: readonly string[]) => `Once more: cut ${sides.join(' from ')}.`,
-  breakIt: 'Now you break it',
+  clickToCrash: (server: string) => `Select ${server} to crash it.`,
+  drawCut: 'Drag along the dotted line to partition the network.',
+  cutAgain: (sides: readonly string[]) => `Try again: separate ${sides.join(' from ')}.`,
+  breakIt: 'Try to break it',
   explainIt: 'Explain it',
   nextPart: (title: string) => `Next: ${title}`,
   skipTo: (title: string) => `Skip to “${title}”`,
-  figure2: 'Figure 2 of the paper, in plain words',
+  figure2: 'Figure 2 of the paper, in plain English',
   deeper: (title: string) => `Go deeper: “${title}”`,
   openings,
   asides,
   exercises: 'Exercises',
   predict: (title: string) => `Challenge: ${title}`,
   puzzle: (title: string) => `Puzzle: ${title}`,
-  play: 'Play by itself',
+  play: 'Autoplay',
   pause: 'Pause',
   skip: 'Skip',
   more: 'More',
-  makeItYours: 'Make it yours',
+  makeItYours: 'Edit a copy',
   chapter: (title: string) => `More on this: ${title}`,
-  startAgain: 'Start again',
+  startAgain: 'Start over',
   backTo: (title: string) => `Back to “${title}”`,
-  takeBack: 'Take it back',
-  secondCase: 'Try another case',
-  backToStory: 'Back to the story',
+  takeBack: 'Replay with the rule on',
+  secondCase: 'Try another example',
+  backToStory: 'Back to the lesson',
   present: 'Present',
   embed: 'Embed',
   download: 'Download',

@@ -5,7 +5,7 @@ const VOTE = ['有候选人来拉票。', '你投它吗？'] as const;
 export const progressTexts: typeof en = {
   book: {
     title: '节点怎样达成一致',
-    about: '十九个小节，一小时左右读完 Raft。',
+    about: '用十九个小节学会 Raft。',
     tour: (number) => `导览 ${number}`,
     tours: ['用一个词，讲完整个思路。', '先试试想当然的规则，看它怎样出错。', '真要对外服务，还缺些什么。'],
     parts: {
