@@ -4,9 +4,9 @@
  */
 
 import { type AnyRun, type Bookmark, type Microseconds, withBookmarks } from '../engine/sim';
+import { protocolSupportsAction } from '../engine/trace/supported-actions';
 import type { Trace } from '../engine/trace/trace-types';
 import { useAppState } from '../store';
-import { protocolSupportsAction } from '../store/action-refusal';
 import { useLectureState } from './lecture-hooks';
 
 export const withMoveCaption = (run: AnyRun, at: Microseconds, name: string, caption: string): AnyRun =>

@@ -15,6 +15,7 @@ import {
 } from '../engine/sim';
 import { type ActionRefusalReason, refuseUnlessChanged } from '../engine/trace/action-refusal-reasons';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
+import { protocolSupportsAction } from '../engine/trace/supported-actions';
 import { assertNever } from '../engine/utils';
 import type { LinkCodec } from './link-codec-type';
 
@@ -24,12 +25,6 @@ type ServerAction = Extract<AnyWorldAction, { server: ServerId }>;
 type LinkAction = Extract<AnyWorldAction, { from: ServerId }>;
 
 const isOfWorld = (action: AnyAction): action is AnyWorldAction => WORLD_ACTION_TYPES.includes(action.type);
-
-/** Whether there is such an action in runs of a protocol. */
-export const protocolSupportsAction = (
-  { actions, idle = [] }: Pick<ProtocolKit, 'actions' | 'idle'>,
-  type: string,
-): boolean => (WORLD_ACTION_TYPES.includes(type) && !idle.includes(type)) || actions.includes(type);
 
 /**
  * Returns why the action is refused on this cluster, or null. Changes nothing.

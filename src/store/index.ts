@@ -1,6 +1,7 @@
+export { protocolSupportsAction } from '../engine/trace/supported-actions';
 export { browserAnimationFrames } from '../steps/animation-clock';
+export { defaultRequestReceiver, requestByHand, unusedNumber, valuesWrittenIn } from '../steps/requests-by-hand';
 export { latestViolationAt, latestViolationOf, type SafetyStatus, violationsOf } from '../steps/safety-status';
-export { protocolSupportsAction } from './action-refusal';
 export { createAppStore } from './address/create-app-store';
 export * from './app-state';
 export { type AppStore, createAppStoreWithEnvironment } from './app-store';
@@ -19,7 +20,6 @@ export {
   uiCommandLabel,
   uiCommandsInGroup,
 } from './commands/registry';
-export { defaultRequestReceiver, requestByHand, unusedNumber, valuesWrittenIn } from './commands/requests-by-hand';
 export { uiCommandForKey } from './commands/shortcuts';
 export {
   type DiagramKeyboardActions,

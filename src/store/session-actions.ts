@@ -13,6 +13,7 @@ import {
   withRecordedAction,
 } from '../engine/sim';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
+import { protocolSupportsAction } from '../engine/trace/supported-actions';
 import {
   clearTraceCache,
   clusterAt,
@@ -26,7 +27,7 @@ import {
 import type { Trace } from '../engine/trace/trace-types';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { violationBetween } from '../steps/safety-status';
-import { actionRefusalReason, protocolSupportsAction } from './action-refusal';
+import { actionRefusalReason } from './action-refusal';
 import type { BranchName, RunBranch, RunSession, SavedBranches, ScenarioClimaxState } from './app-state';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';

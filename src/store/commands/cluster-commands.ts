@@ -1,8 +1,8 @@
 /** Commands on servers, links and messages. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Action, AnyAction, HostStatus } from '../../engine/sim';
+import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { protocolSupportsAction } from '../action-refusal';
 import type { PanelId } from '../app-state';
 import { availableInEmbeds, type UiCommand, type UiCommandContext, type UiCommandGroup } from './ui-command';
 

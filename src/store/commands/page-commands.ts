@@ -1,10 +1,10 @@
 /** Commands for playback, clients, the view and the run. */
 import { type Action, SECOND } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { requestByHand, unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
 import { hasRunningLeader } from '../store-internals';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
-import { requestByHand, unusedNumber, valuesWrittenIn } from './requests-by-hand';
 import { readByHand } from './send-by-hand';
 import {
   availableEverywhere,

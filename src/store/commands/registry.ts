@@ -1,6 +1,6 @@
 /** The registry of all commands. Menus, buttons, shortcuts, help and command palette are built from it. */
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
-import { protocolSupportsAction } from '../action-refusal';
+import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import { bookmarkUiCommands } from './bookmark-commands';
 import { messageUiCommands, networkUiCommands, serverUiCommands } from './cluster-commands';
 import { clientUiCommands, playbackUiCommands, runUiCommands, viewUiCommands } from './page-commands';

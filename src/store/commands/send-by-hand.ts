@@ -1,8 +1,8 @@
 /** Sends the reader's writes and reads. */
 import type { Operation, ServerId } from '../../engine/cluster-model';
 import { allMessagesInFlight } from '../../engine/sim';
+import { requestByHand } from '../../steps/requests-by-hand';
 import type { AppStore } from '../app-store';
-import { requestByHand } from './requests-by-hand';
 
 /** Sends a request. If an earlier one still looks for a leader, that one goes first, or it would win later. */
 export function sendByHand(store: AppStore, operation: Operation, chosen: ServerId | null = null): boolean {

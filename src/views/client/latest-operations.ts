@@ -1,7 +1,9 @@
 /** The latest operations of all clients, with their results. */
-import { type Entry, highestValueOnQuorum, isQuorum, membersOf, type ServerId } from '../../engine/cluster-model';
+
+import { highestValueOnQuorum, isQuorum, membersOf, type ServerId } from '../../engine/cluster-model';
 import { isLinkCut } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import { formatOperation } from '../../store/texts/operation-text';
 
@@ -37,9 +39,6 @@ export interface OperationRow {
 /** A row prepared for display: without an index in protocols whose clients learn none. */
 export const operationRowForDisplay = (row: OperationRow, { hasIndexes }: ProtocolKit): OperationRow =>
   hasIndexes ? row : { ...row, index: 0 };
-
-/** How many log entries are searched for a running operation. */
-const LOOK_BACK = 64;
 
 type ClientView = Frame['clients'][number];
 
@@ -119,14 +118,4 @@ function canCommit({ servers, network }: Frame, server: ServerView): boolean {
     return id === server.id || !isLinkCut(network, server.id, id);
   };
   return server.role === 'leader' && isQuorum(server.configuration, membersOf(server.configuration).filter(isReached));
-}
-
-/** The index of the operation near the end of the log; 0 if it is not there. */
-export function logIndexOfOperation(log: Entry, client: number, serial: number): number {
-  let entry: Entry | null = log;
-  for (let i = 0; i < LOOK_BACK && entry !== null; i++, entry = entry.previous) {
-    const { command } = entry;
-    if (command.type === 'client' && command.client === client && command.serial === serial) return entry.index;
-  }
-  return 0;
 }

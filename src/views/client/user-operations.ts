@@ -2,9 +2,10 @@
 import type { Entry } from '../../engine/cluster-model';
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
+import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { finishedOperationRow, latestOperations, logIndexOfOperation, type OperationRow } from './latest-operations';
+import { finishedOperationRow, latestOperations, type OperationRow } from './latest-operations';
 
 /** The latest requests of the user on top, then those that clients made by themselves. */
 export function shownOperations(trace: Trace, frame: Frame, count: number): OperationRow[] {

@@ -11,8 +11,8 @@ import { committedEntries } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { sidesAmong } from '../../picture/stage/layout/sides';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
+import { holds } from '../../steps/narration/writes';
 import { formatOperation, withoutWordKey } from '../../store/texts/operation-text';
-import { holds } from './writes';
 
 /** Null if the mark has gone, or is a message. It says nothing of the parts that the picture leaves out. */
 export function factsOfMark(

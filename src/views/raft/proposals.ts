@@ -15,8 +15,8 @@ import { ableLeaderOf, isUp, talksTo } from '../../engine/trace/reach';
 import { forkTrace, transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ProposalId, Situation } from '../../i18n/situation-text-params';
-import { unusedNumber, valuesWrittenIn } from '../../store/commands/requests-by-hand';
-import { isSlow } from './election-causes';
+import { isSlow } from '../../steps/narration/election-causes';
+import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 
 const STRIDE = 5 * MILLISECOND;
 const PATIENCE = 3 * SECOND;

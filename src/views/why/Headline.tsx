@@ -1,13 +1,14 @@
 import { useEffect, useState } from 'react';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
+import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
+import type { ToldSituation } from '../../steps/narration/told-situation';
 import { useAppState, useAppStore, useSettledFrame } from '../../store';
 import { Button } from '../../ui';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageTold } from './ExplanationPane';
-import { type HeldSentence, holdSentence } from './hold-sentence';
 import { useMarkSentence } from './MarkSentence';
-import { type ToldSituation, useSituation } from './useSituation';
+import { useSituation } from './useSituation';
 import { WhyButton } from './WhyButton';
 
 export interface HeadlineProps {

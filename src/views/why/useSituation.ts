@@ -1,21 +1,14 @@
 import { useCallback } from 'react';
-import type { Action } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import { type Situation, type SituationText, situationText } from '../../i18n/situation-text-params';
+import { situationText } from '../../i18n/situation-text-params';
+import { situationAt } from '../../steps/narration/situation';
+import { type ToldSituation, withWord } from '../../steps/narration/told-situation';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
-import { withoutWordKey } from '../../store/texts/operation-text';
 import { useNarrator } from '../explain/load-narrator';
-import { type RecentEvent, situationAt } from '../raft/situation';
-
-export interface ToldSituation extends SituationText {
-  readonly situation: Situation | RecentEvent;
-  /** What its button does. */
-  readonly remedy?: Action;
-}
 
 /**
  * What is going on, in words. Null for recordings and other protocols, which are told event by event.
@@ -50,11 +43,6 @@ export function useSituation(inWords = false): ToldSituation | null {
   );
   return useFrameSelector(select, isSame);
 }
-
-const withWord = (situation: Situation): Situation =>
-  'write' in situation && situation.write?.startsWith('x←')
-    ? { ...situation, write: `“${withoutWordKey(situation.write)}”` }
-    : situation;
 
 const asText = (told: ToldSituation | null): string =>
   JSON.stringify(told, (key, value) => (key === 'transition' ? value.seq : value));

@@ -1,8 +1,8 @@
 /** During playback a sentence stays long enough to be read, but never once it is false or the servers have moved on. */
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
-import { isTrueOf } from '../raft/conditions';
-import type { ToldSituation } from './useSituation';
+import { isTrueOf } from './conditions';
+import type { ToldSituation } from './told-situation';
 
 /** In real milliseconds. A Chinese character takes half the time of a word. */
 const WORD_MS = 220;

@@ -1,10 +1,10 @@
 /** What the reader sends as a client. */
-import type { Operation, ServerId } from '../../engine/cluster-model';
-import type { Action, AnyRun, Run } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame-types';
-import type { Trace } from '../../engine/trace/trace-types';
-import { leaderWhoseIndexesAreShown } from '../../picture/primitives/geometry';
-import { protocolSupportsAction } from '../action-refusal';
+import type { Operation, ServerId } from '../engine/cluster-model';
+import type { Action, AnyRun, Run } from '../engine/sim';
+import type { Frame } from '../engine/trace/frame-types';
+import { protocolSupportsAction } from '../engine/trace/supported-actions';
+import type { Trace } from '../engine/trace/trace-types';
+import { leaderWhoseIndexesAreShown } from '../picture/primitives/geometry';
 
 /**
  * Whom a client asks if the reader names nobody. Null: it finds out by itself, and begins with whoever answered last. If

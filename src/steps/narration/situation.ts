@@ -1,6 +1,7 @@
 /** What is going on in a run of Raft. It is read from the cluster's state, so it is never about something that is over. */
 import { isMember, isQuorum, membersOf } from '../../engine/cluster-model';
 import { isServerToServerPacket, type Microseconds, type Transition } from '../../engine/sim';
+import { formatOperation } from '../../engine/sim/operation-text';
 import { type ExplanationTopic, TOPIC_HOLD_DURATIONS } from '../../engine/trace/explain/topic-priorities';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -9,7 +10,6 @@ import { transitionAt, transitionsBetween } from '../../engine/trace/trace-opera
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
-import { formatOperation } from '../../store/texts/operation-text';
 import { disruption } from './election-causes';
 import { brokenLink, election, newCrown, troublemaker } from './election-trouble';
 import { type ActionOfRun, frameBefore, perAction, readersActions } from './per-action';
@@ -39,7 +39,7 @@ const LONG_AFTERMATH = 64;
  */
 export function situationAt(trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent {
   const action = readersActions(trace, frame.time).at(-1);
-  const now = situationAfter(action, trace, frame, jumps);
+  const now = situationAfter(action, trace, frame, jumps, recentEvent);
   if (action === undefined || action.at < frame.time - NEWS * frame.timing.heartbeat || now.type === 'event')
     return now;
   // A sentence that an action leaves as it was would look as if nothing had happened.
@@ -51,6 +51,10 @@ export function situationAt(trace: Trace, frame: Frame, jumps = false): Situatio
   const transition = isUnmoved ? transitionAt(trace as RaftTrace, action.at) : null;
   return transition?.action ? { type: 'event', transition } : now;
 }
+
+/** The same for a page that doesn't load the texts of single events. */
+export const situationWithoutEventsAt = (trace: Trace, frame: Frame, jumps = false): Situation =>
+  situationAfter<never>(readersActions(trace, frame.time).at(-1), trace, frame, jumps, () => null);
 
 const TOLD_BY_EFFECT: readonly string[] = [
   'expireTimer',
@@ -64,16 +68,17 @@ const HARMS: readonly Situation['type'][] = ['sharedTerm', 'lostCommit'];
 
 const saidBefore = perAction((trace, action) => {
   const frame = frameBefore(trace, action);
-  const situation = situationAfter(readersActions(trace, frame.time).at(-1), trace, frame, false);
+  const situation = situationAfter(readersActions(trace, frame.time).at(-1), trace, frame, false, recentEvent);
   return situation.type === 'event' ? null : JSON.stringify(situation);
 });
 
-function situationAfter(
+function situationAfter<Event extends RecentEvent>(
   action: ActionOfRun | undefined,
   trace: Trace,
   frame: Frame,
   jumps: boolean,
-): Situation | RecentEvent {
+  findEvent: (...args: Parameters<typeof recentEvent>) => Event | null,
+): Situation | Event {
   const ago = (heartbeats: number) => frame.time - heartbeats * frame.timing.heartbeat;
   const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
   const since = ago(NEWS);
@@ -83,7 +88,7 @@ function situationAfter(
   const isStalled = state?.type === 'tooFewUp' || state?.type === 'noMajority';
   const isNews = action !== undefined && action.at >= since;
   const isJustCut = isNews && state?.type === 'leaderCutOff' && stateOf(frameBefore(trace, action)) === null;
-  const event = recentEvent(trace, frame, afterAction(since), action);
+  const event = findEvent(trace, frame, afterAction(since), action);
   const harmed = isSafe ? null : harm(trace, frame);
   const isOldHarm = harmed?.type === 'lostCommit' && action && harm(trace, frameBefore(trace, action)) !== null;
   const outcome = (from: Microseconds) =>

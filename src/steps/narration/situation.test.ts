@@ -23,8 +23,8 @@ import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
 import { runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
-import { type HeldSentence, holdSentence } from '../why/hold-sentence';
 import { isTrueOf } from './conditions';
+import { type HeldSentence, holdSentence } from './hold-sentence';
 import { situationAt } from './situation';
 
 type Step = readonly [milliseconds: number, action: Action];

@@ -1,17 +1,17 @@
 /** What becomes of writes: those that the reader sends, and those that were committed. */
 import type { Entry, Log, Operation, ServerId } from '../../engine/cluster-model';
 import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
+import { formatOperation } from '../../engine/sim/operation-text';
 import { findTransitionAfter } from '../../engine/trace/find-transitions';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
 import { entryAtIndex, lastMatchingIndex } from '../../picture/logs/log-lookup';
-import { requestByHand } from '../../store/commands/requests-by-hand';
-import { formatOperation } from '../../store/texts/operation-text';
-import { logIndexOfOperation } from '../client/latest-operations';
+import { requestByHand } from '../requests-by-hand';
 import { frameBeforeSpan, perAction } from './per-action';
 
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>

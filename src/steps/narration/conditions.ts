@@ -1,10 +1,10 @@
 /** What each sentence claims about the cluster. A sentence is taken down as soon as its condition fails. */
 import { isMember, membersOf, type ServerId } from '../../engine/cluster-model';
 import { isLinkCut } from '../../engine/sim';
+import { formatOperation } from '../../engine/sim/operation-text';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import type { Situation } from '../../i18n/situation-text-params';
-import { formatOperation } from '../../store/texts/operation-text';
 import { isSlow } from './election-causes';
 
 type Conditions = {

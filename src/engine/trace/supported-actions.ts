@@ -1,0 +1,8 @@
+import { WORLD_ACTION_TYPES } from '../sim';
+import type { ProtocolKit } from './protocol-kit';
+
+/** Whether there is such an action in runs of a protocol. */
+export const protocolSupportsAction = (
+  { actions, idle = [] }: Pick<ProtocolKit, 'actions' | 'idle'>,
+  type: string,
+): boolean => (WORLD_ACTION_TYPES.includes(type) && !idle.includes(type)) || actions.includes(type);
