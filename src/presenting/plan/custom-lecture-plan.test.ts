@@ -7,7 +7,7 @@ import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { serializeAnyRun } from '../../engine/protocols/serialize-any-run';
-import { encodeLecture, type Lecture, lectureToJson } from '../../engine/share/lecture-file';
+import { encodeLecture, type Lecture, lectureFromJson, lectureToJson } from '../../engine/share/lecture-file';
 import { createRaftRun, type Run } from '../../engine/sim';
 import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { LANGUAGES, type Language } from '../../i18n';
@@ -29,9 +29,10 @@ import {
   lectureStepsOfChapter,
   lectureStepsOfLinkOrText,
 } from './create-lecture-steps';
-import { loadCustomLecturePlan } from './custom-lecture-plan';
+import { loadCustomLecturePlan, splitLecturePart } from './custom-lecture-plan';
 import { countLectureSteps, plannedMinutesUntil, upgradeStepAddress, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
+import { loadStoryPlan } from './story-plan';
 
 const planIn = (language: Language, lecture: Lecture) =>
   loadCustomLecturePlan(lecture, { texts: loadAllTextsSync(language), links: { decodeRun: decodeAnyRun } });
@@ -361,4 +362,30 @@ test('a button that is pressed again moves the same step, although its row has a
   // After another button, or after another change to the lecture, the step in the button's row moves.
   expect([lectureStepToMove(next, 4, -1, last), lectureStepToMove(next, 5, 1, last)]).toEqual([4, 5]);
   expect(lectureStepToMove(moveLectureStep(next, 0, 1), 5, -1, last)).toBe(5);
+});
+
+describe('splitting a part', () => {
+  const slidesOf = async (lecture: Lecture) =>
+    (await planIn('en', lecture)).steps.map((one) => [
+      one.heading,
+      one.sentence.text,
+      one.notes,
+      one.part,
+      one.minutes,
+      one.poll,
+    ]);
+
+  test.each(['45-minutes', 'tour', 'tour-2', 'tour-3'])('preserves every slide of %s', async (chapter) => {
+    const starts = (await loadStoryPlan(chapter, 'en'))!.steps.filter(({ part }) => part !== undefined);
+    const parts = starts.map(({ id }) => ({ type: 'part', chapter, cue: id, minutes: 3, notes: 'Mine' }) as const);
+    const steps = (await Promise.all(parts.map((part) => splitLecturePart(part, 'en')))).flat();
+    const split = { name: 'Monday', steps };
+    expect(steps.length).toBeGreaterThan(parts.length);
+    expect(await slidesOf(split)).toEqual(await slidesOf({ ...split, steps: parts }));
+    expect(lectureFromJson(lectureToJson(split))).toEqual({ ok: true, value: split });
+  });
+
+  test('returns no steps for an unknown part', async () => {
+    expect(await splitLecturePart({ type: 'part', chapter: 'tour', cue: 'no-such-step' }, 'en')).toEqual([]);
+  });
 });

@@ -21,7 +21,7 @@ import {
 } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
-import { CHALLENGE_LIST_TEXTS, formatInstant, type Texts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, formatInstant, type Language, LECTURE_TEXTS, type Texts } from '../../i18n';
 import { partsOf } from '../../steps/parts';
 import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
@@ -32,7 +32,7 @@ import { getSavedLectureStore } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
 import { createSlideStep, type LecturePlan, type SlideStep, textSlideOf, withoutLonePrediction } from './lecture-plan';
-import { withOpeningsAndRules } from './part-slides';
+import { withFrameSlides, withOpeningsAndRules } from './part-slides';
 import { loadStoryPlan, planOfStory } from './story-plan';
 
 interface PlanContext {
@@ -117,15 +117,15 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   }
 
   async function slidesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly SlideStep[]> {
-    return (await slidesOfStory(chapter, cue))
+    const slides = await slidesOfStory(chapter, cue);
+    const { rule } = await LECTURE_TEXTS.load(context.texts.language);
+    return (slides.some((one) => one.id === cue) ? slides : withFrameSlides(slides, rule))
       .filter((one) => one.id === cue)
       .map((one) => ({ ...one, id, isMinor: false }));
   }
 
   async function slidesOfPart({ chapter, cue }: LecturePartStep, id: string): Promise<readonly SlideStep[]> {
-    // A later version may begin the part with another step.
-    const part = partsOf(await slidesOfStory(chapter, cue)).find(({ steps }) => steps.some((one) => one.id === cue));
-    return numbered(part?.steps ?? [], id);
+    return numbered(partAround(await slidesOfStory(chapter, cue), cue), id);
   }
 
   async function loadRun(link: string): Promise<ReturnType<LinkCodec['decodeRun']>> {
@@ -143,6 +143,22 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     const said = (await loadAutoCaptioner(run, context.texts.language))(at);
     return [{ ...createSlideStep(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
   }
+}
+
+/** Any of a part's steps identifies it, because a later version may start the part with a different step. */
+const partAround = (slides: readonly SlideStep[], cue: string): readonly SlideStep[] =>
+  partsOf(slides).find(({ steps }) => steps.some(({ id }) => id === cue))?.steps ?? [];
+
+/** One step for each slide of a part, or none if the part is unknown. Rejects when loading fails. */
+export async function splitLecturePart(part: LecturePartStep, language: Language): Promise<LectureChapterStep[]> {
+  const { chapter, cue } = part;
+  const slides = partAround((await loadStoryPlan(chapter, language, cue))?.steps ?? [], cue);
+  return withFrameSlides(slides, null).map(({ id }) => ({
+    ...(id === slides[0].id && part),
+    type: 'chapter',
+    chapter,
+    cue: id,
+  }));
 }
 
 /** The first slide of a step has the step's number as its id, and the ids of the others begin with it. */

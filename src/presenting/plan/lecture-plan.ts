@@ -9,6 +9,8 @@ import type { LectureAddress } from '../lecture-address';
 import type { ClassPollQuestion } from '../poll';
 
 export interface SlideStep extends Step {
+  /** Set on the slides before and after a part. */
+  readonly frames?: 'opening' | 'rule';
   /** On a slide of words: the lines of its sentence are a list. */
   readonly isList?: true;
   /** The presenter's notes; may be empty. */

@@ -1,6 +1,6 @@
 /** What makes a part a unit in a lecture: its name on each slide, its key steps, its opening and its rule. */
 import { type Language, LECTURE_TEXTS } from '../../i18n';
-import { type PartSentence, partsOf, withOpenings } from '../../steps/parts';
+import { partsOf, withOpenings } from '../../steps/parts';
 import { plainSentence } from '../../steps/step';
 import { type SlideStep, textSlideOf } from './lecture-plan';
 
@@ -20,6 +20,24 @@ export function withParts(slides: readonly SlideStep[]): readonly SlideStep[] {
   return [...slides.slice(0, slides.length - inParts.length), ...inParts];
 }
 
+const slide = (id: string, heading: string, text: string): SlideStep => ({
+  ...textSlideOf(id, heading),
+  sentence: plainSentence(text),
+});
+
+/**
+ * Adds each part's opening slide and rule slide.
+ *
+ * @param ruleHeading null to use the part's title
+ */
+export const withFrameSlides = (slides: readonly SlideStep[], ruleHeading: string | null): readonly SlideStep[] =>
+  withOpenings(slides, ({ type, id, title, text, at }) => ({
+    ...slide(id, type === 'opening' ? title : (ruleHeading ?? title), text),
+    frames: type,
+    inPart: at.inPart,
+    notes: (type === 'opening' && at.inPart?.notes) || '',
+  }));
+
 /** More rules do not fit on one slide. */
 const RULES_ON_A_SLIDE = 5;
 
@@ -34,26 +52,24 @@ export async function withOpeningsAndRules(
   language: Language,
 ): Promise<readonly SlideStep[]> {
   const words = await LECTURE_TEXTS.load(language);
-  const slide = (id: string, heading: string, text: string): SlideStep => ({
-    ...textSlideOf(id, heading),
-    sentence: plainSentence(text),
-  });
-  const parts = groups.flatMap(({ slides, isWhole }) => (isWhole ? partsOf(slides) : []));
-  const isForeign = parts.some(({ steps }) => steps[0].voice?.isForeign);
-  const slideSaying = ({ type, id, title, text, at }: PartSentence<SlideStep>): SlideStep => ({
-    ...slide(id, type === 'opening' || isForeign ? title : words.rule, text),
-    inPart: at.inPart,
-    notes: (type === 'opening' && at.inPart?.notes) || '',
-  });
-  const body = groups.flatMap(({ slides, isWhole }) => (isWhole ? withOpenings(slides, slideSaying) : slides));
-  const rules = parts.flatMap(({ steps }) => steps[0].teaching?.rule ?? []);
+  const isForeign = groups.some(
+    ({ slides, isWhole }) => isWhole && partsOf(slides).some(({ steps }) => steps[0].voice?.isForeign),
+  );
+  const body = groups
+    .flatMap(({ slides, isWhole }) => (isWhole ? withFrameSlides(slides, isForeign ? null : words.rule) : slides))
+    // A part that was split into steps still starts only once, at its opening.
+    .map((one, i, all) => (all[i - 1]?.frames && all[i - 1].part === one.part ? { ...one, part: undefined } : one));
+  const titles = groups.flatMap(({ slides, isWhole }) =>
+    slides.flatMap(({ part, frames }) => (isWhole || frames ? (part ?? []) : [])),
+  );
+  const rules = body.flatMap(({ frames, sentence }) => (frames === 'rule' ? sentence.text : []));
   if (rules.length < 2) return body;
   const pages = Math.ceil(rules.length / RULES_ON_A_SLIDE);
   const summary = Array.from({ length: pages }, (_, page): SlideStep => {
     const some = rules.filter((_, i) => Math.floor((i * pages) / rules.length) === page);
     return { ...slide(`rules-${page + 1}`, isForeign ? title : words.rules, some.join('\n')), isList: true };
   });
-  const hasOwnTitle = title === '' || groups[0].slides[0]?.heading !== undefined;
-  const first = hasOwnTitle ? [] : [slide('title', title, parts.map((part) => part.title).join(' · '))];
+  const hasOwnTitle = title === '' || (body[0].heading !== undefined && !body[0].frames);
+  const first = hasOwnTitle ? [] : [slide('title', title, titles.join(' · '))];
   return [...first, ...body, ...summary];
 }

@@ -18,7 +18,7 @@ import {
   useTexts,
 } from '../../i18n';
 import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
-import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
+import { createLectureStepLoader, splitLecturePart } from '../../presenting/plan/custom-lecture-plan';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { importLinkCodec } from '../../store';
@@ -43,7 +43,6 @@ import { StepThumbnail } from './StepThumbnail';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
-import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { CORE_LECTURE } from '../../content/ready-lectures';
 import { isTour } from '../../content/tours/catalogue';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
@@ -65,7 +64,7 @@ export function LectureEditor({ id }: { readonly id: string }) {
 
 function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lecture }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const { app } = useTexts();
+  const { app, language } = useTexts();
   const tools = useLectureFileActions();
   const [before, setBefore] = useState<Lecture | null>(null);
   const [open, setOpen] = useState(-1);
@@ -110,17 +109,17 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     setBefore(lecture);
     change((one) => ({ ...one, steps: one.steps.with(at, step) }));
   };
-  const parts = useLocalizedResource(TOUR_PARTS).data;
-  const split = (at: number, part: LecturePartStep) => {
-    const slides = parts?.find(({ key }) => key === `${part.chapter}/${part.cue}`)?.steps.map(({ id }) => id) ?? [
-      part.cue,
-    ];
-    if (lecture.steps.length + slides.length > LECTURE_LIMITS.steps + 1)
+  const split = async (at: number, part: LecturePartStep) => {
+    const steps = await splitLecturePart(part, language);
+    if (steps.length === 0) return tools.say(texts.unknownStep);
+    // The lecture may have been edited while the part was loading.
+    const current = getSavedLectureStore()
+      .getState()
+      .find((saved) => saved.id === id)?.lecture;
+    if (current === undefined || JSON.stringify(current.steps[at]) !== JSON.stringify(part)) return;
+    if (current.steps.length - 1 + steps.length > LECTURE_LIMITS.steps)
       return tools.say(texts.faults.full(LECTURE_LIMITS.steps));
-    setBefore(lecture);
-    const steps = slides.map(
-      (stepId, i): LectureStep => ({ ...(i === 0 && part), type: 'chapter', chapter: part.chapter, cue: stepId }),
-    );
+    setBefore(current);
     change((one) => ({ ...one, steps: one.steps.toSpliced(at, 1, ...steps) }));
     setOpen(-1);
     setPlace(null);
@@ -191,9 +190,11 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               <>
                 <MoveTo place={i} count={lecture.steps.length} onMove={(to) => moveTo(i, to)}>
                   {step.type === 'part' ? (
-                    <Button onClick={() => split(i, step)}>{texts.split}</Button>
+                    <Button onClick={() => split(i, step).catch(() => tools.say(app.missing.text))}>
+                      {texts.split}
+                    </Button>
                   ) : step.type === 'chapter' && isTour(step.chapter) ? (
-                    <MakeItYours tour={step.chapter} stepId={step.cue} />
+                    <MakeItYours tour={step.chapter} stepId={step.cue.replace(/-(opening|closing)$/, '')} />
                   ) : step.type === 'chapter' || step.type === 'run' ? (
                     <Button onClick={() => changeCluster(i).catch(() => tools.say(app.missing.text))}>
                       {texts.changeCluster}
@@ -294,6 +295,7 @@ function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
         <Button onClick={() => setDownloading(true)}>{download}</Button>
         <Button onClick={() => setInClass(true)}>{hall.title}</Button>
       </div>
+      <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about : texts.notKept}</p>
       {isDownloading && <LazyDownloadDialog address={lectureAddress(lecture)} onClose={() => setDownloading(false)} />}
       {isInClass && (
         <LazyClassDialog
@@ -317,6 +319,7 @@ function useSources(): (step: LectureStep) => string {
   const ready = useTexts(READY_LECTURE_TEXTS);
   return (step) => {
     if (step.type === 'part' && step.chapter === CORE_LECTURE) return common.labelled(texts.part, ready.title);
+    if (step.type === 'chapter' && step.chapter === CORE_LECTURE) return ready.title;
     if (step.type === 'chapter') return chapters[step.chapter]?.title ?? step.chapter;
     if (step.type === 'part') return common.labelled(texts.part, chapters[step.chapter]?.title ?? step.chapter);
     if (step.type === 'challenge') return common.labelled(texts.challenge, titles[step.challenge] ?? step.challenge);
