@@ -11,6 +11,7 @@ const STAGE = '[data-server="1"]';
 export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: string, selector: string])[]>> = {
   home: [['#home', `.hero ${STAGE}`]],
   learn: [['#learn', '.contents__picture .stage-svg']],
+  notFound: [['#no-such-page', 'main h1']],
   games: [['#games', 'a[href^="#puzzle="]']],
   reference: [['#reference', 'a[href="#story=paxos"]']],
   story: randomSample(CHAPTERS, 3).map(({ id }) => [`#story=${id}`, '.tour__sentence']),

@@ -7,6 +7,7 @@ import { extname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
 import { writeServiceWorker } from '../src/build/service-worker-plugin.ts';
+import { newVersionTexts } from '../src/i18n/en/site/new-version.ts';
 import { toggleTool } from './helpers.ts';
 
 /** Errors of the page. */
@@ -139,7 +140,8 @@ async function renew(folder: string): Promise<void> {
     writeFileSync(path, text.replace('</head>', '<meta name="newer" /></head>'));
   }
   for (const name of parts) renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)));
-  await hurried(folder);
+  // An update must skip these delays, or it won't finish within the test.
+  await writeServiceWorker(folder, { first: 3_600_000, between: 3_600_000 });
 }
 
 /** Which of the two builds the page uses, for its document and all loaded files. */
@@ -168,6 +170,30 @@ const isKept = (page: Page) =>
   page.evaluate(async () => (await navigator.serviceWorker.ready) && navigator.serviceWorker.controller !== null);
 
 test.describe('with the service worker', () => {
+  for (const trigger of ['a reload', 'an unknown link'])
+    test(`${trigger} switches to a newer build`, async ({ page }) => {
+      const folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
+      cpSync('dist', folder, { recursive: true });
+      rmSync(join(folder, 'embed'), { recursive: true });
+      await hurried(folder);
+      const host = await hostOf(folder);
+      const heading = page.getByRole('heading', { level: 1 });
+      try {
+        await page.goto(`${host.url}#no-such-page`);
+        await expect(heading).toHaveText(newVersionTexts.notFound.title);
+        await expect.poll(() => isKept(page)).toBe(true);
+        await page.goto('about:blank');
+        await renew(folder);
+        await page.goto(`${host.url}#reference`);
+        await expect(page.getByText(newVersionTexts.text)).toBeVisible({ timeout: 60_000 });
+        await (trigger === 'a reload' ? page.reload() : page.evaluate('location.hash = "#future=1"'));
+        await expect(page.locator('meta[name="newer"]')).toHaveCount(1);
+      } finally {
+        host.close();
+        rmSync(folder, { recursive: true, force: true });
+      }
+    });
+
   test('the hosted page works offline after the first visit, and never mixes two builds', async ({ page, context }) => {
     const folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
     cpSync('dist', folder, { recursive: true });

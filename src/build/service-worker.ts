@@ -1,13 +1,13 @@
 /**
  * The service worker. It caches one build of the page, completely or not at all. Assets have a hash in their names, so
  * a page of an older build still finds its own in the older cache, which stays until such pages are closed. A new
- * worker waits until the reader asks for the update or closes all pages.
+ * worker waits until the reader accepts the update, reloads, or closes all pages.
  */
 
 /** Inserted by the build: its name, and its files with the beginning of their SHA-256 in hexadecimal. */
 declare const BUILD: string;
 declare const FILES: readonly (readonly [path: string, digest: string])[];
-/** In milliseconds: the delay before caching starts, and the pause between two files. */
+/** On a first visit, in milliseconds: the delay before caching starts, and the pause after each download. */
 declare const PATIENCE: { readonly first: number; readonly between: number };
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
@@ -47,9 +47,11 @@ async function install(): Promise<void> {
   const cache = await caches.open(NAME);
   const isWhole = (await cache.match(MEMORY)) !== undefined;
   try {
-    await wait(PATIENCE.first);
+    // A first visit shouldn't be slowed down, but a returning reader is on an outdated site until this finishes.
+    const { first, between } = worker.registration.active === null ? PATIENCE : { first: 0, between: 0 };
+    await wait(first);
     const rest = FILES.values();
-    await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));
+    await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest, between)));
     await remember({ older, pages: [] });
   } catch (error) {
     // A complete older cache stays, for example after a rollback. After a network error the partial cache stays too.
@@ -64,18 +66,18 @@ const CONCURRENT_FETCHES = 6;
 
 const wait = (milliseconds: number) => new Promise((done) => setTimeout(done, milliseconds));
 
-/** Fetches the files slowly, because somebody may be using the page for the first time. */
-async function keepEach(cache: Cache, files: Iterable<(typeof FILES)[number]>): Promise<void> {
+async function keepEach(cache: Cache, files: Iterable<(typeof FILES)[number]>, pause: number): Promise<void> {
   for (const [path, digest] of files) {
-    await keep(cache, addressOf(path), digest);
-    await wait(PATIENCE.between);
+    const address = addressOf(path);
+    const known = await caches.match(address);
+    if (known !== undefined && (await putIfSame(cache, address, known, digest))) continue;
+    await download(cache, address, digest);
+    await wait(pause);
   }
 }
 
-/** Caches a file, from another cache or from the network. Rejects if its content is not that of this build. */
-async function keep(cache: Cache, address: string, digest: string): Promise<void> {
-  const known = await caches.match(address);
-  if (known !== undefined && (await putIfSame(cache, address, known, digest))) return;
+/** Rejects if the file belongs to a different build. */
+async function download(cache: Cache, address: string, digest: string): Promise<void> {
   const fetched = await fetch(address, { cache: 'no-cache' });
   if (!fetched.ok || !(await putIfSame(cache, address, fetched, digest)))
     throw new NotOfBuild(`${address} is not of build ${BUILD}`);

@@ -22,7 +22,7 @@ import { rememberLastRun } from '../store/address/last-viewed-run';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
 import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../store/loading/lazy-component';
 import { preloadForAddress } from '../store/loading/preload-for-address';
-import { type PageId, parseRoute, type Route, TOUR_ADDRESS } from '../store/route';
+import { NOT_FOUND, type PageId, parseRoute, type Route, TOUR_ADDRESS } from '../store/route';
 import { usePreferredTexts } from '../store/texts/usePreferredTexts';
 import { ThemeOverrideProvider, useDocumentSettings } from '../views/layout/document-hooks';
 import { usePageZoom } from '../views/layout/layout-hooks';
@@ -50,7 +50,7 @@ const PAGES = Object.fromEntries(
 
 const HAS_SERVICE_WORKER = import.meta.env.PROD && import.meta.env.MODE !== 'single';
 
-const NewVersionPrompt = lazyComponent<object>(
+const NewVersionPrompt = lazyComponent<{ readonly isPageUnknown: boolean }>(
   async () => (await import('./shell/NewVersionPrompt')).NewVersionPrompt,
   () => null,
 );
@@ -74,7 +74,7 @@ export async function preloadApp(): Promise<AppProps> {
   window.addEventListener('hashchange', onMove);
   let isReadable = await preloadForAddress(hash);
   const stores = createPageStores();
-  const route = (isReadable ? parseRoute(hash) : null) ?? HOME;
+  const route = isReadable ? (parseRoute(hash) ?? NOT_FOUND) : HOME;
   const store = stores.storeOf(route);
   const language = negotiateLanguage(store.getState().settings.language, preferredLanguages());
   if (hash.startsWith('#play&file=')) {
@@ -144,14 +144,15 @@ const OLD_PAGE_STAYS_MS = 250;
 
 /** The route, and how to read it anew. Null if the address cannot be parsed because a chunk failed to load. */
 function useRoute(language: Language, isReadable: boolean): [Route | null, () => void] {
-  const [route, setRoute] = useState(() => (isReadable ? (parseRoute(window.location.hash) ?? HOME) : null));
+  const [route, setRoute] = useState(() => (isReadable ? (parseRoute(window.location.hash) ?? NOT_FOUND) : null));
   useEffect(() => {
     let wanted: Route | null = null;
     const onHashChange = ({ oldURL }: HashChangeEvent) => {
       rememberLastRun(oldURL);
       const { hash } = window.location;
-      const next = parseRoute(hash);
-      if (next === null) return;
+      const next = parseRoute(hash) ?? NOT_FOUND;
+      const isAnchor = next === NOT_FOUND && document.getElementById(hash.slice(1)) !== null;
+      if (isAnchor) return;
       wanted = next;
       // The user may have gone to another page by the time the address can be read.
       const enter = (found: Route | null) => {
@@ -193,7 +194,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
       <ThemeOverrideProvider value={themeFor(route)}>
         <ErrorBoundary route={route} onResume={onResume}>
           <DocumentSettings route={route} />
-          {HAS_SERVICE_WORKER && !isStudent ? <NewVersionPrompt /> : null}
+          {HAS_SERVICE_WORKER && !isStudent ? <NewVersionPrompt isPageUnknown={route === NOT_FOUND} /> : null}
           <CurrentProtocolTextsProvider>
             <SummaryPlaceContext value={summaryPlaceFor(route)}>
               {isMissing ? <PageLoadingFallback failed retry={reload} /> : <PageOf route={route} />}
@@ -235,6 +236,8 @@ function PageOf({ route }: { readonly route: Route }) {
       return <PAGES.home key={route.run} sent={route.run} />;
     case 'learn':
       return <PAGES.learn />;
+    case 'notFound':
+      return <PAGES.notFound />;
     case 'games':
       return <PAGES.games />;
     case 'reference':

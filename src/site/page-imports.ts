@@ -39,7 +39,7 @@ import { GLOSSARY_TEXTS } from '../i18n/faq-text-loaders';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
 import { browserStorage } from '../store/browser-storage';
 import { loadAllScenarios, NON_RAFT_ADDRESS_PATTERN, preloadForAddress } from '../store/loading/preload-for-address';
-import { type PageId, parseRoute, type Route } from '../store/route';
+import { NOT_FOUND, type PageId, parseRoute, type Route } from '../store/route';
 import { loadSettings } from '../store/settings-storage';
 
 /**
@@ -66,6 +66,7 @@ const teach = page(
 export const PAGE_IMPORTS = {
   home: page(async () => (await import('./home/HomePage')).HomePage),
   learn: page(async () => (await import('./book/ContentsPage')).ContentsPage, [PROGRESS_TEXTS, CHAPTER_LIST_TEXTS]),
+  notFound: page(async () => (await import('./shell/NotFoundPage')).NotFoundPage),
   story: page(async () => (await import('./chapters/StoryPage')).StoryPage),
   games: page(async () => (await import('./games/GamesPage')).GamesPage, [PROGRESS_TEXTS, PUZZLE_TEXTS]),
   reference: page(
@@ -138,7 +139,7 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
 
 /** Starts all downloads for an address. The page reports those that fail. */
 export function prefetchAddress(hash: string): void {
-  const route = parseRoute(hash) ?? { page: 'home', run: null };
+  const route = parseRoute(hash) ?? NOT_FOUND;
   const settings = loadSettings({ storage: browserStorage('localStorage') });
   const language = negotiateLanguage(settings.language, preferredLanguages());
   void Promise.allSettled([

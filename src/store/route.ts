@@ -61,6 +61,7 @@ export type Route =
   /** `run`: one that a friend sent, as in links; null: the reader's own. */
   | { readonly page: 'home'; readonly run: string | null }
   | { readonly page: 'learn' }
+  | { readonly page: 'notFound' }
   /** The section Play. Free play has the address `#play`. */
   | { readonly page: 'games' }
   | { readonly page: 'reference' }
@@ -106,9 +107,11 @@ export type Route =
 
 export type PageId = Route['page'];
 
+export const NOT_FOUND: Route = { page: 'notFound' };
+
 const SANDBOX_PARAMETERS = ['play', 'run', 'scenario', 'servers', 'seed', 't'];
 
-/** The page for an address, by default the first; null for an anchor within the page. */
+/** The page for a URL's hash; null if it names no page, like an anchor or a mistyped link. */
 export function parseRoute(hash: string): Route | null {
   const text = hash.startsWith('#') ? hash.slice(1) : hash;
   if (text === '' || text === 'home') return { page: 'home', run: null };

@@ -5,8 +5,11 @@ import { useEffect, useState } from 'react';
 import { NEW_VERSION_TEXTS, useLocalizedResource } from '../../i18n';
 import { Button, Icon, IconButton } from '../../ui';
 
-/** Offers to switch to a new version of the page. */
-export function NewVersionPrompt() {
+/**
+ * Offers to switch to a new version of the site. If the page wasn't found, it switches without asking,
+ * since the link may be newer than this version.
+ */
+export function NewVersionPrompt({ isPageUnknown }: { readonly isPageUnknown: boolean }) {
   const [switchVersion, setSwitchVersion] = useState<SwitchVersion | null>(null);
   const texts = useLocalizedResource(switchVersion !== null ? NEW_VERSION_TEXTS : null).data;
   useEffect(() => {
@@ -18,6 +21,9 @@ export function NewVersionPrompt() {
       shown = false;
     };
   }, []);
+  useEffect(() => {
+    if (isPageUnknown) switchVersion?.();
+  }, [isPageUnknown, switchVersion]);
   return (
     <div className="newer" aria-live="polite">
       {switchVersion === null || texts === undefined ? null : (
@@ -67,14 +73,28 @@ async function watchVersion(onNewer: (switchVersion: SwitchVersion) => void): Pr
   if (registration === null || registration === undefined) return;
   serviceWorker.controller?.postMessage('here');
   const offer = (worker: ServiceWorker) => onNewer(() => takeOver(worker));
-  if (registration.waiting !== null && serviceWorker.controller !== null) offer(registration.waiting);
-  registration.addEventListener('updatefound', () => {
+  if (registration.waiting !== null && serviceWorker.controller !== null)
+    (wasJustReloaded() ? takeOver : offer)(registration.waiting);
+  const watchInstallation = () => {
     const worker = registration.installing;
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed' && serviceWorker.controller !== null) offer(worker);
     });
-  });
+  };
+  // The browser may have found the update before this code loaded.
+  watchInstallation();
+  registration.addEventListener('updatefound', watchInstallation);
+  if (serviceWorker.controller !== null) await registration.update().catch(() => undefined);
 }
+
+/** Readers expect a reload to bring the latest version, but browsers keep the old service worker across reloads. */
+function wasJustReloaded(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return navigation?.type === 'reload' && performance.now() - navigation.loadEventEnd < JUST_LOADED_MS;
+}
+
+/** Any later, switching versions could interrupt the reader. */
+const JUST_LOADED_MS = 3000;
 
 /** Other tabs keep the old version, which stays cached for them. */
 function takeOver(worker: ServiceWorker): void {

@@ -4,4 +4,9 @@ export const newVersionTexts: typeof english = {
   text: 'Raftarium 有新版本了。',
   reload: '重新加载',
   later: '暂不',
+  notFound: {
+    title: '找不到页面',
+    text: '链接可能有误或不完整，也可能需要更新版本的 Raftarium。',
+    home: '返回首页',
+  },
 };
