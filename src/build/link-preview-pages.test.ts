@@ -84,10 +84,11 @@ test('a page describes its subject in its language and links to it', () => {
   expect(page).toContain('<html lang="zh-CN">');
   expect(page).toContain('<meta property="og:title" content="两个领导者" />');
   expect(page).toContain('<main>\n<h1>两个领导者</h1>');
-  expect(page).toContain('<a href="../#scenario=two-leaders">');
   // Preview crawlers would follow a refresh and miss this page.
   expect(page).not.toMatch(/http-equiv="refresh"/i);
   expect(page).toContain(`content="${site}/preview/s-two-leaders.jpg"`);
+  expect(found('c/tour.zh.html')).toContain('<a href="../index.zh.html#story=tour">');
+  expect(found('s/two-leaders.zh.html')).toContain('<a href="../index.zh.html#scenario=two-leaders">');
   expect(found('c/leader-election.html')).toContain('<a href="../#story=leader-election">');
   // The general picture replaces a missing one.
   expect(found('s/replication.html')).toContain(`content="${site}/preview/c-leader-election.jpg"`);
@@ -117,3 +118,10 @@ test('texts are escaped in attributes', () => {
     expect(tags.filter((tag) => !/^<meta( [\w-]+="[^"<>]*")+ \/>$/.test(tag))).toEqual([]);
   }
 });
+
+test.each(['index.html', 'embed.html', 'src/presenting/slides/deck.html'])(
+  '%s opts out of Dark Reader, which would erase the labels in pictures',
+  (file) => {
+    expect(readFileSync(file, 'utf8')).toContain('<meta name="darkreader-lock" />');
+  },
+);

@@ -27,7 +27,7 @@ import {
   PREVIEW_IMAGE_SIZE,
   socialCardTags,
 } from './html-meta-tags';
-import { staticFaqPages } from './static-faq-pages';
+import { homeOf, staticFaqPages } from './static-faq-pages';
 
 /** A scenario or chapter that gets a preview page. */
 interface Subject {
@@ -55,7 +55,7 @@ export function linkPreviewPages(site: string | null, pictures: ReadonlySet<stri
       { path: pathOf(subject, language), text: pageOf(subject, language, words, root, pictures) },
       ...(root === null || !subject.isEmbeddable
         ? []
-        : [{ path: oembedPath(subject, language), text: oembedOf(subject, words, root, pictures) }]),
+        : [{ path: oembedPath(subject, language), text: oembedOf(subject, language, words, root, pictures) }]),
     ]),
   );
   const pages = [...previews, ...staticFaqPages(root, pictures)];
@@ -173,7 +173,7 @@ function pageOf(
   pictures: ReadonlySet<string>,
 ): string {
   const { title, about, hash, isEmbeddable } = subject;
-  const [heading, on] = [escapeHtml(`${title} · Raftarium`), escapeHtml(`../${hash}`)];
+  const [heading, on] = [escapeHtml(`${title} · Raftarium`), escapeHtml(`../${homeOf(language)}${hash}`)];
   const picture = pictureOf(subject, pictures);
   const whole =
     root === null
@@ -216,10 +216,17 @@ ${lines.join('\n')}
 }
 
 /** The oEmbed response: the embed in a frame. */
-function oembedOf(subject: Subject, words: LinkPreviewTexts, root: string, pictures: ReadonlySet<string>): string {
+function oembedOf(
+  subject: Subject,
+  language: Language,
+  words: LinkPreviewTexts,
+  root: string,
+  pictures: ReadonlySet<string>,
+): string {
   const { kind, id, title } = subject;
   const { width, height } = FRAME;
-  const source = escapeHtml(`${root}embed.html#${kind === 'c' ? 'story' : 'scenario'}=${id}`);
+  const lang = languageSuffix(language) === '' ? '' : `&lang=${language}`;
+  const source = escapeHtml(`${root}embed.html#${kind === 'c' ? 'story' : 'scenario'}=${id}${lang}`);
   const size = `width="${width}" height="${height}" style="border:0;max-width:100%"`;
   const html = `<iframe src="${source}" ${size} loading="lazy" title="${escapeHtml(words.frame(title))}"></iframe>`;
   return `${JSON.stringify(

@@ -94,7 +94,8 @@ function listOf(texts: Texts, root: string | null): string {
 }
 
 /** The first page in a language, from the site's folder. */
-const homeOf = (language: Language) => (languageSuffix(language) === '' ? '' : `index${languageSuffix(language)}.html`);
+export const homeOf = (language: Language) =>
+  languageSuffix(language) === '' ? '' : `index${languageSuffix(language)}.html`;
 
 const listOfLinks = (links: readonly (readonly [address: string, title: string])[]) =>
   `<ul>\n${links.map(([address, title]) => `<li><a href="${escapeHtml(address)}">${escapeHtml(title)}</a></li>`).join('\n')}\n</ul>`;
