@@ -52,7 +52,7 @@ test('the dare ends with her win against Raft, and a search that she can stop @s
   await button(page, 'Try every game').click();
   await expect(page.getByRole('row', { name: /^6 moves \d/ })).toBeVisible();
   await button(page, 'Stop').click();
-  await expect(sentence(page)).toHaveText(/^No game of up to \w+ moves breaks Raft\.$/);
+  await expect(sentence(page)).toHaveText(/^No game of up to \w+ moves breaks Raft .* never delayed or duplicated\.$/);
   await expect(page.getByRole('link', { name: 'See the proof' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await chooseFromMenu(page, 'Switch a rule off', 'One vote per term');

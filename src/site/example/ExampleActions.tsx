@@ -97,7 +97,9 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
           onClose={() => setInClass(false)}
         />
       )}
-      {hasNotes && <p className="example__notes quiet">{words.notes}</p>}
+      <p className="example__notes quiet">
+        {words.storage} {hasNotes && words.notes}
+      </p>
       {isAdding ? <LazyAddScenarioToLecture text={text} onClose={() => setAdding(false)} /> : null}
       {isRefused ? <p role="alert">{words.notCopied}</p> : null}
     </div>

@@ -16,6 +16,7 @@ import { lectureStepsOfFile } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture } from '../../presenting/saved-lectures';
 import { exampleAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
 import { LectureOutlets } from './LectureOutlets';
 import { plannedLectureMinutes } from './lecture-edits';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
@@ -154,7 +155,11 @@ function TextRow({
       embedAddress: () => `#embed&run=${encodeAnyRun(forAudience(run))}`,
     };
   };
-  const items = (): MenuItem[] => [{ type: 'item', id: 'remove', label: texts.remove, onSelect: onRemove }];
+  const save = () => downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'raft');
+  const items = (): MenuItem[] => [
+    { type: 'item', id: 'save', label: texts.save, onSelect: save },
+    { type: 'item', id: 'remove', label: texts.remove, onSelect: onRemove },
+  ];
   return (
     <div className="lectures__row">
       <a href={exampleAddress(text)} aria-label={texts.editOf(title)}>

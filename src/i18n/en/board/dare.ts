@@ -16,7 +16,7 @@ export interface Scope {
 
 function scope({ servers, words, reads, actions }: Scope): string {
   const all = [
-    'talks',
+    'message exchanges',
     actions.includes('restart') && 'restarts',
     `at most ${counted(words, 'word')}`,
     actions.includes('read') && `at most ${counted(reads, 'read')}`,
@@ -43,9 +43,10 @@ export const dareTexts = {
   depth: (count: number): string => `${count} ${count === 1 ? 'move' : 'moves'}`,
   positions: (count: number): string => count.toLocaleString('en'),
   unfinished: 'unfinished',
-  safe: (moves: number): string => `No game of up to ${counted(moves, 'move')} breaks Raft.`,
+  safe: (moves: number): string =>
+    `No game of up to ${counted(moves, 'move')} breaks Raft on this board, where messages are never delayed or duplicated.`,
   covered: (what: Scope, positions: number): string =>
-    `That covers ${scope(what)}: ${counted(positions, 'position')}. It is no proof for all games.`,
+    `The search covered ${counted(positions, 'position')} on ${scope(what)}. That isn’t a proof, and it misses real bugs that need a late message or a longer game.`,
   proof: 'See the proof',
   switchOff: 'Switch a rule off',
   allOn: 'All rules on',

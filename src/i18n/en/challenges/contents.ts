@@ -162,7 +162,7 @@ export const challengeListTexts = {
 
   progress: {
     title: 'Your progress',
-    kept: 'Kept only on this device.',
+    kept: 'Stored only in this browser. You can download your progress from the Learn page.',
     notKept: 'This browser keeps nothing: your progress is gone when you close the page.',
     save: 'Save as a file',
     clear: 'Clear',

@@ -32,6 +32,7 @@ export const exampleTexts = {
     lecture: 'Add to a lecture',
     embed: 'Embed it',
     class: 'Hold a class',
+    storage: 'Your work is stored only in this browser, which may delete it. Choose Save to keep it as a file.',
     notes: 'The file and the address bar hold your notes. Read, Copy link, embeds and QR codes leave them out.',
     notCopied: 'The browser did not let the page copy the link. It is in the address bar.',
   },

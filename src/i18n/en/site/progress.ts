@@ -134,7 +134,7 @@ export const progressTexts = {
     noPart: 'That part of the tour doesn’t exist.',
   },
   file: {
-    about: 'Your progress stays on this device.',
+    about: 'Your progress is stored only in this browser, which may delete it if you’re away for a week or more.',
     save: 'Save to a file',
     open: 'Open a file',
     opened: 'The progress in this file has been merged with yours.',

@@ -6,7 +6,8 @@ const steps = (count: number) => `${count} ${count === 1 ? 'step' : 'steps'}`;
 
 export const lectureEditorTexts = {
   title: 'Your lessons',
-  about: 'What you edit or put together is kept on this device.',
+  about:
+    'Your work is stored only in this browser, which may delete it after as little as a week without a visit. Save it as a file to keep it.',
   notKept: 'This browser keeps nothing: save your lectures as files before you close the page.',
   new: 'New lecture',
   open: 'Open a file',
@@ -51,7 +52,7 @@ export const lectureEditorTexts = {
 
   pageTitle: (name: string) => `${name} · Raftarium`,
   back: 'All lectures',
-  gone: 'This lecture is not on this device.',
+  gone: 'This lecture isn’t stored in this browser. If you saved it as a file, open the file from the Teach page.',
   name: 'Name',
   stepList: 'Steps, in the order you tell them',
   none: 'No steps yet. Add the first one below.',

@@ -29,8 +29,9 @@ export const dareTexts: typeof english = {
   depth: (count) => `${count} 步`,
   positions: grouped,
   unfinished: '未试完',
-  safe: (moves) => `${moves} 步之内，没有一局能攻破 Raft。`,
-  covered: (what, positions) => `范围：${scope(what)}，共 ${grouped(positions)} 个局面。这不是对所有对局的证明。`,
+  safe: (moves) => `在消息不会延迟、也不会重复的棋盘上，${moves} 步之内没有一局能攻破 Raft。`,
+  covered: (what, positions) =>
+    `范围：${scope(what)}，共 ${grouped(positions)} 个局面。这不是证明：有些真实的 bug 要靠迟到的消息或更长的对局才能触发，这里搜不到。`,
   proof: '去看证明',
   switchOff: '关掉一条规则',
   allOn: '规则全开',

@@ -157,7 +157,7 @@ export const challengeListTexts: typeof en = {
 
   progress: {
     title: '你的进度',
-    kept: '只保存在这台设备上。',
+    kept: '只保存在当前浏览器中。可以在学习页面下载进度。',
     notKept: '这个浏览器不保存数据，进度只在本页打开期间有效。',
     save: '存为文件',
     clear: '清除',

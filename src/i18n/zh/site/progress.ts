@@ -109,7 +109,7 @@ export const progressTexts: typeof en = {
     noPart: '导览里没有这一小节。',
   },
   file: {
-    about: '进度只保存在这台设备上。',
+    about: '进度只保存在当前浏览器中，一周以上不访问就可能被清除。',
     save: '存为文件',
     open: '打开文件',
     opened: '文件里的进度已经合并进来。',

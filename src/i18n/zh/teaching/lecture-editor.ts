@@ -7,7 +7,7 @@ const steps = (count: number) => `${count} 步`;
 /** Lectures with a name: the list, the editor, and adding steps from other pages. */
 export const lectureEditorTexts: typeof english = {
   title: '我的课',
-  about: '你改过的、自己排的课，都保存在这台设备上。',
+  about: '你的课只保存在当前浏览器中，一周以上不访问就可能被浏览器清除。要长期保留，请存为文件。',
   notKept: '这个浏览器不保存任何内容：关闭页面之前，请把课存成文件。',
   new: '新建一堂课',
   open: '打开文件',
@@ -51,7 +51,7 @@ export const lectureEditorTexts: typeof english = {
 
   pageTitle: (name: string) => `${name} · Raftarium`,
   back: '全部课程',
-  gone: '这台设备上没有这堂课。',
+  gone: '当前浏览器中没有这堂课。如果存过文件，可以回到教学页面打开它。',
   name: '名称',
   stepList: '步骤，按讲解的顺序',
   none: '还没有步骤，请在下面添加。',
