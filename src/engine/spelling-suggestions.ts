@@ -10,7 +10,7 @@ export function closestSpelling(word: string, words: readonly string[]): string 
 }
 
 /** The Damerau-Levenshtein distance. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
     const row = [i];

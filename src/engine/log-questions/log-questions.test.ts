@@ -107,33 +107,36 @@ describe.each([
 });
 
 test.each([
-  ['1 1 3 / 1 2 3 / 1', 'No. S1 and S2 both have entry 3 of term 3, but differ before it.'],
+  ['1 1 3 / 1 2 3 / 1', 'No. S1 and S2 both have entry 3 from term 3, but their logs differ before it.'],
   ['2 / 1 2 / 1', 'No. Term 2 begins at index 1 on S1 and at index 2 on S2.'],
-  ['1:x←1 / 1 / 1:x←2', 'No. S1 and S3 have different commands in entry 1 of term 1.'],
-  ['3 / 1 / 4', 'No. The leader of term 4 was elected with an empty log. But 2 of the 3 servers were ahead'],
+  ['1:x←1 / 1 / 1:x←2', 'No. S1 and S3 have different commands in entry 1 from term 1.'],
+  [
+    '3 / 1 / 4',
+    'No. The leader of term 4 must have been elected with an empty log. But 2 of the 3 servers had more up-to-date logs, with entry 1 from term 1 and entry 1 from term 3, and would have voted no. The remaining servers aren’t a majority.',
+  ],
   ['1 / 1 / 2 / 3 / 4', 'No. The leader of term 4'],
-  ['1 3 3 / 1 4 6 / 1 4 4 / 1 5 / 1 4 6', 'No. S2 cannot have got entry 2 of term 4 in time to lead term 6.'],
-  ['1 / 1 / 2 / 2 / 3', 'Yes, but only after a later election'],
-  ['3 / 2 / 2 / 2 / 2', 'Yes, but only after a later election: the story goes on to term 4'],
+  ['1 3 3 / 1 4 6 / 1 4 4 / 1 5 / 1 4 6', 'No. S2 couldn’t have received entry 2 from term 4 in time to win term 6.'],
+  ['1 / 1 / 2 / 2 / 3', 'Yes, but it takes a later election, in term 5, that leaves no entries behind.'],
+  ['3 / 2 / 2 / 2 / 2', 'Yes, but it takes a later election, in term 4, that leaves no entries behind.'],
   [
     '3, term 3 / 2 / 2 / 2 / 2',
-    'No. Not with these terms and votes. The logs alone can happen, by elections up to term 4.',
+    'No. These terms and votes are impossible. The logs themselves are possible, but they need elections up to term 4.',
   ],
-  ['1, leader / 1, leader / 1', 'Yes. From empty logs it takes 2 elections.'],
-  ['2 2 2, leader / 2 3 / 2 3', 'Yes. From empty logs it takes 2 elections.'],
-  ['1, leader, term 1 / 1, leader, term 1 / 1', 'No. S1 and S2 each lead term 1.'],
-  ['1, leader, term 1 / 1 1 / 1', 'No. The logs can happen, but not with S1 leading.'],
-  ['1, leader / 1 1 / 1', 'Yes. From empty logs it takes 2 elections.'],
-  ['1, leader, term 1 / 1 2, leader / 1 2', 'Yes. From empty logs it takes 2 elections.'],
+  ['1, leader / 1, leader / 1', 'Yes. Starting from empty logs, it takes 2 elections.'],
+  ['2 2 2, leader / 2 3 / 2 3', 'Yes. Starting from empty logs, it takes 2 elections.'],
+  ['1, leader, term 1 / 1, leader, term 1 / 1', 'No. S1 and S2 are each marked as the leader of term 1.'],
+  ['1, leader, term 1 / 1 1 / 1', 'No. The logs are possible, but not with S1 as leader.'],
+  ['1, leader / 1 1 / 1', 'Yes. Starting from empty logs, it takes 2 elections.'],
+  ['1, leader, term 1 / 1 2, leader / 1 2', 'Yes. Starting from empty logs, it takes 2 elections.'],
   ['1, term 1 / 1, term 2, voted for S1 / 1', 'No. S2 has voted for S1 in term 2'],
-  ['1 1 | / 1 / 1', 'No. The logs can happen, but not with entry 2 committed.'],
-  ['1 2 | 4 / 1 2 / 1 2 / 1 / 1 3', 'No. The logs can happen, but not with entry 2 committed.'],
+  ['1 1 | / 1 / 1', 'No. The logs are possible, but entry 2 can’t be committed.'],
+  ['1 2 | 4 / 1 2 / 1 2 / 1 / 1 3', 'No. The logs are possible, but entry 2 can’t be committed.'],
   ['1 2 | 4 / 1 2 4 / 1 2 4 / 1 / 1 3', 'Yes.'],
   [
     'first entry 21\n甲: 3:"a" 500:x←1 / 乙: 3 / 丙: 3 4 4',
-    'Yes. From logs that end with entry 20 it takes 3 elections.',
+    'Yes. Starting from logs that end with entry 20, it takes 3 elections.',
   ],
-  ['servers 3', 'Yes, even before the first leader.'],
+  ['servers 3', 'Yes, even before the first election.'],
 ])('%j: %s', (text, sentence) => {
   expect(english.possibility(provenAnswers(tableOf(text)).possible)).toContain(sentence);
 });
@@ -189,7 +192,9 @@ describe('assumed terms', () => {
 
 test('a log that ends before the first column is not called empty', () => {
   const { candidates } = provenAnswers(tableOf('first entry 21\nA: 3\nB: 3\nC:'));
-  expect(english.candidate(candidates[2])).toContain('the candidate’s log ends with entry 20');
+  expect(english.candidate(candidates[2])).toContain(
+    'C can’t win. A and B vote no because the candidate’s log ends at index 20 and theirs are longer.',
+  );
 });
 
 test('the leader that committed an entry may have lost those after it', () => {
@@ -226,8 +231,8 @@ test('servers that are down neither stand nor vote, but may come back', () => {
   const text = '1 2, down / 1 / -';
   expect(provenAnswers(tableOf(text)).candidates.map(english.candidate)).toEqual([
     'S1 is down.',
-    'S2 can win, with the votes of S2 and S3.',
-    'S3 cannot win. S1 is down. S2 refuses: its last term is 1, and the candidate’s log is empty.',
+    'S2 can win with votes from S2 and S3.',
+    'S3 can’t win. S1 is down. S2 votes no because its last entry is from term 1 and the candidate’s log is empty.',
   ]);
   expect(fatesIn(text, 'open')).toEqual(['2/2']);
 });

@@ -58,14 +58,17 @@ test.each([
 });
 
 test.each([
-  ['> Both followers\nanswer at once.', 'Line 3: “answer at once.” is not read as a part of the sentence above it.'],
-  ['? Who?\n- [ ] the one\nbefore them', 'Line 4: “before them” is not read as a part'],
-  ['? Who?\n- [ ] S1, as it\nwins the election\n- [x] S2', 'Line 4: “wins the election” is not read as a part'],
-  ['? Who?\n- [ ] S1, once the\nleader crashes\n- [x] S2', 'Line 4: “leader crashes” is not read as a part'],
-  [`? Who?\n- [x] S2\n- [ ] S1, ${'and '.repeat(15)}\nwins it`, 'Line 5: “wins it” is not read as a part'],
-  ['scene\nBefore the crash\nS1: 1\nS2: 1\nS3: 1', 'Line 3: “Before the crash” stands above the servers.'],
+  ['> Both followers\nanswer at once.', 'Line 3: “answer at once.” looks like a continuation'],
+  ['? Who?\n- [ ] the one\nbefore them', 'Line 4: “before them” looks like a continuation'],
+  ['? Who?\n- [ ] S1, as it\nwins the election\n- [x] S2', 'Line 4: “wins the election” looks like a continuation'],
+  ['? Who?\n- [ ] S1, once the\nleader crashes\n- [x] S2', 'Line 4: “leader crashes” looks like a continuation'],
+  [`? Who?\n- [x] S2\n- [ ] S1, ${'and '.repeat(15)}\nwins it`, 'Line 5: “wins it” looks like a continuation'],
+  ['scene\nBefore the crash\nS1: 1\nS2: 1\nS3: 1', 'Line 3: “Before the crash” comes before the servers.'],
   ['cut S1 | all', 'Line 2: “all” includes S1.'],
-  ['? Who?\n• S1 wins\n• Nobody', 'Line 3: A question needs two options or more, each on a line that begins with'],
-  ['> Bob follows.\nabout Bob', 'Line 3: There is no server “Bob”, only S1, S2 and S3.'],
-  ['> One.\ncrash S1\n## Two\nwiat 300 ms', 'Line 5: “wiat 300 ms” is not understood.'],
+  [
+    '? Who?\n• S1 wins\n• Nobody',
+    'Line 3: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”.',
+  ],
+  ['> Bob follows.\nabout Bob', 'Line 3: There’s no server named “Bob”. This cluster has S1, S2, and S3.'],
+  ['> One.\ncrash S1\n## Two\nwiat 300 ms', 'Line 5: “wiat 300 ms” isn’t recognized. Did you mean “wait 300 ms”?'],
 ])('%j is refused for its cause', (lines, error) => expect(() => lessonOrThrow(TABLE + lines)).toThrow(error));

@@ -6,6 +6,7 @@ import type { Lesson, ReadingNote } from './scenario-types';
 import { WORD_PLACEHOLDER } from './syntax/lesson-words';
 import { stepLineOf } from './syntax/line-kinds';
 import { optionOf } from './syntax/typography';
+import { narratesOutcome } from './syntax/unknown-lines';
 
 const isComment = (line: string) => /^(?:\/\/|```|~~~)/.test(line);
 
@@ -58,11 +59,23 @@ export function wrappedSentenceAt(lines: readonly string[], error: ScenarioError
   if (error.type === 'strayOption' && continuesOption(lines, error.line - 1)) return wrapped(error.line - 1);
   const [above = '', line = ''] = [lines[error.line - 2], lines[error.line - 1]];
   const isLikeNoLine =
-    (error.type === 'unsayable' || (error.type === 'unknownLine' && (error.hint === null || error.isSentence))) &&
+    (error.type === 'unsayable' ||
+      (error.type === 'unknownLine' && ((error.hint === null && !error.forms?.length) || error.isSentence))) &&
+    !narratesOutcome(line) &&
     isProse(above) &&
     !endsSentence(above);
   return !isProse(line) && (isLikeNoLine || continues(above, line)) ? wrapped(error.line) : null;
 }
+
+/** Captions and options are shown in full, so `//` doesn't start an ordinary comment there. */
+export const visibleCommentsIn = (lines: readonly string[]): ReadingNote[] =>
+  lines.flatMap((line, i) => {
+    const keyword = stepLineOf(line)?.keyword;
+    const isShown =
+      (isProse(line) || line.startsWith('#') || keyword === 'hint') && keyword !== 'note' && keyword !== 'marking';
+    const comment = isShown && /(?<![:/])(?:\/\/|／／).*/.exec(line.replace(/`[^`]*`/g, ''))?.[0];
+    return comment ? { type: 'visibleComment', line: i + 1, text: excerpt(comment) } : [];
+  });
 
 /** A word in braces. `{a}` and `{S1}` do not match, because they are more likely sets. */
 const PLACEHOLDER = /[{｛] ?(?:[\p{L}\p{M}]{2,20}|\p{sc=Han}) ?[}｝]/gu;

@@ -61,13 +61,13 @@ test.each([
 
 test.each([
   ['stop S2', '“crash S2”'],
-  ['disconnect S3', '“cut S3”'],
+  ['disconnect S3', 'Did you mean “isolate S3”?'],
   ['S2 becomes leader', '“elect S2”'],
   ['crash S1 at 100 ms', '“wait until 100 ms”'],
-  ['S1 在 100 毫秒时宕机', 'Time has a line of its own'],
+  ['S1 在 100 毫秒时宕机', 'Line 3: An action can’t include a time.'],
   ['S2 挂掉', '“S2 宕机”'],
   ['server 7', '“servers 7”'],
-  ['split 1 | 2 3', '“cut S1 | S2 S3”'],
+  ['split 1 | 2 3', '“cut <server> | <server>”'],
   ['write, only to nobody / add S4', 'Let a write reach a majority first'],
 ])('"%s" is refused with %s', (line, hint) => expect(() => compiled(`${LED} / ${line}`)).toThrow(hint));
 

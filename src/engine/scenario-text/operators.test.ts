@@ -35,6 +35,6 @@ test.each([
 
 test('the answers say that they ignore a cut, while it lasts', () => {
   const notesOf = (lines: string) => ask(LED + lines, { step: 'last' }).notes.join();
-  expect(notesOf('cut S1')).toContain('The network is cut.');
+  expect(notesOf('cut S1')).toContain('The network is partitioned.');
   expect(notesOf('cut S1\nheal')).toBe('');
 });

@@ -51,6 +51,9 @@ export type ScenarioProblem =
       readonly hint: string | null;
       /** It reads like prose, not like a command. */
       readonly isSentence?: boolean;
+      /** The syntax of lines that start with the same keyword. */
+      readonly forms?: readonly string[];
+      readonly cause?: 'outcome' | 'severalActions' | undefined;
     }
   | { readonly type: 'unknownServer'; readonly text: string; readonly names: readonly string[] }
   | {
@@ -59,6 +62,7 @@ export type ScenarioProblem =
         | 'badCommand'
         | 'badUntil'
         | 'badPair'
+        | 'badIndex'
         | 'notRow'
         | 'unknownColumn'
         | 'sameStepName'

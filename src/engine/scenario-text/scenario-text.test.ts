@@ -157,32 +157,41 @@ describe('a line', () => {
   test.each([
     [
       'S1: 1 2 3\nS2: 1 4\nS3: 1 4\nelect S1',
-      'Line 4: S1 cannot win. S2 and S3 refuse: their last term, 4, is later than 3.',
+      'Line 4: S1 can’t win. S2 and S3 vote no because their last entry is from term 4 and the candidate’s is from term 3.',
     ],
     [
       'servers 5\ncrash S2\ncut S3\nelect S1 by S2 S3 S4',
-      'Line 4: S1 cannot win. S2 is down. S3 is cut off. S5 is not asked.',
+      'Line 4: S1 can’t win. S2 is down. S3 is unreachable. S5 isn’t asked to vote.',
     ],
-    [`${LED}S2 sends heartbeats`, 'Line 4: S2 does not lead'],
-    [`${LED}S1 times out`, 'Line 4: S1 leads, and a leader has no election timer.'],
+    [`${LED}S2 sends heartbeats`, 'Line 4: S2 isn’t the leader, and only a leader can do this.'],
+    [`${LED}S1 times out`, 'Line 4: S1 is the leader, so it has no election timer.'],
     [`${LED}elect S2 by S3\ncopy S1 to S3 up to entry 2`, 'Line 5: S1 has no entry 2.'],
-    ['S1: 1 1, leader, term 1\nS2: 1, term 2\nS3: 1\ncopy S1 to S2', 'Line 4: S1 is refused, and steps down'],
+    ['S1: 1 1, leader, term 1\nS2: 1, term 2\nS3: 1\ncopy S1 to S2', 'Line 4: S1 discovers term 2 and steps down.'],
     [
       'S1: 1, leader, term 2\nS2:\nS3:\nS1 sends heartbeats, until entry 1 commits',
-      'counts copies only for its own term',
+      'Line 4: S1 can’t commit entry 1, which is from term 1, because a leader counts replicas only for entries from its current term.',
     ],
-    ['servers 3\ncrash leader', 'Line 2: Nobody leads'],
-    ['servers 3\n\nelct S1', 'Line 3: “elct S1” is not understood. Such a line reads “elect S1 by S2 S3”.'],
-    ['servers 3\ncrash S4', 'Line 2: There is no server “S4”, only S1, S2 and S3.'],
+    ['servers 3\ncrash leader', 'Line 2: There’s no leader at this point.'],
+    ['servers 3\n\nelct S1', 'Line 3: “elct S1” isn’t recognized. Did you mean “elect S1”?'],
+    ['servers 3\ncrash S4', 'Line 2: There’s no server named “S4”. This cluster has S1, S2, and S3.'],
     ['servers 3\nwithout commitOldTerms', 'Did you mean own-term-rule?'],
     ['S1: 1\nS2: 2 1\nS3: 1', 'Line 2: S2 has term 1 after term 2.'],
     ['2 4 3', 'Line 1: S1 has term 3 after term 4.'],
-    ['S1\t1\t\t2\nS2\t1\nS3\t1', 'Line 1: The log of S1 has a hole.'],
-    ['S1: 1\nS2: 1', 'Line 2: A table has three to nine servers, and this one has 2.'],
-    ['servers 3\n? Why\n- [x] So', 'Line 2: A question needs two options'],
-    [`S1: ${'1 '.repeat(101)}\nS2:\nS3:`, 'Line 1: A line has at most 100 entries.'],
-    [`servers 3\n> ${'x'.repeat(60_000)}`, 'Line 2: A scenario has at most 60,000 characters.'],
-    [`servers 9\n${'wait 60 s\n'.repeat(9)}`, 'Too much has happened'],
+    [
+      'S1\t1\t\t2\nS2\t1\nS3\t1',
+      'Line 1: S1’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one.',
+    ],
+    ['S1: 1\nS2: 1', 'Line 2: A table needs three to nine servers, but this one has 2.'],
+    [
+      'servers 3\n? Why\n- [x] So',
+      'Line 2: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”.',
+    ],
+    [`S1: ${'1 '.repeat(101)}\nS2:\nS3:`, 'Line 1: A line can have at most 100 entries.'],
+    [
+      `servers 3\n> ${'x'.repeat(60_000)}`,
+      'Line 2: A scenario can have at most 60,000 characters, and a Chinese character counts as three.',
+    ],
+    [`servers 9\n${'wait 60 s\n'.repeat(9)}`, 'Line 5: The simulation reaches its event limit here.'],
   ])('is refused with its reason, case %#', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
 });
 
@@ -245,12 +254,12 @@ describe('time', () => {
   });
 
   test.each([
-    ['servers 3\ndelay 10 ms\ntimeout 150 ms\nwait until somebody leads', 'not even in 60 seconds'],
-    [`${RACE}wait 50 ms\nwait until 40 ms`, 'Line 7: That time has passed: it is 50 ms already.'],
-    ['servers 3\ndelay 10', 'Such a line reads “delay 10 ms”'],
-    ['servers 3\ntimeout S1 0 ms', '1 ms or more'],
-    ['A: 1 2, candidate, term 2\nB:\nC:', 'A cannot be a candidate'],
-    ['servers 3\ngo on', 'No message is under way'],
+    ['servers 3\ndelay 10 ms\ntimeout 150 ms\nwait until somebody leads', 'within 60 seconds'],
+    [`${RACE}wait 50 ms\nwait until 40 ms`, 'Line 7: The clock is already at 50 ms. Choose a later time.'],
+    ['servers 3\ndelay 10', 'Did you mean “delay 10 ms”?'],
+    ['servers 3\ntimeout S1 0 ms', 'Line 2: A timer must be set to at least 1 ms.'],
+    ['A: 1 2, candidate, term 2\nB:\nC:', 'Line 1: A can’t be a candidate in this state.'],
+    ['servers 3\ngo on', 'Line 2: No messages are in flight.'],
   ])('%j is refused', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
 });
 
@@ -278,12 +287,15 @@ describe('losses, snapshots and members', () => {
   });
 
   test.each([
-    [`${LED}retry at S1`, 'nothing to ask again'],
-    [`${LED}snapshot S2`, 'S2 has applied nothing'],
-    [`${LED}add S4`, 'before it has committed an entry of its own term'],
-    [`${LED}write at S1\nadd S2`, 'S2 is a member already'],
-    [`${LED}write at S1\ncrash S2\nremove S3`, 'does not commit'],
-    [`${LED}write at S1\nremove S1\nelect S1`, 'S1 is no member'],
+    [`${LED}retry at S1`, 'Line 4: The client has no unanswered request to retry.'],
+    [`${LED}snapshot S2`, 'Line 4: S2 has no applied entries to compact.'],
+    [
+      `${LED}add S4`,
+      'Line 4: S1 can’t change the configuration until it has committed an entry from its current term.',
+    ],
+    [`${LED}write at S1\nadd S2`, 'Line 5: S2 is already a member.'],
+    [`${LED}write at S1\ncrash S2\nremove S3`, 'Line 6: The membership change doesn’t commit.'],
+    [`${LED}write at S1\nremove S1\nelect S1`, 'Line 6: S1 isn’t a member of the cluster.'],
   ])('%j is refused', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
 });
 

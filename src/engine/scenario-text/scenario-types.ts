@@ -44,6 +44,8 @@ export interface ReadingNote {
     | 'serverTerm'
     | 'indexFirst'
     | 'termFirst'
+    | 'termAndCommand'
+    | 'visibleComment'
     | 'twoEntries'
     | 'transposed'
     | 'moreRows'
@@ -145,6 +147,8 @@ export type Instruction =
     }
   | {
       readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot' | 'wipe';
+      /** For a restart: the line is “S1 crashes and restarts”. */
+      readonly crashesFirst?: true;
       /** Null: all that can. */
       readonly servers: readonly ServerRef[] | null;
     }

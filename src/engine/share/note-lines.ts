@@ -3,6 +3,7 @@ import {
   SCENE_LINE,
   SECOND_CASE_LINE,
   stepLineOf,
+  withoutTrailingNote,
   withUsualMarks,
 } from '../scenario-text/syntax/line-kinds';
 
@@ -12,7 +13,8 @@ import {
  */
 export function withoutNoteLines(text: string, hasError = false): string {
   let isInStep = false;
-  return text.replace(/^.*$/gm, (typed) => {
+  return text.replace(/^.*$/gm, (source) => {
+    const typed = withoutTrailingNote(source);
     const line = withUsualMarks(typed);
     isInStep = beginsStep(line) || (isInStep && !SCENE_LINE.test(line) && !SECOND_CASE_LINE.test(line));
     const disabled = /^\/\/[/\s]*(.*)/.exec(line)?.[1];

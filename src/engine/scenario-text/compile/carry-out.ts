@@ -118,9 +118,10 @@ export class InstructionRunner {
         this.waitUntil(instruction.until);
         return;
       default: {
-        const { type, servers } = instruction;
-        for (const id of servers === null ? this.allThatCan(type) : this.servers.ids(servers))
-          this.changeStatus(type, id);
+        const { type, servers, crashesFirst } = instruction;
+        const ids = servers === null ? this.allThatCan(crashesFirst ? 'crash' : type) : this.servers.ids(servers);
+        for (const id of ids) this.changeStatus(crashesFirst ? 'crash' : type, id);
+        if (crashesFirst) this.carryOut({ type, servers: ids });
       }
     }
   }

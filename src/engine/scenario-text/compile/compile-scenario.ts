@@ -64,7 +64,7 @@ function lessonOf(typed: string, version: CompilerVersion): Lesson {
   let events = 0;
   const scenes = lesson.scenes.map((scene) =>
     withTurns(scene, (steps) => {
-      const recorder = new RunRecorder({ ...runOf(scene), text: lesson.text }, 0, version);
+      const recorder = new RunRecorder({ ...runOf(scene, version), text: lesson.text }, 0, version);
       const compiled = compileScene(scene, steps, recorder);
       events += recorder.cluster.transitions;
       atLine(scene.line, () => withinLimit('events', events));
@@ -215,7 +215,7 @@ export function continueRun(run: Run, time: Microseconds, line: string): Scenari
 
 const ownNames = (names: readonly string[]) => (names.some((name, i) => name !== `S${i + 1}`) ? { names } : {});
 
-function runOf(scene: ParsedScenario): Run {
+function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   const { table, names, options, timing } = scene;
   const clients = linesOfScene(scene).map(({ instruction }) => ('client' in instruction && instruction.client) || 1);
   // The board reads through a second client, whose answer does not wait for the first one's writes.
@@ -226,7 +226,11 @@ function runOf(scene: ParsedScenario): Run {
   // With a rule off, any server can lead the highest term.
   const term = highestTermOf(table);
   const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
-  const states = initialStatesOf({ firstIndex, rows: given });
+  // Without `lasting-vote`, a follower lost the vote that we'd otherwise assume as soon as it heard from the leader.
+  const clearsVotes = version >= 4 && options.off.includes('sameTermClearsVote');
+  const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) =>
+    clearsVotes && rows[i].votedFor === undefined && state.votedFor !== i + 1 ? { ...state, votedFor: null } : state,
+  );
   const usual = defaultRunConfig(servers);
   const disk = options.off.includes('ackBeforeFsync') ? SLOW_DISK : 0;
   // The timer of a leader in the table runs from the start.

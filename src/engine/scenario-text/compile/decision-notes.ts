@@ -30,6 +30,8 @@ export class DecisionNotes {
   private readonly recorder: RunRecorder;
   private readonly names: readonly string[];
   private readonly dictated: Dictated[] = [];
+  /** The latest line that wasn't a decision, in any step. */
+  private previous: Instruction['type'] | null = null;
 
   constructor(recorder: RunRecorder, names: readonly string[]) {
     this.recorder = recorder;
@@ -42,13 +44,22 @@ export class DecisionNotes {
     const { cluster, isQuiet } = this.recorder;
     const before = cluster.decided ?? [];
     carryOut();
-    if (instruction.type !== 'decide') return;
+    if (instruction.type !== 'decide') {
+      this.previous = instruction.type;
+      return;
+    }
     const { decision } = instruction;
     const id = cluster.decided?.find((one) => one.decision === decision)?.server ?? 0;
     const replaced = before.find((one) => one.server === id && one.decision.type === decision.type)?.decision;
     for (const one of this.dictated) one.isReplaced ||= one.decision === replaced;
-    const previous = lines.slice(0, i).findLast((one) => one.instruction.type !== 'decide')?.instruction.type;
-    const isLate = isQuiet && (OCCASIONS[decision.type] ?? []).some((type) => type === previous);
+    const isOccasion = (type: Instruction['type']) => OCCASIONS[decision.type]?.includes(type) === true;
+    // A decision that opens a step is meant for the rest of that step, if anything there could call for it.
+    const looksAhead =
+      lines.slice(0, i).every((one) => one.instruction.type === 'decide') &&
+      lines
+        .slice(i)
+        .some(({ instruction: { type } }) => isOccasion(type) || /^(?:wait|goOn|link|transfer|timeout)/.test(type));
+    const isLate = isQuiet && this.previous !== null && isOccasion(this.previous) && !looksAhead;
     this.dictated.push({ line, decision, server: this.names[id - 1] ?? `S${id}`, isLate, isReplaced: false });
   }
 

@@ -38,9 +38,10 @@ export interface Watch {
 
 /**
  * How lines are carried out, the latest first. Released links hold runs of the older versions, bugs included, and finding
- * their steps needs the same behaviour. Version 1 lasted up to 536c8a58, and version 2 up to 9b781bf4.
+ * their steps needs the same behaviour. Version 1 lasted up to 536c8a58, version 2 up to 9b781bf4, and version 3
+ * up to c71ab2ec.
  */
-export const COMPILER_VERSIONS = [3, 2, 1] as const;
+export const COMPILER_VERSIONS = [4, 3, 2, 1] as const;
 export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 
 export class RunRecorder {

@@ -1,10 +1,10 @@
 /** Reads a line that makes something happen. */
 import type { Operation } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
-import { excerpt, refuse, withinLimit } from '../scenario-errors';
+import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
-import { refuseLine } from '../syntax/line-examples';
+import { hasSeveralActions, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
 import {
   commandText,
   findServer,
@@ -72,11 +72,15 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
   if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
   const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
   if (time && !/^wait/i.test(text)) refuse({ type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
-  return (
-    (isTimingLine(text)
+  const read = attempt(() =>
+    isTimingLine(text)
       ? timingOf(text, names)
-      : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names))) ?? refuseLine(line)
+      : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names)),
   );
+  if (read.ok) return read.value ?? refuseLine(line);
+  // In “S1 restarts and times out”, the problem isn't that no server is named “restarts”.
+  const isProse = read.error.type === 'unknownServer' && (hasSeveralActions(line) || narratesOutcome(line));
+  return isProse ? refuseLine(line) : refuse(read.error);
 }
 
 const TIME_IN_LINE = new RegExp(`(?: (?:at|after|for|in) (?:t ?= ?)?|在 ?)${DURATION}(?:$|[时后])(?!.*")`, 'i');
@@ -89,7 +93,7 @@ function linkOf(text: string, names: readonly string[]): LinkInstruction | null 
     ? null
     : new RegExp(`^${LINK_VERB} (?:from )?([^|]+) to ([^|]+)$`, 'i').exec(text);
   if (!between && /^cut between /i.test(text))
-    refuse({ type: 'unknownLine', text: excerpt(text), hint: 'cut between S1 and S3' });
+    refuse({ type: 'unknownLine', text: excerpt(text), hint: null, forms: ['cut between … and …'] });
   const found = between ?? oneWay;
   if (found === null) return null;
   const [from, to] = [serverRefs(names, found[2]), serverRefs(names, found[3])];
@@ -105,6 +109,9 @@ function commandOf(text: string, names: readonly string[]): Instruction | null {
     const type = /^c/i.test(client[1]) ? 'crashClient' : 'restartClient';
     return { type, client: withinLimit('clients', Number(client[3] ?? 1)) };
   }
+  const rebooted = /^crash and restart (.+)$/i.exec(text)?.[1];
+  if (rebooted)
+    return { type: 'restart', crashesFirst: true, servers: meansAll(names, rebooted) ? null : many(rebooted) };
   const status = /^(crash|restart|pause|resume|snapshot|wipe) (.+)$/i.exec(text);
   if (status) {
     return { type: status[1].toLowerCase() as 'crash', servers: meansAll(names, status[2]) ? null : many(status[2]) };

@@ -61,16 +61,16 @@ test('servers may be named like the lines of a lesson', () => {
 });
 
 test.each([
-  ['label leder "Chef"', 'Line 2: There is no option “leder”. Try leader.'],
+  ['label leder "Chef"', 'Line 2: “leder” isn’t a valid option. Try leader.'],
   ['language German', '“language de”'],
   ['name early', 'Line 2: This line describes a step'],
   ['> a\nname x\n> b\nname x', 'Line 4: Two steps are named “x”.'],
   ['> a\nabout timer', 'Try timers.'],
   ['> a\nabout copies', '“about S1, entry 2, copies”'],
   ['> a\ninvite crash\n> b', 'Line 2: This step invites'],
-  ['> a\npredict b\n- [x] c\n- [ ] d', 'needs a step after it'],
-  ['scene\n> a', 'Line 2: Begin with the servers'],
-  ['elect S1\nwrite, from client 3', 'numbered up to 2'],
+  ['> a\npredict b\n- [x] c\n- [ ] d', 'Line 2: This prediction is never answered.'],
+  ['scene\n> a', 'Line 2: Start by listing the servers, with rows like “S1: 1 1 2” or the line “servers 5”.'],
+  ['elect S1\nwrite, from client 3', 'Line 3: A scenario can have at most 2 clients.'],
   [`> ${'字'.repeat(20_000)}`, 'counts as three'],
 ])('a fault is named, case %#', (lines, error) => expect(() => lessonOrThrow(`servers 3\n${lines}`)).toThrow(error));
 

@@ -1,7 +1,7 @@
 /** Reads a whole text: its title, parts and words, and one scenario for each scene. */
 import { utf8Length } from '../../share/run-limits';
 import { closestSpelling } from '../../spelling-suggestions';
-import { strayPlaceholdersIn, wrappedSentenceAt, wrappedSentencesIn } from '../lesson-notes';
+import { strayPlaceholdersIn, visibleCommentsIn, wrappedSentenceAt, wrappedSentencesIn } from '../lesson-notes';
 import {
   atLine,
   attempt,
@@ -13,9 +13,9 @@ import {
 } from '../scenario-errors';
 import type { Lesson, ParsedScenario, ParsedStep } from '../scenario-types';
 import { LESSON_LABELS, type LessonLabel } from '../syntax/lesson-words';
-import { refuseLine } from '../syntax/line-examples';
-import { SCENE_LINE, SECOND_CASE_LINE, withUsualMarks } from '../syntax/line-kinds';
+import { SCENE_LINE, SECOND_CASE_LINE, withoutTrailingNote, withUsualMarks } from '../syntax/line-kinds';
 import { normalize } from '../syntax/typography';
+import { refuseLine } from '../syntax/unknown-lines';
 import { commandText, QUOTED, unquote } from '../syntax/words';
 import { SceneReader, withoutComment } from './parse-scenario';
 import { checkTurns } from './parse-turn';
@@ -38,7 +38,7 @@ export const hasPuzzle = ({ scenes }: Lesson | Lesson<ParsedScenario>): boolean 
 
 export function readLesson(text: string): Lesson<ParsedScenario> {
   const head = text.slice(0, SCENARIO_LIMITS.characters + 1);
-  const lines = linesOf(head.trimEnd()).map(withUsualMarks);
+  const lines = linesOf(head.trimEnd()).map(withoutTrailingNote).map(withUsualMarks);
   atLine(lines.length, () => withinLimit('characters', utf8Length(head)));
   atLine(SCENARIO_LIMITS.lines + 1, () => withinLimit('lines', lines.length));
   const reader = new LessonReader();
@@ -50,7 +50,11 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
     const error = wrappedSentenceAt(lines, read.error) ?? read.error;
     return atLine(error.line, () => refuse(error));
   }
-  const notes = [...wrappedSentencesIn(lines), ...strayPlaceholdersIn(lines, reader.wordLine)];
+  const notes = [
+    ...wrappedSentencesIn(lines),
+    ...visibleCommentsIn(lines),
+    ...strayPlaceholdersIn(lines, reader.wordLine),
+  ];
   const scenes = read.value.scenes.map((scene, i, all) => {
     const own = notes.filter(
       ({ line }) =>

@@ -14,12 +14,13 @@ import type {
 } from '../scenario-types';
 import { inEnglish } from '../syntax/chinese-lines';
 import { WORD_PLACEHOLDER } from '../syntax/lesson-words';
-import { beginsWithVerb, refuseLine } from '../syntax/line-examples';
 import { BULLETS, beginsStep, LIST_MARK, type StepLine, stepLineOf } from '../syntax/line-kinds';
 import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
 import { normalize, optionOf } from '../syntax/typography';
+import { beginsWithVerb, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
 import { QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
+import { withNamedLeader } from '../tables/named-leader';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
@@ -207,7 +208,7 @@ export class SceneReader {
     } else if (servers !== null) {
       this.count = checkedCount(Number(servers[1] ?? servers[2] ?? servers[3]));
     } else {
-      const isAction = !/[:\t]/.test(text) && (this.hasBegun || beginsWithVerb(text));
+      const isAction = !/[:\t]/.test(text) && (this.hasBegun || beginsWithVerb(text) || narratesOutcome(text));
       this.rows.push(!isAction && (isTableLine(text) || BARE_NAME.test(text)) ? { line, text } : refuseLine(text));
     }
   }
@@ -282,9 +283,13 @@ export class SceneReader {
       label: button.label,
       action: button.text,
     }));
+    const played = [...setup, ...steps.flatMap(({ instructions }) => instructions)];
     const scene = {
       line,
-      table,
+      table: withNamedLeader(
+        table,
+        played.map(({ instruction }) => instruction),
+      ),
       notes,
       tableLines,
       names: ofRun,

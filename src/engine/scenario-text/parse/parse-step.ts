@@ -4,8 +4,8 @@ import { closestSpelling } from '../../spelling-suggestions';
 import type { StepClaim, StepSubject } from '../../trace/step-subject';
 import { excerpt, refuse } from '../scenario-errors';
 import type { PartTeaching, PuzzleGoal, StepDetails } from '../scenario-types';
-import { refuseLine } from '../syntax/line-examples';
 import { keyOf, type StepLine, stepLineOf } from '../syntax/line-kinds';
+import { refuseLine } from '../syntax/unknown-lines';
 import { findServer, namesIn, serverNamed, unquote } from '../syntax/words';
 
 const INVITATIONS = { write: '写入', crash: '宕机', cut: '分区' } as const;
@@ -146,7 +146,8 @@ function subjectIn(list: string, names: readonly string[]): StepSubject {
 
 function claimOf(topics: readonly string[], servers: readonly ServerId[], index?: number): StepClaim | null {
   const [server, ...others] = servers;
-  const needs = (example: string) => refuse({ type: 'unknownLine', text: topics.join(', '), hint: `about ${example}` });
+  const needs = (example: string) =>
+    refuse({ type: 'unknownLine', text: topics.join(', '), hint: null, forms: [`about ${example}`] });
   if (topics.includes('copies')) {
     return server && index ? { type: 'copies', server, index } : needs('S1, entry 2, copies');
   }

@@ -3,8 +3,8 @@ import type { ServerId } from '../../cluster-model';
 import type { DecisionAnswer } from '../../raft';
 import { atLine, excerpt, refuse } from '../scenario-errors';
 import type { Instruction, ParsedScenario, ParsedStep, QuestionOption } from '../scenario-types';
-import { refuseLine } from '../syntax/line-examples';
 import { normalize } from '../syntax/typography';
+import { refuseLine } from '../syntax/unknown-lines';
 import { findServer, serverNamed, serverRef } from '../syntax/words';
 
 /** @param rest of a line such as `turn S3: Do you vote for S1?` */

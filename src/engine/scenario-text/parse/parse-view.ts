@@ -2,7 +2,7 @@
 import { closestSpelling } from '../../spelling-suggestions';
 import { excerpt, refuse } from '../scenario-errors';
 import type { ScenarioView, ServerRef } from '../scenario-types';
-import { refuseLine } from '../syntax/line-examples';
+import { refuseLine } from '../syntax/unknown-lines';
 import { findServer, serverRefs } from '../syntax/words';
 import { ARRANGEMENTS, VIEW_MARKS, type ViewMark } from './figure-options';
 

@@ -66,7 +66,9 @@ const LINES = rewrites({
   '启用 ([^:]+)': 'with $1',
   '关闭 ([^:]+)': 'without $1',
   '插图:? (\\p{L}.*)': 'figure $1',
-  '(?:网络恢复|恢复网络)': 'heal',
+  '(?:网络|(?:网络)?分区)(?:恢复(?:正常)?|愈合|修复|解除|结束|消失)了?': 'heal',
+  '(?:恢复|修复|解除|结束)(?:网络|(?:网络)?分区)': 'heal',
+  [`${WHO} (?:宕机|崩溃)了?,? (?:并且?|[然之随]?后)?[又再]?(?:重启|恢复)`]: 'crash and restart $1',
   继续: 'go on',
   [`等待? ${TIME}`]: 'wait $1',
   [`(?:等到|等待) ${WHO}`]: 'wait until $1',
@@ -122,7 +124,7 @@ const LINES = rewrites({
   [`${WHO} 当选`]: 'elect $1',
   [`${WHO} 复制[给到] ${WHO},? 到条目 (\\d+) (?:为止)?`]: 'copy $1 to $2 up to entry $3',
   [`${WHO} 复制[给到] ${WHO}`]: 'copy $1 to $2',
-  [`${WHO} (?:同时)?超时`]: '$1 times out',
+  [`${WHO} (?:同时)?(?:(?:选举)?超时|发起选举)`]: '$1 times out',
   [`${WHO} 发送?心跳`]: '$1 sends heartbeats',
   [`${WHO} (?:生成)?快照`]: 'snapshot $1',
   [`清空 ${WHO} (?:的? (?:磁盘|数据))?`]: 'wipe $1',
@@ -190,9 +192,14 @@ function rewritten(text: string, table: readonly Rewrite[]): string {
   return pattern && english ? text.replace(pattern, english).replace(/ +/g, ' ').trim() : text;
 }
 
+/** “Then,” “again,” and the particle that marks a completed action. */
+const FILLERS =
+  /^(?:然后|接着|随后),? ?|(?:[再又]一?次?|重新)(?=超时|宕机|崩溃|重启|当选|发送?心跳|发起选举)|(?<=超时|宕机|崩溃|重启|当选|恢复)了$/g;
+
 function headInEnglish(head: string): string {
-  const line = rewritten(head, LINES);
-  if (line === head) return line;
+  const bare = /写入|读取/.test(head) ? head : head.replace(FILLERS, '');
+  const line = rewritten(bare, LINES);
+  if (line === bare) return head;
   if (line.startsWith('wait until ')) return `wait until ${rewritten(line.slice('wait until '.length), CONDITIONS)}`;
   if (!/^(?:with|without|figure|show|hide) /.test(line)) return line;
   return line

@@ -1,14 +1,29 @@
 /** Other English spellings of lines. They are rewritten to the usual one, as Chinese lines are. */
 
 const WHO = '([^:"|]{1,80}?)';
+const NETWORK = '(?:the |all )?(?:network|(?:network )?(?:partition|split)s?)';
+const CRASHES = '(?:crash(?:es)?|dies?|go(?:es)? down)';
+const RESTARTS = '(?:restarts?|recovers?|comes? back(?: up| online)?|(?:is|are) restarted)';
 const ARROW_VERB = '(cut|repair|hold|release|drop|duplicate|deliver|copy|delay|loss|duplication)';
 const AMOUNT = String.raw`( \d[\d.]*(?: ?(?:to|-) ?[\d.]+)? ?(?:ms|s|%|毫秒|秒))?`;
 
 /** Each applies to the result of those before it. */
 const SPELLINGS = Object.entries({
-  [`${WHO} (?:crash(?:es)?|dies?|go(?:es)? down)`]: 'crash $1',
+  '(?:and )?(?:then|now|finally|later),? (?!times? ?out|sends? )([a-z][^:]* [^:]+|heal)': '$1',
+  // In `write again`, the word is the command.
+  '(?!(?:write|read|add) (?:again|once more))((?:[^:"]|"[^"]*")*?(?:[^:"=←\\s-]|"[^"]*")) (?:again|once more|a second time)((?:,| (?:at|by|in|only|until) )[^:"]*?)?':
+    '$1$2',
+  [`${WHO} again (times? out|sends? .+|crash(?:es)?|restarts?)`]: '$1 $2',
+  [`${NETWORK} (?:heals?|healed|ends|recovers|reconnects|comes back|(?:is|are|gets) (?:healed|repaired|restored|fixed|resolved|removed|over|back))`]:
+    'heal',
+  [`(?:heal|repair|restore|fix|end|reconnect|remove) ${NETWORK}`]: 'heal',
+  [`${WHO} ${CRASHES}(?:,? and(?: then)?|,? then|,) (?:immediately )?(?:${RESTARTS}|reboots?)`]: 'crash and restart $1',
+  [`${WHO} (?:starts?|begins?|calls?) (?:an|a new|another) election(, .+?)?`]: '$1 times out$2',
+  [`${WHO}['’]s (?:election )?time(?:r|out) (?:expires|fires|runs out)(, .+?)?`]: '$1 times out$2',
+  'wait for (\\d.*?)': 'wait $1',
+  [`${WHO} ${CRASHES}`]: 'crash $1',
   [`kill ${WHO}`]: 'crash $1',
-  [`${WHO} (?:restarts?|recovers?|comes? back)`]: 'restart $1',
+  [`${WHO} ${RESTARTS}`]: 'restart $1',
   [`${WHO} (?:pauses?|freezes?|(?:is|are) paused)`]: 'pause $1',
   [`${WHO} resumes?`]: 'resume $1',
   [`${WHO} (?:(?:is|are) wiped|loses its disk|lose their disks)`]: 'wipe $1',

@@ -82,26 +82,41 @@ test.each([
 ])('%j is %j', (text, read) => expect(reading(text)).toBe(read));
 
 test.each([
-  [`${ROWS}\ncommitIndex: 2`, 'Line 4: “commitIndex: 2” does not look like a server'],
-  [`nextIndex 1 2 3\n${ROWS}`, 'Line 1: “nextIndex 1 2 3” does not'],
-  [`${ROWS}\ncommitted index: 2`, 'Line 4: “committed index: 2” does not'],
-  [`Term: 3\n${ROWS}`, 'Line 1: “Term: 3” does not'],
-  [`${ROWS}\nCase 2\nS4: 1`, 'Line 4: “Case 2” does not'],
-  [`${ROWS}\n2 2`, 'Line 4: “2 2” does not'],
-  ['S1: 1/1 2/1\nS2: 1/1\nS3: 1/1', 'Line 1: “1 2” does not'],
-  ['A: (1,3) (1,5)\nB: (1,3)\nC:', 'Line 1: In “(1,5)”, index and term cannot be told apart'],
-  ['A: (1,1,5) (2,1,6)\nB:\nC:', 'Line 1: In “(2,1,6)”'],
-  ['A (3): 1 1\nB: 1\nC: 1', 'Line 1: The 3 of A stands apart'],
-  ['A: [1, 1] 3\nB: 1\nC: 1', 'Line 1: The 3 of A stands apart'],
-  ['A: 1 1, leader 3\nB: 1\nC: 1', 'Line 1: The 3 of A stands apart'],
-  ['A: 1 Term 2 Term 3\nB: 1\nC: 1', 'Line 1: The 3 of A stands apart'],
-  ['A: 1 1\nB: _ 1\nC: 1', 'Line 2: The log of B has a hole'],
-  ['A\t1\t1\nB\t\t1\nC\t1', 'Line 2: The log of B has a hole'],
-  ['Server\tLog\tnextIndex\nA\t1\t2\nB\t1\t2\nC\t1\t2', 'Line 1: The column “nextIndex” is not understood'],
+  [`${ROWS}\ncommitIndex: 2`, 'Line 4: “commitIndex: 2” doesn’t look like a server’s row.'],
+  [`nextIndex 1 2 3\n${ROWS}`, 'Line 1: “nextIndex 1 2 3” doesn’t look like a server’s row.'],
+  [`${ROWS}\ncommitted index: 2`, 'Line 4: “committed index: 2” doesn’t look like a server’s row.'],
+  [`Term: 3\n${ROWS}`, 'Line 1: “Term: 3” doesn’t look like a server’s row.'],
+  [`${ROWS}\nCase 2\nS4: 1`, 'Line 4: “Case 2” doesn’t look like a server’s row.'],
+  [`${ROWS}\n2 2`, 'Line 4: “2 2” doesn’t look like a server’s row.'],
+  ['S1: 1/1 2/1\nS2: 1/1\nS3: 1/1', 'Line 1: “1 2” doesn’t look like a server’s row.'],
+  [
+    'A: (1,3) (1,5)\nB: (1,3)\nC:',
+    'Line 1: It isn’t clear which number in “(1,5)” is the index and which is the term.',
+  ],
+  [
+    'A: (1,1,5) (2,1,6)\nB:\nC:',
+    'Line 1: It isn’t clear which number in “(2,1,6)” is the index and which is the term.',
+  ],
+  ['A (3): 1 1\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
+  ['A: [1, 1] 3\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
+  ['A: 1 1, leader 3\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
+  ['A: 1 Term 2 Term 3\nB: 1\nC: 1', 'Line 1: The 3 in A’s row is separate from its log.'],
+  [
+    'A: 1 1\nB: _ 1\nC: 1',
+    'Line 2: B’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one.',
+  ],
+  [
+    'A\t1\t1\nB\t\t1\nC\t1',
+    'Line 2: B’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one.',
+  ],
+  ['Server\tLog\tnextIndex\nA\t1\t2\nB\t1\t2\nC\t1\t2', 'Line 1: The column “nextIndex” isn’t recognized.'],
   ['Server Log currentTerm\nA 1 4\nB 1 4\nC 1 2', 'Line 1: '],
   ['Server Term Log\nA 1 4\nB 1 4\nC 1 2', 'Line 1: '],
   ['\t1\t2\tAge\nA\t1\t1\t7\nB\t1\t1\t7\nC\t1\t1\t7', 'Line 1: '],
-  [`first entry 5\nindex 1 2 3\n${ROWS}`, 'Line 2: The indexes of a header'],
+  [
+    `first entry 5\nindex 1 2 3\n${ROWS}`,
+    'Line 2: The indexes in the header must be consecutive and start at the log’s first index.',
+  ],
 ])('%j is refused', (text, error) => expect(reading(text)).toContain(error));
 
 test('a click keeps headings and comments', () => {

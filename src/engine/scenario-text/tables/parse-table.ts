@@ -7,6 +7,7 @@ import { groupBy } from '../../utils';
 import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { LogTable, ReadingNote } from '../scenario-types';
 import { splitOutsideQuotes } from '../syntax/words';
+import { withoutIndexLabels } from './labeled-entries';
 import { countOf, NAMELESS, type RawRow, ROLE, rowOf, splitName, tokenize } from './parse-row';
 import { byColumns, countsUp, isRule, numbersIn, type SourceLine, withoutMarkdown, withoutPairs } from './table-layout';
 
@@ -69,7 +70,10 @@ class TableReader {
     this.count = count;
   }
 
-  read(typed: readonly SourceLine[]): LogTable {
+  read(source: readonly SourceLine[]): LogTable {
+    const { lines: typed, notes, first } = withoutIndexLabels(source, this.firstIndex);
+    this.notes.push(...notes);
+    if (first !== null) this.setFirstIndex(notes[0].line, [first]);
     const ruled = typed.find((_, i) => isRule(typed[i + 1]?.text ?? '') && !isRule(typed[i].text));
     // A Markdown table of two columns may have a single bar in each line, which is then no bar of a log.
     const isMarkdown = typed.some(({ text }) => isRule(text) && /^[^|]+\|[^|]+$/.test(text));
@@ -77,7 +81,7 @@ class TableReader {
       .filter(({ text }) => !isRule(text))
       .map((one) => ({ ...one, text: withoutMarkdown(isMarkdown ? `|${one.text}` : one.text) }));
     const uncaptioned = this.withoutCaptions(plain);
-    refuseStatusTable(uncaptioned);
+    if (first === null) refuseStatusTable(uncaptioned);
     const layout = byColumns(uncaptioned);
     const lines = this.withoutHeaders(layout.lines, ruled?.line);
     const pairs = withoutPairs(this.serversAmong(lines.flatMap(partsOf)), this.firstIndex);

@@ -137,7 +137,7 @@ function transposed(
 
 const PAIR = /[([<{⟨] ?t?(\d+) ?[, ] ?t?(\d+) ?[)\]>}⟩]/gi;
 /** `3:2` is also an entry of term 3 whose command is 2. */
-const COLON_PAIR = /(?<=[\s,[])(\d+):(\d+)(?=[\s,\]]|$)/g;
+const COLON_PAIR = /(?<=[\s,[(])(\d+):(?:(?<=[[(]\d+:) )?(\d+)(?=[\s,\])]|$)/g;
 
 /** Entries such as `(1,1) (2,1)`: the number that counts up in every row is the index, and the other the term. */
 export function withoutPairs(
@@ -163,6 +163,10 @@ export function withoutPairs(
       notes: [{ type: side === 1 ? 'indexFirst' : 'termFirst', line, text }],
       first: starts[side - 1],
     };
+  }
+  for (const { line, text: row } of rows) {
+    const text = /[[(]\d+: ?\d+[\])]/.exec(row)?.[0];
+    if (text) return { lines: rows, notes: [{ type: 'termAndCommand', line, text: excerpt(text) }], first: null };
   }
   const withEntries = rows.filter(({ text }) => /[\s([]\d/.test(text));
   const isInDoubt = withEntries.length > 0 && withEntries.every(({ text }) => /\(\d+, ?\d+\)/.test(text));

@@ -14,70 +14,71 @@ import type {
 import { propertyNames } from '../core/property-names';
 import { describeObstacle, listOf } from './scenario-errors';
 
-const entry = ({ index, term }: EntryId) => (term === 0 ? `entry ${index}` : `entry ${index} of term ${term}`);
+const entry = ({ index, term }: EntryId) => (term === 0 ? `entry ${index}` : `entry ${index} from term ${term}`);
 
 function impossibility(reason: Impossibility): string {
   switch (reason.type) {
     case 'logMatching':
-      return `${listOf(reason.servers)} both have ${entry(reason)}, but differ before it. A server takes an entry only if the one before it matches the leader’s.`;
+      return `${listOf(reason.servers)} both have ${entry(reason)}, but their logs differ before it. A server accepts an entry only if the previous entry matches the leader’s.`;
     case 'twoCommands':
-      return `${listOf(reason.servers)} have different commands in ${entry(reason)}. That term had one leader, which wrote that entry once.`;
+      return `${listOf(reason.servers)} have different commands in ${entry(reason)}. A term has only one leader, and a leader creates only one entry at each index.`;
     case 'twoBeginnings':
-      return `Term ${reason.term} begins at index ${reason.indexes[0]} on ${reason.servers[0]} and at index ${reason.indexes[1]} on ${reason.servers[1]}. It had one leader, whose entries begin at one index.`;
+      return `Term ${reason.term} begins at index ${reason.indexes[0]} on ${reason.servers[0]} and at index ${reason.indexes[1]} on ${reason.servers[1]}. A term has only one leader, so its entries start at the same index in every log.`;
     case 'noMajority': {
       const log = reason.base === null ? 'an empty log' : `a log that ended with ${entry(reason.base)}`;
-      return `The leader of term ${reason.term} was elected with ${log}. But ${reason.ahead.length} of the ${reason.servers} servers were ahead of that, with ${listOf(reason.ahead.map(entry))}, and refused. The rest is no majority.`;
+      return `The leader of term ${reason.term} must have been elected with ${log}. But ${reason.ahead.length} of the ${reason.servers} servers had more up-to-date logs, with ${listOf(reason.ahead.map(entry))}, and would have voted no. The remaining servers aren’t a majority.`;
     }
     case 'cannotSpread':
-      return `${reason.server} cannot have got ${entry(reason)}${reason.toLead === null ? '' : ` in time to lead term ${reason.toLead}`}. Had it come early, ${reason.server} would have refused a vote that another leader needed; and later no leader could bring it.`;
+      return `${reason.server} couldn’t have received ${entry(reason)}${reason.toLead === null ? '' : ` in time to win term ${reason.toLead}`}. If the entry had arrived early, ${reason.server} would have denied a vote that another leader needed. After that election, no leader could have sent it.`;
     case 'noHistory':
-      return 'No order of elections leads here: in each, some leader lacks the votes of a majority.';
+      return 'In every sequence of elections that would produce these logs, some leader falls short of a majority.';
     case 'termsTooLow':
-      return `Not with these terms and votes. The logs alone can happen, by elections up to term ${reason.term}.`;
+      return `These terms and votes are impossible. The logs themselves are possible, but they need elections up to term ${reason.term}.`;
     case 'twoLeaders':
-      return `${listOf(reason.servers)} each lead term ${reason.term}. A server votes once in a term, so only one gets a majority.`;
+      return `${listOf(reason.servers)} are each marked as the leader of term ${reason.term}. A server votes only once per term, so only one candidate can get a majority.`;
     case 'cannotLead':
-      return `The logs can happen, but not with ${listOf(reason.servers)} leading. A leader has every entry of its term, and was as up to date as a majority.`;
+      return `The logs are possible, but not with ${listOf(reason.servers)} as leader. A leader has every entry from its own term, and its log was at least as up-to-date as its voters’ logs.`;
     case 'voteAhead':
-      return `${reason.server} has voted for ${reason.candidate} in term ${reason.term}, which ${reason.candidate} has not reached.`;
+      return `${reason.server} has voted for ${reason.candidate} in term ${reason.term}, but ${reason.candidate} hasn’t reached that term.`;
     case 'notCommitted':
-      return `The logs can happen, but not with entry ${reason.index} committed. That takes an entry of the leader’s own term on a majority, and then every later leader has it.`;
+      return `The logs are possible, but entry ${reason.index} can’t be committed. Committing requires a majority to store an entry from the leader’s current term, and every later leader would then have that entry.`;
   }
 }
 
 function possibility(found: Possibility): string {
   if (found.answer === 'no') return `No. ${impossibility(found.reason)}`;
   if (found.answer === 'unknown')
-    return 'Not found. The search ended without a story, and without an argument against one.';
+    return 'Unknown. The search reached its limit before it could find a way to produce these logs or rule one out.';
   if (found.laterTerm !== null) {
-    return `Yes, but only after a later election: the story goes on to term ${found.laterTerm}, which leaves no entry.`;
+    return `Yes, but it takes a later election, in term ${found.laterTerm}, that leaves no entries behind.`;
   }
   const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
-  if (elections === 0) return found.after === 0 ? 'Yes, even before the first leader.' : 'Yes. All logs are the same.';
+  if (elections === 0)
+    return found.after === 0 ? 'Yes, even before the first election.' : 'Yes. All logs are the same.';
   const start = found.after === 0 ? 'empty logs' : `logs that end with entry ${found.after}`;
-  return `Yes. From ${start} it takes ${elections === 1 ? 'one election' : `${elections} elections`}.`;
+  return `Yes. Starting from ${start}, it takes ${elections === 1 ? 'one election' : `${elections} elections`}.`;
 }
 
 function candidate({ name, canWin, down, voters, obstacles }: Candidate): string {
   if (down) return `${name} is down.`;
-  if (canWin) return `${name} can win, with the votes of ${listOf(voters)}.`;
-  return [`${name} cannot win.`, ...obstacles.map(describeObstacle)].join(' ');
+  if (canWin) return `${name} can win with votes from ${listOf(voters)}.`;
+  return [`${name} can’t win.`, ...obstacles.map(describeObstacle)].join(' ');
 }
 
 const wins = ({ leader, isIndirect }: Future) =>
   isIndirect ? `${leader} wins after another leader has overwritten some entries` : `${leader} wins`;
 
 function fate(found: EntryFate): string {
-  const subject = `Entry ${found.index} of term ${found.term}`;
+  const subject = `Entry ${found.index} from term ${found.term}`;
   switch (found.fate) {
     case 'safe':
-      return `${subject} is safe: nobody without it can win an election, now or later.`;
+      return `${subject} is safe, because no server without it can win an election, now or later.`;
     case 'doomed':
-      return `${subject} is doomed: nobody with it can win an election, now or later.`;
+      return `${subject} is doomed, because no server that has it can win an election, now or later.`;
     case 'open':
-      return `${subject} is open: it can stay if ${wins(found.kept)}, and be lost if ${wins(found.lost)}.`;
+      return `${subject} is at risk. It can survive if ${wins(found.kept)}, but it can be lost if ${wins(found.lost)}.`;
     case 'unknown':
-      return `${subject} is not decided: there are too many futures to try.`;
+      return `${subject} may or may not be safe. There are too many possibilities to check.`;
   }
 }
 
@@ -92,31 +93,31 @@ function story(fact: StoryFact): string {
         fact.from === fact.to ? [`entry ${fact.to}`, 'it'] : [`entries ${fact.from} to ${fact.to}`, 'them'];
       const reach =
         fact.reached.length === 0
-          ? `Nobody else gets ${them}.`
-          : `${listOf(fact.reached)} ${fact.reached.length === 1 ? 'gets' : 'get'} ${them}, too.`;
+          ? `No other server receives ${them}.`
+          : `${listOf(fact.reached)} ${fact.reached.length === 1 ? 'receives' : 'receive'} ${them}.`;
       return `${fact.server} appends ${what}. ${reach}`;
     }
     case 'copy':
-      return `${fact.server} copies its log up to entry ${fact.upTo} to ${listOf(fact.reached)}.`;
+      return `${fact.server} replicates its log to ${listOf(fact.reached)}, up to entry ${fact.upTo}.`;
     case 'commit':
-      return `${fact.server} commits a new entry, and with it its whole log. Now all logs are the same.`;
+      return `${fact.server} commits a new entry, which also commits everything before it. Now all the logs match.`;
   }
 }
 
 const notApplicable: Readonly<Record<NotApplicable, string>> = {
-  otherProtocol: 'These questions are about Raft, and do not apply to this protocol.',
-  ruleOff: 'These questions do not apply while a rule is off.',
-  membersChange: 'These questions do not apply where members change.',
-  priorities: 'These questions do not apply while a server may not become a candidate.',
-  unknownEntries: 'These questions need whole logs, and some entries are not known.',
+  otherProtocol: 'These questions only apply to Raft.',
+  ruleOff: 'These questions don’t apply while a rule is off.',
+  membersChange: 'These questions don’t apply to runs with membership changes.',
+  priorities: 'These questions don’t apply while a server has priority 0.',
+  unknownEntries: 'These questions need complete logs, but some entries are unknown.',
   tooLong:
-    'These logs are too long for the questions: they take 100 entries after what all have in common, and terms up to 9,999.',
+    'These logs are too long to analyze. The limit is 100 entries after their common prefix, with terms up to 9,999.',
 };
 
 function assumed(all: readonly AssumedTerm[]): string {
   const parts = all.map(({ servers, role, term }) => {
-    const verb = { leader: 'leads', candidate: 'stands in', follower: 'is in' }[role];
-    const plural = { leader: 'lead', candidate: 'stand in', follower: 'are in' }[role];
+    const verb = { leader: 'is the leader of', candidate: 'is a candidate in', follower: 'is in' }[role];
+    const plural = { leader: 'are leaders of', candidate: 'are candidates in', follower: 'are in' }[role];
     return `${listOf(servers)} ${servers.length > 1 ? plural : verb} term ${term}`;
   });
   return `Assumed: ${parts.join('; ')}.`;
@@ -127,13 +128,13 @@ function happening(event: Happening): string {
     case 'votes':
       return `votes for ${event.candidate}`;
     case 'refuses':
-      return `refuses ${event.candidate}`;
+      return `denies ${event.candidate} its vote`;
     case 'ignores':
-      return `ignores ${event.candidate}, since it hears a leader`;
+      return `ignores ${event.candidate} because it recently heard from a leader`;
     case 'grantsPreVote':
-      return `gives ${event.candidate} its pre-vote`;
+      return `grants ${event.candidate} its pre-vote`;
     case 'refusesPreVote':
-      return `refuses ${event.candidate} its pre-vote`;
+      return `denies ${event.candidate} its pre-vote`;
     case 'commits':
       return `commits entry ${event.index}`;
     case 'deletes':
@@ -141,29 +142,29 @@ function happening(event: Happening): string {
         ? `deletes entry ${event.index}`
         : `deletes entries ${event.index} to ${event.last}`;
     case 'refusesEntries':
-      return `tells ${event.leader} that their logs do not match`;
+      return `tells ${event.leader} that their logs don’t match`;
     case 'refusesOldLeader':
-      return `tells ${event.leader} that there is a later term`;
+      return `tells ${event.leader} about a newer term`;
     case 'takesSnapshot':
       return `takes a snapshot up to entry ${event.index}`;
     case 'installsSnapshot':
       return `installs a snapshot up to entry ${event.index}`;
     case 'hasMembers':
-      return `now has the members ${event.members.join(', ')}${event.next ? `, jointly with ${event.next.join(', ')}` : ''}`;
+      return `switches to the configuration ${event.members.join(', ')}${event.next ? `, jointly with ${event.next.join(', ')}` : ''}`;
     case 'isCutOff':
-      return event.others.length === 0 ? 'is no longer cut off' : `is cut off from ${listOf(event.others)}`;
+      return event.others.length === 0 ? 'is reconnected' : `is partitioned from ${listOf(event.others)}`;
     case 'isAskedToWrite':
-      return `is asked by client ${event.client} to write ${event.command || 'an entry'}`;
+      return `gets a request from client ${event.client} to write ${event.command || 'an entry'}`;
     case 'isAskedToRead':
-      return `is asked by client ${event.client} for ${event.command}`;
+      return `gets a request from client ${event.client} to read ${event.command}`;
     case 'answers':
-      return `has answered client ${event.client}: done, ${event.value === null ? 'no value' : `value ${event.value}`}`;
+      return `responds to client ${event.client}: done, ${event.value === null ? 'no value' : `value ${event.value}`}`;
     case 'redirects':
-      return `has told client ${event.client} that it does not lead`;
+      return `tells client ${event.client} that it isn’t the leader`;
     case 'losesAnswer':
-      return `answers client ${event.client}, but the answer is lost`;
+      return `responds to client ${event.client}, but the response is lost`;
     case 'breaks':
-      return `breaks ${propertyNames[event.property]}`;
+      return `violates ${propertyNames[event.property]}`;
     default:
       return {
         timesOut: 'times out',
@@ -173,9 +174,9 @@ function happening(event: Happening): string {
         losesDisk: 'loses its disk',
         restarts: 'restarts',
         pauses: 'is paused',
-        resumes: 'goes on',
-        readAwaitsMajority: 'lets the read wait until a majority confirms that it leads',
-        readAwaitsOwnTerm: 'lets the read wait until an entry of its own term commits',
+        resumes: 'resumes',
+        readAwaitsMajority: 'holds the read until a majority confirms that it’s still the leader',
+        readAwaitsOwnTerm: 'holds the read until an entry from its current term commits',
       }[event.what];
   }
 }
@@ -183,17 +184,19 @@ function happening(event: Happening): string {
 export const answerTexts = {
   /** Which table the answers are about. */
   about: {
-    table: 'The table, as it was read:',
-    start: 'The table at the start, before anything happens (--step N or --step last asks later):',
+    table: 'How the table was read:',
+    start: 'The starting table (use --step N or --step last to ask about a later point):',
     step: (step: number) => `The cluster after step ${step}:`,
     end: 'The cluster after the last line:',
-    instant: 'The cluster at this instant:',
+    instant: 'The cluster at this moment:',
   },
   noSuchStep: (steps: number) =>
-    steps === 0 ? 'This text has no steps. “last” asks about its end.' : `The steps of this text are 1 to ${steps}.`,
+    steps === 0
+      ? 'This scenario has no steps. Use “last” to ask about its final state.'
+      : `Choose a step from 1 to ${steps}.`,
   impossibleRow: (why: string) => `No. ${why}`,
-  cutsIgnored: 'The network is cut. These answers are for when it has healed.',
-  wipesIgnored: 'A disk was wiped. These answers assume disks that last, as Raft does.',
+  cutsIgnored: 'The network is partitioned. These answers assume that it heals first.',
+  wipesIgnored: 'A disk was wiped. These answers assume that disks never lose data, as Raft does.',
   assumed,
   happened: { title: 'What happened', columns: ['ms', 'who', 'what', 'term'], what: happening },
   questions: {
@@ -201,7 +204,7 @@ export const answerTexts = {
     candidates: 'Who can win the next election?',
     entries: 'Which entries are safe?',
   },
-  fateNames: { safe: 'safe', doomed: 'doomed', open: 'open', unknown: 'not decided' },
+  fateNames: { safe: 'safe', doomed: 'doomed', open: 'at risk', unknown: 'unknown' },
   possibility,
   candidate,
   fate,

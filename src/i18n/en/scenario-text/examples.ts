@@ -8,16 +8,16 @@ S3: 3 3 5
   election: `# An election and a write
 servers 5
 
-> S1 is the first to time out. The others vote for it.
+> S1 times out first, and the other servers vote for it.
 S1 times out
-> S1 copies entry 1. Once a majority has it, it is committed.
+> S1 replicates entry 1 and commits it once a majority has stored it.
 write x←1 at S1
-> The followers learn that from the next heartbeat.
+> The followers learn about the commit from the next heartbeat.
 S1 sends heartbeats
 
 button "Crash the leader": crash leader
 `,
-  whoWins: `# Length is not everything
+  whoWins: `# Length isn’t everything
 S1: 1 1 1 1
 S2: 1 2
 S3: 1 2
@@ -26,9 +26,9 @@ S3: 1 2
 - [ ] Yes
 - [x] No
 
-> S2 and S3 refuse. They compare the **last term** first, and theirs is later.
+> S2 and S3 vote no. Voters compare the terms of the **last entries** first, and theirs are newer.
 S1 times out
-> S3 wins, and S1 gives up entries 2 to 4.
+> S3 wins, and S1 deletes entries 2 to 4 because they conflict with the new leader’s log.
 S3 times out
 `,
   partition: `# A leader in the minority
@@ -38,13 +38,13 @@ S3: 1 |
 S4: 1 |
 S5: 1 |
 
-> S1 reaches only S2. It appends entry 2, and cannot commit it.
+> S1 can only reach S2. It appends entry 2 but can’t commit it without a majority.
 cut S1 S2 | S3 S4 S5
 write x←2 at S1
-> The other side is a majority. It elects S3, and commits another entry 2.
+> The other side has a majority, so it elects S3 and commits a different entry 2.
 elect S3
 write x←3 at S3
-> S1 hears of the later term and steps down. No client was told that \`x←2\` was done.
+> S1 sees the newer term and steps down. Losing \`x←2\` is safe because the client was never told it succeeded.
 heal
 S3 sends heartbeats
 `,
@@ -57,26 +57,26 @@ d: 1 1 1 4 4 5 5 6 6 6 7 7
 e: 1 1 1 4 4 4 4
 f: 1 1 1 2 2 2 3 3 3 3 3
 
-> L has just won term 8. Some logs are shorter than its own, some longer, and some differ.
-> L steps back through each log until it matches, and sends what follows. What lies beyond entry 10 stays for now.
+> L has just won term 8. Some logs are shorter than its own, some are longer, and some conflict with it.
+> L works backward to where each log matches its own, then sends the rest. The extra entries on c and d stay for now.
 L sends heartbeats
-> The new entry 11 conflicts with those extra entries, and so they go.
+> The new entry 11 conflicts with those extra entries, so they’re deleted.
 write x←8 at L
 `,
-  figure8: `# Figure 8: on a majority, and still lost
+  figure8: `# Figure 8: stored on a majority but still lost
 S1: 1 |, leader, term 2
 S2: 1 |
 S3: 1 |
 S4: 1 |
 S5: 1 |
 
-> In term 2, entry 2 gets from S1 to S2 and no further.
+> In term 2, S1 replicates entry 2 to S2 only.
 write x←2 at S1, only to S2
-> S1 crashes. S3 and S4 elect S5, which appends an entry 2 of its own.
+> S1 crashes. S3 and S4 elect S5, which appends a different entry 2.
 crash S1
 elect S5 by S3 S4
 write x←3 at S5, only to nobody
-> S5 crashes. S1 leads again, in term 4, and brings its entry 2 to S3.
+> S5 crashes. S1 comes back, wins term 4, and replicates its entry 2 to S3.
 crash S5
 restart S1
 elect S1 by S2 S3
@@ -86,7 +86,7 @@ copy S1 to S3
 - [x] Yes
 - [ ] No
 
-> S5 has the later last term, wins, and overwrites it. That is why a leader counts copies only for entries of **its own term**.
+> S5’s log ends in a newer term, so it wins and overwrites the entry. That’s why a leader only counts replicas from its **current term**.
 crash S1
 restart S5
 elect S5
@@ -100,14 +100,14 @@ delay S2 S3 20 ms
 as ring
 hide logs
 
-> S1 and S2 time out together. Each gets two votes of four, and nobody leads.
+> S1 and S2 time out together. Each gets two of the four votes, so neither wins.
 S1 and S2 time out
-> Each server draws its next timeout **at random**, so one of them is first.
+> Each server picks its next timeout **at random**, so one of them usually gets a head start.
 wait until somebody times out
-> It has its votes before another timer runs out.
+> That server collects a majority before any other timer runs out.
 wait until somebody leads
 `,
-  race: `# A race of two candidates
+  race: `# A race between two candidates
 servers 3
 delay 10 ms
 delay S1 S2 30 ms
@@ -118,9 +118,9 @@ timeout S3 280 ms
 as ring
 hide logs
 
-> S1 times out first, but it is far away: 30 ms from S2, and 40 ms from S3.
+> S1 times out first, but it’s 30 ms away from S2 and 40 ms from S3.
 wait until 150 ms
-> S2 has heard nothing yet, and times out, too. It is 10 ms from S3.
+> S2 times out before the request arrives. It’s only 10 ms away from S3.
 wait until 170 ms
 
 ? Who wins term 1?
@@ -128,48 +128,48 @@ wait until 170 ms
 - [x] S2
 - [ ] Nobody
 
-> S3 votes for the request that **arrives** first. S2 leads at 190 ms.
+> S3 votes for the candidate whose request **arrives** first. S2 becomes the leader at 190 ms.
 wait until somebody leads
 `,
   crashBeforeArrival: `# Crash 1: before the write arrives
 servers 3
 S1: leader
 
-> The write is still on its way when S1 crashes. No log has it.
+> The write is still in flight when S1 crashes, so it never reaches a log.
 write x←1 at S1, until sent
 crash S1
 go on
-> The client gets no answer, and asks the next leader.
+> The client gets no response and retries with the new leader.
 elect S2
 retry at S2
 `,
-  crashBeforeCopy: `# Crash 2: before it is copied
+  crashBeforeCopy: `# Crash 2: before replication
 servers 3
 S1: leader
 
-> S1 appends entry 1, and crashes before anybody else has it.
+> S1 appends entry 1 but crashes before replicating it.
 write x←1 at S1, only to nobody
 crash S1
-> S2 wins, and the client asks again. The write is now an entry of term 2.
+> S2 wins, and the client retries. The write becomes a new entry in term 2.
 elect S2
 retry at S2
-> S1 comes back, and its own entry 1 is replaced.
+> S1 comes back, and its old entry 1 is overwritten.
 restart S1
 S2 sends heartbeats
 `,
-  crashBeforeReplies: `# Crash 3: copied to all, not confirmed
+  crashBeforeReplies: `# Crash 3: replicated but not acknowledged
 servers 3
 S1: leader
 
-> All have entry 1, but S1 crashes without hearing so. It is not committed.
+> Every server stores entry 1, but S1 crashes before any acknowledgment arrives, so the entry isn’t committed.
 write x←1 at S1, replies lost
 crash S1
-> S2 wins with it, but counts no copies of an older term.
+> S2 wins. It has the entry, but it can’t commit an entry from an earlier term by counting replicas.
 elect S2
-> The retry commits entry 2, and entry 1 with it. The command is applied once.
+> The retry commits entry 2, which also commits entry 1. The command is applied only once.
 retry at S2
 `,
-  crashAfterSomeCopies: `# Crash 4: copied to some
+  crashAfterSomeCopies: `# Crash 4: partly replicated
 servers 5
 S1: leader
 
@@ -182,7 +182,7 @@ crash S1
 - [ ] No
 - [x] That depends on who wins
 
-> S2 would keep it. But S3 wins, and the retry takes its place.
+> The entry would survive if S2 won. But S3 wins, and the client’s retry overwrites it.
 elect S3
 retry at S3
 `,
@@ -190,24 +190,24 @@ retry at S3
 servers 3
 S1: leader
 
-> S1 and S2 have entry 1, so S1 commits it. It crashes before anybody learns that.
+> S1 and S2 have entry 1, so S1 commits it. Then S1 crashes before telling anyone.
 write x←1 at S1, only to S2, answer lost
 crash S1
-> S3 lacks the entry, and gets no vote from S2.
+> S3 is missing the entry, so S2 won’t vote for it.
 S3 times out
-> Only S2 can win. It commits entry 1 again, along with the retry.
+> Only S2 can win. Once the retry commits, S2 knows that entry 1 is committed too.
 elect S2
 retry at S2
 `,
-  crashBeforeAnswer: `# Crash 6: committed everywhere, not answered
+  crashBeforeAnswer: `# Crash 6: applied, but the response is lost
 servers 3
 S1: leader
 
-> All have applied entry 1, but the answer to the client is lost.
+> Every server has applied entry 1, but the response to the client is lost.
 write x←1 at S1, answer lost
 S1 sends heartbeats
 crash S1
-> The client asks again, under the same number. The command is not applied twice.
+> The client retries with the same serial number, so the command isn’t applied twice.
 elect S2
 retry at S2
 `,

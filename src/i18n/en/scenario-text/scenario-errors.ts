@@ -9,68 +9,84 @@ import type {
 import type { UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+  items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`;
 
 const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
-  characters: (most) => `A scenario has at most ${most} characters. A Chinese one counts as three.`,
-  lines: (most) => `A scenario has at most ${most} lines.`,
-  scenes: (most) => `A text has at most ${most} scenes.`,
-  clients: (most) => `Clients are numbered up to ${most} here.`,
-  entries: (most) => `A line has at most ${most} entries.`,
-  term: (most) => `Terms go up to ${most}.`,
-  firstIndex: (most) => `The first index is at most ${most}.`,
-  name: (most) => `A name has at most ${most} characters.`,
-  command: (most) => `A key, a value or a command has at most ${most} characters.`,
-  wait: (most) => `A time is at most ${most} seconds.`,
-  priority: (most) => `Priorities go up to ${most}.`,
-  percent: (most) => `A share of the messages is at most ${most}%.`,
-  events: () => 'Too much has happened by this line. Shorten the scenario.',
+  characters: (most) =>
+    `A scenario can have at most ${most} characters, and a Chinese character counts as three. Shorten it or split it into two files.`,
+  lines: (most) => `A scenario can have at most ${most} lines. Shorten it or split it into two files.`,
+  scenes: (most) => `A lesson can have at most ${most} scenes. Split it into two files.`,
+  clients: (most) => `A scenario can have at most ${most} clients. Use a lower client number.`,
+  entries: (most) => `A line can have at most ${most} entries.`,
+  term: (most) => `A term can be at most ${most}.`,
+  firstIndex: (most) => `The first index can be at most ${most}.`,
+  name: (most) => `A name can have at most ${most} characters.`,
+  command: (most) => `A key, value, or command can have at most ${most} characters.`,
+  wait: (most) => `A time can be at most ${most} seconds.`,
+  priority: (most) => `A priority can be at most ${most}.`,
+  percent: (most) => `A loss or duplication rate can be at most ${most}%.`,
+  events: () => 'The simulation reaches its event limit here. Use shorter waits or fewer actions.',
 };
 
 const UNSAYABLE: Readonly<Record<UnsayableTopic, string>> = {
-  backup: 'The simulator has no backups. “wipe S1” loses the whole disk.',
-  corruption: 'The simulator damages no data, and no server lies. “wipe S1” loses a whole disk.',
-  fullDisk: 'A disk never fills up here, but it can hang: “slow disk S1 60 s”.',
-  learner: 'Every member votes here. “add S4” adds one, and “priority S4 0” keeps it from running for leader.',
-  groups: 'A text has one Raft group. Free play can have more.',
-  load: 'A client asks only when a line says so, as in “write 5 entries at S1”.',
+  backup: 'The simulator has no backups. To erase a server’s disk, use “wipe”.',
+  corruption: 'The simulator never corrupts data, and its servers never lie. To erase a server’s disk, use “wipe”.',
+  fullDisk: 'Simulated disks never fill up, but you can stall one with “slow disk”.',
+  learner: 'Every member is a voter. To keep a server from starting elections, set its “priority” to 0.',
+  groups: 'A scenario has a single Raft group. Use the sandbox to run several.',
+  load: 'Clients send only the requests you list. For a batch, use a line like “write 5 entries”.',
 };
 
 export function describeObstacle(obstacle: VoteObstacle): string {
   const who = listOf(obstacle.servers);
-  const [are, refuse, their] = obstacle.servers.length > 1 ? ['are', 'refuse', 'their'] : ['is', 'refuses', 'its'];
+  const [are, voteNo, their] = obstacle.servers.length > 1 ? ['are', 'vote no', 'their'] : ['is', 'votes no', 'its'];
   switch (obstacle.type) {
     case 'laterTerm':
       return obstacle.own === 0
-        ? `${who} ${refuse}: ${their} last term is ${obstacle.theirs}, and the candidate’s log is empty.`
-        : `${who} ${refuse}: ${their} last term, ${obstacle.theirs}, is later than ${obstacle.own}.`;
+        ? `${who} ${voteNo} because ${their} last entry is from term ${obstacle.theirs} and the candidate’s log is empty.`
+        : `${who} ${voteNo} because ${their} last entry is from term ${obstacle.theirs} and the candidate’s is from term ${obstacle.own}.`;
     case 'beyondStart':
-      return `${who} ${refuse}: the candidate’s log ends with entry ${obstacle.own}, and ${obstacle.servers.length > 1 ? 'theirs go' : 'its own goes'} on.`;
+      return `${who} ${voteNo} because the candidate’s log ends at index ${obstacle.own} and ${obstacle.servers.length > 1 ? 'theirs are' : 'its own is'} longer.`;
     case 'longerLog':
-      return `${who} ${refuse}: ${their} last entry, ${obstacle.theirs}, is beyond ${obstacle.own}, in the same term.`;
+      return `${who} ${voteNo} because the logs end in the same term and the candidate’s is shorter (last index ${obstacle.own} versus ${obstacle.theirs}).`;
     case 'down':
     case 'paused':
       return `${who} ${are} ${obstacle.type}.`;
     case 'cutOff':
-      return `${who} ${are} cut off.`;
+      return `${who} ${are} unreachable.`;
     case 'notAsked':
-      return `${who} ${are} not asked.`;
+      return `${who} ${are}n’t asked to vote.`;
   }
 }
 
 function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'never' }): string {
-  const verb = { answers: 'answer', hears: 'hear anything', leads: 'become leader', timesOut: 'time out' };
-  if (what === 'sent') return 'Nothing is sent.';
-  if (what === 'clientHears') return 'The client gets no answer.';
-  if (seconds !== null) return `${server ?? 'A server'} does not ${verb[what]}, not even in ${seconds} seconds.`;
-  if (what === 'timesOut') return 'Timers stand still here. Write “wait until S1 times out”.';
+  const verb = { answers: 'answer', hears: 'receive anything', leads: 'become the leader', timesOut: 'time out' };
+  if (what === 'sent') return 'This line doesn’t send any messages. Remove “until sent”.';
+  if (what === 'clientHears')
+    return 'The client never gets a response. Remove the “until” condition, or let the request reach a majority.';
+  if (seconds !== null)
+    return `${server ? `${server} fails` : 'Every server fails'} to ${verb[what]} within ${seconds} seconds. Check for crashes or partitions, or wait for a fixed time instead.`;
+  if (what === 'timesOut')
+    return `Timers only run during a wait. Put “wait until ${server ?? 'somebody'} times out” on its own line.`;
   if (what === 'leads')
-    return server ? `${server} gets no majority of the votes.` : 'Nobody gets a majority of the votes.';
-  return server ? `${server} never ${what}: no request reaches it.` : 'No request reaches a server.';
+    return `${server ? `${server} doesn’t get` : 'No candidate gets'} a majority of the votes. Remove the “until” condition to see why.`;
+  return `No request reaches ${server ?? 'any server'}. Check for crashes or partitions, or remove the “until” condition.`;
 }
 
 const describeWrapped = (text: string) =>
-  `“${text}” is not read as a part of the sentence above it. Write a sentence on one line, or put an empty line between the two.`;
+  `“${text}” looks like a continuation of the line above, but each line is read separately. Join the two lines, or put a blank line between them.`;
+
+function describeUnknownLine({ text, hint, cause, forms = [] }: Extract<ScenarioProblem, { hint: unknown }>): string {
+  if (cause === 'outcome')
+    return `“${text}” describes an outcome, and the simulator decides those. To show it as a caption, start the line with “>”.${hint === null ? '' : ` To make it happen, write “${hint}”.`}`;
+  if (cause === 'severalActions') return `“${text}” has more than one action. Put each action on its own line.`;
+  if (hint !== null) return `“${text}” isn’t recognized. Did you mean “${hint}”?`;
+  const syntax =
+    forms.length > 0
+      ? `Use the form ${forms.map((form) => `“${form}”`).join(' or ')}.`
+      : 'See the editor’s syntax reference for the available actions.';
+  return `“${text}” isn’t recognized. ${syntax} If this is a caption, start the line with “>”.`;
+}
 
 function describeProblem(problem: ScenarioProblem): string {
   switch (problem.type) {
@@ -78,207 +94,215 @@ function describeProblem(problem: ScenarioProblem): string {
       return LIMITS[problem.limit](problem.most.toLocaleString('en'));
     case 'serverCount':
       return problem.count === 0
-        ? 'Begin with the servers: lines such as “S1: 1 1 2”, or “servers 5”.'
+        ? 'Start by listing the servers, with rows like “S1: 1 1 2” or the line “servers 5”.'
         : problem.count < 3
-          ? `A table has three to nine servers, and this one has ${problem.count}. The line “servers 3” adds empty ones, and “servers ${problem.count}” says that there are no more.`
-          : `A cluster has at most nine servers, and this one has ${problem.count}.`;
+          ? `A table needs three to nine servers, but this one has ${problem.count}. Add “servers 3” to fill it with empty servers, or “servers ${problem.count}” if you want a cluster this small.`
+          : `A cluster can have at most nine servers, but this one has ${problem.count}.`;
     case 'unknownLine':
-      if (problem.hint !== null) return `“${problem.text}” is not understood. Such a line reads “${problem.hint}”.`;
-      return `“${problem.text}” is not understood. ${problem.isSentence ? 'A sentence begins with “>”.' : 'No known line is like it.'}`;
+      return describeUnknownLine(problem);
+    case 'badIndex':
+      return `The index in “${problem.text}” doesn’t match its position. Number every entry consecutively, starting from the same index in each log.`;
     case 'unsayable':
-      return `A text cannot say “${problem.text}”. ${UNSAYABLE[problem.topic]}`;
+      return `“${problem.text}” isn’t supported. ${UNSAYABLE[problem.topic]}`;
     case 'clockRate':
-      return 'A clock runs at 1% to 10000% of true speed.';
+      return 'A clock’s speed must be between 1% and 10000%.';
     case 'clientDown':
-      return 'The client is down.';
+      return 'The client is down. Add “restart client” before this line.';
     case 'clientRunning':
-      return 'The client has not crashed.';
+      return 'The client is already running. Add “crash client” before this line.';
     case 'notIsolated':
-      return `${problem.server} is not isolated. “heal” ends every cut.`;
+      return `${problem.server} isn’t isolated. To end a partition, use “heal”.`;
     case 'leadsAlready':
-      return `${problem.server} leads already.`;
+      return `${problem.server} is already the leader. Choose a different server or remove this line.`;
     case 'cannotHandOver':
-      return `${problem.server} cannot hand over while a change of members or another handover is under way.`;
+      return `${problem.server} can’t transfer leadership during a membership change or another transfer. Let that finish first.`;
     case 'noPriority':
-      return `${problem.server} has priority 0, so it never runs for leader.`;
+      return `${problem.server} has priority 0, so it never starts an election. Raise its priority first.`;
     case 'noMessage':
-      return `No message from ${problem.server} to ${problem.other} is under way. End the line before with “, until sent”.`;
+      return `No message from ${problem.server} to ${problem.other} is in flight. End the previous line with “, until sent”.`;
     case 'notCut':
-      return `The link from ${problem.server} to ${problem.other} has not been cut by itself. “heal” ends a split.`;
+      return `The link from ${problem.server} to ${problem.other} wasn’t cut individually. To end a partition, use “heal”.`;
     case 'notHeld':
-      return `The messages from ${problem.server} to ${problem.other} are not held back.`;
+      return `Messages from ${problem.server} to ${problem.other} aren’t being held. Add “hold ${problem.server} to ${problem.other}” before they’re sent.`;
     case 'unknownRule':
-      return `There is no rule “${problem.text}”.${problem.hint === null ? '' : ` Did you mean ${problem.hint}?`}`;
+      return `There’s no rule named “${problem.text}”.${problem.hint === null ? ' Type “without” in the editor to see the list.' : ` Did you mean ${problem.hint}?`}`;
     case 'unknownOption':
-      return `There is no option “${problem.text}”. Try ${problem.hint ?? 'no-op or pre-vote'}.`;
+      return `“${problem.text}” isn’t a valid option. Try ${problem.hint ?? 'no-op or pre-vote'}.`;
     case 'unknownServer':
-      return `There is no server “${problem.text}”, only ${listOf(problem.names)}.`;
+      return `There’s no server named “${problem.text}”. This cluster has ${listOf(problem.names)}.`;
     case 'badCell':
-      return `“${problem.text}” is no entry. An entry is its term, such as 2, or 2:x←3 with a command.`;
+      return `“${problem.text}” isn’t a valid entry. Write the entry’s term, like 2, or its term and command, like 2:x←3.`;
     case 'badCommand':
-      return `“${problem.text}” is no command. Write x←3, or put free text in quotes.`;
+      return `“${problem.text}” isn’t a valid command. Use the form key=value, or put free text in quotes.`;
     case 'badPair':
-      return `In “${problem.text}”, index and term cannot be told apart. Write only the terms, such as 1 1 2.`;
+      return `It isn’t clear which number in “${problem.text}” is the index and which is the term. List only the terms, as in 1 1 2.`;
     case 'notRow':
-      return `“${problem.text}” does not look like a server of this table. A row reads “S1: 1 1 | 2, term 3”; a comment begins with “//”.`;
+      return `“${problem.text}” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment.`;
     case 'unknownColumn':
-      return `The column “${problem.text}” is not understood. A table has indexes or a log, and may have role, currentTerm, votedFor and commitIndex.`;
+      return `The column “${problem.text}” isn’t recognized. Use one column for the log or one per index. You can also add role, currentTerm, votedFor, and commitIndex.`;
     case 'strayNumber':
-      return `The ${problem.text} of ${problem.server} stands apart from its log. Write the entries together, and then such as “, term 3”.`;
+      return `The ${problem.text} in ${problem.server}’s row is separate from its log. List the entries together, followed by details like “, term 3”.`;
     case 'badUntil':
-      return `“${problem.text}” is not understood. Try “until S2 answers” or “until entry 3 commits”.`;
+      return `“${problem.text}” isn’t a valid condition. Use a form like “until … answers”, “until … leads”, or “until entry … commits”.`;
     case 'lateSetup':
-      return 'Servers and options come before the first thing that happens. The line “scene” begins another cluster.';
+      return 'Servers and options must come before the first action. Move this line up, or start a new cluster with the line “scene”.';
     case 'aboveTable':
-      return `“${problem.text}” stands above the servers. If it is a heading, begin it with “#”. If it should happen, put it below them.`;
+      return `“${problem.text}” comes before the servers. If it’s a heading, start it with “#”. If it’s an action, move it below them.`;
     case 'allIncludes':
-      return `“all” includes ${problem.text}. Leave it out: “cut ${problem.text}” cuts these off from the rest.`;
+      return `“all” includes ${problem.text}. To separate ${problem.text} from the other servers, write “cut ${problem.text}”.`;
     case 'wrapped':
       return describeWrapped(problem.text);
     case 'strayOption':
-      return 'An option belongs below a question, which begins with “?”.';
+      return 'This answer choice has no question. Add a line that starts with “?” above it.';
     case 'strayDetail':
-      return 'This line describes a step, so it belongs below a sentence, which begins with “>”.';
+      return 'This line describes a step, but no step has started. Add a caption that starts with “>” above it.';
     case 'twoQuestions':
-      return 'A step asks one question. Begin another step with “>”.';
+      return 'A step can ask only one question. Start a new step with “>”.';
     case 'unansweredPrediction':
-      return 'A prediction needs a step after it, which shows the answer.';
+      return 'This prediction is never answered. Add a step after it that shows what happens.';
     case 'unansweredTurn':
-      return 'A turn needs a step after it, in the same scene, which shows the right option and asks nothing.';
+      return 'This question is never answered. In the same scene, add a step that shows the correct choice and doesn’t ask another question.';
     case 'oneRightOption':
-      return 'A turn has exactly one right option, marked “- [x]”.';
+      return 'A “turn” question needs exactly one correct choice. Mark it with “- [x]”.';
     case 'oneDetour':
-      return `Say once what comes of the wrong option “${problem.text}”, on a line that begins “if ${problem.text}:”.`;
+      return `The wrong choice “${problem.text}” needs exactly one outcome. Describe it on a line that starts with “if ${problem.text}:”.`;
     case 'badSecondCase':
-      return '“scene after a miss” follows a scene with a turn, and has two steps: a turn and its answer.';
+      return '“scene after a miss” must follow a scene with a “turn” question, and it needs exactly two steps: a new “turn” and its answer.';
     case 'neverDecides':
-      return `${problem.server} has nothing of this kind to decide in this step. Put the decision before the line that brings it about.`;
+      return `${problem.server} never faces this decision in this step. Put the decision before the action that triggers it.`;
     case 'asRaft':
-      return `This option is marked as wrong, but ${problem.server} decides as Raft does.`;
+      return `This choice is marked wrong, but ${problem.server} follows Raft’s rules here. Change the decision or mark the choice as correct.`;
     case 'notAsRaft':
-      return `This step shows the right option, but ${problem.server} does not decide as Raft does.`;
+      return `This step shows the correct choice, but ${problem.server} breaks Raft’s rules here. Change or remove the decision.`;
     case 'emptyInvitation':
-      return 'This step invites the reader to do something that the next step of its scene does not do.';
+      return 'This step invites the reader to do something that doesn’t happen in the next step. Add that action there, or remove “invite”.';
     case 'sameStepName':
-      return `Two steps are named “${problem.text}”.`;
+      return `Two steps are named “${problem.text}”. Rename one of them.`;
     case 'timeInLine':
-      return `Time has a line of its own: “wait until ${problem.text}”, or “wait ${problem.text}”.`;
+      return `An action can’t include a time. Put “wait until ${problem.text}” or “wait ${problem.text}” on its own line.`;
     case 'ownTermUncommitted':
-      return `${problem.server} changes no members before it has committed an entry of its own term. Let a write reach a majority first.`;
+      return `${problem.server} can’t change the configuration until it has committed an entry from its current term. Let a write reach a majority first.`;
     case 'fewOptions':
-      return 'A question needs two options or more, each on a line that begins with “- [ ]” or “- [x]”.';
+      return 'A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”.';
     case 'noLeader':
-      return 'Nobody leads at this point.';
+      return 'There’s no leader at this point. Use “elect” first, or add “, leader” to a server’s row.';
     case 'badHeader':
-      return 'The indexes of a header count up by one, from the first index.';
+      return 'The indexes in the header must be consecutive and start at the log’s first index.';
     case 'firstIndexZero':
-      return 'Indexes begin at 1.';
+      return 'Raft’s log indexes start at 1. Renumber the entries.';
     case 'namedTwice':
-      return `${problem.server} is named twice.`;
+      return `${problem.server} appears twice. List each server only once.`;
     case 'hole':
-      return `The log of ${problem.server} has a hole. A server takes an entry only after the one before it.`;
+      return `${problem.server}’s log has a gap. That’s impossible, because a server only accepts an entry if it has the previous one.`;
     case 'termZero':
-      return `${problem.server} needs terms from 1 on: nobody leads term 0.`;
+      return `${problem.server} can’t be the leader or have an entry in term 0, because the first election starts term 1. Use term 1 or higher.`;
     case 'sumRow':
-      return `“${problem.server}” looks like a spreadsheet’s sum, not like a server. Remove this row, or give it another name.`;
+      return `“${problem.server}” looks like a spreadsheet total. Remove this row, or rename it if it’s a server.`;
     case 'twoBars':
-      return `The log of ${problem.server} has two bars. One marks the end of what is committed.`;
+      return `${problem.server}’s log has more than one commit marker. Use a single “|” after the last committed entry.`;
     case 'down':
+      return `${problem.server} is down. Add “restart ${problem.server}” before this line.`;
     case 'paused':
-      return `${problem.server} is ${problem.type}.`;
+      return `${problem.server} is paused. Add “resume ${problem.server}” before this line.`;
     case 'running':
-      return `${problem.server} has not crashed.`;
+      return `${problem.server} is already running. Add “crash ${problem.server}” before this line.`;
     case 'notPaused':
-      return `${problem.server} is not paused.`;
+      return `${problem.server} isn’t paused. Pause it first or remove this line.`;
     case 'notLeader':
-      return `${problem.server} does not lead, and only a leader does that. Try “elect ${problem.server}” first.`;
+      return `${problem.server} isn’t the leader, and only a leader can do this. Add “elect ${problem.server}” before this line.`;
     case 'leaderHasNoTimeout':
-      return `${problem.server} leads, and a leader has no election timer.`;
+      return `${problem.server} is the leader, so it has no election timer. Let a follower time out instead.`;
     case 'never':
       return describeNever(problem);
     case 'timePassed':
-      return `That time has passed: it is ${problem.ms} ms already.`;
+      return `The clock is already at ${problem.ms} ms. Choose a later time.`;
     case 'shortTimer':
-      return 'A timer runs for 1 ms or more.';
+      return 'A timer must be set to at least 1 ms.';
     case 'nothingToRetry':
-      return 'The client waits for no answer, so it has nothing to ask again.';
+      return 'The client has no unanswered request to retry. Add “, answer lost” to the earlier request, or send a new one.';
     case 'nothingUnderWay':
-      return 'No message is under way. To let timers run, write “wait 300 ms”.';
+      return 'No messages are in flight. To let timers run, write “wait 300 ms”.';
     case 'notStanding':
-      return `${problem.server} is no candidate, so it cannot ask for a vote. Let it time out first.`;
+      return `${problem.server} isn’t a candidate, so it can’t ask for a vote. Let it time out first.`;
     case 'notCandidate':
-      return `${problem.server} cannot be a candidate. A candidate does not lead, has voted for itself, and is in a later term than its last entry.`;
+      return `${problem.server} can’t be a candidate in this state. A candidate has voted for itself, isn’t the leader, and is in a later term than its last entry.`;
     case 'notAdded':
-      return `${problem.server} has not been added yet.`;
+      return `${problem.server} isn’t in the cluster yet. Put “add ${problem.server}” before this line.`;
     case 'isMember':
-      return `${problem.server} is a member already.`;
+      return `${problem.server} is already a member. Use a new name to add a server.`;
     case 'notMember':
-      return `${problem.server} is no member.`;
+      return `${problem.server} isn’t a member of the cluster. Add it first or choose a different server.`;
     case 'lastMember':
-      return 'One member must stay.';
+      return 'You can’t remove every server. Leave at least one in the cluster.';
     case 'changePending':
-      return `${problem.server} starts no change of members before the last one is committed.`;
+      return `${problem.server} can’t start a membership change until the previous one commits. Let that change reach a majority first.`;
     case 'ownTermFirst':
-      return `${problem.server} changes no members before it has committed an entry of its own term. Write one first, or add “with no-op”.`;
+      return `${problem.server} can’t change the configuration until it has committed an entry from its current term. Write one first, or add “with no-op”.`;
     case 'notChanged':
-      return 'The change of members does not commit: it reaches no majority, or not the new server.';
+      return 'The membership change doesn’t commit. Make sure the leader can reach a majority and any new servers.';
     case 'nothingApplied':
-      return `${problem.server} has applied nothing that a snapshot could replace.`;
+      return `${problem.server} has no applied entries to compact. Let it apply a write first.`;
     case 'termsFall':
-      return `${problem.server} has term ${problem.term} after term ${problem.later}. That cannot happen: terms never go down along a log.`;
+      return `${problem.server} has term ${problem.term} after term ${problem.later}. That’s impossible, because the terms in a log never decrease.`;
     case 'termBehindLog':
-      return `${problem.server} cannot be in term ${problem.term}: it has an entry of term ${problem.later}.`;
+      return `${problem.server} can’t be in term ${problem.term}, because it has an entry from term ${problem.later}. Its term must be at least ${problem.later}.`;
     case 'termPassed':
-      return `It is too late for term ${problem.term}: ${problem.server} is already in term ${problem.later}.`;
+      return `It’s too late for term ${problem.term}, because ${problem.server} is already in term ${problem.later}. Choose a higher term.`;
     case 'stillLeads':
-      return `${problem.server} still leads term ${problem.term}, and a leader starts no election. Crash and restart it first.`;
+      return `${problem.server} is still the leader of term ${problem.term}, and leaders don’t start elections. Crash and restart it first.`;
     case 'cannotWin':
-      return [`${problem.server} cannot win.`, ...problem.obstacles.map(describeObstacle)].join(' ');
+      return [`${problem.server} can’t win.`, ...problem.obstacles.map(describeObstacle)].join(' ');
     case 'cutOff':
-      return `${problem.other} is cut off from ${problem.server}.`;
+      return `${problem.server} can’t reach ${problem.other}. Add “heal” before this line.`;
     case 'notCopied':
-      return `${problem.other} does not take the entries of ${problem.server}.`;
+      return `${problem.other} doesn’t accept the entries from ${problem.server}. Use “${problem.server} sends heartbeats” instead to see why.`;
     case 'deposed':
-      return `${problem.server} is refused, and steps down: there is a later term, ${problem.term}.`;
+      return `${problem.server} discovers term ${problem.term} and steps down. Use the current leader, or elect ${problem.server} again.`;
     case 'noSuchEntry':
-      return `${problem.server} has no entry ${problem.index}.`;
+      return `${problem.server} has no entry ${problem.index}. Use an index that’s in its log.`;
     case 'oldTermEntry':
-      return `${problem.server} does not commit entry ${problem.index}: it is from term ${problem.term}, and a leader counts copies only for its own term.`;
+      return `${problem.server} can’t commit entry ${problem.index}, which is from term ${problem.term}, because a leader counts replicas only for entries from its current term. Write a new entry first.`;
     case 'neverCommits':
-      return `Entry ${problem.index} does not commit: no leader gets it to a majority.`;
+      return `Entry ${problem.index} never commits, because no leader replicates it to a majority. Let it reach more servers, or remove the “until” condition.`;
   }
 }
 
 const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) => string>> = {
-  heading: (text) => `“${text}” is taken for a heading, and passed over.`,
-  indexes: (text) => `“${text}” is read as the indexes, not as a server.`,
-  server: (text) => `“${text}” is read as a server. If it is none, put “//” before it.`,
+  heading: (text) => `“${text}” looks like a heading, so it was skipped.`,
+  indexes: (text) => `“${text}” was read as a header of indexes rather than a server.`,
+  server: (text) => `“${text}” was read as a server. If it isn’t one, start the line with “//”.`,
   serverTerm: (text) =>
-    `Term ${text} is read as the term of a server with an empty log. For an entry, write only ${text}.`,
-  indexFirst: (text) => `“${text}” is read as index and term.`,
-  termFirst: (text) => `“${text}” is read as term and index.`,
-  twoEntries: () => 'Two numbers in brackets are read as the terms of two entries.',
-  transposed: () => 'Each column is read as a server, and each line as an index.',
+    `Term ${text} was read as the current term of a server with an empty log. If you meant an entry, write just ${text}.`,
+  indexFirst: (text) => `“${text}” was read as an index and a term.`,
+  termFirst: (text) => `“${text}” was read as a term and an index.`,
+  twoEntries: () => 'Each pair of numbers in parentheses was read as the terms of two entries.',
+  transposed: () => 'Each column was read as a server and each row as an index.',
   cutsUnnamed: (text) =>
-    `This also cuts ${text} off from the named servers. One broken link reads “cut between S1 and S3”.`,
-  endsCut: () => 'This ends the earlier cut. To keep both, name all sides: “cut S1 | S2 | S3”.',
+    `This also separates ${text} from the servers you listed. To break a single link, use “cut between … and …”.`,
+  endsCut: () => 'This replaces the previous partition. To keep both, list every group, as in “cut S1 | S2 | S3”.',
   knowsNoLeader: (text) =>
-    `${text} does not lead and knows no leader, so it turns the request away. To make it the leader, write “elect ${text}” first.`,
-  unknownStep: (text, hint) => `There is no step “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
-  moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
+    `${text} isn’t the leader and doesn’t know of one, so it rejects the request. To make it the leader, add “, leader” to its row or write “elect ${text}” first.`,
+  unknownStep: (text, hint) => `There’s no step named “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
+  moreRows: (text) => `The table has more rows than the “servers” line specifies. All ${text} rows are used.`,
   neverDecided: (text) =>
-    `${text} never gets to decide this. A decision applies to what comes next, so put it before the line that brings it about.`,
+    `${text} never faces this decision. A decision applies to what happens next, so put it before the action that triggers it.`,
   decidedLate: (text) =>
-    `${text} decides this the next time, not for the line above. If you mean that line, put the decision before it.`,
-  appendsText: (text, key) => `“${text}” appends text: 5 and 1 make 51. To add one, write ${key}++.`,
-  storesText: (text, key) => `“${text}” stores these characters, and calculates nothing. To add one, write ${key}++.`,
-  cross: (text) => `“${text}” marks this option as right. Leave the box of a wrong option empty.`,
+    `${text} has already handled the previous action, so this decision applies to the next one. If you meant the previous action, move the decision above it.`,
+  appendsText: (text, key) => `“${text}” appends text, so 5 followed by 1 becomes 51. To add one, write ${key}++.`,
+  storesText: (text, key) =>
+    `“${text}” stores the expression as text without evaluating it. Write the result instead. The only arithmetic available is ${key}++.`,
+  termAndCommand: (text) =>
+    `“${text}” was read as a term and a command. If you meant an index and a term, list only the terms, as in 1 1 2.`,
+  visibleComment: (text) => `Your audience will see “${text}”. To keep it private, start it with “// note”.`,
+  cross: (text) => `“${text}” marks this choice as correct. Leave the box empty for a wrong choice.`,
   wrapped: describeWrapped,
   placeholder: (text) =>
-    `“${text}” is shown as it is. Only {word} is replaced, in sentences and commands below a line such as “word tea”.`,
-  harmless: (text) => `The wrong option “${text}” ends just like the right one. Play on until its harm shows.`,
+    `“${text}” will appear exactly as typed. The only placeholder is {word}, and it needs a line like “word tea” above it.`,
+  harmless: (text) =>
+    `The wrong choice “${text}” ends the same way as the correct one. Add actions that show what goes wrong.`,
   unknownEntry: (text) => `No server has entry ${text} in this step.`,
-  unknownChapter: (text, hint) => `There is no chapter “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
+  unknownChapter: (text, hint) =>
+    `There’s no chapter named “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
 };
 
 /** Figures show no notes, so they load only these. */

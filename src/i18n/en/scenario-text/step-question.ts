@@ -1,13 +1,13 @@
 /** A step that asks. */
 export const stepQuestionTexts = {
-  several: 'More than one is right.',
-  confirm: 'That is my answer',
-  rightOption: 'right',
-  wrongOption: 'wrong',
+  several: 'Select all that apply.',
+  confirm: 'Check answer',
+  rightOption: 'correct',
+  wrongOption: 'incorrect',
   yourTurn: 'Your turn:',
-  answerIs: (options: readonly string[]) => `Right answer: ${options.join('; ')}`,
+  answerIs: (options: readonly string[]) => `Correct answer: ${options.join('; ')}`,
   /** In a lecture, of a scenario without a title. */
-  start: 'The cluster at the start.',
+  start: 'Here’s how the cluster starts out.',
   right: 'You were right.',
-  wrong: 'Your guess was wrong.',
+  wrong: 'Not quite.',
 };

@@ -64,6 +64,18 @@ function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'nev
 const describeWrapped = (text: string) =>
   `“${text}”不会接在上一行的句子后面。一句话请写在同一行；如果是两回事，中间空一行。`;
 
+function describeUnknownLine({ text, hint, cause, forms = [] }: Extract<ScenarioProblem, { hint: unknown }>): string {
+  if (cause === 'outcome')
+    return `“${text}”描述的是结果，而结果由模拟器决定。要把它作为解说显示，请在行首加“>”。${hint === null ? '' : `要促成这个结果，请写“${hint}”。`}`;
+  if (cause === 'severalActions') return `“${text}”包含多个动作。请每行只写一个。`;
+  if (hint !== null) return `看不懂“${text}”。是不是想写“${hint}”？`;
+  const syntax =
+    forms.length > 0
+      ? `这类行的格式是${forms.map((form) => `“${form}”`).join('或')}。`
+      : '可用的动作见编辑器里的写法列表。';
+  return `看不懂“${text}”。${syntax}如果这是解说，请在行首加“>”。`;
+}
+
 function describeProblem(problem: ScenarioProblem): string {
   switch (problem.type) {
     case 'limit':
@@ -75,8 +87,9 @@ function describeProblem(problem: ScenarioProblem): string {
           ? `表里要有 3 到 9 个节点，这里是 ${problem.count} 个。写一行“3 个节点”可以用空节点补足；确实只有这些，就写“${problem.count} 个节点”。`
           : `集群最多 9 个节点，这里是 ${problem.count} 个。`;
     case 'unknownLine':
-      if (problem.hint !== null) return `看不懂“${problem.text}”。可以这样写：“${problem.hint}”。`;
-      return `看不懂“${problem.text}”。${problem.isSentence ? '解说的句子要以“>”开头。' : '找不到相近的写法。'}`;
+      return describeUnknownLine(problem);
+    case 'badIndex':
+      return `“${problem.text}”的索引和它在日志中的位置不符。每个条目都要写索引，各行从同一个索引开始，依次加一。`;
     case 'unsayable':
       return `“${problem.text}”在文本里写不出来。${UNSAYABLE[problem.topic]}`;
     case 'clockRate':
@@ -253,13 +266,17 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   transposed: () => '每一列当作一个节点，每一行当作一个索引。',
   cutsUnnamed: (text) => `没点到名的 ${text} 也被隔开了。只断一条链路，请写“切断 S1 和 S3 之间”。`,
   endsCut: () => '先前的分区到此结束。两个都要保留，就把各方写全：“分区 S1 | S2 | S3”。',
-  knowsNoLeader: (text) => `${text} 不是领导者，也不知道谁是，所以拒绝了请求。想让它当领导者，先写“${text} 当选”。`,
+  knowsNoLeader: (text) =>
+    `${text} 不是领导者，也不知道谁是，所以拒绝了请求。想让它当领导者，请在它那一行末尾加上“，领导者”，或先写“${text} 当选”。`,
   unknownStep: (text, hint) => `没有“${text}”这一步。${hint === undefined ? '' : `是不是 ${hint}？`}`,
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
   neverDecided: (text) => `${text} 一直没有机会做这个决定。决定只对之后的事起作用，请把它写在引出它的那一行前面。`,
   decidedLate: (text) => `${text} 下一次才会这样决定，管不到上一行。如果指的是上一行，请把决定写在它前面。`,
   appendsText: (text, key) => `“${text}”是在末尾追加文字：5 接上 1 是 51。要加一，请写 ${key}++。`,
-  storesText: (text, key) => `“${text}”只会原样存下这几个字符，不做计算。要加一，请写 ${key}++。`,
+  storesText: (text, key) =>
+    `“${text}”只会原样存下这几个字符，不做计算。请直接写出结果；如果只是给 ${key} 加一，可以写 ${key}++。`,
+  termAndCommand: (text) => `“${text}”被读作任期和命令。如果你指的是索引和任期，请只写任期，例如 1 1 2。`,
+  visibleComment: (text) => `观众会看到“${text}”。如果这是只给自己看的备注，请以“// 备注”开头。`,
   cross: (text) => `打了“${text}”的选项被当作正确答案。错误选项的方框请留空。`,
   wrapped: describeWrapped,
   placeholder: (text) => `“${text}”会原样显示。只有句子和命令里的 {word} 会被替换，而且前面要有“读者的词 茶”这样一行。`,

@@ -1,0 +1,183 @@
+/**
+ * Explains a line that can't be read. A suggestion has to account for the whole line, so it keeps the author's servers,
+ * values, and meaning.
+ */
+import { editDistance } from '../../spelling-suggestions';
+import { excerpt, refuse, type UnsayableTopic } from '../scenario-errors';
+import { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES } from './line-examples';
+
+const SERVER = String.raw`(?:(?:server|node|follower|candidate|leader|节点) \d|[a-z]+\d|\b[a-z]\b|(?:the )?leader|领导者|[甲乙丙丁戊])`;
+const SERVERS = `${SERVER}(?:(?:,? and |, ?| ?和 ?| )${SERVER})*`;
+const WRITE = String.raw`\w+ ?(?:=|←|<-) ?\w+`;
+const SLOTS: Readonly<Record<string, string>> = {
+  ONE: SERVER,
+  MANY: SERVERS,
+  WRITE,
+  TIME: String.raw`\d[\d.]* ?m?s`,
+};
+const CLIENT = '(?:(?:the |a )?client )?';
+
+const REWORDINGS = Object.entries({
+  '(?:stop|fail|shut ?down|take down) MANY': 'crash $1',
+  'MANY (?:stops?|fails?|failed|crashed|died|(?:is|are|shuts?) down)': 'crash $1',
+  '(?:start|recover|revive|bring back) MANY': 'restart $1',
+  'MANY (?:restarted|recovered|(?:is|are) (?:back|up|back up))': 'restart $1',
+  '(?:reboot MANY|MANY reboots?)': 'crash and restart $1$2',
+  '(?:erase|reformat) MANY': 'wipe $1',
+  'MANY loses? (?:all )?(?:its |their )?data': 'wipe $1',
+  '(?:(?:freeze|suspend) MANY|MANY hangs?)': 'pause $1$2',
+  '(?:unpause|unfreeze) MANY': 'resume $1',
+  '(?:disconnect|unplug) MANY': 'isolate $1',
+  'MANY (?:disconnects?|(?:is|are|gets?) (?:disconnected|unreachable))': 'isolate $1',
+  '(?:reconnect MANY|MANY reconnects?)': 'rejoin $1$2',
+  '(?:partition MANY|MANY (?:is|are|gets?) (?:partitioned|cut off))': 'cut $1$2',
+  '(?:disconnect|partition) ONE from MANY': 'cut between $1 and $2',
+  'ONE (?:is|gets) (?:disconnected|partitioned|cut off) from MANY': 'cut between $1 and $2',
+  'split MANY ?\\| ?MANY': 'cut $1 | $2',
+  'ONE (?:(?:becomes|is|is elected) (?:the )?(?:new )?leader|is elected|leads|wins(?: the election)?)': 'elect $1',
+  'ONE (?:becomes (?:the )?leader (?:in|of|for)|wins) term (\\d+)': 'elect $1 in term $2',
+  'ONE (?:becomes (?:a )?candidate|campaigns|requests votes|sends requestvotes?)': '$1 times out',
+  'ONE (?:requests a vote from|sends (?:a )?requestvote to) ONE': '$1 asks $2 for its vote',
+  'ONE sends (?:a )?heartbeats? to MANY': '$1 sends heartbeats, only to $2',
+  'ONE (?:sends its log|(?:replicates|copies|syncs)(?: its log)?) to MANY': 'copy $1 to $2',
+  'ONE (?:sends|replicates|copies) entry (\\d+) to MANY': 'copy $1 to $3 up to entry $2',
+  '(?:replicate|sync) ONE to MANY': 'copy $1 to $2',
+  [`${CLIENT}(?:send|write|put|set|propose|submit)s? WRITE (?:to|at|on) ONE`]: 'write $1 at $2',
+  [`${CLIENT}(?:send|write|put|set|propose|submit)s? WRITE`]: 'write $1',
+  [`${CLIENT}(?:get|read)s? (\\w+) (?:from|at|on) ONE`]: 'read $1 at $2',
+  [`${CLIENT}(?:get|reads) ([a-z])`]: 'read $1',
+  'MANY joins?(?: the cluster)?': 'add $1',
+  'MANY leaves?(?: the cluster)?': 'remove $1',
+  'ONE has priority (\\d+)': 'priority $1 $2',
+  '(?:(?:sleep|advance) TIME|TIME (?:pass(?:es)?|later))': 'wait $1$2',
+  'heartbeats? (?:every|interval) TIME': 'heartbeat $1',
+  'latency TIME': 'delay $1',
+  '(delay|wait|heartbeat|timeout) (\\d+)': '$1 $2 ms',
+  'MANY ?(?:挂掉?|死机|故障|停机|关机|下线)了?': '$1 宕机',
+  'MANY ?(?:启动|上线|复活)了?': '$1 重启',
+  'MANY ?(?:失联|掉线|断开)了?': '$1 断网',
+  'MANY ?重连了?': '$1 重新联网',
+  'MANY ?卡住了?': '$1 暂停',
+  'ONE ?(?:(?:成为|当选为?|被选为) ?(?:领导者|领导人|leader)|胜出)': '$1 当选',
+  'ONE ?成为候选[人者]': '$1 超时',
+  'ONE ?同步(?:日志)?[给到] ?MANY': '$1 复制给 $2',
+  'MANY ?加入(?:集群)?': '加入 $1',
+  'MANY ?(?:退出|离开)集群': '移除 $1',
+  '设置 ?WRITE': '写入 $1',
+}).map(
+  ([words, line]) => [new RegExp(`^${words.replace(/[A-Z]{3,}/g, (slot) => `(${SLOTS[slot]})`)}$`, 'i'), line] as const,
+);
+
+/** Tells a line such as `partition 1 2 | 3 4 5` from a row. */
+export const beginsWithVerb = (text: string): boolean =>
+  /^(?:partition|split|isolate|(?:dis|re)?connect|rejoin|unplug|kill|stop|fail|shutdown|start|reboot|recover|revive|freeze|suspend|erase|promote|truncate|sleep|tick|advance|put|set|get|propose|append|submit|replicate|sync|join|leave|delete)s? /.test(
+    text,
+  );
+
+/** A line without its servers and values. */
+const shapeOf = (line: string) =>
+  line
+    .replace(new RegExp(WRITE, 'g'), '=')
+    .replace(new RegExp(SERVERS, 'gi'), '@')
+    .replace(/\d[\d.]* ?/g, '#')
+    .toLowerCase();
+
+const CORRECT_LINES = [
+  ...[...LINE_EXAMPLES, ...CLAUSE_EXAMPLES.line].map(({ en }) => en),
+  'elect S1',
+  'write x←3',
+  'S1 crashes',
+  'S1 restarts',
+];
+
+/** The line with one misspelled keyword corrected, if that's all that is wrong with it. */
+function withoutTypo(text: string): string | undefined {
+  const keywords = [...new Set(CORRECT_LINES.join(' ').match(/[a-z]{3,}/g))];
+  const shapes = CORRECT_LINES.map(shapeOf);
+  return [...text.matchAll(/\b[a-z]{3,}\b/gi)]
+    .flatMap(({ 0: word, index }) =>
+      keywords
+        .filter((keyword) => isTypo(word.toLowerCase(), keyword))
+        .map((keyword) => text.slice(0, index) + keyword + text.slice(index + word.length)),
+    )
+    .find((line) =>
+      shapeOf(line)
+        .split(', ')
+        .every((part) => shapes.includes(part)),
+    );
+}
+
+/** In a short word, one different letter often makes a different word, like “eject” and “elect.” */
+function isTypo(word: string, keyword: string): boolean {
+  if (word[0] !== keyword[0] || editDistance(word, keyword) !== 1) return false;
+  return word.length > 5 || word.length !== keyword.length || [...word].every((letter) => keyword.includes(letter));
+}
+
+function suggestionFor(text: string): string | null {
+  const [pattern, line] = REWORDINGS.find(([words]) => words.test(text)) ?? [];
+  return pattern && line ? text.replace(pattern, line) : (withoutTypo(text) ?? null);
+}
+
+/** The syntax of the lines that start with the same keyword, with blanks for servers and numbers. */
+function formsLike(text: string): string[] {
+  const keywordOf = (line: string) => /^(?:slow disk|[a-z]{2,}\b|\p{sc=Han}{2,})/iu.exec(line)?.[0].toLowerCase();
+  const keyword = keywordOf(
+    text.replace(/^(?:split|partition the network)\b/i, 'cut').replace(/^slow (?:network|link)/i, 'delay'),
+  );
+  return [...LINE_EXAMPLES, ...LESSON_EXAMPLES]
+    .flatMap(({ en, zh }) => [en, zh])
+    .filter((line) => keyword !== undefined && keywordOf(line) === keyword)
+    .slice(0, 3)
+    .map((line) =>
+      line
+        .replace(/S\d(?: S\d)*/g, /\p{sc=Han}/u.test(line) ? '<节点>' : '<server>')
+        .replace(/x←3|\bx\b|[\d.]*\d/g, '…'),
+    );
+}
+
+const OUTCOME_VERBS =
+  'vote|grant|den(?:y|ie)|refuse|reject|accept|ack|acknowledge|confirm|ignore|repl(?:y|ie)|respond|answer|receive|hear|learn|notice|see|discover|commit|appl(?:y|ie)|append|store|persist|delete|discard|truncate|overwrite|update|increment|decrement|advance|reset|become|convert|revert|win|redirect';
+const OUTCOME_PHRASES = String.raw`steps? down|catch(?:es)? up|rolls? back|(?:gets?|has|loses?|removes?|drops?|replaces?)\b.* (?:votes?|majority|election|leadership|entry|entries)|sends? (?:an? |its )?(?:ack|reply|response|vote)|(?:is|are|gets?) (?:not |now )?(?:committed|applied|overwritten|rejected|deleted|elected)`;
+const CHINESE_OUTCOMES =
+  '投.{0,2}票|拒绝|同意|接受|确认|忽略|回复|收到|获得|赢得|发现|提交(?!索引)|应用|追加|删除|截断|覆盖|更新|成为|变[为成]|退位|下台|追上';
+
+/** Strict enough to tell `S2 commits 3` from a row. */
+const SERVER_OUTCOME = new RegExp(`^${SERVERS}(?: (?:${OUTCOME_VERBS})s\\b| ?(?:${CHINESE_OUTCOMES}))`, 'i');
+const ANY_OUTCOME = new RegExp(
+  `^(?:\\S+ ){1,6}(?:(?:${OUTCOME_VERBS})(?:s|t?e?d)?|${OUTCOME_PHRASES})\\b|.(?:${CHINESE_OUTCOMES}|投给)`,
+  'i',
+);
+
+export const narratesOutcome = (text: string): boolean => SERVER_OUTCOME.test(text.slice(0, LONGEST));
+
+const ACTION = String.raw`(?:\b(?:(?:crash|restart|pause|resume|recover|heal|send|write|elect|become|start)(?:e?s)?|times? out|comes? back)\b|宕机|崩溃|重启|超时|当选|恢复|写入|发送)`;
+const SEVERAL_ACTIONS = new RegExp(`${ACTION}.*(?: and | then |[并后]|[,;]).*${ACTION}`, 'i');
+
+export const hasSeveralActions = (text: string): boolean =>
+  SEVERAL_ACTIONS.test(text.slice(0, LONGEST).split(/until|直到/)[0]);
+
+const UNSAYABLE: Readonly<Record<UnsayableTopic, RegExp>> = {
+  backup: /\b(?:backups?|roll(?:s|ed)? ?back)\b|备份|回滚/i,
+  corruption: /\b(?:corrupt\w*|byzantine|lies?|forges?|tampers?|bit ?(?:flip|rot))\b|损坏|篡改|伪造|拜占庭|说谎/i,
+  fullDisk: /\bdisk\b.*\bfull\b|\b(?:full|fills?)\b.*\bdisk\b|盘.*满/i,
+  learner: /\b(?:learner|non-?voter|witness|observer)s?\b|学习者|观察者|见证者/i,
+  groups: /\b(?:raft groups?|groups? \d|shards?|multi-?raft)\b|^groups?\b|分片/i,
+  load: /^(?!.*(?:heartbeat|time ?out)).*\b(?:per second|every \d+ ?m?s)\b|每秒/i,
+};
+
+/** Longer lines are prose, and would make the patterns slow. */
+const LONGEST = 100;
+
+export function refuseLine(typed: string): never {
+  const start = typed.slice(0, LONGEST).replace(/[.。]$/, '');
+  const text = excerpt(typed);
+  const isSentence =
+    /[.!?。]$/.test(typed) || start.split(' ').length > 7 || /(?:\p{sc=Han}\P{sc=Han}*){13}/u.test(start);
+  const topic = (Object.keys(UNSAYABLE) as UnsayableTopic[]).find((one) => UNSAYABLE[one].test(start));
+  if (topic !== undefined && !isSentence) refuse({ type: 'unsayable', text, topic });
+  const hint = typed.length > LONGEST ? null : suggestionFor(start);
+  const forms = formsLike(start);
+  const isOutcome = hint === null ? forms.length === 0 && ANY_OUTCOME.test(start) : narratesOutcome(start);
+  const cause = isOutcome ? 'outcome' : hint === null && hasSeveralActions(start) ? 'severalActions' : undefined;
+  return refuse({ type: 'unknownLine', text, hint, isSentence, forms, cause });
+}
