@@ -26,7 +26,7 @@ S7: 5 12 19 19
 S8: 2 2 2
 S9: 5 12 19 19 19 25 25 27 27`.replaceAll(/ \d+/g, (term) => term.repeat(4));
 
-const editorOf = (page: Page) => page.getByRole('textbox', { name: 'The text of your example' });
+const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Scenario text' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function openOwnLogs(page: Page): Promise<void> {
@@ -39,11 +39,11 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
   await openPage(page, '#example');
   const editor = editorOf(page);
   await editor.fill('S1: 1 1 3\nS2: 1 2 3\nS3: 1');
-  await expect(page.getByText(/^No\. S1 and S2 both have entry 3 of term 3/)).toBeVisible();
-  await expect(page.getByText(/^Raft cannot get to this table/)).toBeVisible();
+  await expect(page.getByText(/^No\. S1 and S2 both have entry 3 from term 3/)).toBeVisible();
+  await expect(page.getByText(/^Raft could never produce this table/)).toBeVisible();
 
   await editor.fill('S1: 3\nS2: 3 3 4\nS3: 3 3 5\n');
-  await expect(page.getByText('Yes. From empty logs it takes 3 elections.')).toBeVisible();
+  await expect(page.getByText('Yes. Starting from empty logs, it takes 3 elections.')).toBeVisible();
   await editor.press('Control+End');
   await page.keyboard.type('S1 flies');
   await expect(page.getByText(/^Line 4: /)).toBeVisible();
@@ -52,16 +52,16 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
   await page.keyboard.press('Shift+Home');
   await page.keyboard.press('Delete');
 
-  await button(page, 'Give S1 one more entry').click();
+  await button(page, 'Add an entry to S1').click();
   await expect(editor).toContainText('S1: 3 3S2');
-  await button(page, 'Give S1 one more entry').focus();
+  await button(page, 'Add an entry to S1').focus();
   await page.keyboard.press('6');
   await expect(editor).toContainText('S1: 3 3 6S2');
-  await expect(page.getByText('S1 can win, with the votes of S1, S2, and S3.')).toBeVisible();
+  await expect(page.getByText('S1 can win with votes from S1, S2, and S3.')).toBeVisible();
   await page.keyboard.press('PageUp');
   await expect(editor).toContainText('S1: 3 3S2');
 
-  await button(page, 'It is lost').click();
+  await button(page, 'See it get lost').click();
   await expect(page.getByText('S3 wins an election.')).toBeVisible();
   await button(page, 'Back to your example').click();
   await expect(page).toHaveURL(/#example&run=/);
@@ -73,7 +73,7 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
   await emulateReducedMotion(page);
   await openPage(page, exampleAddress(QUESTION));
   await expect(page.locator('.example__sentence')).toHaveText('Can A <b>win</b>?');
-  await expect(page.getByText(/cannot win/)).toHaveCount(0);
+  await expect(page.getByText(/can’t win/)).toHaveCount(0);
   await button(page, 'No').click();
   await expect(page.getByText('You were right.')).toBeVisible();
   const download = page.waitForEvent('download');
@@ -84,8 +84,8 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
   await expect(page).toHaveURL(/#run=/);
   await expect(page.getByRole('group', { name: 'Actions' })).toBeVisible();
   await page.keyboard.press('Shift+Q');
-  await expect(page.getByText('B can win, with the votes of A, B and C.')).toBeVisible();
-  await button(page, 'Play the story').click();
+  await expect(page.getByText('B can win with votes from A, B, and C.')).toBeVisible();
+  await button(page, 'Show how').click();
   await expect(editorOf(page)).toContainText('How it can happen');
 });
 
@@ -109,8 +109,8 @@ test.describe('on a phone', () => {
 
   test('a finger changes the table, and the text follows', async ({ page }) => {
     await openPage(page, exampleAddress('A: 1\nB: 1 2\nC: 1'));
-    await button(page, 'Give A one more entry').tap();
-    await button(page, 'B, entry 2 of term 2').tap();
+    await button(page, 'Add an entry to A').tap();
+    await button(page, 'B, entry 2 from term 2').tap();
     await page.getByRole('menu').getByText('Term 3').tap();
     await button(page, 'Change B').tap();
     await page.getByRole('menuitem', { name: 'Make it the leader' }).tap();
@@ -132,7 +132,7 @@ test('a file that is dropped on a page, or on the editor, takes the place of the
   await drop('A: 1 / B: 1 / C: 2');
   await expect(editorOf(page)).toHaveText('A: 1 / B: 1 / C: 2');
   await drop('X: 1 / Y: 1 / Z: 3');
-  await expect(page.getByText('Z can win, with the votes of X, Y and Z.')).toBeVisible();
+  await expect(page.getByText('Z can win with votes from X, Y, and Z.')).toBeVisible();
   await expect(editorOf(page)).toHaveText('X: 1 / Y: 1 / Z: 3');
 });
 
@@ -141,7 +141,7 @@ test('a pasted table and a file lead to the editor', async ({ page }) => {
   await openOwnLogs(page);
   await page.getByLabel(/^Or paste/).fill('index\t1\t2\nX\t1\t1\nY\t1\nZ\t1\t2');
   await button(page, 'Open').click();
-  await expect(page.getByText('Z can win, with the votes of X, Y and Z.')).toBeVisible();
+  await expect(page.getByText('Z can win with votes from X, Y, and Z.')).toBeVisible();
 
   await openPage(page, '#home');
   await page.evaluate(() => {
@@ -149,7 +149,7 @@ test('a pasted table and a file lead to the editor', async ({ page }) => {
     clipboardData.setData('text/plain', 'S1: 3 / S2: 1 / S3: 4');
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   });
-  await expect(page.getByText(/^Raft cannot get to this table/)).toBeVisible();
+  await expect(page.getByText(/^Raft could never produce this table/)).toBeVisible();
 
   await openPage(page);
   await openOwnLogs(page);
@@ -165,15 +165,15 @@ test('on the projector a click answers "what if", and PageUp leads back', async 
   await button(page, 'Present').click();
   const caption = page.locator('.slide__caption');
   await expect(caption).toContainText('Can A <b>win</b>?');
-  await button(page, 'Give B one more entry').click();
+  await button(page, 'Add an entry to B').click();
   await expect(caption).toContainText(
-    'With these logs, B and C can win. Safe: up to entry 2. Open: entry 3 of term 2.',
+    'With these logs, B and C can win. Safe: up to entry 2. At risk: entry 3 from term 2.',
   );
   await page.keyboard.press('PageUp');
   await expect(caption).toContainText('Can A <b>win</b>?');
   await page.keyboard.press('PageDown');
   await expect(caption.locator('strong')).toHaveText('refuse');
-  await expect(caption).toContainText('Right answer: B. No');
+  await expect(caption).toContainText('Correct answer: B. No');
 });
 
 test('a lecture gets a title, a question and a changed cluster', async ({ page }) => {
@@ -182,7 +182,7 @@ test('a lecture gets a title, a question and a changed cluster', async ({ page }
   await button(page, 'Add a title or text').click();
   await page.getByLabel('Title', { exact: true }).fill('Week 5');
   await button(page, 'Add a question of your own').click();
-  await button(page, 'Give S3 one more entry').click();
+  await button(page, 'Add an entry to S3').click();
   await expect(editorOf(page)).toContainText('S3: 1 2 2');
   await page.getByLabel(/^Link to a run/).fill('#story=earlier-terms&cue=d');
   await button(page, 'Add').click();
@@ -202,7 +202,7 @@ test('a long search shows its progress, and can be stopped', async ({ page }) =>
   await button(page, 'Stop').click();
   await expect(page.getByText('You stopped the search.')).toBeVisible();
   await editorOf(page).fill('S1: 1 / S2: 1 / S3: 1');
-  await expect(page.getByText('Yes. From empty logs it takes one election.')).toBeVisible();
+  await expect(page.getByText('Yes. Starting from empty logs, it takes one election.')).toBeVisible();
 });
 
 test('an embed plays the steps of a scenario, and asks its question', async ({ page }) => {

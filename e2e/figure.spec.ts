@@ -128,7 +128,7 @@ test('a figure takes font and theme from its page, and nothing else', async ({ p
 test('a faulty text says why, and later figures work, in their language and in the room reserved', async ({ page }) => {
   const element = `<raftarium-figure lang="zh" style="display:block;height:400px">${ELECTION}</raftarium-figure>`;
   await openHost(page, block('servers 3\ncrash S7') + element, '<script defer src="figure.js"></script>');
-  await expect(page.getByRole('figure').first()).toHaveText(/^Line 2: There is no server.*crash S7$/);
+  await expect(page.getByRole('figure').first()).toHaveText(/^Line 2: There’s no server named.*crash S7$/);
   await expect(button(figureOf(page, 'Election'), '下一步')).toBeVisible();
   expect(await heightOf(figureOf(page, 'Election'))).toBe(400);
   await page.evaluate((html) => document.body.insertAdjacentHTML('beforeend', html), block('# Late\nservers 3'));

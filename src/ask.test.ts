@@ -34,16 +34,16 @@ test('judges a scenario at its start, and a link at its instant', () => {
 });
 
 test('says why it cannot answer', () => {
-  expect(() => ask(`${TABLE}\nwithout voteTwice`)).toThrow('do not apply while a rule is off');
+  expect(() => ask(`${TABLE}\nwithout voteTwice`)).toThrow('don’t apply while a rule is off');
   expect(() => ask('A: 1\nB: one')).toThrow(/^Line 2: /);
-  expect(() => readRun(`${TABLE}\nelect A`)).toThrow(/^Line 4: A cannot win/);
+  expect(() => readRun(`${TABLE}\nelect A`)).toThrow(/^Line 4: A can’t win/);
 });
 
-test('tells what happened where the questions do not apply', () => {
+test('tells what happened where the questions don’t apply', () => {
   const { happened = [], possible } = ask(
     'without leadership-check\nA: 1:x←1 |, leader\nB: 1\nC: 1\ncut A\nelect B\nwrite x←2 at B\nread x at A, from client 2',
   );
-  expect(possible).toEqual({ answer: 'unknown', why: 'These questions do not apply while a rule is off.' });
+  expect(possible).toEqual({ answer: 'unknown', why: 'These questions don’t apply while a rule is off.' });
   expect(happened.slice(-6)).toMatchObject([
     { server: 'B', what: 'isAskedToWrite', client: 1, command: 'x←2' },
     { server: 'B', what: 'commits', index: 2 },

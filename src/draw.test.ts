@@ -69,7 +69,7 @@ test('names, commands and sentences stay text', () => {
 });
 
 test('what cannot be drawn is refused in a sentence', () => {
-  expect(() => draw('servers 3\ncrash S7')).toThrow(/^Line 2: There is no server/);
+  expect(() => draw('servers 3\ncrash S7')).toThrow(/^Line 2: There’s no server named/);
   expect(() => draw(TEXT, { step: 3 })).toThrow('There is no step 3. The last one is 2.');
   expect(() => draw(TEXT, { width: Number.NaN })).toThrow(RangeError);
 });

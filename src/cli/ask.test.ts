@@ -24,7 +24,7 @@ async function runOn(text: string, ...argv: string[]): Promise<readonly [number,
 const TABLE = 'S1: 3\nS2: 3 3 4\nS3: 3 3 5\n';
 
 test('ask answers in words, in both languages, and in JSON', async () => {
-  expect(await runOn(TABLE, 'ask')).toEqual([0, expect.stringContaining('S2 can win, with the votes of S1 and S2.')]);
+  expect(await runOn(TABLE, 'ask')).toEqual([0, expect.stringContaining('S2 can win with votes from S1 and S2.')]);
   expect(await runOn(TABLE, 'ask', '--lang', 'zh')).toEqual([0, expect.stringContaining('S1 无法当选')]);
   expect(JSON.parse((await runOn(TABLE, 'ask', '--json'))[1]).electable).toEqual(['S2', 'S3']);
 });
@@ -36,18 +36,21 @@ test('the commands that take a run take a scenario', async () => {
 });
 
 test.each([['ask'], ['show'], ['open'], ['trace', '--run']])('%s names the faulty line', async (...argv) => {
-  expect(await runOn(`${TABLE}elect S9`, ...argv)).toEqual([2, expect.stringContaining('Line 4: There is no server')]);
+  expect(await runOn(`${TABLE}elect S9`, ...argv)).toEqual([
+    2,
+    expect.stringContaining('Line 4: There’s no server named'),
+  ]);
 });
 
 test('ask first prints the table as it read it, with what it passed over and assumed', async () => {
   const [, said] = await runOn('Exercise 3\nS1: 2 2 2, leader // stale\nS2: 2 3\nS3: 2 3', 'ask');
   expect(said.split('\n\n')[0].split('\n')).toEqual([
-    'The table, as it was read:',
+    'How the table was read:',
     '  S1: 2 2 2, leader',
     '  S2: 2 3',
     '  S3: 2 3',
-    '  Line 1: “Exercise 3” is taken for a heading, and passed over.',
-    '  Assumed: S1 leads term 2; S2 and S3 are in term 3.',
+    '  Line 1: “Exercise 3” looks like a heading, so it was skipped.',
+    '  Assumed: S1 is the leader of term 2; S2 and S3 are in term 3.',
   ]);
 });
 
@@ -55,7 +58,7 @@ test('ask says which step it judges', async () => {
   const text = `${TABLE}> One\nelect S3\n> Two\nwrite at S3`;
   const electable = async (step: string) =>
     JSON.parse((await runOn(text, 'ask', '--json', '--step', step))[1]).electable;
-  expect(await runOn(text, 'ask')).toEqual([0, expect.stringMatching(/^The table at the start/)]);
+  expect(await runOn(text, 'ask')).toEqual([0, expect.stringMatching(/^The starting table/)]);
   expect([await electable('1'), await electable('last')]).toEqual([
     ['S2', 'S3'],
     ['S1', 'S2', 'S3'],

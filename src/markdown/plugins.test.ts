@@ -55,7 +55,7 @@ test('markdown-it: a tab of VitePress gets its wrapper, and a slide of Slidev a 
 test('a faulty text is reported with its file and line, front matter included', () => {
   const faulty = 'servers 3\ncrash S7';
   expect(() => remarkRaftarium()({ type: 'root', children: [code('raft', faulty)] }, { path: 'a.md' })).toThrow(
-    /^a\.md:9: There is no server “S7”/,
+    /^a\.md:9: There’s no server named “S7”/,
   );
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-markdown-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

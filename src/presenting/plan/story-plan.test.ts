@@ -40,7 +40,7 @@ test('a scenario is a lecture, and each question has a step that answers it', as
   expect(title).toBe('Mine');
   expect(steps.map(({ id, sentence, lines, isQuestion }) => [id, sentence.text, lines, isQuestion])).toEqual([
     ['1', 'Can S1 <b>win</b>?', ['A. Yes', 'B. No'], true],
-    ['2', 'Both refuse.', ['Right answer: B. No'], undefined],
+    ['2', 'Both refuse.', ['Correct answer: B. No'], undefined],
     ['3', 'Did you like it?', ['A. Yes', 'B. No'], true],
     ['3-answer', 'Did you like it?', [], undefined],
   ]);
@@ -88,7 +88,7 @@ test('a wrong option of a turn is named above its harm, and the second case has 
   expect(detours).toMatchObject({ 0: { lines: ['✕ A. Yes'], poll: step?.poll } });
   expect(secondCase).toMatchObject([
     { isQuestion: true, poll: { parts: [{ answer: [0] }] } },
-    { lines: ['Right answer: A. Yes'] },
+    { lines: ['Correct answer: A. Yes'] },
   ]);
   expect(secondCase?.[0]).not.toMatchObject({ poll: { question: step?.poll?.question } });
 });

@@ -4,7 +4,7 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
-import { hasSeveralActions, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
+import { hasSeveralActions, narratesOutcome, refuseLine, suggestionFor } from '../syntax/unknown-lines';
 import {
   commandText,
   findServer,
@@ -79,7 +79,10 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
   );
   if (read.ok) return read.value ?? refuseLine(line);
   // In “S1 restarts and times out”, the problem isn't that no server is named “restarts”.
-  const isProse = read.error.type === 'unknownServer' && (hasSeveralActions(line) || narratesOutcome(line));
+  const isProse =
+    read.error.type === 'unknownServer'
+      ? hasSeveralActions(line) || narratesOutcome(line) || /^(?:does|not|never|is|entry)$/.test(read.error.text)
+      : read.error.type === 'badCommand' && ![null, line].includes(suggestionFor(line));
   return isProse ? refuseLine(line) : refuse(read.error);
 }
 

@@ -80,7 +80,10 @@ export function stepLineOf(typed: string): StepLine | null {
 const NOTE_COMMENT = String.raw`(?:(?<!https?:)//|／／|、、|(?<=\S\s)#(?=\s))[/\s]{0,20}(?:(?:notes?|marking)(?![^\s:：])|备注|评分)`;
 const IN_CAPTION = new RegExp(`\`[^\`]*\`|(${NOTE_COMMENT})`, 'gi');
 /** Outside captions, quotes hold commands and labels, which must stay intact. */
-const IN_OTHER_LINE = new RegExp(String.raw`"(?:[^"\\]|\\.){0,200}"|“[^“”]*”|「[^「」]*」|${IN_CAPTION.source}`, 'gi');
+const IN_OTHER_LINE = new RegExp(
+  String.raw`"(?:[^"\\]|\\.){0,200}"|“[^“”]{0,200}”|「[^「」]{0,200}」|${IN_CAPTION.source}`,
+  'gi',
+);
 
 /** Removes a `// note …` or `// marking …` comment from the end of any line. */
 export function withoutTrailingNote(typed: string): string {

@@ -1,7 +1,7 @@
 /** Other English spellings of lines. They are rewritten to the usual one, as Chinese lines are. */
 
 const WHO = '([^:"|]{1,80}?)';
-const NETWORK = '(?:the |all )?(?:network|(?:network )?(?:partition|split)s?)';
+const NETWORK = '(?:the |all )?(?:network|(?:network )?(?:partition|split|cut)s?)';
 const CRASHES = '(?:crash(?:es)?|dies?|go(?:es)? down)';
 const RESTARTS = '(?:restarts?|recovers?|comes? back(?: up| online)?|(?:is|are) restarted)';
 const ARROW_VERB = '(cut|repair|hold|release|drop|duplicate|deliver|copy|delay|loss|duplication)';
@@ -13,13 +13,16 @@ const SPELLINGS = Object.entries({
   // In `write again`, the word is the command.
   '(?!(?:write|read|add) (?:again|once more))((?:[^:"]|"[^"]*")*?(?:[^:"=←\\s-]|"[^"]*")) (?:again|once more|a second time)((?:,| (?:at|by|in|only|until) )[^:"]*?)?':
     '$1$2',
-  [`${WHO} again (times? out|sends? .+|crash(?:es)?|restarts?)`]: '$1 $2',
+  [`${WHO} (?:again|also|then|now) (times? out|sends? .+|crash(?:es)?|restarts?)`]: '$1 $2',
   [`${NETWORK} (?:heals?|healed|ends|recovers|reconnects|comes back|(?:is|are|gets) (?:healed|repaired|restored|fixed|resolved|removed|over|back))`]:
     'heal',
   [`(?:heal|repair|restore|fix|end|reconnect|remove) ${NETWORK}`]: 'heal',
   [`${WHO} ${CRASHES}(?:,? and(?: then)?|,? then|,) (?:immediately )?(?:${RESTARTS}|reboots?)`]: 'crash and restart $1',
   [`${WHO} (?:starts?|begins?|calls?) (?:an|a new|another) election(, .+?)?`]: '$1 times out$2',
   [`${WHO}['’]s (?:election )?time(?:r|out) (?:expires|fires|runs out)(, .+?)?`]: '$1 times out$2',
+  [`${WHO} (${CRASHES}|${RESTARTS}|times? out),? (?:too|as well)`]: '$1 $2',
+  [`${WHO} sends another heartbeat(, .+?)?`]: '$1 sends heartbeats$2',
+  '(?:the )?client retries( at .+?)?': 'retry$1',
   'wait for (\\d.*?)': 'wait $1',
   [`${WHO} ${CRASHES}`]: 'crash $1',
   [`kill ${WHO}`]: 'crash $1',
@@ -29,7 +32,7 @@ const SPELLINGS = Object.entries({
   [`${WHO} (?:(?:is|are) wiped|loses its disk|lose their disks)`]: 'wipe $1',
   [`${WHO} (?:takes?|makes?) a snapshot`]: 'snapshot $1',
   [`${WHO} (?:is|are) isolated`]: 'isolate $1',
-  [`${WHO} rejoins?`]: 'rejoin $1',
+  [`${WHO} rejoins?(?: the (?:cluster|network))?`]: 'rejoin $1',
   'partition ([^:"]+\\|[^:"]+)': 'cut $1',
   '(?:transfer|hand over)(?: (?:the )?leadership)? to (.+)': 'transfer leadership to $1',
   'slow disk (?:at|on|of) (.+)': 'slow disk $1',

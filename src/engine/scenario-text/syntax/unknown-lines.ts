@@ -39,7 +39,7 @@ const REWORDINGS = Object.entries({
   'ONE (?:becomes (?:a )?candidate|campaigns|requests votes|sends requestvotes?)': '$1 times out',
   'ONE (?:requests a vote from|sends (?:a )?requestvote to) ONE': '$1 asks $2 for its vote',
   'ONE sends (?:a )?heartbeats? to MANY': '$1 sends heartbeats, only to $2',
-  'ONE (?:sends its log|(?:replicates|copies|syncs)(?: its log)?) to MANY': 'copy $1 to $2',
+  'ONE (?:sends (?:its log|entries|appendentries)|(?:replicates|copies|syncs)(?: its log)?) to MANY': 'copy $1 to $2',
   'ONE (?:sends|replicates|copies) entry (\\d+) to MANY': 'copy $1 to $3 up to entry $2',
   '(?:replicate|sync) ONE to MANY': 'copy $1 to $2',
   [`${CLIENT}(?:send|write|put|set|propose|submit)s? WRITE (?:to|at|on) ONE`]: 'write $1 at $2',
@@ -113,7 +113,8 @@ function isTypo(word: string, keyword: string): boolean {
   return word.length > 5 || word.length !== keyword.length || [...word].every((letter) => keyword.includes(letter));
 }
 
-function suggestionFor(text: string): string | null {
+export function suggestionFor(text: string): string | null {
+  if (text.length >= LONGEST) return null;
   const [pattern, line] = REWORDINGS.find(([words]) => words.test(text)) ?? [];
   return pattern && line ? text.replace(pattern, line) : (withoutTypo(text) ?? null);
 }
@@ -139,7 +140,7 @@ const OUTCOME_VERBS =
   'vote|grant|den(?:y|ie)|refuse|reject|accept|ack|acknowledge|confirm|ignore|repl(?:y|ie)|respond|answer|receive|hear|learn|notice|see|discover|commit|appl(?:y|ie)|append|store|persist|delete|discard|truncate|overwrite|update|increment|decrement|advance|reset|become|convert|revert|win|redirect';
 const OUTCOME_PHRASES = String.raw`steps? down|catch(?:es)? up|rolls? back|(?:gets?|has|loses?|removes?|drops?|replaces?)\b.* (?:votes?|majority|election|leadership|entry|entries)|sends? (?:an? |its )?(?:ack|reply|response|vote)|(?:is|are|gets?) (?:not |now )?(?:committed|applied|overwritten|rejected|deleted|elected)`;
 const CHINESE_OUTCOMES =
-  '投.{0,2}票|拒绝|同意|接受|确认|忽略|回复|收到|获得|赢得|发现|提交(?!索引)|应用|追加|删除|截断|覆盖|更新|成为|变[为成]|退位|下台|追上';
+  '投.{0,2}票|拒绝|同意|接受|确认|忽略|回复|收到|获得|赢得|发现|提交(?!索引)|应用|追加|删除|移除条目|回滚|截断|覆盖|更新|成为|变[为成]|退位|下台|追上';
 
 /** Strict enough to tell `S2 commits 3` from a row. */
 const SERVER_OUTCOME = new RegExp(`^${SERVERS}(?: (?:${OUTCOME_VERBS})s\\b| ?(?:${CHINESE_OUTCOMES}))`, 'i');
@@ -157,7 +158,7 @@ export const hasSeveralActions = (text: string): boolean =>
   SEVERAL_ACTIONS.test(text.slice(0, LONGEST).split(/until|直到/)[0]);
 
 const UNSAYABLE: Readonly<Record<UnsayableTopic, RegExp>> = {
-  backup: /\b(?:backups?|roll(?:s|ed)? ?back)\b|备份|回滚/i,
+  backup: /\bbackups?\b|^roll ?back\b|备份|^回滚/i,
   corruption: /\b(?:corrupt\w*|byzantine|lies?|forges?|tampers?|bit ?(?:flip|rot))\b|损坏|篡改|伪造|拜占庭|说谎/i,
   fullDisk: /\bdisk\b.*\bfull\b|\b(?:full|fills?)\b.*\bdisk\b|盘.*满/i,
   learner: /\b(?:learner|non-?voter|witness|observer)s?\b|学习者|观察者|见证者/i,
@@ -175,7 +176,7 @@ export function refuseLine(typed: string): never {
     /[.!?。]$/.test(typed) || start.split(' ').length > 7 || /(?:\p{sc=Han}\P{sc=Han}*){13}/u.test(start);
   const topic = (Object.keys(UNSAYABLE) as UnsayableTopic[]).find((one) => UNSAYABLE[one].test(start));
   if (topic !== undefined && !isSentence) refuse({ type: 'unsayable', text, topic });
-  const hint = typed.length > LONGEST ? null : suggestionFor(start);
+  const hint = suggestionFor(start);
   const forms = formsLike(start);
   const isOutcome = hint === null ? forms.length === 0 && ANY_OUTCOME.test(start) : narratesOutcome(start);
   const cause = isOutcome ? 'outcome' : hint === null && hasSeveralActions(start) ? 'severalActions' : undefined;

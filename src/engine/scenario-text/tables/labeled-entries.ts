@@ -12,7 +12,7 @@ const INDEX_FIRST = new RegExp(`^${INDEX}${SEPARATOR}${TERM}(?:${SEPARATOR}(${CO
 const TERM_FIRST = new RegExp(`^(?!t\\d+: ?\\d)${TERM}${SEPARATOR}${INDEX}(?:${SEPARATOR}(${COMMAND}))?$`, 'i');
 
 const BRACKETED = String.raw`[[({<⟨【]([^[\](){}⟨⟩【】>]{4,100})[\])}>⟩】]`;
-const BARE = String.raw`(?<![\p{L}\d_=←])\d+(?:[:@/-](?:term ?|t|任期 ?)\d+(?::${COMMAND})?|\(t\d+\))(?![^\s,|\])/;])`;
+const BARE = String.raw`(?<![\p{L}\d_=←])\d+(?:(?:: ?|[@/-])(?:term ?|t|任期 ?)\d+(?::${COMMAND})?|\(t\d+\))(?![^\s,|\])/;])`;
 /** Matches quotes so that they're skipped, and the separators between servers that share a line. */
 const CANDIDATE = new RegExp(`${QUOTED}|${BARE}|(?=${BRACKETED})[^]|[/;]`, 'giu');
 
@@ -48,7 +48,7 @@ function logsIn(text: string): Entry[][] {
     // In `Server 1:T1 T2`, the first number is part of the name.
     const isName =
       content === undefined &&
-      /^ ?(?:\p{L}{2,} )?$/u.test(text.slice(start, at)) &&
+      !/[:\t[]|\S ?\||(?:\d|\)|^ ?\p{L})[ ,]+$/u.test(text.slice(start, at)) &&
       !/^[\s,]+\d+[:@/(-]/.test(text.slice(at + typed.length));
     if (entry === null || isName) continue;
     logs[logs.length - 1].push({ ...entry, at, typed });
@@ -82,7 +82,7 @@ export function withoutIndexLabels(
     (first !== (firstIndex ?? 1) && logs.every(({ entries }) => entries.length === 1));
   const text = excerpt(typed);
   // `1:T1 1:T2` can only be two entries from term 1 whose commands are named T1 and T2.
-  if (isDoubtful && logs.every(({ entries }) => entries.every((entry) => /^\d+:t\d+$/i.test(entry.typed))))
+  if (isDoubtful && logs.every(({ entries }) => entries.every((entry) => /^\d+: ?t\d+$/i.test(entry.typed))))
     return { lines, notes: [{ type: 'termAndCommand', line, text }], first: null };
   if (wrong || isMixed) {
     const { source, entries } = wrong ?? logs[0];

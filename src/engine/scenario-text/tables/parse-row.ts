@@ -11,7 +11,7 @@ const WORD = String.raw`[^\s:,|()[\]"/;]+`;
  * “Candidate 1” or “候选人 1” before a colon or a tab. A Chinese colon has no space after it, but in `Leader 1:x=3` and
  * `Leader 1:1 2:1` the number starts the log.
  */
-const NUMBERED_ROLE = String.raw`(?:${ROLE}|追随者|[主从]节点) \d(?=\t| ?(?:\([^)]*\) ?)?:(?:$|[\s[(|-]|(?:t|term ?|任期 ?)?\d+(?!\d| \d+:\d)|空|${ROLE}))`;
+const NUMBERED_ROLE = String.raw`(?:${ROLE}|\p{sc=Han}{1,4}(?:[者人]|节点)|副本) \d(?=\t| ?(?:\([^)]*\) ?)?:(?:$|[\s[(|-]|(?:t|term ?|任期 ?)?\d+(?!\d| \d+:\d)|空|${ROLE}))`;
 /** One word, or two such as "Server 1". "Follower 1 1 2" is one word and a log. */
 const NAME = String.raw`(?:server|node|replica|peer|节点|服务器) [\da-z]\b|${NUMBERED_ROLE}|follower \d(?= ?[:(\t])|(?!(?:${ROLE}) )\p{L}+ \d(?=:(?:\s|$))|${WORD}`;
 const END = String.raw`(?![^\s,|()[\]:])`;

@@ -165,7 +165,7 @@ export function withoutPairs(
     };
   }
   for (const { line, text: row } of rows) {
-    const text = /[[(]\d+: ?\d+[\])]/.exec(row)?.[0];
+    const text = /[[(]\d+: ?(?:\d+|t\d[^\s\])]{0,9})[\])]/i.exec(row)?.[0];
     if (text) return { lines: rows, notes: [{ type: 'termAndCommand', line, text: excerpt(text) }], first: null };
   }
   const withEntries = rows.filter(({ text }) => /[\s([]\d/.test(text));

@@ -6,7 +6,7 @@ export const newVersionTexts: typeof english = {
   later: '暂不',
   notFound: {
     title: '找不到页面',
-    text: '链接可能有误或不完整，也可能需要更新版本的 Raftarium。',
+    text: '链接可能有误或不完整，也可能需要新版 Raftarium。',
     home: '返回首页',
   },
 };
