@@ -28,12 +28,12 @@ test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticke
   await expect(page).toHaveURL(/#puzzle=two-votes&moves=12$/);
   await drag(page, 3, 2, 'S3 starts term 1, and asks S2 for its vote');
   await expect(sentence(page)).toHaveText('S1 and S3 have both won term 1.');
-  await button(page, 'Now by Raft’s rules').click();
+  await button(page, 'Replay with the rule on').click();
   await page.getByRole('button', { name: /^2\. S3 wins/ }).click();
-  await expect(sentence(page)).toHaveText('S3 asks for term 1, but S2 refuses: it has voted for S1.');
+  await expect(sentence(page)).toHaveText('S3 runs in term 1, but S2 votes no because it already voted for S1.');
   await expect(page.getByRole('link', { name: 'See it in the tour' })).toHaveAttribute('href', '#story=tour&cue=votes');
   await button(page, 'Next puzzle').click();
-  await expect(sentence(page)).toContainText('Lose a committed word.');
+  await expect(sentence(page)).toContainText('Lose a committed entry.');
   await page.getByRole('button', { name: /^Puzzles/ }).click();
   await expect(page.getByText('1. Two votes (solved)')).toBeVisible();
 });
@@ -47,7 +47,7 @@ test('the dare ends with her win against Raft, and a search that she can stop @s
   await expect(page).toHaveURL(/#puzzle=forgotten-vote$/);
   await page.goto('./#puzzle=raft');
   await button(page, 'I give up').click();
-  await expect(sentence(page)).toHaveText('S3 asks for term 1, but S1 refuses: it has voted for S1.');
+  await expect(sentence(page)).toHaveText('S3 runs in term 1, but S1 votes no because it already voted for S1.');
   await button(page, 'Next').click();
   await button(page, 'Try every game').click();
   await expect(page.getByRole('row', { name: /^6 moves \d/ })).toBeVisible();
@@ -94,12 +94,12 @@ test('Figure 8 is solved by keys alone @slow', async ({ page }) => {
     await press(new RegExp(`^Let S${from} `));
     await press(new RegExp(`^S${from} .* S2`));
   };
-  await press('Write at S1');
+  await press('Write to S1');
   await talk(3);
-  await press('Write at S3');
+  await press('Write to S3');
   for (const from of [1, 1, 3, 3]) await talk(from);
-  await expect(sentence(page)).toHaveText('“tea” was committed, and is lost.');
-  await expect(button(page, 'Now by Raft’s rules')).toBeFocused();
+  await expect(sentence(page)).toHaveText('“tea” was committed, but now it’s lost.');
+  await expect(button(page, 'Replay with the rule on')).toBeFocused();
 });
 
 test.describe('on a phone in Chinese', () => {
@@ -130,14 +130,16 @@ test('a game opens in the editor, where a move appends its line, and is a puzzle
   await openPage(page, '#puzzle=anybody-leads&moves=w1-12');
   await chooseFromMenu(page, 'More', 'Open in the editor');
   await expect(page.locator('.cm-content')).toContainText('S1 sends heartbeats, only to S2');
-  await expect(page.getByText('does not win by the moves of the board. The puzzle can be won in three')).toBeVisible();
+  await expect(
+    page.getByText('using the moves this board allows. The shortest possible solution takes three'),
+  ).toBeVisible();
   await button(page, 'Next').click();
   await expect(button(page, 'Let S3 ask for a vote')).toBeVisible();
   await drag(page, 3, 2, 'S3 starts term 2, and asks S2 for its vote');
   await expect(page.locator('.cm-content')).toContainText('S3 times out, only to S2');
   await button(page, 'Play the puzzle').click();
   await expect(page).toHaveURL(/#puzzle=own&run=/);
-  await expect(sentence(page)).toContainText('Lose a committed word.');
+  await expect(sentence(page)).toContainText('Lose a committed entry.');
 });
 
 test('a move on a slide answers “what if”, and PageUp leads back @slow', async ({ page }) => {

@@ -49,7 +49,7 @@ test('going back by mouse and keys and acting there keeps both futures exactly',
   await serverLocator(page, 2).click();
   await page.keyboard.press('c');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
-  const notice = page.getByRole('status').filter({ hasText: 'The run now continues differently' });
+  const notice = page.getByRole('status').filter({ hasText: 'The run takes a different path' });
   await expect(notice).toContainText('The earlier one is saved as branch A.');
   await waitForPaint(page);
   const forked = await pageState(page);

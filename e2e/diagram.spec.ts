@@ -27,7 +27,7 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
 
   const chosen = diagram.getByRole('region', { name: 'Selected event' });
   await page.keyboard.press('>');
-  await expect(diagram.getByRole('button', { name: 'What follows' })).toHaveAttribute('aria-pressed', 'true');
+  await expect(diagram.getByRole('button', { name: 'Effects' })).toHaveAttribute('aria-pressed', 'true');
   await expect(chosen).toContainText(/could have influenced \d+ later events/);
 
   await page.keyboard.press('End');
@@ -35,7 +35,7 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
   await list.getByRole('option', { name: 'Third vote arrived: leader' }).click();
   // The list has the focus, because its rows are replaced while scrolling.
   await expect(list).toBeFocused();
-  const causes = chosen.getByRole('list', { name: 'How this came about' });
+  const causes = chosen.getByRole('list', { name: 'What led to this' });
   await expect(causes).toContainText('S3 last heard from S1');
   await expect(causes).toContainText('AppendEntries from S1 to S3 lost at a cut link');
   await causes.getByRole('button', { name: 'lost at a cut link' }).click();

@@ -148,12 +148,12 @@ const BROKEN: readonly (readonly [name: string, text: string | number, sentence:
   [
     'notes.txt',
     'milk, bread',
-    'notes.txt was not opened: it is not a saved run, a link, or a recording with one JSON object per line.',
+    'Couldn’t open notes.txt: it isn’t a saved run, a link, or a recording with one JSON object per line.',
   ],
   [
     'far.json',
     good.replace('"seed":3', '"seed":-3'),
-    'far.json was not opened: it is not valid: seed must be between 0 and 4294967295.',
+    'Couldn’t open far.json: it isn’t valid (seed must be between 0 and 4294967295).',
   ],
   ['next.json', good.replace('"version":1', '"version":99'), 'it was made by a newer version of Raftarium.'],
   [
@@ -161,7 +161,7 @@ const BROKEN: readonly (readonly [name: string, text: string | number, sentence:
     '{"v":"raft-trace/1","kind":"header","nodes":["a","b"]}\n{"t":1,"kind":"recv","node":"c"}',
     'a.trace.jsonl was not opened: line 2, field node should be a node of the header: a, b; it is "c".',
   ],
-  ['huge.json', 24_000_001, 'huge.json was not opened: it is too long to be a run.'],
+  ['huge.json', 24_000_001, 'Couldn’t open huge.json: it’s too long to be a run.'],
 ];
 
 test('a broken file is reported in one sentence, and the open run is kept', async ({ page }) => {

@@ -38,7 +38,7 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   expect(second).not.toBe(first);
   await press(/^Pause/);
   await actOnServer(page, second, 'Isolate');
-  await expect(page.locator('.why__sentence')).toContainText(`S${second} is cut off from a majority`);
+  await expect(page.locator('.why__sentence')).toContainText(`S${second} can’t reach a majority`);
   // The reader's pause has held.
   await press(/^Play/);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
@@ -138,7 +138,7 @@ for (const viewport of [
       const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
       const sentence = page.locator('.why__sentence');
       const write = async (to: number, operation: string) => {
-        await page.getByLabel('Server to ask').selectOption(String(to));
+        await page.getByLabel('Target server').selectOption(String(to));
         await page.getByRole('textbox', { name: 'Operation' }).fill(operation);
         await press('Send');
       };
@@ -158,7 +158,7 @@ for (const viewport of [
       await press('Heal the network');
       await page.locator('#stage').focus();
       await letSecondsPass(page, 4);
-      await expect(sentence).toContainText('Your x←2 is lost, never committed. The client has no answer');
+      await expect(sentence).toContainText('Your write x←2 was lost before it committed');
       await expect(page.locator('.stage-svg')).toContainText(/x←2\s*no\s*answer/);
       await expect(page.locator('[data-cell]', { hasText: 'x←7' })).toHaveCount(5);
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(0);

@@ -37,7 +37,7 @@ test('writes that wait for a leader reach it in the order in which they were sen
   await openAt(page, runWith([200, { type: 'crash', server: 1 }]), 205);
   await page.locator('#stage').press('ArrowRight');
   for (const value of [3, 4, 5]) await send(page, `x←${value}`);
-  await expect(page.getByText('Next in line: x←4, x←5')).toBeVisible();
+  await expect(page.getByText('Queued: x←4, x←5')).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/holds x = 5, log: .*x←3 .*x←4 .*x←5/);
 });
@@ -65,7 +65,7 @@ test('a selection ends with its action', async ({ page }) => {
 test('one drag narrows the timeouts, and is one action; then the votes split', async ({ page }) => {
   await openAt(page, runWith(), 400);
   await page.getByRole('button', { name: 'Timing and loss' }).click();
-  const longest = page.getByRole('slider', { name: 'Longest election timeout' });
+  const longest = page.getByRole('slider', { name: 'Maximum election timeout' });
   const drag = async () => {
     await longest.hover({ position: { x: 230, y: 16 } });
     const { x, y, width } = (await longest.boundingBox()) ?? { x: 0, y: 0, width: 0 };
@@ -95,7 +95,7 @@ test('the client stops asking a server that no longer leads', async ({ page }) =
     [260, { type: 'expireTimer', server: 3 }],
     [500, { type: 'heal' }],
   );
-  const automatic = page.getByLabel('Server to ask').locator('option').first();
+  const automatic = page.getByLabel('Target server').locator('option').first();
   await openAt(page, run, 450);
   await expect(automatic).toHaveText('To S1 again');
   await openAt(page, run, 700);
@@ -113,9 +113,9 @@ test('without the leader’s check, one press and a plain x? both read the old v
   );
   for (const read of [() => page.getByRole('button', { name: 'Read' }).click(), () => send(page, 'x?')]) {
     await openAt(page, run, 700);
-    await page.getByLabel('Server to ask').selectOption('1');
+    await page.getByLabel('Target server').selectOption('1');
     await read();
-    await expect(sentenceOf(page)).toContainText('A stale read: S1 answered x = 2');
+    await expect(sentenceOf(page)).toContainText('stale read. S1 answered x = 2');
   }
 });
 

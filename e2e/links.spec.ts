@@ -69,17 +69,17 @@ const encoded = encodeRun(quietRun());
 
 /** One of each way into the page; `parse-address.test.ts` has the others. */
 const BAD: readonly (readonly [what: string, hash: string, sentence: RegExp])[] = [
-  ['foreign', '#run=<img src=x onerror=alert(1)>', /characters that no link/],
+  ['foreign', '#run=<img src=x onerror=alert(1)>', /invalid characters/],
   ['changed', `#run=${encoded.slice(0, 9)}A${encoded.slice(10)}`, /damaged/],
-  ['a known name that is no scenario', '#scenario=constructor', /scenario in the link does not exist/],
-  ['a time alone', '#t=5', /nothing that can be opened/],
+  ['a known name that is no scenario', '#scenario=constructor', /scenario in this link doesn’t exist/],
+  ['a time alone', '#t=5', /doesn’t contain anything to open/],
 ];
 
 /** One sentence, and a new cluster of five servers that plays. */
 async function expectFresh(page: Page, sentence: RegExp): Promise<void> {
   const notice = page.getByRole('status').filter({ hasText: sentence });
   await expect(notice).toHaveCount(1);
-  await expect(notice).toContainText('Here is a new cluster instead.');
+  await expect(notice).toContainText('Here’s a new cluster instead.');
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(5);
   await expect.poll(() => displayedTime(page)).toBeGreaterThan(0);
 }
@@ -102,7 +102,7 @@ test('an invalid link is explained in one clear sentence, beside a new cluster',
 
 test('an invalid time opens the run at its start', async ({ page }) => {
   await openPage(page, `#run=${encoded}&t=99999999999`);
-  await expect(page.getByRole('status').filter({ hasText: 'time in the link is not valid' })).toHaveCount(1);
+  await expect(page.getByRole('status').filter({ hasText: 'time in this link isn’t valid' })).toHaveCount(1);
   expect(await displayedTime(page)).toBe(0);
 });
 
@@ -161,7 +161,7 @@ test('actions in a run return after another run was opened over it', async ({ pa
   await page.keyboard.press('c');
   await goTo(page, '#scenario=figure-8&t=900');
   await expect(page.getByText(/^Figure 8: can/)).toBeVisible();
-  await expect(page.getByText('Undo returns to the one before.')).toBeVisible();
+  await expect(page.getByText('Use Undo to return to the previous run.')).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, crashed/);
   await expect(page.getByText(/^Figure 8: can/)).toBeHidden();

@@ -23,11 +23,11 @@ test('a server is added, catches up without a vote, and votes', async ({ page })
   await expect(members.getByRole('button', { name: 'S3 votes' })).toHaveAttribute('aria-pressed', 'true');
   await members.getByRole('button', { name: 'Add a voter' }).click();
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/^S4, learner/);
-  await expect(members.getByText('catches up, round 1')).toBeVisible();
+  await expect(members.getByText('catching up, round 1')).toBeVisible();
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/^S4, follower/);
   await expect(members.getByRole('button', { name: 'S4 votes' })).toHaveAttribute('aria-pressed', 'true');
-  await expect(members.getByText('votes now')).toHaveCount(4);
+  await expect(members.getByText('current voter')).toHaveCount(4);
   await expect(members.getByText('S1, S2, S3, and S4: 3 of 4').first()).toBeVisible();
   // The link contains everything.
   const address = page.url();
@@ -63,7 +63,7 @@ test('members change jointly, with majorities of the old and the new configurati
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/old member/);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/new member/);
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('joint with S3 S4 S5');
+  await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('new: S3 S4 S5');
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/^S1, spare/);
   expect(await page.locator('.strip').count()).toBeLessThan(2);
@@ -109,7 +109,7 @@ test('a rule can be switched off and on; the page shows it, and undo reverts it'
   await oneVote.click();
   await expect(warning).toHaveText('1 rule is off');
   await expect(warning).toHaveAttribute('title', /Off: One vote per term\.$/);
-  await rules.getByRole('checkbox', { name: 'Votes are on disk' }).click();
+  await rules.getByRole('checkbox', { name: 'Votes are persisted' }).click();
   await expect(warning).toHaveText('2 rules are off');
   await rules.getByRole('button', { name: 'All rules on' }).click();
   await expect(warning).toHaveCount(0);
@@ -145,7 +145,7 @@ test('a client reads bypassing the log, crashes, and restarts', async ({ page })
   const compose = sheet(page, 'Write or read');
   await compose.getByRole('combobox', { name: 'Operation' }).selectOption({ label: 'Read' });
   await compose.getByText('Consul: stale').click();
-  await compose.getByRole('combobox', { name: 'Server to ask' }).selectOption({ label: 'To S5' });
+  await compose.getByRole('combobox', { name: 'Target server' }).selectOption({ label: 'To S5' });
   await compose.getByRole('button', { name: 'Send' }).click();
   await letSecondsPass(page, 1);
   await compose.getByRole('button', { name: 'Crash this client' }).click();

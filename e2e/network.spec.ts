@@ -62,9 +62,9 @@ test('timing, clock and disk can be changed', async ({ page }) => {
   await page.getByRole('button', { name: 'Timing and loss' }).click();
   await page.getByRole('button', { name: 'Advanced network settings…' }).click();
   const timing = page.getByRole('dialog', { name: 'Advanced network settings' });
-  await timing.getByRole('textbox', { name: 'Heartbeat every' }).fill('400');
+  await timing.getByRole('textbox', { name: 'Heartbeat interval' }).fill('400');
   await expect(timing.getByText('Heartbeats are too far apart')).toBeVisible();
-  await timing.getByRole('textbox', { name: 'Heartbeat every' }).fill('20');
+  await timing.getByRole('textbox', { name: 'Heartbeat interval' }).fill('20');
   await timing.getByRole('button', { name: 'Apply' }).last().click();
   await page.keyboard.press('Escape');
 
@@ -72,7 +72,7 @@ test('timing, clock and disk can be changed', async ({ page }) => {
   await page.keyboard.press(String(leader));
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await inspector.getByRole('button', { name: 'Clock and disk…' }).click();
-  const machine = page.getByRole('dialog', { name: `Clock and disk of S${leader}` });
+  const machine = page.getByRole('dialog', { name: `S${leader}’s clock and disk` });
   await machine.getByRole('textbox', { name: 'Clock speed' }).fill('0.5');
   await machine.getByRole('group', { name: 'Clock', exact: true }).getByRole('button', { name: 'Apply' }).click();
   await machine.getByRole('textbox', { name: 'Fastest disk write' }).fill('30');

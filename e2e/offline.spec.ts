@@ -63,7 +63,7 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Search' }).fill('Share and save');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: 'Address', exact: true })).toHaveValue(/raftarium\.html#run=/);
+  await expect(page.getByRole('textbox', { name: 'URL', exact: true })).toHaveValue(/raftarium\.html#run=/);
   // Pages that exist only on the website are not offered.
   await expect(page.locator('a[href*="#embed"]')).toHaveCount(0);
   await expect(page.getByRole('textbox', { name: 'With a preview' })).toHaveCount(0);

@@ -20,7 +20,7 @@ test.use({ drawers: ['timeline', 'clients'] });
 /** Sends a request with the field below the actions. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {
   const client = page.locator('.composer');
-  await client.getByRole('combobox', { name: 'Server to ask' }).selectOption(`To S${id}`);
+  await client.getByRole('combobox', { name: 'Target server' }).selectOption(`To S${id}`);
   await client.getByRole('textbox', { name: 'Operation' }).fill(operation);
   await client.getByRole('button', { name: 'Send' }).click();
   await expect(client.getByRole('textbox', { name: 'Operation' })).toHaveValue('');
@@ -42,7 +42,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
       .check();
   }
   await expect(dialog).toContainText('Side B has three of five: a majority.');
-  await dialog.getByRole('button', { name: 'Cut', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Partition', exact: true }).click();
   await expect(dialog).toBeHidden();
   const words = page.getByRole('region', { name: 'Text description of the cluster' });
   await expect(words).toContainText('The network is partitioned');

@@ -191,7 +191,7 @@ test('a changed scenario is not shared under its name, and what is shared says w
   await expect(page.getByText('Modified: The coordinator dies')).toBeVisible();
   await runPaletteCommand(page, 'Share and save');
   const panel = page.getByRole('dialog');
-  await expect(panel.getByText('only the branch that is open').first()).toBeVisible();
+  await expect(panel.getByText('only the current branch').first()).toBeVisible();
   await expect(panel.getByRole('textbox', { name: 'Markdown' })).toHaveValue(
     /^\[Two-phase commit · Modified: The coordinator dies/,
   );
@@ -203,7 +203,7 @@ test('a picture says which rule is off, and which promise is broken', async ({ p
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'SVG', exact: true }).click();
   const picture = readFileSync(await (await saved).path(), 'utf8').replace(/(<[^>]*>|\s)+/g, ' ');
-  expect(picture).toContain('Switched off here: “Keep your promise while you wait”');
+  expect(picture).toContain('Turned off in this run: “Keep your promise while you wait”');
   expect(picture).toContain('Agreement is broken');
 });
 
@@ -233,7 +233,7 @@ test('the button of a task follows the selection while playback rests', async ({
   await openPage(page, '#protocol=two-phase-commit&scenario=slowest-disk');
   await page.getByRole('button', { name: /^S5,/ }).click();
   await page.locator('.moment').getByRole('button', { name: 'Clock and disk' }).click();
-  await expect(page.getByRole('dialog', { name: 'Clock and disk of S5' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'S5’s clock and disk' })).toBeVisible();
 });
 
 test('the page says that a promise is broken, also in the branch beside it', async ({ page }) => {

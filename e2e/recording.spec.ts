@@ -83,7 +83,7 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
 
   await give('mine.jsonl', TWO_LEADERS);
   await expect(page.getByText('Recording: mine.jsonl')).toBeVisible();
-  await expect(page.getByText('Election Safety is broken: S1 and S3 were both elected in term 1.')).toBeVisible();
+  await expect(page.getByText('Election Safety was violated: S1 and S3 were both elected in term 1.')).toBeVisible();
   await expect(page.getByRole('region', { name: 'What went wrong' })).toContainText('S2 voted for S1 and for S3');
   expect(await displayedTime(page)).toBe(100);
   await page.getByRole('button', { name: 'Show the proof' }).click();
@@ -96,7 +96,7 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
   await expect(page.getByRole('button', { name: 'Partition the network' })).toHaveCount(0);
   await page.keyboard.press('2');
   await page.keyboard.press('c');
-  await expect(page.getByText('This is a recording: you can watch it')).toBeVisible();
+  await expect(page.getByText('This is a recording, so you can watch it')).toBeVisible();
   await page.keyboard.press('End');
   await expect.poll(() => displayedTime(page)).toBe(200);
   await page.keyboard.press('ArrowRight');

@@ -131,7 +131,7 @@ test.describe('with reduced motion', () => {
   test('nothing plays by itself, and playback moves from event to event', async ({ page }) => {
     await page.addInitScript(countWork);
     await openPage(page, '#seed=3&servers=5');
-    const notice = page.getByRole('status').filter({ hasText: 'asks for reduced motion' });
+    const notice = page.getByRole('status').filter({ hasText: 'set to reduce motion' });
     await expect(notice).toBeVisible();
     await expectRest(page);
     expect(await displayedTime(page)).toBe(0);

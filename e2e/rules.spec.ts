@@ -40,13 +40,13 @@ test('the cost of a liveness rule is measured on request', async ({ page }) => {
   await openAt(page, quietRun(3, 5), 900);
   await runPaletteCommand(page, 'Rules');
   const rules = page.getByRole('dialog', { name: 'Rules' });
-  const cost = rules.getByRole('button', { name: /^Measure what it costs/ });
+  const cost = rules.getByRole('button', { name: /^Measure the impact/ });
   await expect(cost).toHaveCount(6);
   await cost.and(rules.getByRole('button', { name: /Stay until the removal is committed$/ })).click();
   await expect(
-    rules.getByText(/^Without a leader: \d+\sms with the rule, more than a minute without\.$/),
+    rules.getByText(/^Time without a leader: \d+\sms with the rule, more than a minute without\.$/),
   ).toBeVisible();
-  await expect(rules.getByText('Measured here, medians of 20 runs each way.')).toBeVisible();
+  await expect(rules.getByText('Each number is the median of 20 runs, measured in your browser.')).toBeVisible();
   await expect(cost).toHaveCount(5);
   // Links that the panel has scrolled away look like hidden skip links.
   expect(await accessibilityViolations(page, { except: ['skip-link'] })).toEqual([]);
@@ -58,17 +58,17 @@ test('with a rule off, a search finds a violation, and the cluster plays into it
   await page.keyboard.press('Shift+B');
   const rules = page.getByRole('dialog', { name: 'Rules' });
   await rules.getByRole('button', { name: 'Find what breaks' }).click();
-  await expect(rules.getByText('Switch off at least one rule first.')).toBeVisible();
+  await expect(rules.getByText('Turn off at least one rule first.')).toBeVisible();
 
   await rules.getByRole('checkbox', { name: 'One vote per term' }).click();
   await rules.getByRole('button', { name: 'Find what breaks' }).click();
-  await expect(rules.getByText(/^Election Safety is broken: S\d and S\d were both elected/)).toBeVisible();
-  await expect(rules.getByText(/^The search made a run with \d+ actions?\./)).toBeVisible();
+  await expect(rules.getByText(/^Election Safety was violated: S\d and S\d were both elected/)).toBeVisible();
+  await expect(rules.getByText(/^The search found a run with \d+ actions? that violates/)).toBeVisible();
   await rules.getByRole('button', { name: 'Show this run' }).click();
   await expect(rules).toBeHidden();
 
   // It plays from before the first action, and stops where the promise breaks.
-  const broken = page.locator('.sandbox__words').getByText(/^Election Safety is broken/);
+  const broken = page.locator('.sandbox__words').getByText(/^Election Safety was violated/);
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect(broken).toBeHidden();
   await expect(broken).toBeVisible({ timeout: 30_000 });
@@ -86,7 +86,7 @@ test('a search that finds nothing can be paused, resumed and cancelled', async (
   await openAt(page, quietRun(), 400);
   await runPaletteCommand(page, 'Break Raft');
   const rules = page.getByRole('dialog', { name: 'Rules' });
-  await rules.getByRole('checkbox', { name: /^Returning servers do not disrupt/ }).click();
+  await rules.getByRole('checkbox', { name: /^Returning servers don’t disrupt/ }).click();
   await rules.getByLabel(/^Seed/).fill('4294967296');
   await expect(rules.getByText(/The seed must be a whole number/)).toBeVisible();
   await expect(rules.getByRole('button', { name: 'Find what breaks' })).toBeDisabled();
@@ -95,7 +95,7 @@ test('a search that finds nothing can be paused, resumed and cancelled', async (
 
   const tried = async () =>
     Number(
-      /^([\d,]+) of at most/.exec((await rules.getByText(/ tried, /).textContent()) ?? '')?.[1].replaceAll(',', ''),
+      /^Tried ([\d,]+) of up to/.exec((await rules.getByText(/ tried, /).textContent()) ?? '')?.[1].replaceAll(',', ''),
     );
   await expect.poll(tried).toBeGreaterThan(500);
   await rules.getByRole('button', { name: 'Pause' }).click();

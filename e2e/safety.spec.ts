@@ -27,20 +27,20 @@ test('a violation stops playback; the panel proves it, and each step leads to it
   await expect(page.getByRole('dialog', { name: 'Rules' })).toBeVisible();
   await page.keyboard.press('Shift+S');
   const board = page.getByRole('dialog', { name: 'Safety checks' });
-  await expect(board.getByText('Each server votes for one candidate per term (§5.2).')).toBeVisible();
+  await expect(board.getByText('Each server votes for at most one candidate per term (§5.2).')).toBeVisible();
   await expect(board.getByText('0 candidacies, 0 leaders')).toBeVisible();
   await page.keyboard.press('Escape');
 
   await playAtRealSpeed(page);
   await page.keyboard.press('k');
-  const notice = page.getByText(/^Election Safety is broken: S\d and S\d were both elected in term 1\.$/);
+  const notice = page.getByText(/^Election Safety was violated: S\d and S\d were both elected in term 1\.$/);
   await expect(notice).toBeVisible();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect.poll(() => timeInAddress(page)).toBe(broken.at / 1000);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 
   await page.getByRole('button', { name: 'Show the proof' }).click();
-  await expect(board.getByText(/^broken at \d+/)).toHaveCount(1);
+  await expect(board.getByText(/^violated at \d+/)).toHaveCount(1);
   await expect(board.getByText('2 candidacies, 2 leaders')).toBeVisible();
   const parts = board.getByRole('list', { name: 'Proof' }).getByRole('button');
   await expect(parts).toHaveCount(broken.proof.length);
@@ -48,9 +48,9 @@ test('a violation stops playback; the panel proves it, and each step leads to it
     await parts.nth(i).click();
     await expect.poll(() => timeInAddress(page)).toBe(at / 1000);
     // Before the violation the property holds, but the link to the proof remains.
-    await expect(board.getByText(/^broken at \d+/)).toHaveCount(at < broken.at ? 0 : 1);
+    await expect(board.getByText(/^violated at \d+/)).toHaveCount(at < broken.at ? 0 : 1);
   }
-  await expect(page.getByRole('img', { name: /^Proof that a property is broken: / })).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Proof that a property was violated: / })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
 });
 
@@ -61,7 +61,7 @@ test('without the fault nothing stops and all properties hold', async ({ page })
   await page.keyboard.press('Shift+S');
   const board = page.getByRole('dialog', { name: 'Safety checks' });
   await expect(board.getByText('holds')).toHaveCount(6);
-  await expect(board.getByText(/^broken at/)).toHaveCount(0);
+  await expect(board.getByText(/^violated at/)).toHaveCount(0);
 });
 
 test('the clients’ history can be explored by keyboard', async ({ page }) => {

@@ -45,7 +45,7 @@ test('steps, breakpoints and a loop by keyboard', async ({ page }) => {
   await test.step('playback stops on a condition, explains it, and remembers it', async () => {
     await page.keyboard.press('Shift+p');
     const panel = page.getByRole('dialog', { name: 'Stepping and breakpoints' });
-    await panel.getByRole('button', { name: 'Your own condition' }).click();
+    await panel.getByRole('button', { name: 'Custom condition' }).click();
     await panel.getByLabel('What', { exact: true }).selectOption({ label: 'has a commitIndex' });
     await panel.getByLabel('Number', { exact: true }).fill('4');
     await expect(panel.getByText('commitIndex of any server ≥ 4')).toBeVisible();
@@ -60,7 +60,7 @@ test('steps, breakpoints and a loop by keyboard', async ({ page }) => {
     });
     await page.reload();
     await expect(page.getByText('Stops when commitIndex of any server ≥ 4')).toBeVisible();
-    await page.getByRole('button', { name: 'Clear the stops' }).click();
+    await page.getByRole('button', { name: 'Clear breakpoints' }).click();
   });
 
   await test.step('a part of the run repeats', async () => {
@@ -84,7 +84,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await openPage(page, '#scenario=figure-8&t=600');
   await runPaletteCommand(page, 'Branches');
   const panel = page.getByRole('dialog', { name: 'Branches' });
-  await panel.getByRole('combobox', { name: 'Rule' }).selectOption('Counting cannot commit old entries');
+  await panel.getByRole('combobox', { name: 'Rule' }).selectOption('Count replicas only in the current term');
   await panel.getByRole('button', { name: 'Show side by side' }).click();
   const both = page.getByRole('region', { name: 'Two branches side by side' });
   await expect(both).toContainText('First difference at 52 ms');
@@ -95,7 +95,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await both.getByRole('button', { name: 'Go there' }).click();
   await expect(both).toContainText('S1 differs now.');
   await page.keyboard.press('ArrowLeft');
-  await expect(both).toContainText('Each server is the same in both now.');
+  await expect(both).toContainText('Right now, every server is in the same state in both runs.');
   const server = both.getByRole('region', { name: 'Branch A' }).getByRole('button', { name: /^S3, / }).first();
   await server.click();
   await page.getByRole('menuitem', { name: 'Inspector' }).click();
@@ -105,7 +105,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await page.getByRole('menuitem', { name: 'Crash' }).click();
   await expect(both).toContainText('Branch A: S3 crashed');
   await page.keyboard.press('Control+z');
-  await both.getByRole('button', { name: 'Act here' }).click();
+  await both.getByRole('button', { name: 'Control this run' }).click();
   await expect(both.getByRole('heading')).toHaveText(['Branch A', /^Without/]);
   await expect(page.getByRole('status').filter({ hasText: 'Now open: Without “' })).toBeVisible();
   await expect(both.getByRole('region', { name: /^Without/ })).toHaveClass(/is-on-stage/);
@@ -141,7 +141,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   await expect.poll(() => timeInAddress(page)).toBe(700);
   await runPaletteCommand(page, 'Share and save');
   const panel = page.getByRole('dialog', { name: 'Share and save' });
-  await panel.getByLabel('Format').selectOption({ label: 'HTML frame' });
+  await panel.getByLabel('Format').selectOption({ label: 'HTML iframe' });
   await panel.getByRole('button', { name: 'Copy', exact: true }).click();
   await expect(panel.getByRole('button', { name: 'Copied', exact: true })).toBeVisible();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
@@ -156,7 +156,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   expect(plain).toContain('>Leader<');
   expect(plain).not.toMatch(/at 700|127\.0\.0\.1/);
   expect((await saved('PNG')).readUInt32BE(16)).toBe(2 * Number(/width="(\d+)"/.exec(plain)?.[1]));
-  await panel.getByLabel('With title, sentence and link').check();
+  await panel.getByLabel('Include title, caption, and link').check();
   const text = String(await saved('SVG'));
   expect(text).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" width="960"/);
   expect(text).not.toMatch(/class=|style=|var\(--|url\(|href=/);

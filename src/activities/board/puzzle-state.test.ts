@@ -48,9 +48,9 @@ describe('the hints', () => {
     const none = { type: 'none', covered: 6, back: 1 } as const;
     for (let i = 0; i < 3; i++) ask();
     expect([answer(null), ask(), answer(none)]).toEqual([
-      'The search could not be loaded.',
+      'Couldn’t load the solver.',
       'Searching…',
-      'From here, there is no win within six moves.',
+      'From here, you can’t win within six moves.',
     ]);
     act({ type: 'back', moves: 1 });
     act({ type: 'advice', game, advice: none });
@@ -63,17 +63,17 @@ test('the preview names the term, also between two taps', () => {
   const { hosts } = positionOf(puzzle, play(puzzle, '12-32-c2'));
   const preview = (from: number, to: number | null) => gestureInWords({ from, to }, hosts, texts);
   expect([preview(3, null), preview(3, 2), preview(3, 1), preview(2, null)]).toEqual([
-    'S3 can still ask S1 in term 1. Asking another starts term 2.',
+    'S3 can still ask S1 in term 1. Asking any other server starts term 2.',
     'S3 starts term 2, and asks S2 for its vote',
     'S3 also asks S1 for its vote in term 1',
-    'S2 starts term 2. Whom does it ask for a vote?',
+    'S2 starts term 2. Which server should it ask for a vote?',
   ]);
 });
 
 test.each([
   ['forgotten-vote', '12-32-c1-31', true, 4, 'S3 asks for term 1, but S1 refuses: it has voted for S1.'],
   ['two-votes', '', false, 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
-  ['wiped-disk', 'w1-13-d3-23', true, 4, '“tea” was committed, and is lost.'],
+  ['wiped-disk', 'w1-13-d3-23', true, 4, '“tea” was committed, but now it’s lost.'],
 ] as const)('against real Raft, %s with the moves "%s" plays to its end', (id, moves, isOwn, count, end) => {
   const replayed = againstRaft(puzzleIn(en[id]), parseMoves(moves));
   const { state } = replayed;

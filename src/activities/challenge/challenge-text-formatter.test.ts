@@ -20,11 +20,11 @@ test.each([
 
 test.each([
   ['silent-leader', 1, /no empty entry here\.$/],
-  ['silent-leader', 2, /then one does\.$/],
+  ['silent-leader', 2, /ms later\.$/],
   ['everybody-off', 2, /no empty entry here\.$/],
-  ['stale-read', 4, /ignores candidates\.$/],
+  ['stale-read', 4, /hear a leader\.$/],
   ['near-tie', 1, /Chance has a say/],
-  ['deposed-leader', 1, /2 of the others will have confirmed/],
+  ['deposed-leader', 1, /from 2 of the other servers/],
 ])('%s.%i states what the answer depends on', async (id, variant, stated) => {
   const [entry] = CHALLENGES.filter((one) => one.id === id);
   const situation = challengeInstanceOf(await entry.load(), variant);

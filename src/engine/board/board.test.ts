@@ -48,46 +48,54 @@ const stateOf = ({ hosts }: Position) =>
 const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, instead?: string]>> = {
   'two-votes': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
   'anybody-leads': [
-    '“tea” was committed, and is lost.',
+    '“tea” was committed, but now it’s lost.',
     3,
     'S3 asks for term 2, but S2 refuses: its own log is longer.',
   ],
   half: [
-    '“tea” was committed, and is lost.',
+    '“tea” was committed, but now it’s lost.',
     2,
     'S1 copies “tea” to S2. Confirmed in this term: two of four, no majority.',
   ],
   'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
-  'old-leader': ['“tea” was committed, and is lost.', 3, 'S3 refuses S1, and tells it of term 2: S1 steps down.'],
+  'old-leader': [
+    '“tea” was committed, but now it’s lost.',
+    3,
+    'S3 rejects the request from S1 and reports term 2, so S1 steps down.',
+  ],
   'last-term-only': [
-    '“tea” was committed, and is lost.',
+    '“tea” was committed, but now it’s lost.',
     3,
     'S3 asks for term 2, but S2 refuses: its own log is longer.',
   ],
-  'wiped-disk': ['“tea” was committed, and is lost.'],
+  'wiped-disk': ['“tea” was committed, but now it’s lost.'],
   'stale-read': [
-    'The client read “milk”, although a newer word was committed.',
+    'The client read “milk”, even though a newer value was already committed.',
     4,
-    'S1 answers no read before a majority confirms that it leads.',
+    'S1 can’t answer until a majority confirms that it’s still the leader.',
   ],
-  'forgotten-term': ['“tea” was committed, and is lost.', 3, 'S3 refuses S1, and tells it of term 2: S1 steps down.'],
+  'forgotten-term': [
+    '“tea” was committed, but now it’s lost.',
+    3,
+    'S3 rejects the request from S1 and reports term 2, so S1 steps down.',
+  ],
   'just-append': [
     'As entry 1, S1 has applied “tea”, but S3 has applied “jam”.',
     6,
     'S2 copies “tea” and “jam” to S3 and commits “jam”.',
   ],
   longest: [
-    '“jam” was committed, and is lost.',
+    '“jam” was committed, but now it’s lost.',
     6,
     'S1 asks for term 3, but S2 refuses: its own last entry has a later term.',
   ],
   'figure-8': [
-    '“tea” was committed, and is lost.',
+    '“tea” was committed, but now it’s lost.',
     5,
     'S1 wins term 3 with S2’s vote and copies “tea” to S2. It waits: an entry of an older term is not committed by counting copies.',
   ],
   'figure-8-five': [
-    '“tea” was committed, and is lost.',
+    '“tea” was committed, but now it’s lost.',
     8,
     'S1 copies “tea” to S2. It waits: an entry of an older term is not committed by counting copies.',
   ],
@@ -135,9 +143,9 @@ test('Figure 8 is told in words that one could hand in', () => {
     'S1 takes “tea”.',
     'S3 wins term 2 with S2’s vote.',
     'S3 takes “jam”.',
-    'S2 refuses S1, and tells it of term 2: S1 steps down.',
+    'S2 rejects the request from S1 and reports term 2, so S1 steps down.',
     'S1 wins term 3 with S2’s vote, copies “tea” to S2 and commits it.',
-    'S2 refuses S3, and tells it of term 3: S3 steps down.',
+    'S2 rejects the request from S3 and reports term 3, so S3 steps down.',
     'S3 wins term 4 with S2’s vote, copies “jam” to S2 in place of “tea” and commits it.',
   ]);
 });
@@ -146,7 +154,7 @@ test('another solution counts, and the rule stops it for its own reason', () => 
   const puzzle = puzzleIn(en['stale-read']);
   const game = play(puzzle, 'w1-12-23-r2');
   expect(winOf(puzzle, game)?.property).toBe('linearizability');
-  expect(told(byRaftsRules(puzzle, game)?.game ?? []).at(-1)).toMatch(/committed an entry of its own term/);
+  expect(told(byRaftsRules(puzzle, game)?.game ?? []).at(-1)).toMatch(/commits an entry from its own term/);
 });
 
 test('a win names the word that she saw go, and the word with which the board plays on', () => {

@@ -9,6 +9,6 @@ test('the board counts each vote once, and only the copies that were confirmed t
   const said = replay(puzzle, puzzle.solution ?? []).map(({ outcome }) => moveTexts.outcome(outcome));
   const counts = said.flatMap((sentence) => /That makes .*|Confirmed .*/.exec(sentence)?.[0] ?? []);
   expect(new Set(counts)).toEqual(
-    new Set(['That makes 2 of the 3 votes it needs.', 'Confirmed in this term: two of five, no majority.']),
+    new Set(['That makes 2 of the 3 votes it needs.', 'This term’s count is two of five, which isn’t a majority.']),
   );
 });

@@ -51,7 +51,7 @@ describe('a server that loses its disk', () => {
       ({ run, end }) => findViolations(run, end)[0],
     );
     expect(kept.proof.map(({ role }) => role)).toEqual(['committed', 'wiped', 'electedWithout']);
-    expect(violationSentence(kept, texts)).toMatch(/^Leader Completeness.* S3 lost its disk. No rule is at fault/);
+    expect(violationSentence(kept, texts)).toMatch(/^Leader Completeness.* S3 lost its disk. No rule prevents this/);
     expect(violationSentence(broken, texts)).not.toContain('No rule');
   });
 

@@ -154,8 +154,8 @@ describe('a lecture with a name', () => {
       steps: [{ type: 'challenge', challenge: 'who-waits', variant: 1 }],
     });
     const [question, answer] = steps;
-    expect(question.lines).toEqual(['How many are still waiting a second from now? 0 · 1 · 2 · 3 · 4']);
-    expect(answer.lines).toEqual(['How many are still waiting a second from now? 0']);
+    expect(question.lines).toEqual(['How many servers are still waiting a second from now? 0 · 1 · 2 · 3 · 4']);
+    expect(answer.lines).toEqual(['How many servers are still waiting a second from now? 0']);
     expect(answer.run).toBe(question.run);
     expect(answer.time).toBeGreaterThan(question.time);
   });

@@ -7,7 +7,7 @@ import { loadLecturePlan } from './load-plan';
 test.each([
   ['two-phase-commit/giving-up', 'Agreement is broken: two servers have decided differently.'],
   ['zab/nothing-cut', 'Total order is broken'],
-  ['figure-8-unsafe', 'Leader Completeness is broken'],
+  ['figure-8-unsafe', 'Leader Completeness was violated'],
 ])('the lecture of %s stops where a promise breaks, and says so', async (id, says) => {
   const run = resolveScenarioByName(id)?.run;
   const source = { type: 'own', run: run ? encodeAnyRun(run) : '' } as const;

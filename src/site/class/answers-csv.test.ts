@@ -11,7 +11,7 @@ test('answers are saved with their words, and whether they are right', async () 
   const rows = ['question,round,phone,answer', 'first-candidate.1,1,7,3|1', 's4-grantvote-158.1,1,2,1', ''];
   const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en') };
   const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
-  const question = '"The leader, S3, has just crashed. The others’ timers are running."';
+  const question = '"The leader, S3, has just crashed. The followers’ election timers are counting down."';
   expect(table.slice(1).split('\r\n')).toEqual([
     'Question,Vote,Phone,Part,Answer,Right',
     `${question},1,7,Who becomes a candidate first,S4,no`,

@@ -61,8 +61,8 @@ test('where one value is chosen once, the load of clients leads to a cluster tha
   store.openRun({ ...run, config: { ...run.config, options } }, 0);
   store.act({ type: 'setClients', interval: 100_000 });
   store.showPanel('timing');
-  await vi.waitFor(() => expect(host.textContent).toContain('refuses every write after that'), 20_000);
-  [...host.querySelectorAll('button')].find(({ textContent }) => textContent.includes('many values'))?.click();
+  await vi.waitFor(() => expect(host.textContent).toContain('rejects every write after that'), 20_000);
+  [...host.querySelectorAll('button')].find(({ textContent }) => textContent.includes('multiple values'))?.click();
   await vi.waitFor(() => expect(host.textContent).not.toContain('refuses'));
   expect(store.getState().session.run).toMatchObject({
     protocol: 'paxos',

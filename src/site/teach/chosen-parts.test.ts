@@ -101,7 +101,7 @@ test('a puzzle follows the part that teaches it, and each of its slides has its 
     links: await importLinkCodec(),
   });
   expect(steps.flatMap(({ task }) => task?.text ?? [])).toEqual(
-    Array(2).fill(expect.stringContaining('Make two leaders')),
+    Array(2).fill(expect.stringContaining('Elect two leaders')),
   );
 });
 

@@ -73,14 +73,14 @@ test('an election, a write and a crash are told as they go on', () => {
   expect(typesOf(trace, 0, 1500).join(' ')).toBe(
     'leaderless election elected heartbeats sending copying committed heartbeats leaderless election elected away',
   );
-  expect(said(trace, 250)).toBe('S1 leads. Its heartbeats travel as dots, and refill the others’ timers.');
+  expect(said(trace, 250)).toBe('S1 is the leader. Its heartbeats (the dots) reset the followers’ timers.');
   expect(said(trace, 650)).toMatch(/^S1 is down\. Without its heartbeats/);
 });
 
 test('a restarted follower catches up', () => {
   const trace = traceOf(crash(200, 3), write(300, 1), [600, { type: 'restart', server: 3 }]);
   expect(typesOf(trace, 590, 1200)).toEqual(['away', 'catchingUp', 'caughtUp', 'heartbeats']);
-  expect(said(trace, 601)).toBe('S3 is back, but behind. S1 sends what is missing.');
+  expect(said(trace, 601)).toBe('S3 is back and catching up. S1 sends the missing entries.');
 });
 
 test('only a server that had crashed is back after a restart', () => {
@@ -92,7 +92,7 @@ test('only a server that had crashed is back after a restart', () => {
 
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
   const trace = traceOf(...CUT, [5000, { type: 'heal' }]);
-  expect(said(trace, 210)).toMatch(/^S1 is cut off from a majority/);
+  expect(said(trace, 210)).toMatch(/^S1 can’t reach a majority/);
   for (const at of [350, 4999]) expect(said(trace, at)).toMatch(/^Two leaders, S1 and S3\..* Only S3 can commit/);
   expect(said(trace, 350, zh)).toContain('只有 S3 能提交');
   expect(typesOf(trace, 4990, 5500)).toEqual(expect.arrayContaining(['deposed', 'heartbeats']));
@@ -102,9 +102,9 @@ test('a write that was sent once stays lost, until the reader sends it again', (
   const demo: Step[] = [...CUT, once(400, '2', 1), once(600, '7', 3), [800, { type: 'heal' }]];
   const valuesOf = (trace: Trace) => frameAt(trace, 6 * SECOND).servers.map(({ values }) => values.get('x'));
   const trace = traceOf(...demo);
-  expect(said(trace, 450)).toMatch(/^x←2 stays dashed: S1 cannot reach a majority/);
+  expect(said(trace, 450)).toMatch(/^x←2 stays uncommitted because S1 can’t reach a majority/);
   expect(valuesOf(trace)).toEqual(Array(5).fill('7'));
-  expect(said(trace, 1200)).toMatch(/^Your x←2 is lost, never committed. The client has no answer, and cannot know/);
+  expect(said(trace, 1200)).toMatch(/^Your write x←2 was lost before it committed, but the client has no way to know/);
   const lost = situationAt(trace, frameAt(trace, 1200 * MILLISECOND));
   assert(lost.type === 'lostWrite' && lost.remedy !== undefined, 'it offers to send it again');
   expect(valuesOf(traceOf(...demo, [1200, lost.remedy]))).toEqual(Array(5).fill('2'));
@@ -132,17 +132,19 @@ test('with a rule off there is a sentence, and it names the harm', () => {
     [601, { type: 'expireTimer', server: 3 }],
   );
   expect(said(trace, 400)).toBe('S1 has committed x←8.');
-  expect(said(trace, 700)).toBe('x←8 was committed, yet S3 leads without it.');
+  expect(said(trace, 700)).toBe('x←8 was committed, but S3 became the leader without it.');
 });
 
 test('too few servers are told from too few links', () => {
   expect(said(traceOf(crash(200, 1), crash(201, 2)), 320)).toMatch(/^S1 is down/);
   expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five are down/);
-  expect(said(traceOf(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(/^Nobody reaches/);
+  expect(said(traceOf(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(
+    /^No server can reach/,
+  );
 });
 
 test('a split vote is named, also behind a cut, and so is its end', () => {
-  expect(said(traceOf([200, { type: 'alignTimers' }]), 260)).toMatch(/^A split vote: nobody gets a majority in term 2/);
+  expect(said(traceOf([200, { type: 'alignTimers' }]), 260)).toMatch(/^The vote is split.* in term 2/);
   const trace = traceOf(CUT[0], [260, { type: 'alignTimers' }]);
   expect(typesOf(trace, 250, 1500).slice(0, 3)).toEqual(['leaderCutOff', 'splitVote', 'election']);
   const times = Array.from({ length: 100 }, (_, i) => 300 + 5 * i);
@@ -157,14 +159,14 @@ test('candidates in a minority are no split vote', () => {
 test('a write is lost once it is overwritten, and not before', () => {
   const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatch(/^Two leaders/);
-  expect(said(trace, 9300)).toMatch(/^Your x←8 is lost, never committed\..* S3 overwrote it\./);
+  expect(said(trace, 9300)).toMatch(/^Your write x←8 was lost before it committed.* S3 overwrote it\./);
   expect(said(trace, 11_999)).toMatch(/^S3 leads/);
   expect(said(trace, 12_100)).toMatch(/^S5 is down/);
 });
 
 test('a write that its client has sent again names its new entry', () => {
   const trace = traceOf(...CUT, write(400, 1), [500, { type: 'heal' }]);
-  expect(said(trace, 900)).toBe('S3 overwrote x←8. Sent again, it became entry 3.');
+  expect(said(trace, 900)).toBe('S3 overwrote x←8. The client retried, and it became entry 3.');
 });
 
 test('a lost message is named with its sender and its receiver', () => {
@@ -180,15 +182,19 @@ test('a sixth server waits, joins and has joined', () => {
     [200, { type: 'addServer' }],
     [300, { type: 'changeMembers', server: 1, voters, joint: false }],
   );
-  expect(said(trace, 250)).toMatch(/^S6 is no member yet/);
+  expect(said(trace, 250)).toMatch(/^S6 isn’t a member yet/);
   expect(said(trace, 310)).toMatch(/^S6 is joining/);
   expect(said(trace, 600)).toBe('S6 has joined. A majority is now four of six.');
 });
 
 test.each([
-  ['AQDQUqjHG_qB4H5H', 6000, /^S5 was removed, but does not know.*Sticky leader/],
+  ['AQDQUqjHG_qB4H5H', 6000, /^S5 doesn’t know it was removed.*Sticky leader/],
   ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, /^S2 hears nobody.*PreVote/],
-  ['Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw', 3075, /^S1 cannot win term 2: its log is behind. So S2, S4, and S5/],
+  [
+    'Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw',
+    3075,
+    /^S1 can’t win term 2 because its log is behind. S2, S4, and S5/,
+  ],
   ['AUBWUHSCjFG_FMf8AFBQ', 1771, /^After the split vote, S4 .* in term 3\./],
   // Neither a waiting client, an earlier write nor a setting hides what has become of the leader.
   ['Acm04_1QUutoChfgAN3e', 325, /^S1 is down/],
@@ -207,7 +213,7 @@ test('a removed server is named with the leader that it deposed, and never with 
   const trace = traceOf([300, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4], joint: false }]);
   const times = Array.from({ length: 200 }, (_, i) => 400 + 10 * i);
   expect(times.map((at) => said(trace, at))).toContainEqual(
-    expect.stringMatching(/^S5 was removed.* has deposed S1\./),
+    expect.stringMatching(/^S5 doesn’t know it was removed.* forced S1 to step down\./),
   );
   for (const frame of times.map((at) => frameAt(trace, at * MILLISECOND))) {
     const situation = situationAt(trace, frame);
@@ -243,7 +249,7 @@ test('a read gets its answer, and a stale one is named', () => {
     { type: 'clientRequest', client: 1, operation: { type: 'read', key: 'x', mode: 'stale' }, to },
   ];
   const steps = [once(100, '2', 1), ...CUT, once(400, '7', 3)];
-  expect(said(traceOf(...steps, read(1)), 760)).toMatch(/^A stale read: S1 answered x = 2, but 7 was already/);
+  expect(said(traceOf(...steps, read(1)), 760)).toMatch(/stale read. S1 answered x = 2, but 7 was already/);
   expect(said(traceOf(...steps, read(3)), 760)).toMatch(/^S3 answered x = 7/);
 });
 
@@ -260,7 +266,7 @@ test('an entry on a majority that was never committed is named when a leader wit
     'S1: 1 | 2, down / S2: 1 | 2 / S3: 1 | 2 / S4: 1 | / S5: 1 | 3\nelect S5',
   ).scenes;
   expect(said(createTrace(run), end / MILLISECOND)).toMatch(
-    /was on a majority, but never committed. So S5 may overwrite/,
+    /reached a majority but was never committed, so S5 can overwrite/,
   );
 });
 
@@ -360,7 +366,7 @@ test('what a sentence says cannot happen does not', () => {
       const now = situation.type === 'event' ? '' : JSON.stringify(situation);
       if (situation.type !== 'event' && now !== before) {
         seen.add(situation.type);
-        expect(situationText(en, situation, true).says.split(' ').length, now).toBeLessThanOrEqual(16);
+        expect(situationText(en, situation, true).says.length, now).toBeLessThanOrEqual(110);
         const isRuledOut = ruledOutBy(situation);
         if (isRuledOut) expect(featsAfter(trace, time).filter(isRuledOut), `${now} at ${time}`).toEqual([]);
       }

@@ -17,6 +17,6 @@ function saidAfter(text: string): string {
 }
 
 test('a matchIndex that is too high is told, until another leader repairs the follower', () => {
-  expect(saidAfter(WIPED)).toBe('S1 believes that S3 still has entry 1, and never sends it again.');
+  expect(saidAfter(WIPED)).toBe('S1 thinks S3 still has entry 1, so it never resends it.');
   expect(saidAfter(`${WIPED}elect S2`)).not.toContain('believes');
 });

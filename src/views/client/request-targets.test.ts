@@ -24,15 +24,15 @@ function toldAfter(action: Action): string[] {
 
 test('clients know only who answered them, and readers see who leads', () => {
   expect(toldAfter({ type: 'isolate', server: 1 })).toEqual([
-    'To S1, who leads',
+    'To S1, the leader',
     'To S1 again',
     'To S1 again',
     'To S1 again',
   ]);
   expect(toldAfter({ type: 'crash', server: 1 })).toEqual([
-    'To S1, who leads',
+    'To S1, the leader',
     'To S1 again',
     'To S1, which is down',
-    'To S2, who leads',
+    'To S2, the leader',
   ]);
 });

@@ -18,8 +18,8 @@ export const boardTexts = {
   firstGesture: (from: string, to: string): string => `Drag from ${from} to ${to}, or tap one and then the other.`,
   gesture: (canWrite: boolean, actions: readonly ServerAction[]): string =>
     [
-      'Drag from one server to another to let them talk.',
-      canWrite && 'Press + to write.',
+      'Drag from one server to another to send a message.',
+      canWrite && 'Press + to send a write.',
       actions.length > 0 && `Tap a server to ${list(actions.map((action) => TAPS[action])).replace(' and ', ' or ')}.`,
     ]
       .filter(Boolean)
@@ -32,45 +32,47 @@ export const boardTexts = {
   startOver: 'Start over',
   tryMove: (move: string): string => `Try this: ${move}.`,
   searching: 'Searching…',
-  failed: 'The search could not be loaded.',
+  failed: 'Couldn’t load the solver.',
   distance: (count: number): string => `From here, you can win in ${moves(count)}.`,
   /** @param covered 0 if the search can rule nothing out */
   noWin: (covered: number): string =>
-    covered === 0 ? 'We found no win from here.' : `From here, there is no win within ${moves(covered)}.`,
+    covered === 0
+      ? 'The search didn’t find a way to win from here.'
+      : `From here, you can’t win within ${moves(covered)}.`,
   backTo: (count: number): string => (count === 0 ? 'Back to the start' : `Back to move ${count}`),
-  full: (most: number): string => `That is ${most} moves, and the board takes no more.`,
+  full: (most: number): string => `You’ve reached the limit of ${most} moves.`,
   /** @param fewest null if no solution is known */
   score: (count: number, fewest: number | null): string => {
-    if (fewest === null) return `You took ${moves(count)}.`;
-    if (count > fewest) return `You took ${moves(count)}. It can be done in ${number(fewest)}.`;
-    return `${capital(moves(count))}: ${count < fewest ? 'fewer than we knew!' : 'we know no shorter way.'}`;
+    if (fewest === null) return `You solved it in ${moves(count)}.`;
+    if (count > fewest) return `You solved it in ${moves(count)}. It can be done in ${number(fewest)}.`;
+    return `${capital(moves(count))}. ${count < fewest ? 'That beats our best solution!' : 'That matches our best solution.'}`;
   },
   tryAgain: 'Try again',
-  byTheRules: 'Now by Raft’s rules',
-  pick: 'With the rule on, which of your moves is the first to go differently?',
+  byTheRules: 'Replay with the rule on',
+  pick: 'With the rule on, which of your moves is the first to turn out differently?',
   picked: (own: number, right: number): string =>
-    own === right ? `Right: move ${right}.` : `You chose move ${own}, but it is move ${right}.`,
+    own === right ? `That’s right, it’s move ${right}.` : `You chose move ${own}, but it’s move ${right}.`,
   seeInTour: 'See it in the tour',
   nextPuzzle: 'Next puzzle',
   playAgain: 'Play again',
   saveMoves: 'Save your moves as text',
   openInEditor: 'Open in the editor',
-  openInFreePlay: 'Open in free play',
+  openInFreePlay: 'Open in the sandbox',
   listed: (number: number, title: string, isSolved: boolean): string =>
     `${number}. ${title}${isSolved ? ' (solved)' : ''}`,
   /** What the editor tells the author of a puzzle. */
   check: {
-    searching: 'Searching for a win…',
-    fewest: (count: number): string => `The puzzle can be won in ${moves(count)}, and no fewer.`,
-    won: (count: number): string => `The puzzle can be won in ${moves(count)}.`,
+    searching: 'Searching for a solution…',
+    fewest: (count: number): string => `The shortest possible solution takes ${moves(count)}.`,
+    won: (count: number): string => `The puzzle can be solved in ${moves(count)}.`,
     longer: (count: number): string => `Your solution takes ${number(count)}.`,
     onlyOwn: (count: number): string => `Your solution wins in ${moves(count)}.`,
-    noShorter: 'A shorter win was not found.',
-    notFound: 'A win was not found.',
-    covered: (count: number): string => `There is none within ${moves(count)}.`,
-    fails: 'Your solution does not win by the moves of the board.',
-    show: 'Show that game',
+    noShorter: 'The search didn’t find a shorter one.',
+    notFound: 'The search didn’t find a solution.',
+    covered: (count: number): string => `It can’t be solved within ${moves(count)}.`,
+    fails: 'Your solution doesn’t reach the goal using the moves this board allows.',
+    show: 'Show that solution',
   },
-  noPuzzle: 'There is no such puzzle. These are the ones that we have:',
-  cutShort: (count: number): string => `Move ${count} of the link cannot be made, so the game stops before it.`,
+  noPuzzle: 'That puzzle doesn’t exist. Try one of these:',
+  cutShort: (count: number): string => `Move ${count} in this link isn’t legal, so the game stops just before it.`,
 };

@@ -3,24 +3,24 @@ export const puzzleTexts = {
   'two-votes': `# Two votes
 without one-vote-per-term
 servers 3
-> Here, a server may vote twice. **Make two leaders in one term.**
+> Servers can vote twice in this puzzle. **Elect two leaders in one term.**
 goal election-safety
 hint How many votes does a server need to win?
-hint Two candidates can both get the vote of the third server.
-> In Raft, a server has one vote per term.
+hint Two candidates can both get the third server’s vote.
+> In Raft, each server votes only once per term.
 S1 times out, only to S2
 S3 times out, only to S2
 `,
-  'anybody-leads': `# Anybody may lead
+  'anybody-leads': `# Anyone can be leader
 without election-restriction
 S1: leader, term 1
 S2:
 S3:
-> Here, voters do not look at logs. **Lose a committed word.**
+> Voters don’t compare logs in this puzzle. **Lose a committed entry.**
 goal leader-completeness
-hint Must every server have a word before it is committed?
-hint Commit a word on two servers. Then let the third one win.
-> In Raft, a server gives no vote to a candidate whose log is behind.
+hint Does an entry have to reach every server to be committed?
+hint Commit an entry on two servers, then elect the third.
+> In Raft, a server won’t vote for a candidate whose log is behind its own.
 write x←tea at S1, only to nobody
 S1 sends heartbeats, only to S2
 S3 times out, only to S2
@@ -31,11 +31,11 @@ S1: leader, term 1
 S2:
 S3:
 S4:
-> Here, half of the servers are enough. **Lose a committed word.**
+> Half the servers count as a majority in this puzzle. **Lose a committed entry.**
 goal leader-completeness
-hint Must two halves have a server in common?
-hint Let one half commit a word, and the other half elect a leader.
-> Raft needs more than half, so any two majorities share a server.
+hint Do two halves always have a server in common?
+hint Have one half commit an entry while the other half elects a leader.
+> Raft requires more than half, so any two majorities share a server.
 write x←tea at S1, only to nobody
 S1 sends heartbeats, only to S2
 S3 times out, only to S4
@@ -43,12 +43,12 @@ S3 times out, only to S4
   'forgotten-vote': `# A forgotten vote
 without persistent-vote
 servers 3
-> Here, a restart makes a server forget its vote. **Make two leaders in one term.**
+> Servers forget their votes when they restart. **Elect two leaders in one term.**
 goal election-safety
 allow restart
-hint Who keeps a second candidate from winning the same term?
+hint What stops a second candidate from winning the same term?
 hint Restart a voter after it has voted.
-> In Raft, a server saves its vote on disk before it answers.
+> In Raft, a server writes its vote to disk before it replies.
 S1 times out, only to S2
 crash S2
 restart S2
@@ -59,11 +59,11 @@ without leader-term-check
 S1: leader, term 1
 S2:
 S3:
-> Here, nobody refuses a leader just because its term is older. **Lose a committed word.**
+> Servers accept entries from outdated leaders in this puzzle. **Lose a committed entry.**
 goal leader-completeness
 hint What can a leader still do after it has been replaced?
-hint Elect a new leader behind S1’s back. Then let S1 commit a word.
-> In Raft, a server refuses whatever comes from an older term.
+hint Elect a new leader behind S1’s back, then have S1 commit an entry.
+> In Raft, a server rejects any request from an older term.
 write x←tea at S1, only to nobody
 S2 times out, only to S3
 S1 sends heartbeats, only to S3
@@ -73,11 +73,11 @@ without length-comparison
 S1: 1:x←milk |, leader
 S2: 1 |
 S3: 1 |
-> Here, voters compare only the last entries’ terms. **Lose a committed word.**
+> Voters compare last terms but ignore log length. **Lose a committed entry.**
 goal leader-completeness
-hint Can two logs end in the same term, and still differ?
-hint Commit a second word of term 1 on two servers. The third looks just as good.
-> In Raft, if the last terms are equal, the shorter log gets no vote.
+hint Can two logs end in the same term and still differ?
+hint Commit a second term 1 entry on two servers. The third server’s log still looks up-to-date.
+> In Raft, if two logs end in the same term, the longer one is more up-to-date.
 write x←tea at S1, only to nobody
 S1 sends heartbeats, only to S2
 S3 times out, only to S2
@@ -86,12 +86,12 @@ S3 times out, only to S2
 S1: leader, term 1
 S2:
 S3:
-> All rules are on, but you may wipe one disk. **Lose a committed word.**
+> All rules are on, but you can wipe one disk. **Lose a committed entry.**
 goal leader-completeness
 allow wipe
-hint Who protects a committed word in the next election?
-hint Commit a word on two servers. Then let its follower forget it, and vote.
-> No rule is at fault: Raft assumes that disks last.
+hint Which servers protect a committed entry in the next election?
+hint Commit an entry on two servers. Then wipe the follower’s disk and have the third server ask for its vote.
+> No rule prevents this, because Raft assumes that disks don’t lose data.
 write x←tea at S1, only to nobody
 S1 sends heartbeats, only to S2
 wipe S2
@@ -102,12 +102,12 @@ without leadership-check
 S1: 1:x←milk |, leader
 S2: 1 |
 S3: 1 |
-> Here, a leader answers reads at once. **Read an outdated word.**
+> Leaders answer reads without checking with anyone. **Read a stale value.**
 goal linearizability
 allow read
 hint Does a leader know when it has been replaced?
-hint Let a new leader commit a word behind S1’s back. Then read from S1.
-> In Raft, a leader answers only when it is sure that it leads and knows every commit.
+hint Have a new leader commit an entry behind S1’s back, then read from S1.
+> In Raft, a leader first makes sure that it’s still the leader and knows about every commit.
 S2 times out, only to S3
 write x←tea at S2, only to nobody
 S2 sends heartbeats, only to S3
@@ -118,12 +118,12 @@ without persistent-term
 S1: leader, term 1
 S2:
 S3:
-> Here, a server saves no new term, so a restart makes it forget that. **Lose a committed word.**
+> Servers forget any new term when they restart. **Lose a committed entry.**
 goal leader-completeness
 allow restart
 hint How does a follower know that a leader is outdated?
-hint Elect a new leader behind S1’s back, and restart its voter. That one obeys S1 again.
-> In Raft, a server saves its term on disk before it answers.
+hint Elect a new leader behind S1’s back, then restart the server that voted for it. It will follow S1 again.
+> In Raft, a server writes its term to disk before it replies.
 write x←tea at S1, only to nobody
 S2 times out, only to S3
 crash S3
@@ -135,11 +135,11 @@ without consistency-check
 S1: leader, term 1
 S2:
 S3:
-> Here, no follower checks the entry before. **Make two servers apply different words at one index.**
+> Followers skip the consistency check. **Make two servers apply different entries at the same index.**
 goal state-machine-safety
-hint From where does a new leader begin to send its log?
-hint Let one server miss the first word. A new leader sends it only the second.
-> In Raft, a follower takes an entry only if the one before it matches.
+hint Which entry does a new leader send first?
+hint Let one server miss the first entry. A new leader will send it only the second.
+> In Raft, a follower accepts an entry only if the one before it matches.
 write x←tea at S1, only to nobody
 S1 sends heartbeats, only to S2
 S1 sends heartbeats, only to S2
@@ -152,10 +152,10 @@ without last-term-comparison
 S1: leader, term 1
 S2:
 S3:
-> Here, voters compare only the lengths of logs. **Lose a committed word.**
+> Voters compare only log length in this puzzle. **Lose a committed entry.**
 goal leader-completeness
-hint Can a log be long with entries that were never committed?
-hint Give S1 a word that nobody else gets. Let the others commit one, and bring S1 back.
+hint Can a long log be full of entries that were never committed?
+hint Give S1 an entry that no other server gets. Have the others commit a different one, then bring S1 back.
 > In Raft, voters first compare the terms of the last entries.
 write x←tea at S1, only to nobody
 S2 times out, only to S3
@@ -169,11 +169,11 @@ without own-term-rule
 S1: 1:x←milk |, leader
 S2: 1 |
 S3: 1 |
-> Here, a leader commits whatever a majority confirms, however old. **Lose a committed word.**
+> Leaders commit any entry that a majority stores, even from earlier terms. **Lose a committed entry.**
 goal leader-completeness
-hint Who can win although it lacks a word that a majority has?
-hint Let two leaders take one word each. The first then returns, and copies its old word.
-> In Raft, a leader counts copies only for entries of its own term.
+hint How could a server win without an entry that a majority stores?
+hint Have two leaders append one entry each. Then reelect the first so that it replicates its old entry.
+> In Raft, a leader counts replicas only for entries from its current term.
 write x←tea at S1, only to nobody
 S3 times out, only to S2
 write x←jam at S3, only to nobody
@@ -189,11 +189,11 @@ S2: 1 |
 S3: 1 |
 S4: 1 |
 S5: 1 |
-> Five servers, and a leader commits whatever a majority confirms. **Lose a committed word.**
+> Leaders commit any entry that three of the five servers store. **Lose a committed entry.**
 goal leader-completeness
-hint Which two servers must vote for a rival that lacks S1’s word?
-hint S5 wins term 2 and takes a word. S1 wins term 3 and spreads its old one. S5 can still win.
-> In Raft, a leader counts copies only for entries of its own term.
+hint Which two servers must vote for a rival that doesn’t have S1’s entry?
+hint S5 wins term 2 and appends an entry. S1 wins term 3 and replicates its old one. S5 can still win.
+> In Raft, a leader counts replicas only for entries from its current term.
 write x←tea at S1, only to nobody
 S5 times out, only to S4
 S5 asks S3 for its vote
@@ -212,6 +212,6 @@ servers 3
 goal anything
 allow restart read
 hint Which rule stops each of your earlier solutions?
-hint Nobody has done it: Raft’s safety is proved.
+hint Don’t feel bad if you’re stuck. Raft has been proven safe.
 `,
 };

@@ -1,106 +1,107 @@
 export const challengeTexts = {
   'whose-answer': {
     ask: {
-      all: '{leader} has a new entry. Each server shows how long a message and its reply take.',
-      crashed: '{leader} has a new entry, and {down} is down. Each server shows how long a message and its reply take.',
+      all: '{leader} has a new entry. Each follower is labeled with its round-trip time.',
+      crashed:
+        '{leader} has a new entry, and {down} is down. The other followers are labeled with their round-trip times.',
     },
     parts: { server: 'Whose reply commits the entry' },
     why: {
-      all: '{server}’s reply, after about {trip}\u00a0ms, completed a majority. {leader} counts itself, and needs {others} more of the {all}. Slower servers hold nobody up.',
+      all: '{server}’s reply completed a majority after about {trip}\u00a0ms. {leader} counts itself, so it needs only {others} more of the {all} servers. It doesn’t wait for the slower ones.',
       crashed:
-        '{server}’s reply, after about {trip}\u00a0ms, completed a majority. A majority of {all} is {majority}, whoever is down. A crash only means waiting for a slower server.',
+        '{server}’s reply completed a majority after about {trip}\u00a0ms. A majority of {all} is still {majority} when a server is down, so the leader may have to wait for a slower follower.',
     },
-    change: { all: 'Crash {server} at this moment', crashed: 'Crash {server} too, at this moment' },
+    change: { all: 'Crash {server} right now', crashed: 'Crash {server} too' },
   },
   'safe-to-apply': {
-    ask: { ask: 'All servers have just restarted with these logs, and nobody leads yet.' },
-    parts: { safe: 'Which entries of {owner} survive every election' },
+    ask: { ask: 'All servers have just restarted with these logs, and there’s no leader yet.' },
+    parts: { safe: 'Which of {owner}’s entries survive no matter who wins' },
     why: {
-      some: 'Whoever can win has the entries up to {safe}. But {server} can win with the votes of {voters}, and lacks entry {lost}. This is how it gets lost.',
-      none: '{server} can win with the votes of {voters}, and has none of these entries. This is how all of them get lost.',
+      some: 'Every server that can win has the entries through index {safe}. But {server} is missing entry {lost} and can win with votes from {voters}, so that entry can be lost.',
+      none: '{server} has none of these entries and can win with votes from {voters}. That means all of them can be lost.',
     },
-    change: { ask: 'Leave {server} alone with {voters}, and try' },
+    change: { ask: 'Partition off {server} with {voters} and try it' },
   },
   'figure-8': {
     ask: {
       overwritten:
-        'Entry {entry}, of term {old}, is on {holders} servers. The leader, {leader}, crashes before it copies any more, and {last} runs first.',
+        'Entry {entry}, from term {old}, is on {holders} servers. The leader, {leader}, crashes before replicating anything else, and {last} times out first.',
       committed:
-        'Entry {entry}, of term {old}, is on {holders} servers. Next, {leader} copies a new entry to a majority and crashes, and {last} runs first.',
-      off: 'A rule is off: copies of old entries count. Entry {entry} is on {holders} servers. {leader} crashes before it copies any more, and {last} runs first.',
+        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} replicates a new entry to a majority and crashes. {last} times out first.',
+      off: 'A rule is off, so replicas of old entries count. Entry {entry} is on {holders} servers. {leader} crashes before replicating more, and {last} times out first.',
     },
     parts: {
-      committed: 'Does {leader} take entry {entry} for committed right now',
-      survives: 'Is it on a majority in the end',
+      committed: 'Does {leader} consider entry {entry} committed right now',
+      survives: 'Is it still on a majority at the end',
     },
     why: {
       overwritten:
-        'Copies of an old term’s entry don’t count. {last}’s log ends in term {between}, which is newer, so it can win and overwrite the entry. Nobody had been promised anything.',
+        'Counting replicas can’t commit an entry from an earlier term. {last}’s log ends in the later term {between}, so it can win and overwrite the entry. No client was told that the write succeeded.',
       committed:
-        'Only an entry of term {term} on a majority commits the old one. Its own copies don’t count. From then on {last}, whose log ends in term {between}, can’t win any more.',
-      off: '{leader} counted the copies and called the entry committed, yet {last} overwrote it. Counting its copies proved nothing: a committed entry is gone.',
+        'The old entry commits only when an entry from term {term} reaches a majority. After that, {last} can no longer win, because its log ends in term {between}.',
+      off: '{leader} counted replicas and declared the entry committed, but {last} overwrote it anyway. Being on a majority wasn’t enough, and a committed entry is now lost.',
     },
     change: {
-      overwritten: 'The same with the rule off',
-      committed: 'The same with the rule off',
-      off: 'The same with the rule on',
+      overwritten: 'Replay with the rule off',
+      committed: 'Replay with the rule off',
+      off: 'Replay with the rule on',
     },
   },
   'silent-leader': {
     ask: {
       plain:
-        '{next} has just won term {term}, with commitIndex {own}. For {wait}\u00a0ms no client writes, then one does.',
-      noop: '{next} has just won, with commitIndex {own}, and appended an empty entry. For {wait}\u00a0ms no client writes, then one does.',
+        '{next} has just won term {term}, and its commitIndex is {own}. The next client write arrives {wait}\u00a0ms later.',
+      noop: '{next} has just won and appended a no-op entry. Its commitIndex is {own}. The next client write arrives {wait}\u00a0ms later.',
     },
     parts: { quiet: 'What is its commitIndex just before the write', after: 'What is its commitIndex after the write' },
     why: {
       plain:
-        '{next} may not count copies of older terms. The write gives it an entry of term {term} to count. Once that is on a majority, everything up to {after} is committed.',
-      noop: 'The empty entry is of term {term}, so {next} may count its copies. Everything up to {quiet} is committed before any client writes.',
+        '{next} can’t commit entries from earlier terms by counting replicas. The write gives it an entry from term {term}. Once a majority stores that one, everything through entry {after} is committed.',
+      noop: 'The no-op is from term {term}, so {next} can commit it by counting replicas. That commits everything through entry {quiet} before any client writes.',
     },
-    change: { plain: 'The same with an empty entry at once', noop: 'The same without the empty entry' },
+    change: { plain: 'Replay with a no-op entry', noop: 'Replay without the no-op entry' },
   },
   'deposed-leader': {
     ask: {
-      ask: '{next} leads term {newTerm}. Before {leader} hears of that, {replies} of the others will have confirmed entry {entry} to it.',
+      ask: '{next} is the leader in term {newTerm}. Before {leader} finds out, it will get an acknowledgment of entry {entry} from {replies} of the other servers.',
     },
     parts: {
       commits: 'Does {leader} commit entry {entry} before it steps down',
       holds: 'Does {next} have entry {entry}',
     },
     why: {
-      late: 'The replies came before the news, so {leader} did commit it. That does no harm: what is committed is on every later leader.',
+      late: 'The acknowledgments arrived before news of the new term, so {leader} did commit the entry. That’s safe, because every later leader has every committed entry.',
       overtaken:
-        '{leader} heard of term {newTerm} first, and stepped down. Nothing is lost: {next} has entry {entry}, and commits it with an entry of its own.',
+        '{leader} learned about term {newTerm} first and stepped down. Nothing is lost, because {next} has entry {entry} and will commit it along with an entry from its own term.',
       alone:
-        'Only {stored} stored entry {entry}, so no majority will ever confirm it. {next} won without it, and will overwrite it.',
+        'Only {stored} stored entry {entry}, so a majority will never acknowledge it. {next} won without it and will overwrite it.',
     },
-    change: { ask: 'Crash {next} at this moment' },
+    change: { ask: 'Crash {next} right now' },
   },
   'lost-tail': {
     ask: {
-      off: 'A rule is off: {slow} confirmed entry {entry} before saving it. It was committed, {leader} crashed, and {two} restarted.',
-      on: '{two} saved entry {entry} and confirmed it. It was committed, {leader} crashed, and {two} restarted.',
+      off: 'A rule is off, so {slow} acknowledged entry {entry} before persisting it. After it committed, {leader} crashed and {two} restarted.',
+      on: '{two} persisted entry {entry} and acknowledged it. After it committed, {leader} crashed and {two} restarted.',
     },
-    parts: { leader: 'Who leads next', survives: 'Does the next leader have entry {entry}' },
+    parts: { leader: 'Who is the next leader', survives: 'Does the next leader have entry {entry}' },
     why: {
-      gone: 'The restart wiped out what {slow} had promised to keep. So {winner} could win without entry {entry}: a committed entry has vanished.',
-      luck: 'The restart wiped out what {slow} had promised to keep. {winner} has the entry by luck: another server could have won without it.',
-      kept: 'Whatever got a yes is on disk, so {two} still have entry {entry}. Nobody can win without one of their votes: {winner} has it, too.',
+      gone: 'The restart erased an entry that {slow} had acknowledged. That let {winner} win without entry {entry}, so a committed entry is lost.',
+      luck: 'The restart erased an entry that {slow} had acknowledged. {winner} happens to have it, but another server could have won without it.',
+      kept: 'Acknowledged entries are always on disk, so {two} still have entry {entry}. No candidate can win without one of their votes, which means {winner} has it too.',
     },
     change: {
-      off: 'The same with the rule on, from before the write',
-      on: 'The same with the rule off, from before the write',
+      off: 'Replay the write with the rule on',
+      on: 'Replay the write with the rule off',
     },
   },
   'everybody-off': {
     ask: {
-      plain: '{leader}’s commitIndex is {commit}. In a moment all servers crash, and then restart.',
+      plain: '{leader}’s commitIndex is {commit}. All the servers are about to crash and restart.',
       snapshot:
-        '{leader}’s commitIndex is {commit}, and every server has a snapshot. In a moment all crash, and then restart.',
+        '{leader}’s commitIndex is {commit}, and every server has a snapshot. They’re all about to crash and restart.',
     },
     parts: {
-      kept: 'What does {leader} keep through the restart',
+      kept: 'What does {leader} remember after the restart',
       commit: 'What is its commitIndex right after the restart',
       apply: 'When are entries applied again',
     },
@@ -111,25 +112,25 @@ export const challengeTexts = {
       commitIndex: 'commitIndex',
       lastApplied: 'lastApplied',
       role: 'its role',
-      restart: 'at the restart',
+      restart: 'right after the restart',
       election: 'when a leader is elected',
-      ownEntry: 'when the leader commits an entry of its own term',
+      ownEntry: 'when the leader commits an entry from its own term',
     },
     why: {
       plain:
-        'Term, vote and log are on disk; everything else is forgotten. {first} had to commit its empty entry of term {term} before it could know that those before it are committed.',
+        'Only the term, vote, and log are on disk, so everything else is lost. {first} had to commit its no-op from term {term} before it could tell that the earlier entries were committed.',
       plainQuiet:
-        'Term, vote and log are on disk; everything else is forgotten. New leaders append nothing here, so {first} had to wait for an entry of term {term}: the write {write}.',
+        'Only the term, vote, and log are on disk, so everything else is lost. New leaders don’t append a no-op here, so {first} had to wait for the first write in term {term}, {write}.',
       snapshot:
-        'Term, vote, log and snapshot are on disk, so commitIndex starts at {base}. What is in a snapshot was committed. The rest had to wait for an entry of term {term}.',
+        'The term, vote, log, and snapshot are on disk, so commitIndex starts at {base}. A snapshot covers only committed entries. The rest had to wait for an entry from term {term} to commit.',
       snapshotQuiet:
-        'A snapshot holds only what was committed, so commitIndex starts at {base}. New leaders append nothing here, so {first} had to wait for the write {write}, of term {term}.',
+        'A snapshot covers only committed entries, so commitIndex starts at {base}. New leaders don’t append a no-op here, so {first} had to wait for the first write in term {term}, {write}.',
     },
     change: {
-      plain: 'The same without empty entries of new leaders',
-      snapshot: 'The same without empty entries of new leaders',
-      plainQuiet: 'The same with empty entries of new leaders',
-      snapshotQuiet: 'The same with empty entries of new leaders',
+      plain: 'Replay without no-op entries',
+      snapshot: 'Replay without no-op entries',
+      plainQuiet: 'Replay with no-op entries',
+      snapshotQuiet: 'Replay with no-op entries',
     },
   },
 };

@@ -1,60 +1,63 @@
 export const challengeTexts = {
   'first-candidate': {
-    ask: { ask: 'The leader, {leader}, has just crashed. The others’ timers are running.' },
+    ask: { ask: 'The leader, {leader}, has just crashed. The followers’ election timers are counting down.' },
     parts: { first: 'Who becomes a candidate first', wins: 'Does it win that election' },
     why: {
-      wins: '{first}’s timer ran out first, and its log is as good as anybody’s. A majority had voted for it before anybody else’s timer ran out.',
+      wins: '{first} timed out first, and its log is as up-to-date as any other. A majority voted for it before another server timed out.',
       behind:
-        '{first} was the first candidate, but its log lacks an entry that the others have, so they refused. {winner} won term {newTerm}.',
+        '{first} timed out first, but the others voted no because it’s missing an entry that they have. {winner} won term {newTerm}.',
     },
-    change: { ask: 'Let {second}’s timer run out first' },
+    change: { ask: 'Make {second} time out first' },
   },
   'near-tie': {
     ask: {
-      ask: '{leader} has crashed. The timers of {both} run out only {gap}\u00a0ms apart, less than a message takes.',
+      ask: '{leader} has crashed. {both} will time out only {gap}\u00a0ms apart, which is less time than a message takes to arrive.',
     },
-    parts: { term: 'Which term gets the next leader' },
+    parts: { term: 'In which term is the next leader elected' },
     why: {
-      won: 'Both became candidates, but {winner}’s requests reached enough servers first. It got {votes} votes, and {majority} are enough.',
+      won: 'Both became candidates, but {winner}’s requests reached enough servers first. It got {votes} votes and needed {majority}.',
       split:
-        'The vote was split, and {winner} won term {newTerm}. {both} got two votes each, and needed {majority}. New random timeouts settled it.',
+        'The vote split, and {winner} went on to win term {newTerm}. {both} each got two votes but needed {majority}. New random timeouts broke the tie.',
     },
-    change: { ask: 'Let {second}’s timer run out right now' },
+    change: { ask: 'Make {second} time out right now' },
   },
   'short-log': {
-    ask: { ask: '{leader} has crashed. {stale} missed entry {entry}, and times out first.' },
-    parts: { votes: 'How many votes does {stale} get, with its own', leader: 'Who leads in the end' },
+    ask: { ask: '{leader} has crashed. {stale} is missing entry {entry} and times out first.' },
+    parts: { votes: 'How many votes does {stale} get, including its own', leader: 'Who ends up as the leader' },
     why: {
       refused:
-        'Servers that have entry {entry} refuse a shorter log. {stale} got {votes} of the {majority} votes it needed, and {winner} won term {newTerm}.',
+        'Servers that have entry {entry} won’t vote for a candidate with a shorter log. {stale} got {votes} of the {majority} votes it needed, and {winner} won term {newTerm}.',
       minority:
-        'Entry {entry} was on {holders} of {all} servers, which is no majority. So nobody had been promised it, and {stale} may win without it.',
+        'Entry {entry} was on only {holders} of {all} servers, which isn’t a majority. It was never committed, so {stale} can safely win without it.',
     },
-    change: { ask: 'Let {holder}, which has the entry, time out first' },
+    change: { ask: 'Make {holder}, which has the entry, time out first' },
   },
   'long-log': {
     ask: { ask: '{leader} has crashed, and the logs differ. {candidate} times out first.' },
-    parts: { votes: 'How many votes does {candidate} get, with its own', wins: 'Does it win that election' },
+    parts: { votes: 'How many votes does {candidate} get, including its own', wins: 'Does it win that election' },
     why: {
       longer:
-        '{candidate}’s log is long, but ends in an earlier term than {rival}’s. Voters compare last terms first. Length counts only when the last terms are equal.',
+        '{candidate}’s log is long, but it ends in an earlier term than {rival}’s. Voters compare last terms first. Length only breaks ties.',
       later:
-        '{candidate}’s log is shorter than {rival}’s, but ends in a later term. Voters compare last terms first, so even {rival} votes for it.',
+        '{candidate}’s log is shorter than {rival}’s, but it ends in a later term. Voters compare last terms first, so even {rival} votes for it.',
     },
-    change: { ask: 'Let {rival} time out first' },
+    change: { ask: 'Make {rival} time out first' },
   },
   'forgotten-vote': {
     ask: {
-      off: 'A rule is off: votes are not saved. {forget} voted for {leader} and restarted. Now {second} runs in the same term.',
-      on: '{forget} voted for {leader} and restarted. Now {second} runs in the same term.',
+      off: 'A rule is off, so votes aren’t persisted. {forget} voted for {leader} and restarted. Now {second} asks for votes in the same term.',
+      on: '{forget} voted for {leader} and restarted. Now {second} asks for votes in the same term.',
     },
-    parts: { votes: 'How many votes does {second} get, with its own', leaders: 'How many servers win term {term}' },
+    parts: {
+      votes: 'How many votes does {second} get, including its own',
+      leaders: 'How many servers win term {term}',
+    },
     why: {
-      two: '{forget} had forgotten the first vote and voted again. With {votes} votes, {second} is a second leader of term {term}. That must never happen.',
+      two: '{forget} forgot the first vote and voted again. With {votes} votes, {second} becomes a second leader in term {term}, which must never happen.',
       enough:
-        '{forget} voted twice in one term. {second} got {votes} votes and needed {majority}, so there is still one leader. That was luck, not Raft.',
-      kept: '{forget} found the vote on disk, and gave no second one. {second} got {votes} votes and needed {majority}: one term, one leader.',
+        '{forget} voted twice in one term. {second} got {votes} votes but needed {majority}, so there’s still only one leader. That was pure luck.',
+      kept: '{forget} read the first vote from disk and didn’t vote again. {second} got {votes} votes but needed {majority}, so the term still has only one leader.',
     },
-    change: { off: 'The same with votes kept on disk', on: 'The same with votes forgotten' },
+    change: { off: 'Replay with votes persisted', on: 'Replay without persisting votes' },
   },
 };

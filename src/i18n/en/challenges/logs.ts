@@ -3,60 +3,60 @@ export const challengeTexts = {
     ask: { ask: 'Each cell shows the term of an entry. Which of these logs could a Raft server have?' },
     parts: { logs: 'Is it possible' },
     why: {
-      logs: 'A log has no holes, and its terms never go down. A leader only appends in its own term, and that is the newest. And an entry only fits right after the one before it.',
+      logs: 'A log has no gaps, and its terms never decrease. A leader appends entries only in its current term, and a follower accepts an entry only if it has the previous one.',
     },
-    change: { ask: 'See how the first possible log comes about' },
+    change: { ask: 'See how the first valid log can happen' },
   },
   'possible-followers': {
     ask: {
-      ask: '{leader} has just won term {term}, and has sent nothing yet. Which of these logs could {follower} have?',
+      ask: '{leader} has just won term {term} and hasn’t sent anything yet. Which of these logs could {follower} have?',
     },
     parts: { followers: 'Could {follower} have it' },
     why: {
       followers:
-        'All entries of a term come from one leader. So if two logs share a term, its entries begin at the same place, after the same entries. And term {term} has no entries yet.',
+        'All the entries from one term come from the same leader. In every log that has them, they start at the same index and follow the same entries. Also, term {term} has no entries yet.',
     },
-    change: { ask: 'See how the first possible log comes about' },
+    change: { ask: 'See how the first valid log can happen' },
   },
   'wrong-next-index': {
-    ask: { ask: '{leader}’s nextIndex for {follower} is {nextIndex}, and {follower}’s log ends at {last}.' },
+    ask: { ask: '{leader}’s nextIndex for {follower} is {nextIndex}, and {follower}’s log ends at entry {last}.' },
     parts: {
-      refusals: 'How often does {follower} refuse until the logs agree',
-      deletes: 'Does {follower} delete entries of its own',
+      refusals: 'How many requests does {follower} reject before the logs match',
+      deletes: 'Does {follower} delete any of its entries',
     },
     why: {
       small:
-        'nextIndex {nextIndex} is too small, and that does no harm. {follower} gets entries that it already has, keeps them, and says yes.',
+        'A nextIndex of {nextIndex} is too low, but that’s harmless. {follower} receives entries it already has, keeps them, and reports success.',
       large:
-        'nextIndex {nextIndex} is too large, and that only costs time. With each refusal ({refusals} here), {leader} goes back by one, until the logs meet.',
+        'A nextIndex of {nextIndex} is too high, but that only costs time. After each rejection ({refusals} in this case), {leader} backs up one entry until the logs match.',
       diverged:
-        '{leader} goes back until the logs meet, and {follower} deletes what differs. Each refusal ({refusals} here) is one step back. Then {follower} takes {leader}’s entries.',
+        '{leader} backs up until the logs match, and {follower} deletes its conflicting entries. Each rejection ({refusals} in this case) moves nextIndex back by one. Then {follower} appends {leader}’s entries.',
     },
-    change: { ask: 'The same, but each refusal skips a whole term' },
+    change: { ask: 'Replay with each rejection skipping a whole term' },
   },
   'repeated-network': {
     ask: {
-      on: '{follower} has entries up to {last}. An old request turns up late, with entries up to {upTo} only.',
-      off: 'A rule is off: a request deletes all after its own entries. An old one reaches {follower}, with entries up to {upTo}.',
+      on: '{follower}’s log ends at entry {last}. A delayed request now arrives with entries that only go up to {upTo}.',
+      off: 'A rule is off, so followers delete everything after a request’s last entry. A delayed request that ends at entry {upTo} reaches {follower}.',
     },
-    parts: { length: 'At which entry does {follower}’s log end then' },
+    parts: { length: 'What is {follower}’s last index afterward' },
     why: {
-      kept: 'Only entries that conflict are deleted. What the late request doesn’t mention stays, up to entry {length}. So messages may come late, twice, or out of order.',
-      cut: 'The late request took away entries that {follower} had promised to keep. Its log ends at entry {length}, and the leader may have committed more.',
+      kept: 'A follower deletes entries only if they conflict with the request. These don’t, so its log still ends at entry {length}. That’s why messages can safely arrive late, twice, or out of order.',
+      cut: 'The delayed request erased entries that {follower} had already acknowledged. Its log now ends at entry {length}, but the leader may have committed beyond that.',
     },
-    change: { on: 'The same with the rule off', off: 'The same with the rule on' },
+    change: { on: 'Replay with the rule off', off: 'Replay with the rule on' },
   },
   'snapshot-gap': {
     ask: {
-      ask: '{follower} is back, with entries up to {last}. {leader} has replaced its entries up to {base} with a snapshot.',
+      ask: '{follower} is back, and its log ends at entry {last}. {leader} has replaced everything through entry {base} with a snapshot.',
     },
-    parts: { rpc: 'What changes {follower}’s log first', first: 'With which entry does its log begin in the end' },
+    parts: { rpc: 'Which RPC changes {follower}’s log first', first: 'Which entry does its log start with afterward' },
     words: { AppendEntries: 'AppendEntries', InstallSnapshot: 'InstallSnapshot', RequestVote: 'RequestVote' },
     why: {
-      gap: '{leader} no longer has entry {needed}: a snapshot has taken its place. So it sends that, and {follower}’s log begins after entry {base}.',
+      gap: '{leader} no longer has entry {needed}, so it sends its snapshot instead. {follower}’s log now starts after entry {base}.',
       reaches:
-        'The snapshot ends before the entries that {follower} lacks. {leader} still has entry {needed}, and simply sends it.',
+        'The snapshot ends before the entries that {follower} is missing. {leader} still has entry {needed} and sends it as usual.',
     },
-    change: { ask: 'Let a client write at this moment' },
+    change: { ask: 'Send a write right now' },
   },
 };

@@ -1,64 +1,66 @@
 export const challengeTexts = {
   'joint-majority': {
     ask: {
-      joint: '{oldOnes} are growing to five, by joint consensus. {informed} have that entry when the network is cut.',
-      single: '{newOnes} is joining {oldOnes}. {informed} have that entry when the network is cut.',
-      jump: 'A rule is off: {oldOnes} grow to five in one step. {informed} have that entry when the network is cut.',
+      joint:
+        '{oldOnes} are growing to five servers using joint consensus. {informed} have the joint entry when the network splits.',
+      single: '{newOnes} is joining {oldOnes}. {informed} have the new configuration when the network splits.',
+      jump: 'A rule is off, so {oldOnes} grow to five servers in one step. {informed} have the new configuration when the network splits.',
     },
     parts: { commit: 'Which sides can elect a leader and commit' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
-        '{leader} needs a majority of both the old members and the new. The joint entry demands that. Only one side has most of {oldOnes}, so the sides can’t decide against each other.',
+        'During joint consensus, {leader} needs a majority of both the old and new configurations. Only one side has a majority of {oldOnes}, so the two sides can’t make conflicting decisions.',
       single:
-        'Old and new majorities overlap when only one server joins. Any majority of {oldOnes} shares a server with any majority of the same plus one, so no joint step is needed.',
-      both: 'Each side has a majority by its own count. {sideA} count by the old members, {sideB} by the new ones. Both commit, and their logs part for ever.',
+        'Old and new majorities overlap when only one server joins. Any majority of {oldOnes} shares a server with any majority of the new configuration, so no joint step is needed.',
+      both: 'Each side thinks it has a majority. {sideA} use the old configuration, while {sideB} use the new one. Both sides commit, and their logs diverge permanently.',
     },
     change: {
-      joint: 'The same in one step, the rule off',
-      single: 'The same with the rule off',
-      jump: 'The same with the rule on',
+      joint: 'Replay without joint consensus',
+      single: 'Replay with the rule off',
+      jump: 'Replay with the rule on',
     },
   },
   'leaving-early': {
     ask: {
-      off: 'A rule is off: {leader} removes itself, and leaves before that is committed. Its first messages about it get lost.',
+      off: 'A rule is off, so {leader} removes itself and leaves before the change commits. Its first messages about the change are lost.',
       offCrashed:
-        'A rule is off: {leader} removes itself, and leaves before that is committed. Its first messages get lost, and {down} is down.',
-      on: 'The leader, {leader}, removes itself. Its first messages about it get lost.',
-      onCrashed: 'The leader, {leader}, removes itself. Its first messages about it get lost, and {down} is down.',
+        'A rule is off, so {leader} removes itself and leaves before the change commits. Its first messages are lost, and {down} is down.',
+      on: 'The leader, {leader}, removes itself. Its first messages about the change are lost.',
+      onCrashed:
+        'The leader, {leader}, removes itself. Its first messages about the change are lost, and {down} is down.',
     },
-    parts: { leader: 'Who leads {seconds}\u00a0s later' },
+    parts: { leader: 'Who is the leader {seconds}\u00a0s later' },
     why: {
       stuck:
-        'Without {leader}, nobody can ever win again. Its log is the newest, so it votes for nobody, and it starts no more elections itself. {alive} are fewer than {majority} of {all}.',
-      luck: 'Luckily, enough others were up to elect {winner}. {leader} left, and nobody else knows of the change. With fewer servers, there would never be a leader again.',
+        'No server can win without {leader}’s vote. Its log is ahead, so it always votes no, and it no longer starts elections itself. That leaves {alive} of {all} votes, and a winner needs {majority}.',
+      luck: 'Luckily, enough servers were up to elect {winner}. {leader} left before the others learned about the change. With fewer servers running, the cluster could never have elected a leader again.',
       stays:
-        '{leader} went on leading, and sent the messages again, until the change was committed. Only then did it leave, and the others elected {winner}.',
+        '{leader} stayed on as the leader and kept retrying until the change was committed. Then it stepped down, and the others elected {winner}.',
     },
     change: {
-      off: 'The same with the rule on',
-      offCrashed: 'The same with the rule on',
-      on: 'The same with the rule off',
-      onCrashed: 'The same with the rule off',
+      off: 'Replay with the rule on',
+      offCrashed: 'Replay with the rule on',
+      on: 'Replay with the rule off',
+      onCrashed: 'Replay with the rule off',
     },
   },
   'many-groups': {
     ask: {
-      one: '{alpha} leads α, {beta} leads β and {gamma} leads γ. Now {down} crashes, and a client writes to each group.',
+      one: '{alpha} leads group α, {beta} leads β, and {gamma} leads γ. Now {down} crashes, and a client writes to each group.',
       follower:
-        '{alpha} leads α, {beta} leads β and {gamma} leads γ. Now {down} crashes, and a client writes to each group.',
+        '{alpha} leads group α, {beta} leads β, and {gamma} leads γ. Now {down} crashes, and a client writes to each group.',
       majority:
-        '{alpha} leads α, {beta} leads β and {gamma} leads γ. Now {down} crash, and a client writes to each group.',
+        '{alpha} leads group α, {beta} leads β, and {gamma} leads γ. Now {down} crash, and a client writes to each group.',
     },
-    parts: { elect: 'Which groups hold an election', answer: 'Which groups answer their write' },
+    parts: { elect: 'Which groups hold an election', answer: 'Which groups complete their write' },
     why: {
-      one: 'Only what {down} led needs a new leader. A crash takes a server out of every group, but {up} of {all} are left, so every group goes on.',
+      one: 'A group needs an election only if {down} was its leader. Every group loses a server in the crash, but {up} of {all} are still up, so they all keep working.',
       follower:
-        '{down} led no group, so nobody’s timer runs out. Each group has lost a follower, and {up} of {all} are still a majority.',
+        '{down} wasn’t the leader of any group, so no server times out. Each group loses a follower, but {up} out of {all} is still a majority.',
       majority:
-        'The groups share their servers, and {up} of {all} are no majority in any of them. Leaders that are left can’t commit anything, and candidates can’t win.',
+        'The groups share the same servers, and {up} out of {all} isn’t a majority in any of them. Surviving leaders can’t commit anything, and candidates can’t win.',
     },
-    change: { one: 'Crash {other} instead', follower: 'Crash {other} instead', majority: 'Crash {other} only' },
+    change: { one: 'Crash {other} instead', follower: 'Crash {other} instead', majority: 'Crash only {other}' },
   },
 };

@@ -1,76 +1,78 @@
 export const challengeTexts = {
   'four-or-five': {
-    ask: { ask: 'These {all} servers crash one by one, and after each crash a client writes.' },
-    parts: { crashes: 'How many crashes can the cluster take' },
+    ask: { ask: 'These {all} servers crash one by one. A client sends a write after each crash.' },
+    parts: { crashes: 'How many crashes can the cluster tolerate' },
     why: {
-      odd: 'A majority of {all} is {majority}, and crashed servers still count among the {all}. So the cluster can lose {survived}; one more is too many.',
-      even: 'A majority of {all} is {majority}, so the cluster can lose {survived}. That is no more than a cluster of {fewer} can. The extra server only raises the majority.',
+      odd: 'A majority of {all} is {majority}, no matter how many servers have crashed. That means the cluster can lose {survived}, but no more.',
+      even: 'A majority of {all} is {majority}, so the cluster can lose {survived}. A cluster of {fewer} can lose just as many. The extra server only raises the majority.',
     },
     change: { ask: 'Crash them yourself' },
   },
   'minority-leader': {
     ask: {
       plain:
-        'The network has just been cut. A client writes to the old leader, {leader}; later, another writes to {other}.',
+        'The network has just been partitioned. One client writes to the old leader, {leader}. Later, another writes to {other}.',
       quorum:
-        'CheckQuorum is on, and the network was just cut. A client writes to the old leader, {leader}; later, another to {other}.',
+        'CheckQuorum is on, and the network just split. One client writes to the old leader, {leader}. Later, another writes to {other}.',
     },
-    parts: { leaders: 'How many think they lead, a second later', answered: 'Which writes succeed' },
-    words: { client1: 'the one to {leader}', client2: 'the one to {other}' },
+    parts: { leaders: 'A second later, how many servers think they’re the leader', answered: 'Which writes succeed' },
+    words: { client1: 'the write to {leader}', client2: 'the write to {other}' },
     why: {
-      both: '{leader} still thinks that it leads, but without {majority} servers it can’t commit. {others} elected a leader of their own. {leaders} leaders, and only one decides.',
+      both: '{leader} still thinks it’s the leader, but it can’t commit without {majority} servers. {others} elected their own leader. There are now {leaders} leaders, but only one can commit.',
       stepsDown:
-        '{leader} heard from no majority for a whole timeout, so it stepped down. {others} elected a leader, which committed its client’s write.',
+        '{leader} didn’t hear from a majority for a full election timeout, so it stepped down. {others} elected a leader, which committed its client’s write.',
       majority:
-        '{own} are a majority, so {leader} goes on leading and committing. {others} are too few to elect anybody.',
+        '{own} form a majority, so {leader} stays the leader and keeps committing. {others} don’t have enough votes to elect anyone.',
     },
-    change: { plain: 'The same with CheckQuorum', quorum: 'The same without CheckQuorum' },
+    change: { plain: 'Replay with CheckQuorum', quorum: 'Replay without CheckQuorum' },
   },
   healing: {
     ask: {
-      ask: '{leader} led term {old}, and was cut off. {next} leads term {term}. Both took writes, and now the network heals.',
+      ask: '{leader} was cut off as the leader in term {old}, and {next} won term {term}. Both accepted writes, and now the network heals.',
     },
-    parts: { log: 'What will {leader}’s log be', gone: 'Which writes are gone, if nobody sends them again' },
+    parts: { log: 'What will {leader}’s log look like', gone: 'Which writes are lost unless a client retries' },
     why: {
       overwritten:
-        '{leader} follows {next} now, and deletes the entries that {next} lacks. It heard of term {term}, and takes {next}’s entries. None of those deleted had been committed.',
+        '{leader} sees term {term}, steps down, and replaces its conflicting entries with {next}’s. None of the deleted entries had been committed.',
     },
     change: { ask: 'Crash {next} instead of healing the network' },
   },
   'stale-read': {
     ask: {
       stale:
-        'A rule is off: leaders answer reads at once. {next} has committed {fresh}. A client reads x from {leader}.',
+        'A rule is off, so leaders answer reads without checking. {next} has committed {fresh}. A client reads x from {leader}.',
       staleEarly:
-        'A rule is off: leaders answer reads at once. {leader} has only just been cut off. A client reads x from it.',
+        'A rule is off, so leaders answer reads without checking. {leader} has only just been cut off. A client reads x from it.',
       readIndex: '{leader} is cut off, and {next} has committed {fresh}. A client reads x from {leader}.',
       lease:
-        '{next} has committed {fresh}. A client reads x from {leader}, by its lease. Whoever hears a leader ignores candidates.',
+        '{next} has committed {fresh}. A client sends {leader} a lease read for x. Servers ignore candidates while they can hear a leader.',
       leaseEarly:
-        '{leader} has only just been cut off. A client reads x from it, by its lease. Whoever hears a leader ignores candidates.',
+        '{leader} was cut off a moment ago. A client sends it a lease read for x. Servers ignore candidates while they can hear a leader.',
     },
-    parts: { answer: 'What does the client hear' },
+    parts: { answer: 'What does the client get back' },
     words: { none: 'nothing, for now' },
     why: {
       stale:
-        '{leader} answers {old}, although {fresh} is committed on the other side: a stale read. By Raft’s rules it would first ask a majority, and give no answer.',
+        '{leader} returns the stale value {old}, even though the other side has committed {fresh}. In real Raft, it would have to check with a majority first, so it couldn’t answer.',
       current:
-        '{leader} asked nobody and answered {old} at once. Nobody else can have been elected so soon, so that is still the latest value.',
+        '{leader} returned {old} without contacting any other server. There hasn’t been time to elect a new leader, so that’s still the latest value.',
       silent:
-        'No majority confirms that {leader} still leads, so it doesn’t answer. That way the client hears nothing, rather than something old.',
+        '{leader} can’t get a majority to confirm that it’s still the leader, so it doesn’t answer. The client has to wait, but it never sees a stale value.',
       expired:
-        'A lease runs out before another server can be elected. {leader}’s has run out, so it may no longer answer {old} on its own.',
+        'A lease expires before another server can be elected. {leader}’s lease has expired, so it can no longer return {old} without checking.',
     },
     change: {
-      stale: 'The same with the rule on',
-      staleEarly: 'The same with the rule on',
-      readIndex: 'The same, but the leader asks nobody',
-      lease: 'The same, but the leader asks nobody',
-      leaseEarly: 'The same, but the leader asks nobody',
+      stale: 'Replay with the rule on',
+      staleEarly: 'Replay with the rule on',
+      readIndex: 'Replay without the leadership check',
+      lease: 'Replay without the leadership check',
+      leaseEarly: 'Replay without the leadership check',
     },
   },
   'safe-read': {
-    ask: { ask: '{leader} leads, and its side of the cut has {side} of the {all} servers. A client asks it for x.' },
+    ask: {
+      ask: '{leader} is the leader, and its side of the partition has {side} of the {all} servers. A client asks it for x.',
+    },
     parts: { read: 'What does {leader} do after a round of heartbeats' },
     words: {
       answers: 'It answers',
@@ -79,38 +81,38 @@ export const challengeTexts = {
     },
     why: {
       answers:
-        '{leader} has committed an entry of its own term, and {side} of {all} confirm that it leads. So it knows all that is committed, and may answer.',
+        '{leader} has committed an entry in its own term, and {side} of {all} servers confirm it’s the leader. It knows about every committed write, so it can safely answer.',
       majority:
-        'Only {side} of {all} confirm that {leader} leads. The others may have elected somebody else and written a newer value, so it must not answer.',
+        'Only {side} of {all} servers confirm that {leader} is the leader. The others may have elected a new leader and written a newer value, so it must not answer.',
       ownTerm:
-        'A majority follows {leader}, but it has committed no entry of its own term. Until then it cannot know which writes are done, so the read waits.',
+        'A majority follows {leader}, but it hasn’t committed an entry from its own term yet. Until it does, it can’t tell which writes are committed, so the read waits.',
     },
-    change: { ask: 'The same, but the leader asks nobody' },
+    change: { ask: 'Replay without the leadership check' },
   },
   'same-number': {
     ask: {
-      ask: '{old} never answered {own}. Since then, {leader} has written {other}. Now {own} is sent again, with the same serial number.',
+      ask: '{old} never replied to {own}. Since then, {leader} has written {other}. Now the client retries {own} with the same serial number.',
     },
-    parts: { value: 'What is the value in the end' },
+    parts: { value: 'What is the final value' },
     why: {
       skipped:
-        'The state machine knows the serial number and skips the retry, so {other} stays. The first try is in the log of {leader}, and was applied.',
+        'The state machine recognizes the serial number and skips the retry, so {other} stands. The first attempt is in {leader}’s log and was already applied.',
       applied:
-        'The first try never left {old}, so the state machine has not seen its serial number. The retry is applied, after the other write: {own}.',
+        'The first attempt never left {old}, so the state machine hasn’t seen its serial number. The retry is applied after the other write, so {own} wins.',
     },
-    change: { ask: 'The same without serial numbers' },
+    change: { ask: 'Replay without serial numbers' },
   },
   twice: {
     ask: {
-      on: 'x was {before}. {leader} committed “x++”, which adds one, and crashed before it answered. The client asks again.',
-      off: 'A rule is off: repeats go unnoticed. x was {before}. A client sent “x++” (add one), {leader} crashed, and the client asks again.',
+      on: 'x was {before}. {leader} committed the increment “x++” but crashed before replying. The client retries.',
+      off: 'A rule is off, so retries aren’t detected. x was {before}. A client sent the increment “x++”, and then {leader} crashed. The client retries.',
     },
-    parts: { value: 'What is x, once the client has its answer' },
+    parts: { value: 'What is x after the client gets its reply' },
     why: {
-      once: '{winner} knows the request and doesn’t carry it out again, so x is {value}. It is already in its log: same client, same serial number.',
+      once: '{winner} recognizes the retry and doesn’t apply it again, so x is {value}. Its log already has a request with the same client and serial number.',
       twice:
-        '{winner} took the retry for a new request: x is {value}, one too many. The first try, entry {entry}, was committed, so {winner} has that too.',
+        '{winner} treated the retry as a new request, so x is {value}, which is one too high. The first attempt was committed as entry {entry}, so {winner} applied both.',
     },
-    change: { on: 'The same with the rule off', off: 'The same with the rule on' },
+    change: { on: 'Replay with the rule off', off: 'Replay with the rule on' },
   },
 };

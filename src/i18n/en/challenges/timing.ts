@@ -1,87 +1,87 @@
 export const challengeTexts = {
   'slow-votes': {
     ask: {
-      ask: 'A message and its answer take {broadcast}\u00a0ms. Election timeouts are {min} to {max}\u00a0ms. Now {candidate} times out.',
+      ask: 'A round trip takes {broadcast}\u00a0ms. Election timeouts are {min} to {max}\u00a0ms. Now {candidate} times out.',
     },
-    parts: { wins: 'Does it win this election', timeout: 'Which are the shortest timeouts that let it win, in ms' },
+    parts: { wins: 'Does it win this election', timeout: 'What is the shortest timeout range that lets it win, in ms' },
     why: {
-      wins: 'The votes are back after {broadcast}\u00a0ms, before {candidate} times out again. Timeouts from {enough}\u00a0ms are just enough; in practice, take ten times the broadcast time.',
-      late: '{candidate} times out again while its votes are on their way. Timeouts from {enough}\u00a0ms are just enough; in practice, take ten times the broadcast time.',
+      wins: 'The votes arrive after {broadcast}\u00a0ms, before {candidate} times out again. A minimum timeout of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
+      late: '{candidate} times out again while its votes are still in flight. A minimum timeout of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
     },
-    change: { wins: 'The same with the shortest timeouts', late: 'The same with the longest timeouts' },
+    change: { wins: 'Replay with the shortest timeouts', late: 'Replay with the longest timeouts' },
   },
   'slow-heartbeats': {
     ask: {
       ask: 'Election timeouts are {min} to {max}\u00a0ms. From now on, heartbeats come every {heartbeat}\u00a0ms.',
     },
     parts: {
-      elections: 'How many elections do the next {seconds}\u00a0s bring',
-      reign: 'How long does one server lead at most, in ms',
+      elections: 'How many elections happen in the next {seconds}\u00a0s',
+      reign: 'What is the longest that any leader lasts, in ms',
     },
     why: {
-      calm: 'With a heartbeat every {heartbeat}\u00a0ms, no timer of {min}\u00a0ms or more runs out. {leader} leads all the time.',
+      calm: 'A heartbeat arrives every {heartbeat}\u00a0ms, so a timer of {min}\u00a0ms or more never runs out. {leader} stays the leader the whole time.',
       restless:
-        'Timers run out before the next heartbeat comes. There were {elections} elections, and nobody led for longer than {reign}\u00a0ms. Heartbeats must come well within the timeout.',
+        'Followers time out before the next heartbeat arrives. There were {elections} elections, and no leader lasted more than {reign}\u00a0ms. The heartbeat interval must be well below the election timeout.',
     },
     change: { ask: 'Make the timeouts long enough for this heartbeat' },
   },
   'go-worldwide': {
     ask: {
-      ask: 'From now on a message takes {latency}\u00a0ms, not {near}. Election timeouts stay at {min} to {max}\u00a0ms.',
+      ask: 'From now on, a message takes {latency}\u00a0ms instead of {near}. Election timeouts stay at {min} to {max}\u00a0ms.',
     },
     parts: {
-      elections: 'How many elections do the next {seconds}\u00a0s bring',
-      timeout: 'Which is the smallest stable minimum timeout, in ms',
+      elections: 'How many elections happen in the next {seconds}\u00a0s',
+      timeout: 'What minimum timeout does a stable cluster need, in ms',
     },
     why: {
-      calm: 'Votes are back after {trip}\u00a0ms, before a candidate gives up. And heartbeats arrive later, but just as often as before.',
+      calm: 'Votes come back in {trip}\u00a0ms, before a candidate times out. Heartbeats take longer to arrive, but they’re just as frequent as before.',
       fragile:
-        'Heartbeats arrive later, but just as often, so {leader} stays. After a crash it would be harder: votes take {trip}\u00a0ms. From {stable}\u00a0ms on, elections succeed.',
+        'Heartbeats arrive later but just as often, so {leader} stays the leader. Replacing it would be harder, because votes take {trip}\u00a0ms. Elections succeed with timeouts of {stable}\u00a0ms or more.',
       never:
-        'Timers ran out before the first late heartbeat. And votes take {trip}\u00a0ms, longer than candidates wait: {elections} elections. From {stable}\u00a0ms on, it is stable.',
+        'Followers timed out before the first slow heartbeat arrived. Votes take {trip}\u00a0ms, longer than candidates wait, so there were {elections} elections. Timeouts of {stable}\u00a0ms or more fix this.',
     },
     change: {
-      ask: 'The same with timeouts from {stable}\u00a0ms',
-      calm: 'The same with messages that take {far}\u00a0ms',
+      ask: 'Replay with a minimum timeout of {stable}\u00a0ms',
+      calm: 'Replay with messages that take {far}\u00a0ms',
     },
   },
   'rocket-term': {
     ask: {
-      plain: '{away} was cut off for {seconds}\u00a0s, and has got to term {far}. Now it comes back.',
-      preVote: 'PreVote is on. {away} was cut off for {seconds}\u00a0s, and is in term {far}. Now it comes back.',
+      plain: '{away} was cut off for {seconds}\u00a0s and has reached term {far}. Now it reconnects.',
+      preVote: 'PreVote is on. {away} was cut off for {seconds}\u00a0s and is in term {far}. Now it reconnects.',
     },
-    parts: { leader: 'Who leads a second later', term: 'What is the highest term then' },
+    parts: { leader: 'Who is the leader a second later', term: 'What is the highest term at that point' },
     why: {
       deposed:
-        'A newer term makes every leader step down, even a perfectly good one like {leader}. {winner} won term {newTerm}.',
+        'A higher term forces any leader to step down, even a healthy one like {leader}. {winner} won term {newTerm}.',
       takesOver:
-        'A newer term makes every leader step down, {leader} too. {away}’s log is as good as the others’, so it could win term {newTerm}.',
+        'A higher term forces any leader to step down, including {leader}. {away}’s log is as up-to-date as the others, so it was able to win term {newTerm}.',
       again:
-        'A newer term makes every leader step down, {leader} too. It happened to win again, in term {newTerm}, but the clients had to wait.',
-      calm: 'With PreVote, {away} stayed in term {far}, and {leader} leads on. It first asked whether it could win, and nobody said yes.',
+        'A higher term forces any leader to step down, including {leader}. It happened to win again in term {newTerm}, but clients had to wait for the election.',
+      calm: 'Thanks to PreVote, {away} stayed in term {far} and {leader} is still the leader. Before starting an election, {away} asked whether it could win, and no other server said yes.',
     },
-    change: { plain: 'The same with PreVote', preVote: 'The same without PreVote' },
+    change: { plain: 'Replay with PreVote', preVote: 'Replay without PreVote' },
   },
   'half-deaf': {
     ask: {
-      all: 'From now on, {deaf} can send to everybody, but hears nobody.',
-      leader: 'From now on, {deaf} hears everybody except the leader, {leader}.',
-      allPreVote: 'PreVote is on. From now on, {deaf} can send to everybody, but hears nobody.',
-      leaderPreVote: 'PreVote is on. From now on, {deaf} hears everybody except the leader, {leader}.',
+      all: 'From now on, {deaf} can send messages but can’t receive any.',
+      leader: 'From now on, {deaf} can hear every server except the leader, {leader}.',
+      allPreVote: 'PreVote is on. From now on, {deaf} can send messages but can’t receive any.',
+      leaderPreVote: 'PreVote is on. From now on, {deaf} can hear every server except the leader, {leader}.',
     },
-    parts: { growth: 'By how much does the term grow in {seconds}\u00a0s', leader: 'Who leads then' },
+    parts: { growth: 'How much does the term increase in {seconds}\u00a0s', leader: 'Who is the leader at that point' },
     why: {
-      calm: 'With PreVote, {deaf}’s term stays the same, and {leader} is left in peace. It first asks whether it could win, and no majority says yes.',
+      calm: 'With PreVote, {deaf}’s term stays the same and {leader} isn’t disrupted. {deaf} first asks whether it could win, and it never hears yes from a majority.',
       restless:
-        '{deaf} hears no heartbeat, so it becomes a candidate again and again. Each request carries a newer term, and each newer term topples the leader. By now it is term {newTerm}.',
+        '{deaf} gets no heartbeats, so it keeps starting elections. Each vote request carries a higher term, which forces the leader to step down. The term is now up to {newTerm}.',
       settles:
-        '{deaf} heard no heartbeat from {leader}, so it became a candidate, and that ended the term. Things are quiet since all the others can hear the leader: term {newTerm}.',
+        '{deaf} got no heartbeats from {leader}, so it started an election and ended that term. Things settled down in term {newTerm}, with a leader that every server can hear.',
     },
     change: {
-      all: 'The same with PreVote',
-      leader: 'The same with PreVote',
-      allPreVote: 'The same without PreVote',
-      leaderPreVote: 'The same without PreVote',
+      all: 'Replay with PreVote',
+      leader: 'Replay with PreVote',
+      allPreVote: 'Replay without PreVote',
+      leaderPreVote: 'Replay without PreVote',
     },
   },
 };

@@ -3,69 +3,69 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'all-or-none': {
     ask: {
-      fine: '{first} asks everybody to store {value}. Nothing is wrong with anybody.',
-      no: '{first} asks everybody to store {value}. {who} is going to say no.',
-      down: '{first} asks everybody to store {value}, but {who} is down.',
-      after: '{who} has promised to store {value}, and crashes before it hears the decision.',
+      fine: '{first} asks every participant to store {value}. All of them are healthy.',
+      no: '{first} asks every participant to store {value}. {who} is going to vote no.',
+      down: '{first} asks every participant to store {value}, but {who} is down.',
+      after: '{who} has voted yes on {value} but crashes before it hears the decision.',
     },
-    parts: { end: 'What becomes of {value}' },
-    words: { stored: 'Everybody stores it', dropped: 'It’s called off', open: 'Nobody decides' },
+    parts: { end: 'What happens to {value}' },
+    words: { stored: 'It commits', dropped: 'It aborts', open: 'It stays undecided' },
     why: {
-      fine: 'Everybody said yes, so {first} wrote down “commit” and told them. Two rounds of messages, and all have {value}.',
-      no: 'One no is enough. Those who had promised drop {value} again.',
-      down: 'No answer isn’t a yes. {first} waits for a while, then calls it off. A single missing server stops every write.',
+      fine: 'Every participant voted yes, so {first} logged “commit” and told them. After two rounds of messages, they all have {value}.',
+      no: 'A single no aborts the write. The participants that voted yes discard {value}.',
+      down: 'Silence doesn’t count as a yes. {first} waits for a while and then aborts. One missing server is enough to block every write.',
       after:
-        'All say yes, so it’s a commit. {who} had its promise on disk before it answered. Once it’s back it will ask, and store {value}.',
+        'Every participant votes yes, so the write commits. {who} wrote its vote to disk before replying. When it restarts, it will ask for the decision and store {value}.',
     },
-    rule: 'The coordinator commits once everybody has said yes. After a no, or too long a silence, it calls the write off.',
+    rule: 'The coordinator commits once every participant has voted yes. It aborts if any of them votes no or doesn’t reply in time.',
     change: { ask: 'Crash {first} right now' },
   },
   'who-waits': {
     ask: {
       some: '{first} commits {value}, can’t reach {apart}, and crashes.',
-      none: 'Everybody has promised to store {value}. {first} crashes before it can decide.',
-      refused: '{who} has just said no to {value}. Then {first} crashes.',
-      both: '{first} commits {value}, and tells only {who}. Then both crash.',
+      none: 'Every participant has voted yes on {value}. {first} crashes before it can decide.',
+      refused: '{who} has just voted no on {value}. Then {first} crashes.',
+      both: '{first} commits {value} but tells only {who}. Then both crash.',
     },
-    parts: { waiting: 'How many are still waiting a second from now' },
+    parts: { waiting: 'How many servers are still waiting a second from now' },
     why: {
-      some: 'Whoever waits asks the others, and somebody knows. {first} is down, and {apart} heard no more from it, yet nobody is stuck.',
-      none: 'Whoever has said yes can’t go back on it. They ask each other, but only {first} could say how it ends. So all wait for it.',
+      some: 'A waiting participant asks the others, and one of them knows the decision. No server gets stuck, even though {first} crashed without telling {apart}.',
+      none: 'A participant that has voted yes can’t change its mind. The participants ask each other, but only {first} can make the decision, so they all have to wait for it.',
       refused:
-        '{who} knows that it said no, and one no ends it for all. The others have promised, so they ask around, and nobody is stuck.',
-      both: 'Only {first} and {who} know the decision, and both are down. The others ask each other in vain, and may not guess.',
+        '{who} voted no, so it knows that the write must abort. The others find out when they ask around, and no server gets stuck.',
+      both: 'Only {first} and {who} know the decision, and both are down. The others have no way to find out, and guessing isn’t safe.',
     },
-    rule: 'Whoever has said yes may not decide alone. It has to wait until it learns the decision.',
-    change: { ask: 'Let {first} come back after that' },
+    rule: 'A participant that has voted yes can’t decide on its own. It has to wait until it learns the decision.',
+    change: { ask: 'Restart {first} afterward' },
   },
   'back-again': {
     ask: {
-      early: '{first} was cut off and crashed while the votes on {value} were coming in. Now it returns.',
-      late: '{first} had all the votes for {value}, crashed, and returns. On its disk, a full cell means “commit”, a dashed one no decision.',
+      early: '{first} was cut off and crashed while the votes on {value} were coming in. Now it restarts.',
+      late: '{first} crashed after collecting all the votes on {value}, and now it restarts. On its disk, a solid cell means “commit” and a dashed one means undecided.',
     },
     parts: { says: 'What does {first} tell the others' },
-    words: { stored: 'Store it', dropped: 'Drop it', again: 'Vote again' },
+    words: { stored: 'Commit', dropped: 'Abort', again: 'Vote again' },
     why: {
-      early: 'There is no decision on its disk. So nobody can have been told to commit, and it’s safe to call it off.',
+      early: 'There’s no decision on its disk. That means no participant was told to commit, so it’s safe to abort.',
       writing:
-        'It crashed before “commit” was on its disk. So nobody can have heard it, and {first} calls it off. Only the disk counts.',
+        'It crashed before “commit” reached its disk. No participant could have heard that decision, so {first} aborts. A decision counts only once it’s on disk.',
       written:
-        '“Commit” was on its disk before the crash. That is the decision, and {first} repeats it until everybody has heard it.',
+        '“Commit” was on its disk before the crash. That decision is final, and {first} resends it until every participant has heard it.',
     },
-    rule: 'After a crash, the coordinator repeats the decision that is on its disk. If there is none, it calls the write off.',
-    change: { ask: 'Leave {first} where it is' },
+    rule: 'After a crash, the coordinator resends the decision on its disk. If there isn’t one, it aborts.',
+    change: { ask: 'Leave {first} down' },
   },
   'three-writes': {
     ask: {
-      ask: 'Three clients write in quick succession: {one}, {two} and {three}. {first} asks about all three.',
+      ask: 'Three clients write in quick succession: {one}, {two}, and {three}. {first} calls a vote on all three.',
     },
     parts: { through: 'Which writes go through' },
     why: {
       locked:
-        'Whoever promises {locked} locks that key until the decision. Another write to it gets a no in the meantime.',
-      free: 'Each key has a lock of its own, so the three don’t get in each other’s way.',
+        'A participant that votes yes on {locked} locks that key until the decision arrives. In the meantime, it votes no on any other write to that key.',
+      free: 'Each key has its own lock, so the three writes don’t get in each other’s way.',
     },
-    rule: 'Whoever says yes to a write locks its key until the decision. Other keys stay free.',
+    rule: 'A participant that votes yes on a write locks that key until it learns the decision. Other keys stay unlocked.',
     change: { ask: 'Crash {first} right now' },
   },
 } satisfies ProtocolChallengeTexts;

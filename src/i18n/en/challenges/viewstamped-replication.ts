@@ -3,46 +3,47 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'next-in-line': {
     ask: {
-      next: '{old} led, and has just crashed.',
-      behind: '{old} led, and has just crashed. {next} never got {value}.',
-      skipped: '{old} led. Now it has crashed, and {next} with it.',
+      next: 'The primary, {old}, has just crashed.',
+      behind: 'The primary, {old}, has just crashed. {next} never got {value}.',
+      skipped: 'The primary, {old}, has crashed, and so has {next}.',
     },
-    parts: { leader: 'Who will lead next' },
+    parts: { leader: 'Who will be the next primary' },
     why: {
-      next: 'They take turns: after {old} comes {best}, whoever calls for the next view.',
-      behind: 'It’s the turn of {best}, whatever it has missed. The others send it their logs, and {value} with them.',
-      skipped: 'First they wait for {next}, whose turn it would be, then they move on to {best}.',
+      next: 'The servers take turns, so {best} comes after {old} no matter who starts the view change.',
+      behind:
+        'It’s {best}’s turn, even though it missed a write. The others send it their logs, which include {value}.',
+      skipped: 'It’s {next}’s turn, so the others wait for it first and then move on to {best}.',
     },
-    rule: 'Each view is led by the next server in line, whatever it has stored. If that one is down, the view after it begins.',
-    change: { ask: 'Let {old} come back after that' },
+    rule: 'The primary for each view is the next server in line, regardless of what’s in its log. If that server is down, the others move on to the following view.',
+    change: { ask: 'Restart {old} afterward' },
   },
   'half-sent': {
     ask: {
-      kept: '{old} led, and sent {value} to {holder} only. Then {old} and {other} crashed.',
-      lost: '{old} led, and sent {value} to {holder} only. Then both crashed.',
+      kept: 'The primary, {old}, sent {value} only to {holder}. Then {old} and {other} crashed.',
+      lost: 'The primary, {old}, sent {value} only to {holder}. Then both crashed.',
     },
     parts: { survives: 'Will {value} survive' },
     why: {
-      kept: '{holder} has the longest log, so {value} stays. {next} leads now, and needs the logs of a majority, {holder} among them. Yet nobody had confirmed it to a client.',
-      lost: 'Nobody alive has ever seen {value}, and {holder} will return with an empty memory. But no client was told that {value} is done.',
+      kept: '{holder} has the longest log, so {value} survives. The new primary, {next}, needs logs from a majority, which has to include {holder}. The write survives even though it was never committed.',
+      lost: 'No running server has seen {value}, and {holder} will restart with an empty memory. That’s safe, because no client was told that {value} succeeded.',
     },
-    rule: 'A new primary needs the logs of a majority, and goes on with the latest of them.',
-    change: { ask: 'The same, but {next} keeps its own log' },
+    rule: 'A new primary collects logs from a majority and continues with the most recent one.',
+    change: { ask: 'Replay with {next} keeping its own log' },
   },
   'all-at-once': {
     ask: {
-      three: 'All have {value}. Now {who} crash at the same time, and restart at once.',
-      two: 'All have {value}. Now {who} crash at the same time, and restart at once.',
-      turn: 'All have {value}. Now {who} crash and restart, one after the other. Each recovers first.',
+      three: 'Every server has {value}. Now {who} crash at the same time and restart immediately.',
+      two: 'Every server has {value}. Now {who} crash at the same time and restart immediately.',
+      turn: 'Every server has {value}. Now {who} crash and restart one at a time. Each recovers before the next one crashes.',
     },
-    parts: { on: 'Will the cluster go on' },
+    parts: { on: 'Will the cluster keep working' },
     why: {
       three:
-        'They have to ask a majority that remembers, and there is none. So they ask for ever. {value} is still in the memory of the others, but they can’t decide anything alone.',
-      two: 'The other servers are a majority, and remember everything. They tell {who} what they have forgotten.',
-      turn: 'Whenever one of them is back, a majority remembers {value} and the view. So nothing is ever forgotten by all.',
+        'Recovery needs replies from a majority that still has its state, and there isn’t one. The others still have {value} in memory, but they can’t decide anything alone, so the cluster is stuck.',
+      two: 'The other servers form a majority and still have their state. They bring {who} back up to date.',
+      turn: 'Each time a server restarts, a majority still remembers {value} and the current view. The server recovers from them, so nothing is lost.',
     },
-    rule: 'After a crash, a server takes part only once a majority that still remembers has told it where things stand.',
-    change: { ask: 'The same, but nobody asks before taking part' },
+    rule: 'After a crash, a server can’t participate until it has recovered the current state from a majority that still has it.',
+    change: { ask: 'Replay without the recovery protocol' },
   },
 } satisfies ProtocolChallengeTexts;

@@ -3,55 +3,59 @@ import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 export const challengeTexts = {
   'who-leads': {
     ask: {
-      ask: '{old} led, and has crashed. {away} had been down and missed {value}, but can vote again.',
+      ask: 'The leader, {old}, has crashed. {away} missed {value} while it was down, but it’s back in time to vote.',
     },
-    parts: { leader: 'Who will lead next' },
+    parts: { leader: 'Who will be the next leader' },
     why: {
-      history: 'The latest history wins. Among those who have {value}, {best} has the greatest server number.',
-      number: 'Of the servers that have {value}, {best} has the greatest number. That decides between equal histories.',
+      history: 'The most recent history wins. Of the servers that have {value}, {best} has the highest ID.',
+      number:
+        'Of the servers that have {value}, {best} has the highest ID. The ID breaks ties between equal histories.',
     },
-    rule: 'The server with the latest history is elected. Among equals, the greatest server number decides.',
-    change: { ask: 'The same, but only their numbers count' },
+    rule: 'The server with the most recent history is elected. Ties go to the highest server ID.',
+    change: { ask: 'Replay with votes based only on server IDs' },
   },
   'last-words': {
     ask: {
-      heard: '{old} led. It crashed while it was sending {value}, and only {holder} got it.',
-      unheard: '{old} led. It was cut off, wrote {value} to its own disk, and crashed.',
-      gone: '{old} led. Only {holder} got {value} from it, and now both have crashed.',
+      heard: 'The leader, {old}, crashed while sending {value}, and only {holder} got it.',
+      unheard: 'The leader, {old}, was cut off, wrote {value} to its own disk, and crashed.',
+      gone: 'Only {holder} received {value} from the leader, {old}. Now both have crashed.',
     },
-    parts: { survives: 'Does {value} survive', leader: 'Who will lead next' },
+    parts: { survives: 'Does {value} survive', leader: 'Who will be the next leader' },
     why: {
       heard:
-        '{best} has the latest history, so it’s elected, and everybody copies {value} from it. A write may survive even if nobody had confirmed it.',
-      unheard: 'Nobody alive has ever seen {value}. They go on without it, and {old} has to cut it when it returns.',
-      gone: 'Nobody alive has {value}, so the greatest server number decides who leads. The write is lost, but its client was never told that it’s done.',
+        '{best} has the most recent history, so it’s elected and the others copy {value} from it. A write can survive even if it was never committed.',
+      unheard:
+        'No running server has seen {value}. The cluster continues without it, and {old} has to discard it when it comes back.',
+      gone: 'No running server has {value}, so the highest server ID decides the election. The write is lost, but the client was never told that it succeeded.',
     },
-    rule: 'A new leader starts with the latest history among a majority of the servers, and everybody copies it.',
-    change: { ask: 'The same, but only their numbers count' },
+    rule: 'A new leader starts with the most recent history among a majority of the servers, and every follower copies it.',
+    change: { ask: 'Replay with votes based only on server IDs' },
   },
   'what-is-cut': {
-    ask: { ask: '{old} led, was cut off, and kept writing. By now the others follow {leader}. {old} comes back.' },
-    parts: { gone: 'What does {old} have to forget' },
-    why: {
-      cut: 'What {old} wrote alone, nobody else has. {leader} sends its own history, and the rest is cut. {common} was everywhere before, so it stays.',
+    ask: {
+      ask: 'The old leader, {old}, kept accepting writes while it was cut off. The others now follow {leader}, and {old} reconnects.',
     },
-    rule: 'Whoever follows a new leader takes over its history, and drops what is not in it.',
-    change: { ask: 'The same, but {old} keeps everything' },
+    parts: { gone: 'What does {old} have to discard' },
+    why: {
+      cut: 'No other server has the writes that {old} accepted while it was cut off. {leader} sends its own history, and {old} discards the rest. {common} was already on every server, so it stays.',
+    },
+    rule: 'A server that follows a new leader adopts the leader’s history and discards anything that isn’t in it.',
+    change: { ask: 'Replay with {old} keeping everything' },
   },
   'which-number': {
     ask: {
-      leader: 'The last write was number {last}. Now the leader, {leader}, crashes. Later a client writes {value}.',
-      follower: 'The last write was number {last}. Now a follower, {who}, crashes. Later a client writes {value}.',
+      leader: 'The last write had zxid {last}. Now the leader, {leader}, crashes. Later, a client writes {value}.',
+      follower: 'The last write had zxid {last}. Now a follower, {who}, crashes. Later, a client writes {value}.',
       twice:
-        'The last write was number {last}. Now {leader} crashes, and after it the next leader, {next}. Then a client writes {value}.',
+        'The last write had zxid {last}. Now {leader} crashes, followed by the next leader, {next}. Then a client writes {value}.',
     },
-    parts: { number: 'Which number will that write get' },
+    parts: { number: 'Which zxid will that write get' },
     why: {
-      leader: 'A new leader opens a new epoch, and counts from the beginning.',
-      follower: '{leader} still leads, so the epoch stays the same, and it goes on counting.',
-      twice: 'Each leader opens an epoch of its own, even if it never gets to write anything in it.',
+      leader: 'A new leader starts a new epoch and resets the counter.',
+      follower: '{leader} is still the leader, so the epoch stays the same and the counter keeps going up.',
+      twice: 'Each leader starts its own epoch, even if it never gets to write anything in it.',
     },
-    rule: 'Each new leader opens the next epoch, and numbers its writes from the beginning.',
-    change: { ask: 'Let {who} come back after that' },
+    rule: 'Each new leader starts the next epoch and resets the counter that numbers its writes.',
+    change: { ask: 'Restart {who} afterward' },
   },
 } satisfies ProtocolChallengeTexts;

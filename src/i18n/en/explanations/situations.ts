@@ -8,27 +8,27 @@ import { booleanOptionNames } from '../sandbox/option-names';
 const { capital, list, number, server, servers, share } = commonPhrases;
 
 const sizeOf = (members: number): string =>
-  members === 1 ? 'One member is left.' : `A majority is now ${share(Math.floor(members / 2) + 1, members)}.`;
+  members === 1 ? 'Only one member is left.' : `A majority is now ${share(Math.floor(members / 2) + 1, members)}.`;
 
 /** Votes and copies that were given before may still make a majority. */
-const STALLED = 'A write sent now cannot commit, and no new election can be won.';
+const STALLED = 'New writes can’t commit, and no server can win a new election.';
 
 function lostMessage(symbol: MessageSymbol, from: string, to: string): SituationText {
   switch (symbol) {
     case 'heartbeat':
       return {
         says: `${from}’s heartbeat to ${to} was lost.`,
-        more: `${to} starts an election only if no other comes in time.`,
+        more: `${to} starts an election only if it times out before another one arrives.`,
       };
     case 'append':
       return {
         says: `${from}’s entries for ${to} were lost.`,
-        more: `A leader sends them again until ${to} confirms them.`,
+        more: `A leader keeps resending them until ${to} acknowledges them.`,
       };
     case 'snapshot':
       return {
         says: `${from}’s snapshot for ${to} was lost.`,
-        more: `A leader sends it again until ${to} confirms it.`,
+        more: `A leader keeps resending it until ${to} acknowledges it.`,
       };
     case 'vote':
     case 'prevote':
@@ -38,22 +38,22 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): Situation
       return { says: `${from}’s vote for ${to} was lost.`, more: `${to} counts only the votes that arrive.` };
     case 'denied':
     case 'predenied':
-      return { says: `${from}’s “no” to ${to} was lost.`, more: 'No answer is no vote, either.' };
+      return { says: `${from}’s “no” to ${to} was lost.`, more: 'A missing reply has the same effect as a no.' };
     case 'success':
     case 'rejected':
     case 'installed':
       return {
-        says: `${from}’s answer to ${to} was lost.`,
-        more: 'A leader asks again, with its next heartbeat at the latest.',
+        says: `${from}’s reply to ${to} was lost.`,
+        more: 'A leader tries again by its next heartbeat at the latest.',
       };
     case 'handover':
       return {
         says: `${from}’s TimeoutNow to ${to} was lost.`,
-        more: `Without it, ${to} does not start its election.`,
+        more: `Without it, ${to} doesn’t know to start an election.`,
       };
     case 'readindex':
     case 'readable':
-      return { says: `${from}’s message to ${to} about a read was lost.`, more: 'The client has to ask again.' };
+      return { says: `${from}’s message to ${to} about a read was lost.`, more: 'The client has to retry.' };
   }
 }
 
@@ -65,19 +65,19 @@ const few = (ids: readonly number[]): string =>
 
 const CAUSES: Readonly<Record<ElectionCause, string>> = {
   split: 'After the split vote,',
-  lostVotes: 'Votes got lost, so',
-  lostHeartbeats: 'Heartbeats got lost, so',
+  lostVotes: 'Votes were lost, so',
+  lostHeartbeats: 'Heartbeats were lost, so',
   lateHeartbeats: 'Heartbeats came too late, so',
   cutLink: 'Cut off from the leader,',
 };
 
-const AWAY = { crashed: 'down', paused: 'paused', unreachable: 'out of reach' };
+const AWAY = { crashed: 'down', paused: 'paused', unreachable: 'unreachable' };
 
 const WAYS_TO_READ = {
   log: 'The read went through the log, like a write.',
-  confirmed: 'A majority had confirmed the leader first.',
-  lease: 'The leader knew that it still leads.',
-  unchecked: 'It asked nobody, so that could have been stale.',
+  confirmed: 'A majority confirmed the leader first.',
+  lease: 'The leader knew it hadn’t been replaced.',
+  unchecked: 'It didn’t check, so the value could be stale.',
 };
 
 const answer = (key: string, value: string | null): string =>
@@ -88,10 +88,10 @@ export const situationTexts: SituationTexts = {
     says:
       fallen === null
         ? startupTexts.app.quiet
-        : `${server(fallen)} is ${isPaused ? 'paused' : 'down'}. Without its heartbeats, the timers on the rims run out.`,
+        : `${server(fallen)} is ${isPaused ? 'paused' : 'down'}. Without its heartbeats, the followers will time out.`,
   }),
   outdatedLeader: ({ leader, term }) => ({
-    says: `${server(leader)} still wears its crown, but others have moved on to term ${term}.`,
+    says: `${server(leader)} still thinks it’s the leader, but others have moved on to term ${term}.`,
   }),
   election: ({ candidates, term, isPreVote, cause, deposed, fallen }) => {
     const isOne = candidates.length === 1;
@@ -105,76 +105,76 @@ export const situationTexts: SituationTexts = {
     return { says: cause === null ? capital(asks) : `${CAUSES[cause]} ${asks}` };
   },
   tooSlow: () => ({
-    says: 'Messages are too slow: timers run out before an election can finish.',
-    more: 'Raft stays safe, but needs timeouts well above the time that a message takes.',
-    button: 'Speed them up',
+    says: 'Messages are so slow that servers time out before an election can finish.',
+    more: 'Raft stays safe, but it can’t make progress unless timeouts are much longer than a round trip.',
+    button: 'Reduce latency',
   }),
   elected: ({ leader: { id, term }, isAfterTie }) => ({
     says: isAfterTie
-      ? `Random timeouts broke the tie: ${server(id)} wins term ${term}.`
-      : `${server(id)} wins term ${term}, and gets the crown.`,
+      ? `Random timeouts broke the tie, and ${server(id)} won term ${term}.`
+      : `${server(id)} wins the election and becomes the leader in term ${term}.`,
   }),
-  deposed: ({ server: id, term }) => ({ says: `${server(id)} hears of term ${term}, and gives up its crown.` }),
+  deposed: ({ server: id, term }) => ({ says: `${server(id)} learns about term ${term} and steps down.` }),
   heartbeats: ({ leader }) => ({
-    says: `${server(leader)} leads. Its heartbeats travel as dots, and refill the others’ timers.`,
+    says: `${server(leader)} is the leader. Its heartbeats (the dots) reset the followers’ timers.`,
   }),
-  stream: ({ leader }) => ({ says: `${server(leader)} leads, and copies each request to the others.` }),
+  stream: ({ leader }) => ({ says: `${server(leader)} is the leader and replicates each request to the followers.` }),
   away: ({ servers: ids, how, leader }) => ({
     says: `${few(ids)} ${AWAY[how]}, but ${server(leader)} still has a majority.`,
   }),
   termClimbs: ({ servers: ids }) => ({
-    says: `${few(ids)} cut off. Each election there fails, and raises the term.`,
-    more: 'Without heartbeats a follower times out, and without a majority it cannot win.',
+    says: `${few(ids)} cut off. Each failed election pushes the term higher.`,
+    more: 'A follower that gets no heartbeats times out, but it can’t win without a majority.',
   }),
   returning: ({ server: id, term, leader }) => ({
-    says: `${server(id)} is back with term ${term}, higher than that of ${server(leader)}, the leader.`,
-    more: 'A leader that hears of a higher term must step down.',
+    says: `${server(id)} is back in term ${term}, which puts it ahead of the leader, ${server(leader)}.`,
+    more: 'A leader that sees a higher term must step down.',
   }),
   disrupted: ({ server: id, leader }) => ({
-    says: `${server(id)} came back with a higher term. That deposed ${server(leader)}, a healthy leader.`,
-    more: 'With PreVote, a server that is cut off does not raise its term.',
+    says: `${server(id)} came back with a higher term and forced ${server(leader)}, a healthy leader, to step down.`,
+    more: 'With PreVote, a server doesn’t increase its term while it’s cut off.',
   }),
-  back: ({ server: id }) => ({ says: `${server(id)} is back, with the term and the log from its disk.` }),
-  healed: () => ({ says: 'The network is whole again.' }),
+  back: ({ server: id }) => ({ says: `${server(id)} is back and has reloaded its term and log from disk.` }),
+  healed: () => ({ says: 'The network has healed.' }),
   snapshotTaken: ({ server: id, index }) => ({
     says: `${server(id)} has replaced its log up to entry ${index} with a snapshot.`,
-    more: 'The snapshot keeps the values that those entries led to.',
+    more: 'The snapshot stores the state that those entries produced.',
   }),
   snapshotSent: ({ server: id, leader }) => ({
-    says: `${server(leader)} has discarded entries that ${server(id)} lacks, so it sends its snapshot.`,
+    says: `${server(leader)} has discarded entries that ${server(id)} needs, so it sends its snapshot.`,
   }),
   catchingUp: ({ servers: ids, leader }) => ({
-    says: `${few(ids)} back, but behind. ${server(leader)} sends what is missing.`,
+    says: `${few(ids)} back and catching up. ${server(leader)} sends the missing entries.`,
   }),
   caughtUp: ({ servers: ids }) => ({
     says: `${servers(ids)} ${ids.length === 1 ? 'has' : 'have'} caught up with the leader’s log.`,
   }),
   matchTooHigh: ({ server: id, leader, index }) => ({
-    says: `${server(leader)} believes that ${server(id)} still has entry ${index}, and never sends it again.`,
-    more: `A matchIndex never goes down. ${server(id)} stays behind until the next election, or until it is removed and added anew.`,
+    says: `${server(leader)} thinks ${server(id)} still has entry ${index}, so it never resends it.`,
+    more: `matchIndex never decreases, so ${server(id)} stays behind until the next election or until it’s removed and added again.`,
   }),
-  seeksLeader: ({ write }) => ({ says: `The client waits until a leader takes ${write ?? 'its read'}.` }),
-  sending: ({ write, server: id }) => ({ says: `${write} goes to ${server(id)}.` }),
-  copying: ({ write, server: id }) => ({ says: `${server(id)} takes ${write}, and sends out copies.` }),
+  seeksLeader: ({ write }) => ({ says: `The client is waiting for a leader to accept ${write ?? 'its read'}.` }),
+  sending: ({ write, server: id }) => ({ says: `The client sends ${write} to ${server(id)}.` }),
+  copying: ({ write, server: id }) => ({ says: `${server(id)} appends ${write} and replicates it to the followers.` }),
   stuck: ({ write, server: id }) => ({
-    says: `${write} stays dashed: ${server(id)} cannot reach a majority.`,
-    more: 'A dashed entry is not committed, and a later leader may overwrite it.',
+    says: `${write} stays uncommitted because ${server(id)} can’t reach a majority.`,
+    more: 'Uncommitted entries have a dashed outline. A later leader may overwrite them.',
   }),
   committed: ({ write, server: id, isByRules }) => ({
-    says: isByRules ? `A majority has ${write}, so it is committed.` : `${server(id)} has committed ${write}.`,
+    says: isByRules ? `A majority stores ${write}, so it’s committed.` : `${server(id)} has committed ${write}.`,
   }),
   unanswered: ({ write, server: id, isDown }) => ({
-    says: `${write ?? 'The read'} got no answer: ${server(id)} ${isDown ? 'is down' : 'no longer leads'}.`,
-    more: 'The client cannot know what became of it. If it asks again, its serial number keeps the write from being executed twice.',
+    says: `${write ?? 'The read'} got no reply because ${server(id)} ${isDown ? 'is down' : 'is no longer the leader'}.`,
+    more: 'The client can’t tell what happened to its request. If it retries a write, the serial number keeps it from being applied twice.',
     button: 'Send again',
   }),
   lateWrite: ({ write, after }) => ({
-    says: `${write} was sent before ${after}, but arrived later. So it takes effect last.`,
-    more: 'Both were open at once, so either order is correct. The log decides.',
+    says: `${write} was sent before ${after} but arrived later, so it takes effect last.`,
+    more: 'The writes were concurrent, so either order is correct. The log determines which comes first.',
   }),
   overwriting: ({ write, index, leader }) => ({
-    says: `${write ?? `Entry ${index}`} was on a majority, but never committed. So ${server(leader)} may overwrite it.`,
-    more: 'Copies commit an entry only in the term in which it was made.',
+    says: `${write ?? `Entry ${index}`} reached a majority but was never committed, so ${server(leader)} can overwrite it.`,
+    more: 'Counting replicas commits an entry only during the term in which it was created.',
   }),
   reading: ({ server: id, isChecked }) => ({
     says: isChecked
@@ -182,71 +182,71 @@ export const situationTexts: SituationTexts = {
       : `The client reads from ${server(id)}.`,
   }),
   readWaits: ({ server: id }) => ({
-    says: `The read waits: ${server(id)} cannot reach a majority, so its value may be old.`,
+    says: `The read has to wait. ${server(id)} can’t reach a majority, so its value may be stale.`,
   }),
   read: ({ server: id, key, value, how }) => ({
     says: `${server(id)} answered ${answer(key, value)}. ${WAYS_TO_READ[how]}`,
   }),
   staleRead: ({ server: id, key, value, newer }) => ({
-    says: `A stale read: ${server(id)} answered ${answer(key, value)}, but ${newer} was already committed.`,
-    more: `${server(id)} answered from its own copy, without asking a majority.`,
+    says: `That’s a stale read. ${server(id)} answered ${answer(key, value)}, but ${newer} was already committed.`,
+    more: `${server(id)} answered from its local copy without checking with a majority.`,
   }),
   lostCommit: ({ write, index, leader }) => ({
-    says: `${write ?? `Entry ${index}`} was committed, yet ${server(leader)} leads without it.`,
+    says: `${write ?? `Entry ${index}`} was committed, but ${server(leader)} became the leader without it.`,
   }),
   sharedTerm: ({ servers: ids, term }) => ({
-    says: `${servers(ids)} lead the same term, ${term}. That must never happen.`,
+    says: `${servers(ids)} are leaders in the same term (${term}). That must never happen.`,
   }),
   twoLeaders: ({ leaders, able }) => ({
-    says: `${capital(number(leaders.length))} leaders, ${servers(leaders.map(({ id }) => id))}. ${able === null ? 'None' : `Only ${server(able)}`} has a majority behind it.`,
-    more: `${list(leaders.map(({ id, term }) => `${server(id)} leads term ${term}`))}. ${able === null ? 'None of them can' : `Only ${server(able)} can`} commit new writes.`,
+    says: `There are ${number(leaders.length)} leaders, ${servers(leaders.map(({ id }) => id))}. ${able === null ? 'No leader' : `Only ${server(able)}`} has a majority behind it.`,
+    more: `${list(leaders.map(({ id, term }) => `${server(id)} is the leader in term ${term}`))}. ${able === null ? 'None of them can' : `Only ${server(able)} can`} commit new writes.`,
   }),
   leaderCutOff: ({ leader }) => ({
-    says: `${server(leader)} is cut off from a majority, but still wears its crown.`,
-    more: 'It still believes that it leads, but cannot commit a write sent now.',
+    says: `${server(leader)} can’t reach a majority, but it still thinks it’s the leader.`,
+    more: 'It can still accept new writes, but it can’t commit them.',
   }),
   tooFewUp: ({ down, all, isPaused }) => {
     const state = isPaused ? 'down or paused' : 'down';
-    if (down === all) return { says: `Every server is ${state}. Only their disks remember.`, more: STALLED };
-    const rest = all - down === 1 ? 'One alone is' : 'The rest are';
+    if (down === all) return { says: `Every server is ${state}. Their data is still on disk.`, more: STALLED };
+    const rest = all - down === 1 ? 'One server isn’t' : 'The rest aren’t';
     return {
-      says: `${capital(share(down, all))} ${down === 1 ? 'is' : 'are'} ${state}. ${rest} no majority.`,
+      says: `${capital(share(down, all))} servers ${down === 1 ? 'is' : 'are'} ${state}. ${rest} a majority.`,
       more: STALLED,
     };
   },
-  noMajority: () => ({ says: 'Nobody reaches a majority.', more: STALLED }),
+  noMajority: () => ({ says: 'No server can reach a majority.', more: STALLED }),
   removed: ({ server: id, deposed }) => ({
-    says: `${server(id)} was removed, but does not know. ${deposed === undefined ? 'Its elections depose leaders' : `Its election has deposed ${server(deposed)}`}.`,
-    more: `The cure is the rule “${booleanOptionNames.stickyLeader}”.`,
+    says: `${server(id)} doesn’t know it was removed. ${deposed === undefined ? 'Its elections keep disrupting the leader' : `Its election forced ${server(deposed)} to step down`}.`,
+    more: `The “${booleanOptionNames.stickyLeader}” option prevents this.`,
     button: `Turn on “${booleanOptionNames.stickyLeader}”`,
   }),
   deaf: ({ server: id, remedy }) => ({
-    says: `${server(id)} hears nobody${remedy ? ', and its elections depose leaders. The cure is PreVote.' : '. It keeps asking for votes, in vain.'}`,
+    says: `${server(id)} can’t receive messages${remedy ? ', and its elections disrupt the leader. PreVote fixes this.' : '. It keeps asking for votes but never hears back.'}`,
     button: 'Turn on PreVote',
   }),
   brokenLink: ({ from, to, isOneWay, unled }) => ({
     says: `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.${unled === null ? '' : ` ${server(unled)} gets no heartbeats.`}`,
-    more: unled === null ? 'A leader needs a majority, not every link.' : `So ${server(unled)} times out.`,
+    more: unled === null ? 'A leader only needs to reach a majority.' : `Without them, ${server(unled)} times out.`,
   }),
   staleCandidate: ({ server: id, term, ahead, deposed }) => ({
-    says: `${server(id)} ${deposed === undefined ? '' : `has deposed ${server(deposed)}, but `}cannot win term ${term}: its log is behind.`,
-    more: `So ${servers(ahead)} ${ahead.length === 1 ? 'refuses' : 'refuse'} to vote for it.`,
+    says: `${server(id)} ${deposed === undefined ? '' : `forced ${server(deposed)} to step down but `}can’t win term ${term} because its log is behind.`,
+    more: `${servers(ahead)} won’t vote for it.`,
   }),
   splitVote: ({ term, candidates }) => ({
-    says: `A split vote: nobody gets a majority in term ${term}.`,
-    more: `${servers(candidates)} are candidates at once. Random timeouts break the tie.`,
+    says: `The vote is split, so no candidate gets a majority in term ${term}.`,
+    more: `${servers(candidates)} became candidates at about the same time. Random timeouts will break the tie.`,
   }),
   lostWrite: ({ write, by, again }, isOwn) =>
     again === null
       ? {
-          says: `${isOwn ? 'Your ' : ''}${write} is lost, never committed. The client has no answer, and cannot know.`,
-          more: `${server(by)} overwrote it. To the client, that looks the same as a slow answer.`,
+          says: `${isOwn ? 'Your write ' : ''}${write} was lost before it committed, but the client has no way to know.`,
+          more: `${server(by)} overwrote it. To the client, that looks the same as a slow reply.`,
           button: 'Send again',
         }
-      : { says: `${server(by)} overwrote ${write}. Sent again, it became entry ${again}.` },
+      : { says: `${server(by)} overwrote ${write}. The client retried, and it became entry ${again}.` },
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
-  spare: ({ server: id }) => ({ says: `${server(id)} is no member yet. Only a leader can let it in.` }),
-  joining: ({ server: id }) => ({ says: `${server(id)} is joining. It first catches up, and then gets a vote.` }),
+  spare: ({ server: id }) => ({ says: `${server(id)} isn’t a member yet. Only a leader can add it.` }),
+  joining: ({ server: id }) => ({ says: `${server(id)} is joining. It has to catch up before it becomes a voter.` }),
   joined: ({ server: id, members }) => ({ says: `${server(id)} has joined. ${sizeOf(members)}` }),
   left: ({ server: id, members }) => ({ says: `${server(id)} has left. ${sizeOf(members)}` }),
 };

@@ -2,9 +2,9 @@
 import { formatInstant } from '../../format-numbers';
 
 export const bookmarkTexts = {
-  intro: 'Bookmark instants of this run, in the order you want to present them. The link includes them.',
-  none: 'Which instant is worth coming back to? Mark it here.',
-  add: 'Bookmark this instant',
+  intro: 'Bookmark moments in this run in the order you want to present them. They’re included in the link.',
+  none: 'No bookmarks yet. Add one to come back to this moment later.',
+  add: 'Bookmark this moment',
   list: 'Bookmarks, in presentation order',
   /** Bookmarks without a name are numbered. */
   name: (name: string, place: number): string => (name.trim() === '' ? `Bookmark ${place}` : name),
@@ -12,7 +12,7 @@ export const bookmarkTexts = {
   caption: 'Caption',
   captionHint: 'Shown to everyone',
   notes: 'Your notes',
-  notesHint: 'Hidden from the audience, but part of the link',
+  notesHint: 'Hidden from the audience, but included in the link',
   instant: formatInstant,
   go: (name: string, at: number): string => `Go to ${name}, ${formatInstant(at)}`,
   edit: (name: string): string => `Edit ${name}`,

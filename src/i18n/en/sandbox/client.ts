@@ -36,36 +36,36 @@ const outcome = ({ outcome: type, target, index, value, age, attempts }: Operati
   switch (type) {
     case 'ok':
       // Not every protocol numbers what is done.
-      return `ok${index === 0 ? '' : `, committed at ${formatNumber(index)}`} after ${formatDuration(age)}`;
+      return `ok${index === 0 ? '' : `, committed at index ${formatNumber(index)}`} after ${formatDuration(age)}`;
     case 'read':
-      return `${value === null || value === '' ? 'is empty' : `is ${value}`}, read at ${formatNumber(index)} after ${formatDuration(age)}`;
+      return `${value === null || value === '' ? 'is empty' : `is ${value}`}, read at index ${formatNumber(index)} after ${formatDuration(age)}`;
     case 'fail':
-      if (index === 0) return value === null ? 'refused' : `refused: the value ${value} came first`;
-      return `nothing changed: ${value === null || value === '' ? 'it is empty' : `it is ${value}`}, found at ${formatNumber(index)}`;
+      if (index === 0) return value === null ? 'rejected' : `rejected because ${value} came first`;
+      return `not changed because ${value === null || value === '' ? 'the key is empty' : `the value is ${value}`} (checked at index ${formatNumber(index)})`;
     case 'unknown':
       return `gave up after ${formatDuration(age)}, outcome unknown`;
     case 'unread':
-      return `gave up after ${formatDuration(age)}, no answer`;
+      return `gave up after ${formatDuration(age)} with no reply`;
     case 'waiting':
-      return `entry ${formatNumber(index)} waits for a majority`;
+      return `entry ${formatNumber(index)} is waiting for a majority`;
     case 'older':
-      return `entry ${formatNumber(index)} waits for an entry of this term`;
+      return `entry ${formatNumber(index)} is waiting for an entry from the current term`;
     case 'answering':
-      return `committed at ${formatNumber(index)}, the reply is on its way`;
+      return `committed at index ${formatNumber(index)}; the reply is in flight`;
     case 'unheard':
-      return `committed at ${formatNumber(index)}, but the client has not heard of it`;
+      return `committed at index ${formatNumber(index)}, but the client hasn’t been told`;
     case 'deleted':
-      return 'deleted, never committed';
+      return 'deleted before it committed';
     case 'reading':
-      return `waits until a majority confirms ${server(target)}`;
+      return `waiting for a majority to confirm that ${server(target)} is the leader`;
     case 'stuck':
-      return `no reply; index ${formatNumber(index)} cannot commit`;
+      return `no reply; index ${formatNumber(index)} can’t commit`;
     case 'down':
-      return `${server(target)} is down; the client will ask again`;
+      return `${server(target)} is down; the client will retry`;
     case 'awaits':
-      return `waits for ${server(target)}, which is down`;
+      return `waiting for ${server(target)}, which is down`;
     case 'asked':
-      return `no reply yet, asked ${attempts} times`;
+      return `no reply after ${attempts} attempts`;
     case 'sent':
       return 'no reply yet';
   }
@@ -74,9 +74,9 @@ const outcome = ({ outcome: type, target, index, value, age, attempts }: Operati
 export const clientTexts = {
   to: (id: number) => `to ${server(id)}`,
   outcome,
-  none: 'Nobody has asked for anything.',
+  none: 'No requests yet.',
   noClients: 'This run has no clients.',
-  target: 'Server to ask',
+  target: 'Target server',
   /**
    * Whom a client asks by default: any server, the one that answered last or, if that has crashed, the leader once
    * there is one.
@@ -84,7 +84,7 @@ export const clientTexts = {
   toAnybody: 'To any server',
   toLast: (id: number) => `To ${server(id)} again`,
   toCrashed: (id: number) => `To ${server(id)}, which is down`,
-  toLeader: (id: number) => `To ${server(id)}, who leads`,
+  toLeader: (id: number) => `To ${server(id)}, the leader`,
   toServer: (id: number) => `To ${server(id)}`,
   operation: 'Operation',
   /** An operation as one types it: "x? stale". */
@@ -92,10 +92,10 @@ export const clientTexts = {
   placeholder: 'x ← 8',
   read: 'Read',
   send: 'Send',
-  held: (operations: readonly string[]): string => `Next in line: ${operations.join(', ')}`,
+  held: (operations: readonly string[]): string => `Queued: ${operations.join(', ')}`,
   badOperation: (onlyWrites: boolean): string =>
     onlyWrites
-      ? 'Write x ← 8 to set. Here, this protocol takes only writes.'
-      : 'Write x ← 8 to set, x += 8 to append, x++ to add one, x:1→2 to compare and set, x? to read.',
-  more: 'More operations and ways to read',
+      ? 'This protocol supports only writes here. Type x ← 8 to set a value.'
+      : 'Type x ← 8 to set, x += 8 to append, x++ to increment, x:1→2 to compare and set, or x? to read.',
+  more: 'More operations and read modes',
 };

@@ -47,7 +47,7 @@ const named = (type: string | null): string =>
 
 function messageRule({ server: id, fate, message: type }: MessageRule): string {
   if (fate === 'dropped')
-    return id === 0 ? `${named(type)} is lost` : `${named(type)} from or to ${anyServer(id)} is lost`;
+    return id === 0 ? `${named(type)} is lost` : `${named(type)} to or from ${anyServer(id)} is lost`;
   return `${anyServer(id)} ${fate === 'sent' ? 'sends' : 'receives'} ${named(type)}`;
 }
 
@@ -81,11 +81,11 @@ export const breakpointTexts = {
       case 'commit':
         return names.commit;
       case 'truncation':
-        return 'a log loses entries';
+        return 'a log is truncated';
       case 'violation':
-        return 'a safety property breaks';
+        return 'a safety property is violated';
       case 'termAbove':
-        return `the ${names.number} first rises above ${rule.term}`;
+        return `the ${names.number} first exceeds ${rule.term}`;
       case 'role':
         return `${anyServer(rule.server)} ${names.becomes} ${names.roles[rule.role]}`;
       case 'number':
@@ -103,14 +103,14 @@ export const breakpointTexts = {
     switch (rule.type) {
       case 'leader':
         return say(
-          `${server(facts.server)} ${facts.term === 0 ? 'leads' : `leads, with ${names.number} ${facts.term}`}`,
+          `${server(facts.server)} ${facts.term === 0 ? 'is the leader' : `is the leader in ${names.number} ${facts.term}`}`,
         );
       case 'commit':
         return say(facts.index === 0 ? names.commit : `${server(facts.server)} committed up to entry ${facts.index}`);
       case 'truncation':
-        return say(`the log of ${server(facts.server)} was cut short from entry ${facts.index} on`);
+        return say(`${server(facts.server)}’s log was truncated starting at entry ${facts.index}`);
       case 'violation':
-        return say('a safety property broke');
+        return say('a safety property was violated');
       case 'termAbove':
         return say(`${server(facts.server)} reached ${names.number} ${facts.term}`);
       case 'role':

@@ -26,57 +26,57 @@ const sentence =
 
 export const actionRefusalTexts = {
   noServer: sentence(() => 'There is no such server in this cluster.'),
-  crashed: sentence((facts) => `${name(facts)} has crashed: restart it first.`),
-  notCrashed: sentence((facts) => `${name(facts)} is running, so there is nothing to restart.`),
+  crashed: sentence((facts) => `${name(facts)} has crashed. Restart it first.`),
+  notCrashed: sentence((facts) => `${name(facts)} is already running.`),
   paused: sentence((facts) => `${name(facts)} is already paused.`),
-  notPaused: sentence((facts) => `${name(facts)} is not paused, so there is nothing to resume.`),
+  notPaused: sentence((facts) => `${name(facts)} isn’t paused.`),
   noTimer: sentence((facts) => `${name(facts)} has no timer running.`),
   fewTimers: sentence(() => 'Fewer than two election timers are running.'),
   noLink: sentence(() => 'There is no link between these two servers.'),
   isolated: sentence((facts) => `${name(facts)} is already isolated.`),
-  notIsolated: sentence((facts) => `${name(facts)} is not isolated, so there is nothing to rejoin.`),
+  notIsolated: sentence((facts) => `${name(facts)} isn’t isolated.`),
   cut: sentence((facts) => `The link ${way(facts)} is already cut.`),
   notCut: sentence((facts) => `The link ${way(facts)} is not cut.`),
   held: sentence((facts) => `The link ${way(facts)} is already held.`),
   notHeld: sentence((facts) => `The link ${way(facts)} is not held.`),
-  healed: sentence(() => 'The network is already whole.'),
+  healed: sentence(() => 'The network is already fully connected.'),
   oneGroup: sentence(() => 'A partition needs at least two groups.'),
   serverTwice: sentence(() => 'A server cannot be in two groups at once.'),
   samePartition: sentence(() => 'The network is already partitioned like this.'),
   messageGone: sentence(() => 'That message is no longer in flight.'),
-  messageBehindCut: sentence(() => 'That message cannot cross the cut: heal the network first.'),
+  messageBehindCut: sentence(() => 'That message can’t get through. Heal the network first.'),
   clientMessage: sentence(() => 'Client messages cannot be duplicated.'),
   noClient: sentence(() => 'There is no such client in this run.'),
-  notLeader: sentence((facts) => `${name(facts)} is not the leader, and only a leader can do that.`),
-  handingOver: sentence((facts) => `${name(facts)} is handing over leadership: wait until that is done.`),
+  notLeader: sentence((facts) => `Only the leader can do that, and ${name(facts)} isn’t the leader.`),
+  handingOver: sentence((facts) => `${name(facts)} is transferring leadership. Wait until it finishes.`),
   lastServer: sentence(() => 'A cluster needs at least one voter.'),
   sameMembers: sentence(() => 'These servers are already the voters.'),
-  oneAtATime: sentence(() => 'Without joint consensus only one server can be added or removed at a time.'),
-  changePending: sentence(() => 'The members are already changing: wait until that is committed.'),
+  oneAtATime: sentence(() => 'Without joint consensus, you can add or remove only one server at a time.'),
+  changePending: sentence(() => 'A membership change is already in progress. Wait until it commits.'),
   ownTermFirst: sentence(
-    (facts) => `${name(facts)} must commit an entry of its own term before the members can change.`,
+    (facts) => `${name(facts)} must commit an entry from its own term before it can change the configuration.`,
   ),
-  noSay: sentence((facts) => `${name(facts)} only asks and counts. Let a participant say no.`),
+  noSay: sentence((facts) => `${name(facts)} is the coordinator, so it doesn’t vote. Choose a participant instead.`),
   notVoter: sentence((facts) => `${target(facts)} is not a voter, so it cannot take over.`),
   targetDown: sentence((facts) => `${target(facts)} is not running, so it cannot take over.`),
   leadsAlready: sentence((facts) => `${target(facts)} is already the leader.`),
-  nothingToCompact: sentence((facts) => `${name(facts)} has applied nothing since its last snapshot.`),
+  nothingToCompact: sentence((facts) => `${name(facts)} hasn’t applied anything since its last snapshot.`),
   tooManyServers: sentence(() => 'A cluster can have at most nine servers.'),
-  clientCrashed: sentence((facts) => `${client(facts)} has crashed: restart it first.`),
-  clientRuns: sentence((facts) => `${client(facts)} is running, so there is nothing to restart.`),
-  onlyWrites: sentence(() => 'This protocol can only store values: write x ← 8.'),
+  clientCrashed: sentence((facts) => `${client(facts)} has crashed. Restart it first.`),
+  clientRuns: sentence((facts) => `${client(facts)} is already running.`),
+  onlyWrites: sentence(() => 'This protocol only supports setting a value, such as x ← 8.'),
   outOfRange: sentence(() => 'A value is out of range.'),
-  recorded: sentence(() => 'This is a recording: you can watch it, but not interfere.'),
-  noChange: sentence(() => 'It is already like that.'),
+  recorded: sentence(() => 'This is a recording, so you can watch it but not change it.'),
+  noChange: sentence(() => 'That wouldn’t change anything.'),
 };
 
 const PARTS = {
-  link: 'The link contains nothing that can be opened',
-  run: 'The run in the link cannot be read',
-  time: 'The time in the link is not valid',
+  link: 'This link doesn’t contain anything to open',
+  run: 'Couldn’t read the run in this link',
+  time: 'The time in this link isn’t valid',
   servers: 'The link asks for fewer than 3 or more than 9 servers',
   seed: 'The seed in the link is not a whole number below 4,294,967,296',
-  scenario: 'The scenario in the link does not exist',
+  scenario: 'The scenario in this link doesn’t exist',
 };
 
 /** `detail` names the wrong field, in English. */
@@ -87,16 +87,16 @@ interface LinkFaultFacts {
 
 /** Why a run from a link or a file cannot be opened. */
 const RUN_FAULTS = {
-  tooLong: (_detail: string): string => 'it is too long to be a run',
-  notALink: (_detail: string): string => 'it contains characters that no link has',
-  damaged: (_detail: string): string => 'it is damaged, with a part missing or changed',
+  tooLong: (_detail: string): string => 'it’s too long to be a run',
+  notALink: (_detail: string): string => 'it contains invalid characters',
+  damaged: (_detail: string): string => 'it’s incomplete or corrupted',
   newer: (_detail: string): string => 'it was made by a newer version of Raftarium',
-  notJson: (_detail: string): string => 'it is not JSON',
-  neither: (_detail: string): string => 'it is not a saved run, a link, or a recording with one JSON object per line',
-  noRun: (_detail: string): string => 'it contains no run',
-  noTime: (_detail: string): string => 'its time is not valid',
-  trace: (_detail: string): string => 'it is a trace; the run itself is saved as a separate file',
-  invalid: (detail: string): string => `it is not valid: ${detail.replace(/\.$/, '')}`,
+  notJson: (_detail: string): string => 'it isn’t valid JSON',
+  neither: (_detail: string): string => 'it isn’t a saved run, a link, or a recording with one JSON object per line',
+  noRun: (_detail: string): string => 'it doesn’t contain a run',
+  noTime: (_detail: string): string => 'its time isn’t valid',
+  trace: (_detail: string): string => 'it’s a trace, and the run itself is saved in a separate file',
+  invalid: (detail: string): string => `it isn’t valid (${detail.replace(/\.$/, '')})`,
 };
 
 /** `name` is null for pasted text. Without part and error, the file could not be read at all. */
@@ -108,36 +108,40 @@ interface NotOpenedFacts {
 
 export const noticeTexts = {
   branchKept: (facts: { readonly name: string }): string =>
-    `The run now continues differently. The earlier one is saved as branch ${facts.name}.`,
-  branchOpened: (facts: { readonly name: string }): string => `Now open: ${facts.name}.`,
-  branchMade: (facts: { readonly name: string }): string => `Kept as branch ${facts.name}.`,
-  branchDeleted: (facts: { readonly name: string }): string => `Deleted: ${facts.name}. Undo brings it back.`,
+    `The run takes a different path from here. The original is saved as branch ${facts.name}.`,
+  branchOpened: (facts: { readonly name: string }): string => `Switched to ${facts.name}.`,
+  branchMade: (facts: { readonly name: string }): string => `Saved as branch ${facts.name}.`,
+  branchDeleted: (facts: { readonly name: string }): string => `Deleted ${facts.name}. Use Undo to restore it.`,
   noServer: (): string => 'Select a server first, then step through its events.',
-  noStep: (): string => 'Nothing like that happens in the next ten virtual seconds.',
+  noStep: (): string => 'Nothing like that happens in the next ten simulated seconds.',
   undone: ({ at, kept }: { readonly at: number; readonly kept: string | null }): string =>
-    `Undone. You are back at ${formatInstant(at)}.${kept === null ? '' : ` What happened since is kept as branch ${kept}.`}`,
+    `Undone. You’re back at ${formatInstant(at)}.${kept === null ? '' : ` Everything after that is saved as branch ${kept}.`}`,
   nothingToUndo: (): string => 'There is nothing to undo.',
-  noLeader: (): string => 'Nobody leads yet, so the client will ask again until somebody does.',
+  noLeader: (): string => 'There’s no leader yet, so the client will keep retrying until there is one.',
   noMoment: (facts: { readonly direction: -1 | 1 }): string =>
-    facts.direction < 0 ? 'There is no earlier key moment.' : 'There is no key moment in the next ten virtual seconds.',
-  noEvent: (): string => 'Nothing more will happen unless you act.',
+    facts.direction < 0
+      ? 'There is no earlier key moment.'
+      : 'There is no key moment in the next ten simulated seconds.',
+  noEvent: (): string => 'Nothing else will happen until you do something.',
   badLink: (facts: LinkFaultFacts): string => {
     const why = facts.error === null ? '' : `: ${RUN_FAULTS[facts.error.code](facts.error.detail)}`;
     const what = PARTS[facts.part] + why;
-    return facts.part === 'time' ? `${what}, so you are at the start.` : `${what}. Here is a new cluster instead.`;
+    return facts.part === 'time'
+      ? `${what}, so the run starts from the beginning.`
+      : `${what}. Here’s a new cluster instead.`;
   },
   notOpened: ({ name, part, error }: NotOpenedFacts): string => {
-    const what = name ?? 'The text';
-    if (error !== null) return `${what} was not opened: ${RUN_FAULTS[error.code](error.detail)}.`;
-    return part === null ? `${what} was not opened: it cannot be read.` : `${PARTS[part]}, so nothing was opened.`;
+    const what = name ?? 'the pasted text';
+    if (error !== null) return `Couldn’t open ${what}: ${RUN_FAULTS[error.code](error.detail)}.`;
+    return part === null ? `Couldn’t read ${what}.` : `${PARTS[part]}, so nothing was opened.`;
   },
   opened: (facts: { readonly name: string | null }): string =>
-    `${facts.name ?? 'Another run'} is open. Undo returns to the one before.`,
+    `Opened ${facts.name ?? 'another run'}. Use Undo to return to the previous run.`,
   saved: (facts: { readonly name: string }): string => `Saved as ${facts.name}.`,
   oneFile: (facts: { readonly name: string }): string =>
-    `Only ${facts.name} was opened. Merge the recordings of several servers into one file, sorted by time.`,
+    `Only ${facts.name} was opened. To view recordings from several servers, merge them into one file, sorted by time.`,
   notSaved: (): string => 'There is not enough memory for this file.',
-  offerPlay: (): string => 'Your system asks for reduced motion. Press Play to begin.',
+  offerPlay: (): string => 'Playback is paused because your system is set to reduce motion. Press Play to start.',
   /** Labels of the buttons in notices. */
   back: 'Go back to it',
   play: 'Play',
@@ -148,5 +152,5 @@ export const branchTexts = {
   name: (letter: string): string => `Branch ${letter}`,
   leftAt: (at: number): string => `left at ${formatInstant(at)}`,
   actions: (count: number): string => (count === 1 ? '1 action' : `${count} actions`),
-  none: 'One future so far. Act in the past, and the old one is kept here.',
+  none: 'No branches yet. If you rewind and change something, the original run is saved here.',
 };

@@ -14,7 +14,7 @@ export const toolPanelTexts = {
     scenarios: 'Scenarios',
     partition: 'Partition',
     network: 'Advanced network settings',
-    machine: (id: number) => (id === 0 ? 'Clock and disk' : `Clock and disk of ${server(id)}`),
+    machine: (id: number) => (id === 0 ? 'Clock and disk' : `${server(id)}’s clock and disk`),
     timing: 'Timing and loss',
     branches: 'Branches',
     bookmarks: 'Bookmarks',
@@ -28,7 +28,7 @@ export const toolPanelTexts = {
     newCluster: 'New cluster',
     share: 'Share and save',
     open: 'Open a file',
-    goTo: 'Go to an instant',
+    goTo: 'Go to a time',
     traceFormat: 'Trace your own Raft',
     help: 'Help',
     write: 'Write or read',
@@ -36,36 +36,36 @@ export const toolPanelTexts = {
   },
 
   partition: {
-    intro: 'Servers on different sides cannot reach one another.',
-    side: (id: number) => `Side of ${server(id)}`,
+    intro: 'Servers on different sides can’t reach each other.',
+    side: (id: number) => `Side for ${server(id)}`,
     sides: { A: 'A', B: 'B', C: 'C' },
-    apply: 'Cut',
+    apply: 'Partition',
     heal: 'Heal the network',
     majority: (side: string, shares: VoterCounts) => {
       const [old, next] = shares.map(({ granted, all }) => commonPhrases.share(granted, all));
-      return `Side ${side} has ${next === undefined ? old : `${old} old and ${next} new voters`}: a majority.`;
+      return `Side ${side} has ${next === undefined ? old : `${old} old and ${next} new voters`}, which is a majority.`;
     },
     noMajority: 'No side has a majority, so nothing can be committed.',
-    whole: 'All servers are on one side: the network is whole.',
+    whole: 'All servers are on the same side, so there’s no partition.',
   },
 
   network: {
     scope: 'Applies to',
     all: 'all links',
     one: (from: number, to: number) => `${server(from)} → ${server(to)}`,
-    latencyMin: 'Shortest latency',
-    latencyMax: 'Longest latency',
+    latencyMin: 'Minimum latency',
+    latencyMax: 'Maximum latency',
     shape: 'Distribution',
-    shapes: { uniform: 'even', triangular: 'mostly in the middle', tail: 'a few very late' },
+    shapes: { uniform: 'uniform', triangular: 'triangular', tail: 'long tail' },
     loss: 'Lost',
     duplication: 'Duplicated',
-    links: 'Single directions',
-    linksHint: 'Rows send, columns receive.',
-    mode: 'What a click does',
+    links: 'Individual links',
+    linksHint: 'Rows are senders and columns are receivers.',
+    mode: 'Click action',
     modes: { cut: 'Cut', hold: 'Hold' },
     modeHints: {
-      cut: 'A cut direction loses every message.',
-      hold: 'A held direction keeps its messages until it is released.',
+      cut: 'A cut link drops every message sent in that direction.',
+      hold: 'A held link queues its messages until you release it.',
     },
     direction: (from: number, to: number) => `${server(from)} to ${server(to)}`,
     states: { open: 'open', apart: 'unreachable', cut: 'cut', held: 'held', both: 'cut and held' },
@@ -84,35 +84,35 @@ export const toolPanelTexts = {
 
   sliders: {
     latency: 'Latency',
-    loss: 'Lost messages',
+    loss: 'Message loss',
     load: 'Client load',
-    requests: (perSecond: number) => (perSecond === 0 ? 'only by hand' : `up to ${perSecond} a second`),
-    needsElection: 'The range shows in the next election.',
+    requests: (perSecond: number) => (perSecond === 0 ? 'manual only' : `up to ${perSecond} per second`),
+    needsElection: 'You’ll see the effect in the next election.',
     exact: 'Advanced network settings…',
   },
 
   timing: {
-    intro: 'Each election timeout is random, between the shortest and the longest.',
+    intro: 'Each election timeout is chosen at random between the minimum and maximum.',
     range: 'Election timeouts',
-    electionMin: 'Shortest election timeout',
-    electionMax: 'Longest election timeout',
-    heartbeat: 'Heartbeat every',
-    risky: 'Heartbeats are too far apart: followers will keep starting elections.',
+    electionMin: 'Minimum election timeout',
+    electionMax: 'Maximum election timeout',
+    heartbeat: 'Heartbeat interval',
+    risky: 'Heartbeats are too far apart, so followers will keep starting elections.',
   },
 
   faults: {
     number: 'Enter a number.',
-    range: (min: string, max: string) => `From ${min} to ${max}.`,
-    order: 'The maximum must not be below the minimum.',
-    above: 'The maximum must be above the minimum.',
+    range: (min: string, max: string) => `Enter a value from ${min} to ${max}.`,
+    order: 'The maximum can’t be less than the minimum.',
+    above: 'The maximum must be greater than the minimum.',
   },
 
   clients: {
     /** Explains why further requests are useless, by the mode that the protocol runs in. */
     inVain: {
-      one: 'This cluster chooses one value, once, and refuses every write after that.',
+      one: 'This cluster chooses a single value and rejects every write after that.',
     } as Readonly<Record<string, string>>,
-    usual: 'New cluster for many values',
+    usual: 'New cluster for multiple values',
   },
 
   settings: {
@@ -122,7 +122,7 @@ export const toolPanelTexts = {
     motion: 'Motion',
     motions: { auto: 'Same as system', reduce: 'Reduced', full: 'Full' },
     shortcuts: 'Single-key shortcuts',
-    sound: 'Sounds for new roles and commits',
+    sound: 'Play sounds for role changes and commits',
     on: 'On',
     off: 'Off',
     scale: 'Size',
@@ -132,30 +132,30 @@ export const toolPanelTexts = {
   newCluster: {
     servers: 'Servers',
     seed: 'Seed (leave empty for a random one)',
-    seedFault: 'A whole number from 0 to 4,294,967,295.',
+    seedFault: 'Enter a whole number from 0 to 4,294,967,295.',
     create: 'Create',
   },
 
   share: {
-    intro: 'Anyone who opens this address sees this run at this instant.',
+    intro: 'Anyone who opens this link will see this run at this moment.',
     oneBranch:
-      'Links and files have only the branch that is open. To keep another one with its bookmarks, open it and save it, too.',
-    withNotes: 'The address has your notes, too. Frames and the QR code leave them out.',
-    address: 'Address',
+      'Links and files include only the current branch. To keep another branch and its bookmarks, open it and save it separately.',
+    withNotes: 'This link includes your notes. Embeds and the QR code don’t.',
+    address: 'URL',
     preview: 'With a preview',
-    previewIntro: 'In chats and posts, this address shows what the scenario is about. It opens at the start.',
+    previewIntro: 'This link shows a preview of the scenario in chats and posts. It opens at the start of the run.',
     qr: 'QR code',
-    qrIntro: 'Opens this instant on a phone, without your bookmarks and notes.',
-    qrTooLong: 'This run is too long for a QR code. Share its address instead.',
+    qrIntro: 'Opens this moment on a phone, without your bookmarks and notes.',
+    qrTooLong: 'This run is too long for a QR code. Share the link instead.',
     files: 'As a file',
     embed: 'Embed it in a page',
     filesIntro:
-      'The run file has all it takes to repeat it: seed, configuration, actions. Its name says at which instant it opens. The trace has every transition so far.',
+      'The run file has everything needed for a replay: the seed, configuration, and actions. Its file name sets the moment it opens at. The trace lists every transition so far.',
   },
 
   open: {
     intro:
-      'Choose a saved run, an example (.raft), a trace (raft-trace/1) or the logs of a real cluster, such as etcd, Consul, TiKV or Kafka, or drop the files anywhere on the page. They stay on your computer.',
+      'Choose a saved run, an example (.raft), a trace (raft-trace/1), or logs from a real system such as etcd, Consul, TiKV, or Kafka. You can also drop files anywhere on the page. They stay on your computer.',
     choose: 'Choose a file…',
     text: 'Or paste a link, the contents of a file, or a table such as S1: 1 1 2',
     go: 'Open',
@@ -165,16 +165,16 @@ export const toolPanelTexts = {
 
   help: {
     intro:
-      'This is a real cluster, simulated in your browser. Discs are servers, cells are what they store, and whatever travels is a message.',
+      'This is a working cluster, simulated in your browser. The circles are servers, the cells are their log entries, and the moving shapes are messages.',
     steps: [
-      'Click a server, then crash it, pause it or cut it off. Watch how the others cope.',
-      'Click a message to see its fields, drop it or deliver it now.',
-      'Drag the timeline to go back. Act in the past, and the old future is kept as a branch.',
-      'The address leads to this run: pause and copy it to share what you see.',
+      'Select a server to crash, pause, or isolate it, and watch how the others respond.',
+      'Select a message to inspect it, drop it, or deliver it immediately.',
+      'Drag the timeline to rewind. If you change the past, the original run is saved as a branch.',
+      'To share what you see, pause and copy the link from the address bar.',
     ],
     keys: 'Keyboard shortcuts',
-    keysOff: 'Single-key shortcuts are off in the settings. Esc and keys with Ctrl still work.',
-    legend: 'What the marks mean',
+    keysOff: 'Single-key shortcuts are turned off in Settings. Esc and Ctrl shortcuts still work.',
+    legend: 'What the symbols mean',
     or: 'or',
   },
 };

@@ -18,7 +18,7 @@ export const playbackToolTexts = {
     title: 'Step by',
     event: 'Event',
     mark: 'Key moment',
-    server: (id: number): string => (id === 0 ? 'Selected server' : `Event of ${server(id)}`),
+    server: (id: number): string => (id === 0 ? 'Selected server' : `Event on ${server(id)}`),
     round: 'Message: sent, received, answered',
     back: (what: string): string => `${what}: back`,
     forward: (what: string): string => `${what}: forward`,
@@ -28,10 +28,11 @@ export const playbackToolTexts = {
   stops: {
     title: 'Stop when',
     /** @param number what the protocol calls it: "term" */
-    above: (number: string): string => `the ${number} first rises above`,
-    playsOn: 'Until you act in it, this run plays on to its point. A notice names what breaks on the way.',
-    passed: 'That has happened already. Go back, or choose a higher one.',
-    own: 'Your own condition',
+    above: (number: string): string => `the ${number} first exceeds`,
+    playsOn:
+      'Unless you intervene, this scenario keeps playing until its key moment. You’ll see a notice if anything breaks along the way.',
+    passed: 'That has already happened. Rewind or choose a higher number.',
+    own: 'Custom condition',
     subject: 'Who',
     what: 'What',
     whats: {
@@ -49,18 +50,18 @@ export const playbackToolTexts = {
     message: 'Message',
     outcome: 'Outcome',
     add: 'Add',
-    full: 'Twelve conditions at most.',
+    full: 'You can have up to 12 conditions.',
     remove: (rule: string): string => `Remove: ${rule}`,
   },
 
   speed: {
     title: 'Speed',
     auto: 'Automatic speed',
-    autoHint: 'Slow enough to follow; fast under a steady load.',
+    autoHint: 'Plays slowly enough to follow and speeds up under a steady load.',
   },
 
   loop: {
-    title: 'Loop a stretch',
+    title: 'Loop part of the run',
     from: 'From',
     to: 'To',
     fromHere: 'From here',
@@ -72,22 +73,22 @@ export const playbackToolTexts = {
 
   /** Shown beside the playback controls while active. */
   watch: {
-    label: 'Active stops and loop',
+    label: 'Active breakpoints and loop',
     stops: (rules: readonly string[]): string => `Stops when ${rules.join(', or ')}`,
     loop: (from: number, to: number | null): string =>
       to === null
-        ? `Loop from ${formatInstant(from)}: choose its end`
+        ? `Loop starts at ${formatInstant(from)}. Choose where it ends`
         : `Loop ${formatInstant(from)} – ${formatInstant(to)}`,
     change: 'Change',
-    clearStops: 'Clear the stops',
-    clearLoop: 'End the loop',
+    clearStops: 'Clear breakpoints',
+    clearLoop: 'Stop looping',
   },
 
   branches: {
     intro:
-      'When you undo an action or act in the past, what happened after it is kept as a branch, unless it was only a moment.',
-    none: 'One future so far. Act in the past, or press Branch here, and there are two.',
-    tree: 'All branches, by where they split',
+      'When you undo an action or change the past, the rest of the original run is saved as a branch, unless it was very short.',
+    none: 'No branches yet. To create one, select “Branch here”, or rewind and change something.',
+    tree: 'All branches and where they split',
     /** @param at infinite while nothing differs */
     parts: (at: number): string => {
       if (!Number.isFinite(at)) return 'no difference yet';
@@ -105,7 +106,7 @@ export const playbackToolTexts = {
     beside: 'Side by side',
     besideOf: (name: string): string => `Side by side with ${name}`,
     other: 'Compare with another run',
-    otherRule: 'The same, with one rule switched off or on',
+    otherRule: 'This run with one rule turned off or on',
     otherScenario: 'A scenario',
     rule: 'Rule',
     scenario: 'Scenario',
@@ -117,40 +118,40 @@ export const playbackToolTexts = {
   share: {
     text: 'Copy as',
     kind: 'Format',
-    kinds: { link: 'Link', text: 'Text', iframe: 'HTML frame', markdown: 'Markdown' },
+    kinds: { link: 'Link', text: 'Text', iframe: 'HTML iframe', markdown: 'Markdown' },
     copy: 'Copy',
     copied: 'Copied',
     at: (run: string, time: string): string => (run.endsWith('?') ? `${run} At ${time}` : `${run}, at ${time}`),
-    picture: 'Picture and video',
-    pictureHint: 'This instant with its logs, as one self-contained file for a README, a paper or slides.',
-    captioned: 'With title, sentence and link',
-    filmHint: (seconds: number): string => `A video runs at the current speed, for at most ${seconds} seconds.`,
-    cannotRecord: 'This browser cannot encode video here, so you get the frames as SVG files.',
+    picture: 'Image and video',
+    pictureHint: 'Save this moment and its logs as a self-contained file for a README, paper, or slide.',
+    captioned: 'Include title, caption, and link',
+    filmHint: (seconds: number): string => `The video plays at the current speed and lasts up to ${seconds} seconds.`,
+    cannotRecord: 'This browser can’t encode video here, so you’ll get the frames as SVG files.',
     films: { next: 'Video from here', past: 'Video up to here', loop: 'Video of the loop' },
-    filming: 'Making the video',
+    filming: 'Creating the video',
     keepOpen: 'Keep this panel open. Closing it cancels the video.',
     cancel: 'Cancel',
   },
 
   beside: {
     region: 'Two branches side by side',
-    leave: 'End side by side',
-    swap: 'Act here',
-    onStage: 'You act here',
+    leave: 'Close comparison',
+    swap: 'Control this run',
+    onStage: 'You control this run',
     looking: (until: number): string => `No difference up to ${formatInstant(until)}; looking further…`,
     sameAll: (until: number): string => `No difference up to ${formatInstant(until)}.`,
     first: (at: number): string => `First difference at ${formatInstant(at)}`,
     go: 'Go there',
     nothing: 'nothing at that moment',
     /** For when the events of both branches have the same description. */
-    alike: (said: string): string => `The same step in both, but its messages or results differ: ${said}`,
+    alike: (said: string): string => `Both runs take the same step, but the messages or results differ: ${said}`,
     differ: (servers: readonly number[]): string =>
       servers.length === 0
-        ? 'Each server is the same in both now.'
+        ? 'Right now, every server is in the same state in both runs.'
         : `${commonPhrases.servers(servers)} ${servers.length === 1 ? 'differs' : 'differ'} now.`,
     /** @param facet null for servers that exist in only one of the two. */
     facet: (facet: string | null, servers: readonly number[]): string =>
-      `${facet === null ? 'Only in one' : `Different in ${facet}`}: ${commonPhrases.servers(servers)}`,
+      `${facet === null ? 'Only in one run' : `Different ${facet}`}: ${commonPhrases.servers(servers)}`,
     facets: FACETS,
   },
 };

@@ -3,27 +3,27 @@ import { ruleNames } from './option-names';
 
 export const ruleSwitchTexts = withRuleNames(ruleNames, {
   voteTwice: {
-    says: 'Each server votes for one candidate per term (§5.2).',
-    breaks: 'two leaders in one term.',
+    says: 'Each server votes for at most one candidate per term (§5.2).',
+    breaks: 'one term can have two leaders.',
   },
   noElectionRestriction: {
-    says: 'No vote goes to a candidate whose log is behind the voter’s (§5.4.1).',
-    breaks: 'a leader may be missing committed entries, and they are lost.',
+    says: 'A server won’t vote for a candidate whose log is behind its own (§5.4.1).',
+    breaks: 'a new leader can overwrite committed entries that it doesn’t have.',
   },
   commitOldTerm: {
-    says: 'Only an entry of the leader’s own term is committed by counting copies (§5.4.2).',
-    breaks: 'Figure 8: a committed entry is overwritten.',
+    says: 'A leader commits by counting replicas only for entries from its current term (§5.4.2).',
+    breaks: 'a committed entry can be overwritten, as in Figure 8.',
   },
   noConsistencyCheck: {
-    says: 'Entries are accepted only where the log before them matches (§5.3).',
-    breaks: 'logs with holes, and entries that count as stored where they are not.',
+    says: 'A follower accepts entries only if its log matches the leader’s up to that point (§5.3).',
+    breaks: 'logs can have gaps, and the leader counts replicas that don’t exist.',
   },
   commitNoMin: {
-    says: 'A follower commits no further than the entries that the message checked (Figure 2).',
+    says: 'A follower never commits past the last entry that the request verified (Figure 2).',
     breaks: 'a follower applies an entry that the leader does not have.',
   },
   acceptStaleLeader: {
-    says: 'AppendEntries from an older term are refused (§5.1).',
+    says: 'AppendEntries requests from an older term are rejected (§5.1).',
     breaks: 'an outdated leader keeps committing.',
   },
   quorumHalf: {
@@ -39,95 +39,95 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: 'a server that restarts votes again in an old term.',
   },
   ackBeforeFsync: {
-    says: 'A reply is sent only after what it promises is on disk (Figure 2).',
+    says: 'A server writes any state changes to disk before it replies (Figure 2).',
     breaks: 'a crash loses entries that were counted as stored.',
   },
   sameTermClearsVote: {
     says: 'Hearing from the leader of the same term does not clear the vote (§5.2).',
-    breaks: 'a second leader in the same term.',
+    breaks: 'a second leader can be elected in the same term.',
   },
   lengthOnly: {
-    says: 'Up to date means: the higher last term, then the longer log (§5.4.1).',
+    says: 'The log with the later last term is more up-to-date. Length only breaks ties (§5.4.1).',
     breaks: 'a long log of old entries beats a short one with committed entries.',
   },
   lastTermOnly: {
-    says: 'With equal last terms, the longer log is more up to date (§5.4.1).',
+    says: 'If two logs end in the same term, the longer one is more up-to-date (§5.4.1).',
     breaks: 'a leader may be missing the newest committed entries.',
   },
   noTruncate: {
-    says: 'An entry that conflicts with the leader’s is deleted, along with all after it (§5.3).',
-    breaks: 'logs stay different for good.',
+    says: 'An entry that conflicts with the leader’s is deleted, along with everything after it (§5.3).',
+    breaks: 'logs diverge permanently.',
   },
   overTruncate: {
-    says: 'Entries that do not conflict are never deleted (Figure 2).',
+    says: 'A follower truncates its log only when it finds a conflict (Figure 2).',
     breaks: 'a late message wipes out entries that were counted as stored.',
   },
   countSentAsAcked: {
-    says: 'matchIndex moves when an entry is acknowledged, not when it is sent (§5.3).',
-    breaks: 'entries that nobody has count as committed.',
+    says: 'matchIndex advances when an entry is acknowledged, not when it is sent (§5.3).',
+    breaks: 'the leader commits entries that no follower has.',
   },
   countStaleReplies: {
     says: 'Replies from an older term are ignored (§5.1).',
-    breaks: 'votes from one term win another.',
+    breaks: 'a candidate can win with votes from an earlier term.',
   },
   configJump: {
-    says: 'One server at a time, or by joint consensus (§6).',
-    breaks: 'old and new members each elect a leader.',
+    says: 'The configuration changes one server at a time or through joint consensus (§6).',
+    breaks: 'the old and new configurations each elect a leader.',
   },
   configBeforeNoop: {
-    says: 'A leader changes members only after it has committed an entry of its term (D§4.1, corrected 2015).',
+    says: 'A leader changes the configuration only after committing an entry from its own term (D§4.1, corrected in 2015).',
     breaks: 'a committed configuration is lost.',
   },
   configOverlap: {
-    says: 'A change begins only when the previous one is committed (D§4.1).',
-    breaks: 'two majorities that share no server.',
+    says: 'A membership change can’t start until the previous one is committed (D§4.1).',
+    breaks: 'two majorities may have no server in common.',
   },
   readLocal: {
-    says: 'A leader answers a read only after a majority has confirmed it (D§6.4).',
-    breaks: 'a leader that was replaced answers with an old value.',
+    says: 'A leader answers a read only after a majority confirms that it’s still the leader (D§6.4).',
+    breaks: 'a deposed leader returns a stale value.',
   },
   readNoNoop: {
-    says: 'ReadIndex waits for a committed entry of the leader’s own term (D§6.4).',
-    breaks: 'a new leader does not see the last committed writes.',
+    says: 'ReadIndex waits until the leader has committed an entry from its own term (D§6.4).',
+    breaks: 'a new leader can miss the latest committed writes.',
   },
   leaseDrift: {
-    says: 'A lease ends early enough for drifting clocks, and before a transfer (D§6.4.1).',
-    breaks: 'a slow clock keeps a lease too long: a stale read.',
+    says: 'A lease expires early to allow for clock drift, and it ends before a leadership transfer (D§6.4.1).',
+    breaks: 'a leader with a slow clock holds its lease too long and serves a stale read.',
   },
   noDedup: {
     says: 'The state machine remembers each client’s serial numbers (§8).',
-    breaks: 'a retry adds one twice.',
+    breaks: 'a retried increment is applied twice.',
   },
   noPreVote: {
-    says: 'If enabled: pre-votes come first, and nobody votes against a working leader (D§9.6, D§4.2.3).',
-    breaks: 'a returning server topples a healthy leader.',
+    says: 'When these options are on, candidates hold a pre-vote first, and servers don’t vote while they have a working leader (D§9.6, D§4.2.3).',
+    breaks: 'a returning server forces a healthy leader to step down.',
   },
   timerOnAnyRpc: {
-    says: 'The timer restarts only on hearing the leader or granting a vote (Figure 2).',
-    breaks: 'candidates that cannot win keep all others waiting.',
+    says: 'A follower resets its timer only when it hears from the leader or grants a vote (Figure 2).',
+    breaks: 'a candidate that can’t win keeps the others from starting an election.',
   },
   snapshotRules: {
-    says: 'Older snapshots are ignored; conflicting entries after a snapshot are dropped (§7).',
-    breaks: 'the state machine goes back, or logs differ.',
+    says: 'A server ignores outdated snapshots and discards a log that conflicts with a new one (§7).',
+    breaks: 'the state machine rolls back, or logs diverge.',
   },
   preVoteIgnoresLowerTerm: {
-    says: 'A pre-vote request from an older term gets a reply with the newer one (D§9.6).',
-    breaks: 'servers that never agree on a term elect nobody.',
+    says: 'A server replies to a pre-vote request from an older term with its own, newer term (D§9.6).',
+    breaks: 'servers stuck in different terms can’t elect a leader.',
   },
   removeSelfEarly: {
-    says: 'A leader that removes itself leads until the change is committed (§6, D§4.2.2).',
-    breaks: 'the others may need a vote that nobody gives.',
+    says: 'A leader that removes itself stays in charge until the change is committed (§6, D§4.2.2).',
+    breaks: 'the remaining servers may need a vote that they can never get.',
   },
   noCheckQuorum: {
-    says: 'If enabled: a leader that hears from no majority steps down (D§6.2).',
-    breaks: 'a leader that can send but not hear blocks everything.',
+    says: 'When CheckQuorum is on, a leader steps down if it stops hearing from a majority (D§6.2).',
+    breaks: 'a leader that can send but not receive blocks the whole cluster.',
   },
   termAndLength: {
     says: 'A candidate with a later last term gets the vote, even if its log is shorter (§5.4.1).',
-    breaks: 'a majority runs, yet its servers refuse each other for ever.',
+    breaks: 'servers can deny each other’s vote requests forever, even with a majority up.',
   },
   matchWholeLog: {
-    says: 'matchIndex moves to the last entry of the request, not to the end of the follower’s log (Figure 2).',
-    breaks: 'leftovers of another term count as copies, and a committed entry is lost.',
+    says: 'matchIndex advances to the last entry in the request, not to the end of the follower’s log (Figure 2).',
+    breaks: 'leftover entries from a different term count as replicas, and a committed entry is lost.',
   },
 });

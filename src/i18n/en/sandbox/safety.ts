@@ -50,15 +50,15 @@ const some = (count: number, one: string, more: string): string => `${formatNumb
 const told = (value: string | null): string => (value === null || value === '' ? 'nothing' : value);
 
 /** What servers decide on in two-phase commit. */
-const OUTCOMES: Readonly<Record<string, string>> = { commit: 'do it', abort: 'call it off' };
+const OUTCOMES: Readonly<Record<string, string>> = { commit: 'commit', abort: 'abort' };
 
 const entry = ({ index, entryTerm }: ProofStepTextParams): string =>
-  `entry ${formatNumber(index)} of term ${entryTerm}`;
+  `entry ${formatNumber(index)} from term ${entryTerm}`;
 
 const answer = (f: Pick<ProofStepTextParams, 'operation' | 'isRead' | 'value'>): string =>
   f.isRead
-    ? `${f.operation} was answered with ${told(f.value)}`
-    : `${f.operation} was acknowledged, with the value ${told(f.value)}`;
+    ? `${f.operation} returned ${told(f.value)}`
+    : `${f.operation} was acknowledged with the value ${told(f.value)}`;
 
 /** What a protocol promises. */
 export interface SafetyPropertyTexts {
@@ -77,25 +77,25 @@ const properties: Readonly<Record<string, SafetyPropertyTexts>> = {
     name: 'Election Safety',
     statement: 'At most one leader is elected in a term.',
     section: 'Figure 3; §5.2',
-    checked: (f) => `${some(f.elections, 'candidacy', 'candidacies')}, ${some(f.leaders, 'leader', 'leaders')}`,
+    checked: (f) => `${some(f.elections, 'election', 'elections')}, ${some(f.leaders, 'leader', 'leaders')}`,
     broken: (f, servers) =>
-      `Election Safety is broken: ${commonPhrases.servers(servers)} were both elected in term ${f.term}.`,
+      `Election Safety was violated: ${commonPhrases.servers(servers)} were both elected in term ${f.term}.`,
   },
   leaderAppendOnly: {
     name: 'Leader Append-Only',
-    statement: 'A leader never overwrites or deletes entries of its own log; it only appends.',
+    statement: 'A leader never overwrites or deletes entries in its own log; it only appends.',
     section: 'Figure 3; §5.3',
     checked: (f) => `${some(f.leaderEntries, 'entry', 'entries')} appended by leaders`,
     broken: (f) =>
-      `Leader Append-Only is broken: ${server(f.server)}, leader of term ${f.term}, lost entries of its own log.`,
+      `Leader Append-Only was violated: ${server(f.server)}, the leader in term ${f.term}, lost entries from its own log.`,
   },
   logMatching: {
     name: 'Log Matching',
-    statement: 'If two logs share an entry’s index and term, they are the same up to that entry.',
+    statement: 'If two logs have an entry with the same index and term, they’re identical up through that entry.',
     section: 'Figure 3; §5.3',
     checked: (f) => `${some(f.entries, 'entry', 'entries')} compared`,
     broken: (f, servers) =>
-      `Log Matching is broken: ${commonPhrases.servers(servers)} both have ${entry(f)}, but their logs differ.`,
+      `Log Matching was violated: ${commonPhrases.servers(servers)} both have ${entry(f)}, but their logs differ.`,
   },
   leaderCompleteness: {
     name: 'Leader Completeness',
@@ -103,7 +103,7 @@ const properties: Readonly<Record<string, SafetyPropertyTexts>> = {
     section: 'Figure 3; §5.4',
     checked: (f) => `${some(f.commits, 'entry', 'entries')} committed, ${some(f.leaders, 'leader', 'leaders')}`,
     broken: (f, servers) =>
-      `Leader Completeness is broken: ${server(servers[1])} leads without ${entry(f)}, which was committed.`,
+      `Leader Completeness was violated: ${server(servers[1])} became the leader without ${entry(f)}, which was committed.`,
   },
   stateMachineSafety: {
     name: 'State Machine Safety',
@@ -112,74 +112,77 @@ const properties: Readonly<Record<string, SafetyPropertyTexts>> = {
     checked: (f) => `${some(f.applied, 'command', 'commands')} applied`,
     broken: (f, servers) =>
       servers.length < 2
-        ? `State Machine Safety is broken: ${server(f.server)} applied two different commands at index ${f.index}.`
-        : `State Machine Safety is broken: ${commonPhrases.servers(servers)} applied different commands at index ${f.index}.`,
+        ? `State Machine Safety was violated: ${server(f.server)} applied two different commands at index ${f.index}.`
+        : `State Machine Safety was violated: ${commonPhrases.servers(servers)} applied different commands at index ${f.index}.`,
   },
   linearizability: {
     name: 'Linearizability',
-    statement: 'Every client operation takes effect at one instant between its request and its reply.',
+    statement: 'Every client operation appears to take effect at a single instant between its request and its reply.',
     section: '§8',
     checked: (f) => `${some(f.operations, 'operation', 'operations')}, ${some(f.answers, 'reply', 'replies')}`,
-    broken: (f) => `Linearizability is broken: no order of the operations explains that ${answer(f)}.`,
+    broken: (f) => `Linearizability was violated: no ordering of the operations explains why ${answer(f)}.`,
   },
 };
 
 export const safetyTexts = {
-  intro: 'Checked after every event, up to the instant you see.',
+  intro: 'These properties are checked after every event, up to the current moment.',
   waiting: 'Loading the checks…',
   properties,
   /** @param breaks when it breaks later, if that has been seen */
   holds: (breaks: number | null): string => (breaks === null ? 'holds' : `holds until ${formatInstant(breaks)}`),
-  broke: (name: string, at: number): string => `${name} broke at ${formatInstant(at)}.`,
+  broke: (name: string, at: number): string => `${name} was violated at ${formatInstant(at)}.`,
   rulesWereOff: (names: readonly string[]): string =>
-    `The cause: ${commonPhrases.list(names.map((name) => `“${name}”`))} ${names.length === 1 ? 'was' : 'were'} off.`,
-  brokenAt: (at: number): string => `broken at ${formatInstant(at)}`,
+    `This happened because ${commonPhrases.list(names.map((name) => `“${name}”`))} ${names.length === 1 ? 'was' : 'were'} off.`,
+  brokenAt: (at: number): string => `violated at ${formatInstant(at)}`,
   /** The notice about a promise that has only a name, because a reader wrote it. */
-  broken: (promise: string): string => `This promise is broken: ${promise}.`,
+  broken: (promise: string): string => `This property was violated: ${promise}.`,
   /** The notice of two leaders where one of them was not elected. */
   bothLed: (f: ProofStepTextParams, servers: readonly number[]): string =>
-    `Election Safety is broken: ${commonPhrases.servers(servers)} both led term ${f.term}.`,
+    `Election Safety was violated: ${commonPhrases.servers(servers)} were both leaders in term ${f.term}.`,
   /** What each part of a proof shows. */
   proof: {
     voted: (f: ProofStepTextParams): string =>
       `${server(f.server)} voted for ${f.other === f.server ? 'itself' : server(f.other)} in term ${f.term}`,
-    elected: (f: ProofStepTextParams): string => `${server(f.server)} was elected leader of term ${f.term}`,
-    ledOn: (f: ProofStepTextParams): string => `${server(f.server)} led, took term ${f.term} and went on leading`,
+    elected: (f: ProofStepTextParams): string => `${server(f.server)} was elected leader in term ${f.term}`,
+    ledOn: (f: ProofStepTextParams): string =>
+      `${server(f.server)} moved to term ${f.term} without stepping down as leader`,
     electedWithout: (f: ProofStepTextParams): string =>
-      `${server(f.server)} was elected leader of term ${f.term} without ${entry(f)}`,
+      `${server(f.server)} was elected leader in term ${f.term} without ${entry(f)}`,
     committed: (f: ProofStepTextParams): string =>
       f.term === 0
-        ? `${server(f.server)} knew from the start that ${entry(f)} is committed`
-        : `${server(f.server)}, leader of term ${f.term}, committed ${entry(f)}`,
+        ? `${server(f.server)} knew from the start that ${entry(f)} was committed`
+        : `${server(f.server)}, the leader in term ${f.term}, committed ${entry(f)}`,
     wiped: (f: ProofStepTextParams): string => `${server(f.server)} lost its disk`,
-    overwrote: (f: ProofStepTextParams): string => `${server(f.server)}, leader of term ${f.term}, lost ${entry(f)}`,
+    overwrote: (f: ProofStepTextParams): string =>
+      `${server(f.server)}, the leader in term ${f.term}, lost ${entry(f)}`,
     appended: (f: ProofStepTextParams): string => `${server(f.server)} stored ${entry(f)}`,
     appendedOther: (f: ProofStepTextParams): string =>
-      `${server(f.server)} stored ${entry(f)} too, but its log differs up to there`,
+      `${server(f.server)} stored ${entry(f)} too, but its log differs at or before that entry`,
     applied: (f: ProofStepTextParams): string => `${server(f.server)} applied ${entry(f)}`,
     appliedOther: (f: ProofStepTextParams): string =>
-      `${server(f.server)} applied another command at index ${f.index}, of term ${f.entryTerm}`,
-    chosen: (f: ProofStepTextParams): string => `With ${server(f.server)}, a majority had accepted ${told(f.value)}`,
+      `${server(f.server)} applied a different command at index ${f.index}, from term ${f.entryTerm}`,
+    chosen: (f: ProofStepTextParams): string =>
+      `${server(f.server)} completed a majority that accepted ${told(f.value)}`,
     decided: (f: ProofStepTextParams): string =>
-      `${server(f.server)} decided: ${OUTCOMES[f.value ?? ''] ?? told(f.value)}`,
-    ledWithout: (f: ProofStepTextParams): string => `${server(f.server)} began to lead without that write`,
-    asked: (f: ProofStepTextParams): string => `${capital(client(f.client))} asked for ${f.operation}`,
+      `${server(f.server)}’s decision was ${OUTCOMES[f.value ?? ''] ?? told(f.value)}`,
+    ledWithout: (f: ProofStepTextParams): string => `${server(f.server)} became the leader without that write`,
+    asked: (f: ProofStepTextParams): string => `${capital(client(f.client))} requested ${f.operation}`,
     answered: (f: ProofStepTextParams): string => `${capital(client(f.client))}: ${answer(f)}`,
     answeredBefore: (f: ProofStepTextParams): string => `${capital(client(f.client))}: ${answer(f)}`,
   },
   lostDisks: (ids: readonly number[]): string =>
-    `${commonPhrases.servers(ids)} lost ${ids.length === 1 ? 'its disk' : 'their disks'}. No rule is at fault: Raft assumes disks that last.`,
+    `${commonPhrases.servers(ids)} lost ${ids.length === 1 ? 'its disk' : 'their disks'}. No rule prevents this, because Raft assumes that disks don’t lose data.`,
   withCause: (what: string, cause: string): string => `${what} ${cause}`,
   proofTitle: 'Proof',
   open: 'Show the proof',
   /** On the timeline. */
-  markTitle: 'Proof that a property is broken',
+  markTitle: 'Proof that a property was violated',
   off: {
-    title: 'Rules switched off',
+    title: 'Rules turned off',
   },
   history: {
     title: 'What clients saw',
-    hint: 'Each bar is an operation from request to reply; the ticks give an order that explains all replies, not when servers acted. A hatched one was refused.',
+    hint: 'Each bar runs from a request to its reply, and a hatched bar means it was rejected. The tick marks show one ordering that explains every reply, not when the servers acted.',
     lane: (id: number): string => `C${id}`,
     laneName: (id: number): string => capital(client(id)),
     /** @param from where the time shown begins */
@@ -189,11 +192,11 @@ export const safetyTexts = {
       const who = `${capital(client(f.client))}, ${f.operation}`;
       const when =
         f.to === null ? `since ${formatInstant(f.from)}` : `${formatInstant(f.from)} to ${formatInstant(f.to)}`;
-      const effect = f.point === null ? '' : `, fits the order at ${formatInstant(f.point)}`;
-      if (f.isFault) return `${who}, ${when}, answered with ${told(f.value)}, which no order explains`;
-      if (f.status === 'fail') return `${who}, ${when}, refused${f.isRead ? `, found ${told(f.value)}` : ''}`;
-      if (f.status === 'ok') return `${who}, ${when}${f.isRead ? `, answered with ${told(f.value)}` : ''}${effect}`;
-      return `${who}, ${when}, ${f.status === 'pending' ? 'no reply yet' : f.isRead ? 'no answer' : 'outcome unknown'}${effect}`;
+      const effect = f.point === null ? '' : `, linearized at ${formatInstant(f.point)}`;
+      if (f.isFault) return `${who}, ${when}, returned ${told(f.value)}, which no ordering explains`;
+      if (f.status === 'fail') return `${who}, ${when}, rejected${f.isRead ? `, found ${told(f.value)}` : ''}`;
+      if (f.status === 'ok') return `${who}, ${when}${f.isRead ? `, returned ${told(f.value)}` : ''}${effect}`;
+      return `${who}, ${when}, ${f.status === 'pending' ? 'no reply yet' : f.isRead ? 'no reply' : 'outcome unknown'}${effect}`;
     },
   },
 };

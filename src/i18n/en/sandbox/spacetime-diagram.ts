@@ -19,15 +19,15 @@ const fate = ({ fate: what, start, end, to }: DiagramMessageTextParams): string 
     case 'arrived':
       return `arrived after ${formatDuration(end - start)}`;
     case 'waiting':
-      return `has waited at ${place(to)} since ${formatInstant(end)}`;
+      return `waiting at ${place(to)} since ${formatInstant(end)}`;
     case 'cut':
-      return `lost at a cut link at ${formatInstant(end)}`;
+      return `lost on a cut link at ${formatInstant(end)}`;
     case 'loss':
-      return `lost on the way at ${formatInstant(end)}`;
+      return `lost in transit at ${formatInstant(end)}`;
     case 'dropped':
-      return `dropped by hand at ${formatInstant(end)}`;
+      return `dropped manually at ${formatInstant(end)}`;
     case 'crashed':
-      return `lost at ${formatInstant(end)}: ${place(to)} is down`;
+      return `lost at ${formatInstant(end)} because ${place(to)} was down`;
   }
 };
 
@@ -43,24 +43,24 @@ export const spacetimeDiagramTexts = {
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
   fold: (count: number): string =>
-    count === 0 ? 'Fold quiet stretches' : `Fold ${counted(count, 'quiet stretch', 'quiet stretches')}`,
-  past: 'What led here',
-  future: 'What follows',
+    count === 0 ? 'Collapse idle periods' : `Collapse ${counted(count, 'idle period', 'idle periods')}`,
+  past: 'Causes',
+  future: 'Effects',
   back: 'Back to the cluster',
-  quiet: (length: number): string => `quiet ${formatDuration(length)}`,
-  reading: 'Reading the run…',
+  quiet: (length: number): string => `idle ${formatDuration(length)}`,
+  reading: 'Loading the run…',
   /** For runs that are longer than what is kept in memory. */
-  elsewhere: 'Zoom in to see the messages of this stretch.',
+  elsewhere: 'Zoom in to see the messages in this period.',
   hidden: (heartbeats: number, others: number): string => {
     const parts = [
       ...(heartbeats > 0 ? [counted(heartbeats, 'heartbeat', 'heartbeats')] : []),
       ...(others > 0 ? [counted(others, 'other', 'others')] : []),
     ];
-    return parts.length === 0 ? '' : `Not drawn: ${parts.join(', ')}`;
+    return parts.length === 0 ? '' : `Not shown: ${parts.join(', ')}`;
   },
   /** What clients and servers say to each other. */
   client: ({ positive, from, to }: DiagramMessageTextParams): string =>
-    `${positive === null ? 'Client request' : positive ? 'Reply to a client' : 'Refusal to a client'}, ${place(from)} to ${place(to)}`,
+    `${positive === null ? 'Client request' : positive ? 'Reply to a client' : 'Rejection sent to a client'}, ${place(from)} to ${place(to)}`,
   fate,
   /** Joins several facts about one message. */
   facts: (parts: readonly string[]): string => parts.join('; '),
@@ -76,12 +76,12 @@ export const spacetimeDiagramTexts = {
       ...(lost.length > 0 ? [`cut one way: ${list(lost)}`] : []),
       ...(waiting.length > 0 ? [`held: ${list(waiting)}`] : []),
     ];
-    return parts.length === 0 ? '' : `In view, some or all of the time: ${parts.join('; ')}.`;
+    return parts.length === 0 ? '' : `Links affected during this period: ${parts.join('; ')}.`;
   },
   noEvents: 'Nothing happened here.',
   chosen: 'Selected event',
   choose: 'Select a message or an event, here or in the list, to see its causes and messages.',
-  because: 'How this came about',
+  because: 'What led to this',
   received: 'Received',
   sent: 'Sent',
   /**
