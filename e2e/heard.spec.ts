@@ -85,7 +85,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   await heardUntil(page, /Client 1 sends x←1\.$/);
   await playAtRealSpeed(page);
   await page.getByRole('group', { name: 'Playback' }).getByRole('button', { name: 'Play' }).press('Enter');
-  await heardUntil(page, /^x←1: ok, committed at \d+ after .*\.$/);
+  await heardUntil(page, /^x←1: ok, committed at index \d+ after .*\.$/);
   await serverLocator(page, leader).focus();
   await page.keyboard.press('c');
   const said = await heardUntil(page, new RegExp(`S[^${leader}] is leader of term \\d+\\.`));

@@ -61,7 +61,7 @@ test('playing and pausing are announced, also where the browser drops every othe
   const operation = { type: 'put', key: 'x', value: 'tea' } as const;
   await act(() => store.act({ type: 'clientRequest', client: 1, operation, to: null }));
   while (store.getState().playback.playing) await pass(10);
-  expect(host.textContent).toMatch(/x←tea: ok, committed at \d/);
+  expect(host.textContent).toMatch(/x←tea: ok, committed at index \d/);
 
   // Another page has its own paused store. Its start is announced too, although the words are the same as before.
   await act(() => store.play());
@@ -107,7 +107,7 @@ test('a write that is called off is announced as refused', async () => {
   await showIn(root, store);
   await act(() => store.play());
   for (let i = 0; i < 2000 && store.time() < 300_000; i++) await act(async () => page.pass(100));
-  expect(host.textContent).toContain('x←5: refused.');
+  expect(host.textContent).toContain('x←5: rejected.');
   await act(() => root.unmount());
   store.dispose();
 });

@@ -32,11 +32,11 @@ describe('the hints', () => {
     expect([ask(), answer({ type: 'way', moves: [first, second] }), ask()]).toEqual([
       'Searching…',
       'From here, you can win in two moves.',
-      'Try this: Write at S1.',
+      'Try this: Write to S1.',
     ]);
     expect([act({ type: 'move', move: first }), ask()]).toEqual([
       'From here, you can win in one move.',
-      'Try this: S1 sends its log to S2, as leader of term 1.',
+      'Try this: S1, the leader in term 1, sends its log to S2.',
     ]);
     act({ type: 'move', move: movesOf('31')[0] });
     expect([state().hint, ask(), needsAdvice(state())]).toEqual([null, 'Searching…', true]);
@@ -64,15 +64,15 @@ test('the preview names the term, also between two taps', () => {
   const preview = (from: number, to: number | null) => gestureInWords({ from, to }, hosts, texts);
   expect([preview(3, null), preview(3, 2), preview(3, 1), preview(2, null)]).toEqual([
     'S3 can still ask S1 in term 1. Asking any other server starts term 2.',
-    'S3 starts term 2, and asks S2 for its vote',
+    'S3 starts term 2 and asks S2 for its vote',
     'S3 also asks S1 for its vote in term 1',
     'S2 starts term 2. Which server should it ask for a vote?',
   ]);
 });
 
 test.each([
-  ['forgotten-vote', '12-32-c1-31', true, 4, 'S3 asks for term 1, but S1 refuses: it has voted for S1.'],
-  ['two-votes', '', false, 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
+  ['forgotten-vote', '12-32-c1-31', true, 4, 'S3 runs in term 1, but S1 votes no because it already voted for S1.'],
+  ['two-votes', '', false, 2, 'S3 runs in term 1, but S2 votes no because it already voted for S1.'],
   ['wiped-disk', 'w1-13-d3-23', true, 4, '“tea” was committed, but now it’s lost.'],
 ] as const)('against real Raft, %s with the moves "%s" plays to its end', (id, moves, isOwn, count, end) => {
   const replayed = againstRaft(puzzleIn(en[id]), parseMoves(moves));

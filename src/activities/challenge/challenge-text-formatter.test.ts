@@ -5,7 +5,7 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { createChallengeTextFormatter, firstSentenceOf } from './challenge-text-formatter';
 
 test.each([
-  ['all-at-once', 'en', /^Viewstamped Replication: All have/],
+  ['all-at-once', 'en', /^Viewstamped Replication: Every server has/],
   ['who-leads', 'zh-CN', /^ZAB：/],
   ['short-log', 'en', /^S\d has crashed/],
 ])('the question %s in %s names its protocol unless that is Raft', async (id, language, beginning) => {

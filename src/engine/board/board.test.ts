@@ -46,18 +46,18 @@ const stateOf = ({ hosts }: Position) =>
 
 /** The harm of the known solution, the first move that goes differently with the rule on, and how Raft stops it. */
 const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, instead?: string]>> = {
-  'two-votes': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
+  'two-votes': ['S1 and S3 have both won term 1.', 2, 'S3 runs in term 1, but S2 votes no because it already voted for S1.'],
   'anybody-leads': [
     '“tea” was committed, but now it’s lost.',
     3,
-    'S3 asks for term 2, but S2 refuses: its own log is longer.',
+    'S3 runs in term 2, but S2 votes no because its own log is longer.',
   ],
   half: [
     '“tea” was committed, but now it’s lost.',
     2,
-    'S1 copies “tea” to S2. Confirmed in this term: two of four, no majority.',
+    'S1 replicates “tea” to S2. This term’s count is two of four, which isn’t a majority.',
   ],
-  'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S3 asks for term 1, but S2 refuses: it has voted for S1.'],
+  'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S3 runs in term 1, but S2 votes no because it already voted for S1.'],
   'old-leader': [
     '“tea” was committed, but now it’s lost.',
     3,
@@ -66,7 +66,7 @@ const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, in
   'last-term-only': [
     '“tea” was committed, but now it’s lost.',
     3,
-    'S3 asks for term 2, but S2 refuses: its own log is longer.',
+    'S3 runs in term 2, but S2 votes no because its own log is longer.',
   ],
   'wiped-disk': ['“tea” was committed, but now it’s lost.'],
   'stale-read': [
@@ -80,24 +80,24 @@ const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, in
     'S3 rejects the request from S1 and reports term 2, so S1 steps down.',
   ],
   'just-append': [
-    'As entry 1, S1 has applied “tea”, but S3 has applied “jam”.',
+    'At index 1, S1 has applied “tea”, but S3 has applied “jam”.',
     6,
-    'S2 copies “tea” and “jam” to S3 and commits “jam”.',
+    'S2 replicates “tea” and “jam” to S3 and commits “jam”.',
   ],
   longest: [
     '“jam” was committed, but now it’s lost.',
     6,
-    'S1 asks for term 3, but S2 refuses: its own last entry has a later term.',
+    'S1 runs in term 3, but S2 votes no because its own log ends in a later term.',
   ],
   'figure-8': [
     '“tea” was committed, but now it’s lost.',
     5,
-    'S1 wins term 3 with S2’s vote and copies “tea” to S2. It waits: an entry of an older term is not committed by counting copies.',
+    'S1 wins term 3 with S2’s vote and replicates “tea” to S2. It can’t commit an entry from an earlier term by counting replicas.',
   ],
   'figure-8-five': [
     '“tea” was committed, but now it’s lost.',
     8,
-    'S1 copies “tea” to S2. It waits: an entry of an older term is not committed by counting copies.',
+    'S1 replicates “tea” to S2. It can’t commit an entry from an earlier term by counting replicas.',
   ],
 };
 
@@ -140,13 +140,13 @@ describe.each(PUZZLES.filter(({ id }) => id !== 'raft'))('the puzzle $id', ({ id
 test('Figure 8 is told in words that one could hand in', () => {
   const puzzle = puzzleIn(en['figure-8']);
   expect(told(replay(puzzle, puzzle.solution ?? []))).toEqual([
-    'S1 takes “tea”.',
+    'S1 appends “tea”.',
     'S3 wins term 2 with S2’s vote.',
-    'S3 takes “jam”.',
+    'S3 appends “jam”.',
     'S2 rejects the request from S1 and reports term 2, so S1 steps down.',
-    'S1 wins term 3 with S2’s vote, copies “tea” to S2 and commits it.',
+    'S1 wins term 3 with S2’s vote, replicates “tea” to S2, and commits it.',
     'S2 rejects the request from S3 and reports term 3, so S3 steps down.',
-    'S3 wins term 4 with S2’s vote, copies “jam” to S2 in place of “tea” and commits it.',
+    'S3 wins term 4 with S2’s vote, replicates “jam” to S2 in place of “tea”, and commits it.',
   ]);
 });
 
@@ -167,7 +167,7 @@ test('a win names the word that she saw go, and the word with which the board pl
 test('a leader that waits says why, and never of a word that is committed', () => {
   const [raft, five] = [puzzleIn(en.raft), puzzleIn(en['figure-8-five'])];
   expect(told(play(raft, '12-w1-12-23')).at(-1)).toBe(
-    'S2 wins term 2 with S3’s vote and copies “tea” to S3. It does not know yet that “tea” is committed.',
+    'S2 wins term 2 with S3’s vote and replicates “tea” to S3. It doesn’t know yet that “tea” is committed.',
   );
   expect(told(play(puzzleIn(en.longest), 'w1-21-23-w2-23-12')).at(-1)).not.toContain('does not know');
   expect(told(play(five, 'w1-12-54-53-w5-13-12-13-12')).at(-1)).toBe('S1 hears that S2 has “tea” and commits it.');

@@ -10,11 +10,11 @@ const BROKEN = `without one-vote-per-term\n${TASK}`;
 const LONG = `${BROKEN}S1 times out, only to S2\nS1 sends heartbeats, only to S2\nS3 times out, only to S2`;
 
 test.each([
-  [BROKEN, 500, false, 'The puzzle can be won in two moves, and no fewer.'],
-  [`${BROKEN}S1 times out, only to S2`, 500, true, 'The puzzle can be won in two moves, and no fewer.'],
-  [LONG, 500, false, 'The puzzle can be won in two moves, and no fewer. Your solution takes three.'],
-  [LONG, 7, false, 'Your solution wins in three moves. A shorter win was not found. There is none within one move.'],
-  [TASK, 500, false, 'A win was not found. There is none within four moves.'],
+  [BROKEN, 500, false, 'The shortest possible solution takes two moves.'],
+  [`${BROKEN}S1 times out, only to S2`, 500, true, 'The shortest possible solution takes two moves.'],
+  [LONG, 500, false, 'The shortest possible solution takes two moves. Your solution takes three.'],
+  [LONG, 7, false, 'Your solution wins in three moves. The search didn’t find a shorter one. It can’t be solved within one move.'],
+  [TASK, 500, false, 'The search didn’t find a solution. It can’t be solved within four moves.'],
 ])('the editor says what the search has found: %#', (text, positions, hasFailedSolution, words) => {
   const puzzle = puzzleIn(text);
   const result = runGeneratorToEnd(searchPuzzle, { text: puzzle.head, bounds: { positions, moves: 20 } });

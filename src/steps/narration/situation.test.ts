@@ -93,7 +93,7 @@ test('only a server that had crashed is back after a restart', () => {
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
   const trace = traceOf(...CUT, [5000, { type: 'heal' }]);
   expect(said(trace, 210)).toMatch(/^S1 can’t reach a majority/);
-  for (const at of [350, 4999]) expect(said(trace, at)).toMatch(/^Two leaders, S1 and S3\..* Only S3 can commit/);
+  for (const at of [350, 4999]) expect(said(trace, at)).toMatch(/^There are two leaders, S1 and S3\..* Only S3 can commit/);
   expect(said(trace, 350, zh)).toContain('只有 S3 能提交');
   expect(typesOf(trace, 4990, 5500)).toEqual(expect.arrayContaining(['deposed', 'heartbeats']));
 });
@@ -137,7 +137,7 @@ test('with a rule off there is a sentence, and it names the harm', () => {
 
 test('too few servers are told from too few links', () => {
   expect(said(traceOf(crash(200, 1), crash(201, 2)), 320)).toMatch(/^S1 is down/);
-  expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five are down/);
+  expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five servers are down/);
   expect(said(traceOf(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(
     /^No server can reach/,
   );
@@ -158,7 +158,7 @@ test('candidates in a minority are no split vote', () => {
 
 test('a write is lost once it is overwritten, and not before', () => {
   const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
-  expect(said(trace, 8999)).toMatch(/^Two leaders/);
+  expect(said(trace, 8999)).toMatch(/^There are two leaders/);
   expect(said(trace, 9300)).toMatch(/^Your write x←8 was lost before it committed.* S3 overwrote it\./);
   expect(said(trace, 11_999)).toMatch(/^S3 leads/);
   expect(said(trace, 12_100)).toMatch(/^S5 is down/);
@@ -173,7 +173,7 @@ test('a lost message is named with its sender and its receiver', () => {
   const { key, to } = frameAt(traceOf(), 25 * MILLISECOND).messages[0];
   const trace = traceOf([25, { type: 'drop', message: key }]);
   expect(said(trace, 100)).toBe(`S1’s vote request to S${to} was lost. S1 needs a majority, not every vote.`);
-  expect(said(trace, 900)).toMatch(/^S1 leads/);
+  expect(said(trace, 900)).toMatch(/^S1 is the leader/);
 });
 
 test('a sixth server waits, joins and has joined', () => {
@@ -189,7 +189,7 @@ test('a sixth server waits, joins and has joined', () => {
 
 test.each([
   ['AQDQUqjHG_qB4H5H', 6000, /^S5 doesn’t know it was removed.*Sticky leader/],
-  ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, /^S2 hears nobody.*PreVote/],
+  ['AQDQsPMx_DXMF5onNk5wgCLz', 4000, /^S2 can’t receive.*PreVote/],
   [
     'Af1Y4eeRFFgAAEgKKpIgI0kUBKt2gKV3ggEQAmBnkw',
     3075,
@@ -199,8 +199,8 @@ test.each([
   // Neither a waiting client, an earlier write nor a setting hides what has become of the leader.
   ['Acm04_1QUutoChfgAN3e', 325, /^S1 is down/],
   ['AcN0Y__Qku3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6APLl', 520, /votes in term 2/],
-  ['AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c', 1299, /too slow/],
-  ['AcjJi5oQM128WcyfAFCM', 205, /^S4 wins term 1/],
+  ['AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c', 1299, /so slow/],
+  ['AcjJi5oQM128WcyfAFCM', 205, /^S4 wins .* term 1/],
   ['AcjJi5oQc128WcyfAZ-MBRc-8WskyTMnwAgX', 386, /votes in term 2/],
   ['AcjJi5oQs128WcyfAZ-MBRc-8WskyTMnwVwMGgIwOwg', 529, /^S4 is down/],
 ])('the run %s has its cause at %i ms', (link, at, cause) => {
@@ -224,13 +224,13 @@ test('a removed server is named with the leader that it deposed, and never with 
 test('an action that changes no situation is told itself', () => {
   const trace = traceOf(...CUT, crash(600, 2));
   expect(said(trace, 610)).toBe('crash');
-  expect(said(trace, 800)).toMatch(/^Two leaders/);
+  expect(said(trace, 800)).toMatch(/^There are two leaders/);
 });
 
 test('one broken link is named, with whom it leaves without heartbeats', () => {
   const cut = (at: number, from: number, to: number): Step => [at, { type: 'cut', from, to }];
   const trace = traceOf(cut(200, 3, 1), cut(300, 1, 3));
-  expect(said(trace, 250)).toBe('The link from S3 to S1 is broken. A leader needs a majority, not every link.');
+  expect(said(trace, 250)).toBe('The link from S3 to S1 is broken. A leader only needs to reach a majority.');
   expect(said(trace, 310)).toBe('The link between S1 and S3 is broken. S3 gets no heartbeats. So S3 times out.');
 });
 
