@@ -55,7 +55,7 @@ test('the dare ends with her win against Raft, and a search that she can stop @s
   await expect(sentence(page)).toHaveText(/^No game of up to \w+ moves breaks Raft .* never delayed or duplicated\.$/);
   await expect(page.getByRole('link', { name: 'See the proof' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await chooseFromMenu(page, 'Switch a rule off', 'One vote per term');
+  await chooseFromMenu(page, 'Turn a rule off', 'One vote per term');
   await expect(page.getByText('this harm takes at least two moves')).toBeVisible();
 });
 

@@ -28,7 +28,7 @@ const sideways = (page: Page) => page.evaluate(() => document.documentElement.sc
 test('a challenge by keyboard: answered, taken back, watched, explained, saved, and forked', async ({ page }) => {
   const [first, wins] = (await posed('first-candidate', 2)).parts;
   await page.goto('./#challenges&v=2');
-  await expect(page.getByText('Your first guess?')).toBeVisible();
+  await expect(page.getByText('Not tried yet')).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await tabTo(page, page.getByRole('link', { name: 'The first candidate' }));
   await page.keyboard.press('Enter');
@@ -62,12 +62,12 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
   await back.press('Enter');
   await expect(page).toHaveURL(/#challenge=first-candidate&v=2$/);
   await page.getByRole('link', { name: /^Challenge 1 of/ }).press('Enter');
-  await expect(page.getByText('0 of 1 predictions right')).toBeVisible();
+  await expect(page.getByText('0 of 1 predictions correct')).toBeVisible();
   await page.reload();
   await expect(page.getByRole('link', { name: /^The first candidate.*0 of 1 right/ })).toBeVisible();
   await page.getByRole('button', { name: 'Clear' }).press('Enter');
   await page.getByRole('button', { name: 'Yes, clear it' }).press('Enter');
-  await expect(page.getByText('Your first guess?')).toBeVisible();
+  await expect(page.getByText('Not tried yet')).toBeVisible();
 });
 
 test('a level of “Be a server” by keyboard: two votes break the term, taken back, and passed', async ({ page }) => {
@@ -103,7 +103,7 @@ test('a task is completed in the sandbox, and the user’s run is saved', async 
   await expect(task.getByText('the leader is cut off from other servers: reached')).toBeAttached();
   await chooseFromMenu(page, 'Views', 'Timeline');
   await playAtRealSpeed(page);
-  await expect(task.getByText(/^Done at /)).toBeVisible({ timeout: 60_000 });
+  await expect(task.getByText(/^Completed at /)).toBeVisible({ timeout: 60_000 });
   await expect(serversInState(page, 'leader')).toHaveCount(2);
   expect(await accessibilityViolations(page, { within: '.task-bar' })).toEqual([]);
   await page.getByRole('link', { name: 'Back to the challenges' }).click();
@@ -185,7 +185,7 @@ test('logs are judged in place of the cluster, and a possible one is watched', a
     /^Possible/,
     'You said Yes Impossible',
   ]);
-  await page.getByRole('button', { name: /^Watch how this happens/ }).click();
+  await page.getByRole('button', { name: /^See how this happens/ }).click();
   await expect(page.locator('.server.is-leader')).toBeVisible();
   await page.getByRole('button', { name: 'Back to the logs' }).click();
   await expect(page.locator('.judged')).toBeVisible();

@@ -83,7 +83,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
 
   // Watching again sends nothing twice; another variant is another question.
   await ask(page, 'play');
-  await embed.getByRole('button', { name: 'Another variant' }).click();
+  await embed.getByRole('button', { name: 'Try another variant' }).click();
   await expect.poll(() => ask(page, 'getState')).toMatchObject({ variant: 3, phase: 'predict' });
   expect(await heardOf(page, 'challenge:answer')).toHaveLength(1);
 

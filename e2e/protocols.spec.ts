@@ -88,7 +88,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await page.getByText('Exercise sheets with pictures').click();
   await page.getByRole('link', { name: 'Make a sheet' }).click();
   await page.getByRole('checkbox', { name: 'The short log' }).uncheck();
-  await page.getByRole('combobox', { name: 'Variant of “After the cut”' }).selectOption('7');
+  await page.getByRole('combobox', { name: 'Variant of “After the partition”' }).selectOption('7');
   await page.getByRole('checkbox', { name: 'Who is left waiting?' }).check();
   await expect(page).toHaveURL(/#sheet=first-candidate\.1,whose-answer\.1,healing\.7,who-waits\.1$/);
   const papers = page.getByRole('article');

@@ -19,12 +19,12 @@ test.each([
 });
 
 test.each([
-  ['silent-leader', 1, /no empty entry here\.$/],
+  ['silent-leader', 1, /append a no-op here\.$/],
   ['silent-leader', 2, /ms later\.$/],
-  ['everybody-off', 2, /no empty entry here\.$/],
+  ['everybody-off', 2, /append a no-op here\.$/],
   ['stale-read', 4, /hear a leader\.$/],
-  ['near-tie', 1, /Chance has a say/],
-  ['deposed-leader', 1, /from 2 of the other servers/],
+  ['near-tie', 1, /some luck involved/],
+  ['deposed-leader', 1, /from\s2 of the other servers/],
 ])('%s.%i states what the answer depends on', async (id, variant, stated) => {
   const [entry] = CHALLENGES.filter((one) => one.id === id);
   const situation = challengeInstanceOf(await entry.load(), variant);

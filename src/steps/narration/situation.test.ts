@@ -93,7 +93,8 @@ test('only a server that had crashed is back after a restart', () => {
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
   const trace = traceOf(...CUT, [5000, { type: 'heal' }]);
   expect(said(trace, 210)).toMatch(/^S1 can’t reach a majority/);
-  for (const at of [350, 4999]) expect(said(trace, at)).toMatch(/^There are two leaders, S1 and S3\..* Only S3 can commit/);
+  for (const at of [350, 4999])
+    expect(said(trace, at)).toMatch(/^There are two leaders, S1 and S3\..* Only S3 can commit/);
   expect(said(trace, 350, zh)).toContain('只有 S3 能提交');
   expect(typesOf(trace, 4990, 5500)).toEqual(expect.arrayContaining(['deposed', 'heartbeats']));
 });
@@ -160,7 +161,7 @@ test('a write is lost once it is overwritten, and not before', () => {
   const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatch(/^There are two leaders/);
   expect(said(trace, 9300)).toMatch(/^Your write x←8 was lost before it committed.* S3 overwrote it\./);
-  expect(said(trace, 11_999)).toMatch(/^S3 leads/);
+  expect(said(trace, 11_999)).toMatch(/^S3 is the leader/);
   expect(said(trace, 12_100)).toMatch(/^S5 is down/);
 });
 
@@ -231,7 +232,9 @@ test('one broken link is named, with whom it leaves without heartbeats', () => {
   const cut = (at: number, from: number, to: number): Step => [at, { type: 'cut', from, to }];
   const trace = traceOf(cut(200, 3, 1), cut(300, 1, 3));
   expect(said(trace, 250)).toBe('The link from S3 to S1 is broken. A leader only needs to reach a majority.');
-  expect(said(trace, 310)).toBe('The link between S1 and S3 is broken. S3 gets no heartbeats. So S3 times out.');
+  expect(said(trace, 310)).toBe(
+    'The link between S1 and S3 is broken. S3 gets no heartbeats. Without them, S3 times out.',
+  );
 });
 
 test('slow messages and a healed cut are no split vote', () => {

@@ -18,7 +18,7 @@ function scope({ servers, words, reads, actions }: Scope): string {
   const all = [
     'message exchanges',
     actions.includes('restart') && 'restarts',
-    `at most ${counted(words, 'word')}`,
+    `at most ${counted(words, 'write')}`,
     actions.includes('read') && `at most ${counted(reads, 'read')}`,
   ];
   return `${counted(servers, 'server')}, with ${list(all.filter((kind) => kind !== false))}`;
@@ -29,13 +29,13 @@ export const dareTexts = {
   keepTrying: 'Keep trying',
   /** @param isOwn false if her moves were not kept, so that ours are played */
   replay: (title: string, isOwn: boolean, place: number, count: number): string =>
-    `${isOwn ? 'Your' : 'A'} win in “${title}”, against real Raft (${place} of ${count})`,
+    `${isOwn ? 'Your' : 'A'} solution to “${title}”, replayed against real Raft (${place} of ${count})`,
   stopped: (move: number): string => `Raft stops it at move ${move}.`,
-  notStopped: 'No rule stops this one: an assumption is broken.',
+  notStopped: 'No rule stops this one, because it breaks one of Raft’s assumptions.',
   next: 'Next',
   skip: 'Skip',
-  offer: 'You found no way. Your device can try every short game.',
-  scope: (what: Scope): string => `It plays ${scope(what)}.`,
+  offer: 'Couldn’t break it? Your browser can try every short game for you.',
+  scope: (what: Scope): string => `The search uses ${scope(what)}.`,
   start: 'Try every game',
   stop: 'Stop',
   running: (positions: number, move: number): string => `${counted(positions, 'position')} so far, at move ${move}.`,
@@ -48,23 +48,23 @@ export const dareTexts = {
   covered: (what: Scope, positions: number): string =>
     `The search covered ${counted(positions, 'position')} on ${scope(what)}. That isn’t a proof, and it misses real bugs that need a late message or a longer game.`,
   proof: 'See the proof',
-  switchOff: 'Switch a rule off',
+  switchOff: 'Turn a rule off',
   allOn: 'All rules on',
   found: (moves: number, positions: number, title: string): string =>
-    `With the servers and moves of “${title}”, this harm takes at least ${counted(moves, 'move')}. The search saw ${counted(positions, 'position')}.`,
+    `With the servers and moves from “${title}”, breaking Raft takes at least ${counted(moves, 'move')}. The search checked ${counted(positions, 'position')}.`,
   /** What each puzzle switches off. */
   rules: {
     'two-votes': 'One vote per term',
     'anybody-leads': 'Voters compare logs',
     half: 'More than half must agree',
-    'forgotten-vote': 'Votes are saved',
-    'old-leader': 'Older terms are refused',
-    'last-term-only': 'Voters compare lengths',
-    'wiped-disk': 'Disks last (an assumption)',
+    'forgotten-vote': 'Votes are persisted',
+    'old-leader': 'Older terms are rejected',
+    'last-term-only': 'Voters compare log lengths',
+    'wiped-disk': 'Disks keep their data (an assumption)',
     'stale-read': 'Leaders check before a read',
-    'forgotten-term': 'Terms are saved',
-    'just-append': 'The entry before must match',
+    'forgotten-term': 'Terms are persisted',
+    'just-append': 'The previous entry must match',
     longest: 'Voters compare last terms',
-    'figure-8': 'Only own entries are counted',
+    'figure-8': 'Only current-term entries are counted',
   },
 };
