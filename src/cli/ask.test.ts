@@ -63,7 +63,7 @@ test('ask says which step it judges', async () => {
     ['S2', 'S3'],
     ['S1', 'S2', 'S3'],
   ]);
-  expect(await runOn(text, 'ask', '--step', '3')).toEqual([2, expect.stringContaining('are 1 to 2')]);
+  expect(await runOn(text, 'ask', '--step', '3')).toEqual([2, expect.stringContaining('from 1 to 2')]);
 });
 
 test('ask tells what happened when', async () => {
