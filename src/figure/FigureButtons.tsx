@@ -1,18 +1,17 @@
-import { type ReactNode, useSyncExternalStore } from 'react';
+import { useSyncExternalStore } from 'react';
 import type { ServerId } from '../engine/cluster-model';
-import { formatLinkTime } from '../engine/share/link-time-format';
-import { encodeRun } from '../engine/share/run-link';
 import { frameAt } from '../engine/trace/frame-at';
 import type { FigureWords } from '../i18n/figure-texts';
+import { Button } from './Button';
 import type { FigurePlayer, FigureState } from './figure-player';
+import { SandboxLink, type SiteProps } from './SandboxLink';
 
 interface FigureButtonsProps {
   readonly player: FigurePlayer;
   readonly state: FigureState;
   /** The server that the buttons of a sandbox act on. */
   readonly selected: ServerId;
-  /** The address of the sandbox. */
-  readonly base: string;
+  readonly site: SiteProps;
   readonly texts: FigureWords;
   /** A slide deck steps through the figure, so it needs no Back and Next buttons. */
   readonly isSteppedByDeck: boolean;
@@ -60,13 +59,15 @@ export function FigureButtons(props: FigureButtonsProps) {
         </Button>
       ))}
       {figure.sandbox && <SandboxButtons {...props} />}
-      {mayAct && (
+      {mayAct && !player.isLive && (
         <Button isOff={!hasActed} onClick={() => player.reset()}>
           {texts.reset}
         </Button>
       )}
       {figure.sandbox && (
-        <a href={`${props.base}#run=${encodeRun(state.step.run)}&t=${formatLinkTime(state.step.time)}`}>{texts.open}</a>
+        <SandboxLink {...props.site} step={state.step}>
+          {texts.open}
+        </SandboxLink>
       )}
     </div>
   );
@@ -85,45 +86,21 @@ function SandboxButtons({ state, player, selected, texts }: FigureButtonsProps) 
   return (
     <>
       <Button isMain onClick={() => player.act(`${verb} ${name}`)}>
-        {texts[verb](name)}
+        {verb === 'resume' ? texts.resume(name) : texts.actions[verb](name)}
       </Button>
       <Button isOff={status !== 'up' || role === 'leader'} onClick={() => player.act(`${name} times out`)}>
         {texts.timeOut}
       </Button>
       <Button onClick={() => player.act(isCut ? 'heal' : `cut ${name} | ${others}`)}>
-        {isCut ? texts.heal : texts.cut}
+        {isCut ? texts.actions.heal : texts.isolate(name)}
       </Button>
-      <Button
-        onClick={() => player.act(`write x←${value} at ${role === 'leader' && status === 'up' ? name : 'leader'}`)}
-      >
-        {texts.write}
-      </Button>
+      {!player.isLive && (
+        <Button
+          onClick={() => player.act(`write x←${value} at ${role === 'leader' && status === 'up' ? name : 'leader'}`)}
+        >
+          {texts.actions.write}
+        </Button>
+      )}
     </>
-  );
-}
-
-interface ButtonProps {
-  readonly isMain?: boolean;
-  /** It keeps the focus, which a disabled button would lose. */
-  readonly isOff?: boolean;
-  /** Names a button that shows only an icon. */
-  readonly label?: string;
-  readonly onClick: () => void;
-  readonly children: ReactNode;
-}
-
-function Button({ isMain, isOff, label, onClick, children }: ButtonProps) {
-  return (
-    <button
-      type="button"
-      part="button"
-      className={isMain ? 'is-main' : undefined}
-      aria-label={label}
-      title={label}
-      aria-disabled={isOff || undefined}
-      onClick={isOff ? undefined : onClick}
-    >
-      {children}
-    </button>
   );
 }

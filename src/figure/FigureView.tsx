@@ -23,16 +23,16 @@ import { violationAt } from '../steps/violation-at';
 import { useSize } from '../ui/useSize';
 import { FigureButtons } from './FigureButtons';
 import { FigureCaption } from './FigureCaption';
-import { figureWordsFor, stageHeightOf, USUAL_WIDTH } from './figure-content';
+import { figureWordsFor, stageHeightOfSteps, stepsOfFigure, USUAL_WIDTH } from './figure-content';
 import { FigurePlayer } from './figure-player';
+import { LiveControls } from './LiveControls';
+import type { SiteProps } from './SandboxLink';
 import { prefersReducedMotion, useHostPage } from './useHostPage';
 import { usePageColours } from './usePageColours';
 
-export interface FigureViewProps {
+export interface FigureViewProps extends SiteProps {
   readonly text: string;
   readonly texts: FigureWords;
-  /** The address of the sandbox. */
-  readonly base: string;
 }
 
 /** Holds the player of a text beyond the life of its view. */
@@ -41,13 +41,15 @@ export interface KeptPlayer {
   player?: FigurePlayer;
 }
 
-const playerOf = (lesson: Lesson) => new FigurePlayer(lesson, { ...browserAnimationFrames(), prefersReducedMotion });
+export const playerOf = (steps: readonly TextStep[]) =>
+  new FigurePlayer(steps, { ...browserAnimationFrames(), prefersReducedMotion });
 
 export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: KeptPlayer }) {
   const compiled = useMemo(() => compileLesson(text), [text]);
   if (!compiled.ok) return <FaultyFigure text={text} error={compiled.error} {...props} />;
-  if (kept !== undefined && kept.text !== text) Object.assign(kept, { text, player: playerOf(compiled.value) });
-  return <LiveFigure key={text} lesson={compiled.value} player={kept?.player} {...props} />;
+  if (kept !== undefined && kept.text !== text)
+    Object.assign(kept, { text, player: playerOf(stepsOfFigure(compiled.value)) });
+  return <LessonFigure key={text} lesson={compiled.value} player={kept?.player} {...props} />;
 }
 
 interface BoundaryProps {
@@ -82,21 +84,32 @@ function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error
   );
 }
 
-interface LiveFigureProps extends Omit<FigureViewProps, 'text'> {
+interface LessonFigureProps extends Omit<FigureViewProps, 'text'> {
   readonly lesson: Lesson;
   readonly player?: FigurePlayer;
 }
 
-export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFigureProps) {
+export function LessonFigure({ lesson, player: given, texts: usual, ...site }: LessonFigureProps) {
   const texts = useMemo(() => figureWordsFor(lesson, usual), [lesson, usual]);
+  const [player] = useState(() => given ?? playerOf(stepsOfFigure(lesson)));
+  return <PlayerFigure player={player} texts={texts} title={lesson.title} language={lesson.language} {...site} />;
+}
+
+interface PlayerFigureProps extends Omit<FigureViewProps, 'text'> {
+  readonly player: FigurePlayer;
+  readonly title?: string | null;
+  readonly language?: string | null;
+}
+
+/** Shows a player of any list of steps. It must be rendered in a figure's shadow root. */
+export function PlayerFigure({ player, texts, title = null, language, ...site }: PlayerFigureProps) {
   const figure = useRef<HTMLElement>(null);
-  const [player] = useState(() => given ?? playerOf(lesson));
-  const { isOnSlide, isSteppedByDeck } = useHostPage(figure, lesson, player, texts);
+  const { isOnSlide, isSteppedByDeck } = useHostPage(figure, title, player, texts);
   const state = useSyncExternalStore(player.subscribe, player.state, player.state);
   const [clicked, setSelected] = useState<ServerId>(1);
   const selected = clicked <= state.step.scene.table.rows.length ? clicked : 1;
   const colours = usePageColours(figure);
-  const { play } = lesson.scenes[0].figure;
+  const { play } = player.steps[0].scene.figure;
   const { sandbox } = state.step.scene.figure;
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -108,23 +121,18 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
     if (event.key === 'ArrowLeft') player.back();
     else if (state.index < player.steps.length - 1 || state.sequel) player.next();
   };
-  const height = Math.max(
-    ...lesson.scenes.map(({ table, figure, steps }) =>
-      stageHeightOf(
-        table.rows.length,
-        steps.some(({ view }) => view.arrangement === 'roles') ? 'roles' : figure.arrangement,
-      ),
-    ),
-  );
+  const crashOrRestart = (server: ServerId) =>
+    player.perform({ type: player.frame().servers[server - 1].status === 'crashed' ? 'restart' : 'crash', server });
+  const height = useMemo(() => stageHeightOfSteps(player.steps), [player]);
   const { step, isLooping, refusal } = state;
   const told = useMemo(() => describe(step, player.steps, texts), [step, player, texts]);
   return (
     <figure
       ref={figure}
-      className={`figure${sandbox ? ' is-sandbox' : ''}${isOnSlide ? ' is-slide' : ''}`}
+      className={`figure${sandbox || player.isLive ? ' is-sandbox' : ''}${isOnSlide ? ' is-slide' : ''}`}
       style={{ ...colours, '--stage-height': `${height}px` } as CSSProperties}
-      lang={lesson.language ?? undefined}
-      aria-label={lesson.title ?? texts.stage.name}
+      lang={language ?? undefined}
+      aria-label={title ?? texts.stage.name}
       onKeyDown={onKeyDown}
     >
       {player.steps.some((one) => ruleOffNoteOf(one, texts.stage)) && (
@@ -135,6 +143,7 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
         texts={texts}
         height={height}
         isOnSlide={isOnSlide}
+        {...(player.isLive && { onSelect: crashOrRestart })}
         {...(sandbox && { selected, onSelect: setSelected })}
       />
       <FigureCaption
@@ -145,11 +154,12 @@ export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFi
         onChoose={isSteppedByDeck ? undefined : (option) => player.choose(option)}
         texts={texts}
       />
+      {player.isLive && <LiveControls player={player} texts={texts} />}
       <FigureButtons
         player={player}
         state={state}
         selected={selected}
-        base={base}
+        site={site}
         texts={texts}
         isSteppedByDeck={isSteppedByDeck}
       />

@@ -19,8 +19,8 @@ export interface ShadowFigureProps extends FigureViewProps, PortalProps {
  * A figure in a React page, behind a shadow root. On a server it renders its first still as a template. The browser
  * makes that the shadow root while it parses, so React finds the empty element that it expects.
  */
-export function ShadowFigure({ text, texts, base, portal, ...attributes }: ShadowFigureProps) {
-  const view = <FigureView text={text} texts={texts} base={base} />;
+export function ShadowFigure({ text, texts, base, likelyBase, portal, ...attributes }: ShadowFigureProps) {
+  const view = <FigureView text={text} texts={texts} base={base} likelyBase={likelyBase} />;
   if (typeof document !== 'undefined')
     return (
       <FigureBoundary text={text}>

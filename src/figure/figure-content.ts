@@ -7,6 +7,7 @@ import { withOpenings } from '../steps/parts';
 import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
 import { SILENCE, type StepPicture } from '../steps/step';
 import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
+import { stepsBehindTurn } from '../steps/turns';
 import { violationAt } from '../steps/violation-at';
 
 /** The width of a figure that cannot be measured: on a server, or in a file. */
@@ -31,6 +32,16 @@ export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
 export function stageHeightOf(servers: number, arrangement: Arrangement): number {
   if (arrangement === 'rows') return 40 + servers * (servers > 5 ? 56 : 68);
   return servers > 5 ? 480 : servers > 3 || arrangement === 'roles' ? 400 : 320;
+}
+
+/** Leaves room for the tallest scene among these steps and the outcomes of their questions. */
+export function stageHeightOfSteps(steps: readonly TextStep[]): number {
+  const possible = steps.flatMap((one, i) => [one, ...stepsBehindTurn(steps, i).map(({ step }) => step as TextStep)]);
+  return Math.max(
+    ...possible.map(({ scene: { table, figure }, picture }) =>
+      stageHeightOf(table.rows.length, picture?.arrangement === 'roles' ? 'roles' : figure.arrangement),
+    ),
+  );
 }
 
 export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts: StageTexts) {

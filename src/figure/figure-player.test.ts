@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { compileLesson } from '../engine/scenario-text';
 import { frameAt } from '../engine/trace/frame-at';
+import { stepsOfFigure } from './figure-content';
 import { FigurePlayer } from './figure-player';
 
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
@@ -11,7 +12,7 @@ function figureOf(text: string, isMotionReduced = false) {
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   let now = 0;
   let pending: ((now: number) => void) | null = null;
-  const player = new FigurePlayer(compiled.value, {
+  const player = new FigurePlayer(stepsOfFigure(compiled.value), {
     now: () => now,
     requestFrame: (callback) => {
       pending = callback;

@@ -1,5 +1,7 @@
-/** Plays one figure: its author's steps, their loop, and what the reader does. It touches no page until it is seen. */
-import type { Lesson, ScenarioError } from '../engine/scenario-text';
+/** Plays one figure: a list of steps, their loop or a live cluster, and what the reader does. */
+import { continueRun, type ScenarioError } from '../engine/scenario-text';
+import { type Action, type Microseconds, withRecordedAction } from '../engine/sim';
+import type { Frame } from '../engine/trace/frame-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
 import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
@@ -7,8 +9,9 @@ import { toldStepIndex } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { stageAnimationOf, viewOfStep } from '../steps/step-stage';
 import { narratedStep, sequelOf } from '../steps/turns';
-import { stepsOfFigure, wordsOf } from './figure-content';
-import { stepAfterAction } from './reader-action';
+import { wordsOf } from './figure-content';
+import { livePace, liveStepOf, liveViewOf } from './live-cluster';
+import { restOf, stepAfterAction } from './reader-action';
 
 export interface FigureState {
   /** The index of the author's current step, which stays the same while the reader acts. */
@@ -18,6 +21,7 @@ export interface FigureState {
   /** Of the turn on stage: the options that were played, and what Next shows in place of the next step. */
   readonly tried?: readonly number[];
   readonly sequel?: ReturnType<typeof sequelOf>;
+  /** It plays by itself, as a loop or as a live cluster. */
   readonly isLooping: boolean;
   /** Why the reader's last action was impossible. */
   readonly refusal: ScenarioError | null;
@@ -35,6 +39,7 @@ const holdOf = (step: TextStep, isLast: boolean) => 700 + 40 * wordsOf(step).len
 
 export class FigurePlayer {
   readonly steps: readonly TextStep[];
+  readonly isLive: boolean;
   private readonly speed: number;
   private readonly listeners = new Set<() => void>();
   private readonly playback;
@@ -43,12 +48,15 @@ export class FigurePlayer {
   private currentPicture: FigurePicture | null = null;
   private isSeen = false;
   private isFrozen = false;
+  /** A live cluster stands still under reduced motion, and jumps to the outcome of each action. */
+  private jumps = false;
   private onVisibility = () => {};
   private stopHolding = () => {};
 
-  constructor(lesson: Lesson, environment: FigureEnvironment) {
-    this.steps = stepsOfFigure(lesson);
-    const { speed = 1, play } = lesson.scenes[0].figure;
+  constructor(steps: readonly TextStep[], environment: FigureEnvironment) {
+    const { speed = 1, play } = steps[0].scene.figure;
+    this.isLive = play === 'live';
+    this.steps = this.isLive ? [liveStepOf(steps[steps.length - 1])] : steps;
     this.speed = speed;
     const index = play === 'still' ? this.steps.length - 1 : 0;
     const step = this.steps[index];
@@ -73,23 +81,41 @@ export class FigurePlayer {
 
   readonly state = (): FigureState => this.currentState;
 
+  readonly frame = (): Frame => this.playback.frames.current();
+
   /** The same object until something moves. */
   readonly picture = (): FigurePicture => {
-    if (this.currentPicture !== null) return this.currentPicture;
+    this.currentPicture ??= this.isLive ? this.livePicture() : this.stepPicture();
+    return this.currentPicture;
+  };
+
+  private livePicture(): FigurePicture {
+    const from = { trace: this.playback.trace(), time: this.steps[0].time, view: liveViewOf(this.steps[0]) };
+    const animation = this.currentState.isLooping ? { from, lead: 1, settle: 0 } : null;
+    return { ...from, time: this.playback.time(), animation, reducedMotion: this.jumps };
+  }
+
+  private stepPicture(): FigurePicture {
     const { steps, progress } = this.player;
     const { time, motion } = progress.getSnapshot();
     const trace = this.playback.trace();
     const view = viewOfStep(motion?.to ?? this.currentState.step, steps);
     const animation = motion && stageAnimationOf(motion, steps, trace);
-    this.currentPicture = {
+    return {
       trace,
       time,
       view,
       animation,
       reducedMotion: animation !== null && this.playback.isMotionReduced(),
     };
-    return this.currentPicture;
-  };
+  }
+
+  /** Starts a loop or a live cluster, unless the reader prefers reduced motion. */
+  autoplay(): void {
+    const loops = this.steps[0].scene.figure.play === 'loop' && this.steps.length > 1;
+    if (this.isLive) this.continueLive(this.currentState.step, this.playback.time());
+    else if (loops && !this.playback.isMotionReduced()) this.setLooping(true);
+  }
 
   /** Out of sight, a figure asks for no frames. */
   setSeen(isSeen: boolean): void {
@@ -122,6 +148,7 @@ export class FigurePlayer {
   /** Plays a step from its beginning, or rewinds to it from the one after. Out of sight, it is there at once. */
   playStep(index: number): void {
     this.reset();
+    if (this.isLive) return;
     this.setLooping(false, false);
     if (!this.isSeen) {
       this.change(this.steps, index);
@@ -136,7 +163,9 @@ export class FigurePlayer {
 
   /** A loop that is paused stops in the middle of its animation. */
   setLooping(isLooping: boolean, isFrozen = !isLooping): void {
-    if (isLooping) this.reset();
+    if (isLooping && this.isLive) this.runLive();
+    else if (isLooping) this.reset();
+    else if (this.isLive) this.playback.pause();
     this.isFrozen = isFrozen;
     this.onVisibility();
     this.update({ isLooping });
@@ -144,9 +173,15 @@ export class FigurePlayer {
 
   /** Carries out a line of a scenario now. */
   act(line: string): void {
-    this.setLooping(false, false);
     const { step } = this.currentState;
     const time = this.playback.time();
+    if (this.isLive) {
+      const continued = continueRun(step.run, time, line);
+      if (continued.ok) this.continueLive({ ...step, run: continued.value.run, time }, time, continued.value.end);
+      else this.update({ refusal: continued.error });
+      return;
+    }
+    this.setLooping(false, false);
     const next = stepAfterAction(step, time, line);
     this.update({ refusal: next.ok ? null : next.error });
     if (!next.ok) return;
@@ -154,12 +189,37 @@ export class FigurePlayer {
     this.player.next();
   }
 
+  /** Does something to a live cluster now. */
+  perform(action: Action): void {
+    const { step } = this.currentState;
+    const time = this.playback.time() + 1;
+    this.continueLive({ ...step, run: withRecordedAction(step.run, time, action), time });
+  }
+
   /** Goes back to the author's step. Returns whether the reader had left it. */
   reset(): boolean {
+    if (this.isLive) {
+      this.continueLive(this.steps[0]);
+      return true;
+    }
     const hasLeft = this.player.written !== this.steps;
     if (hasLeft) this.change(this.steps, this.currentState.index);
     this.update({ refusal: null });
     return hasLeft;
+  }
+
+  /** @param end when the timers run again */
+  private continueLive(step: TextStep, time: Microseconds = step.time, end = time): void {
+    this.jumps = !this.currentState.isLooping && this.playback.isMotionReduced();
+    this.playback.fork(step.run, this.jumps ? restOf(step.run, end) : time);
+    this.update({ step, refusal: null });
+    this.setLooping(!this.jumps);
+  }
+
+  private runLive(): void {
+    const { playTo, trace, time } = this.playback;
+    this.jumps = false;
+    playTo({ until: Number.POSITIVE_INFINITY, pace: (elapsed) => livePace(trace(), time(), elapsed) });
   }
 
   private change(steps: readonly TextStep[], first: number): void {
@@ -189,7 +249,8 @@ export class FigurePlayer {
     this.currentState = { ...this.currentState, ...changes };
     const { isLooping, step, index } = this.currentState;
     this.stopHolding();
-    if (isLooping && this.player.position().goal === null) this.hold(holdOf(step, index === this.steps.length - 1));
+    if (isLooping && !this.isLive && this.player.position().goal === null)
+      this.hold(holdOf(step, index === this.steps.length - 1));
     this.redraw();
   }
 

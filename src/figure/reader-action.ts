@@ -10,7 +10,7 @@ const HORIZON: Microseconds = 1000 * MILLISECOND;
 const VISIBLE: readonly (keyof ServerSummary)[] = ['role', 'currentTerm', 'log', 'commitIndex'];
 
 /** The instant of the last change that follows when timers run again. */
-function restOf(run: Run, from: Microseconds): Microseconds {
+export function restOf(run: Run, from: Microseconds): Microseconds {
   let last = from;
   simulateRaftRun(run, from + HORIZON, ({ at, before, after }) => {
     if (at > from && VISIBLE.some((field) => before?.[field] !== after?.[field])) last = at;

@@ -1,5 +1,4 @@
 import { type RefObject, useState } from 'react';
-import type { Lesson } from '../engine/scenario-text';
 import type { FigureWords } from '../i18n/figure-texts';
 import { useBrowserLayoutEffect } from '../ui/useBrowserLayoutEffect';
 import { indexOfStep } from './figure-content';
@@ -19,7 +18,7 @@ const scrolledTo = new WeakMap<FigurePlayer, string>();
 /** Lets the page around a figure drive it, size it and print it. */
 export function useHostPage(
   figure: RefObject<HTMLElement | null>,
-  lesson: Lesson,
+  title: string | null,
   player: FigurePlayer,
   texts: FigureWords,
 ) {
@@ -28,7 +27,7 @@ export function useHostPage(
   useBrowserLayoutEffect(() => {
     const element = figure.current as HTMLElement;
     const { host } = element.getRootNode() as ShadowRoot;
-    const { play } = lesson.scenes[0].figure;
+    const { play } = player.steps[0].scene.figure;
     const { steps } = player;
     const slide = slideOf(host);
     setOnSlide(slide !== null);
@@ -36,11 +35,12 @@ export function useHostPage(
 
     const sight = new IntersectionObserver((entries) => player.setSeen(entries[entries.length - 1].isIntersecting));
     sight.observe(element);
-    if (play === 'loop' && steps.length > 1 && !prefersReducedMotion()) player.setLooping(true);
+    player.autoplay();
 
     const sheet = element.querySelector('.figure__sheet') as HTMLElement;
     const draw = (...shown: typeof steps) => drawSheet(sheet, shown, steps, texts.stage);
     const print = (hasPages = false) => {
+      if (player.isLive) return draw({ ...player.state().step, time: player.picture().time });
       if (play === 'still' || hasPageForEachStep(host)) return draw(player.state().step);
       draw(...(slide === null ? steps : stepsForOnePage(steps)));
       if (hasPages) printPageForEachStep(host, steps, draw);
@@ -53,7 +53,7 @@ export function useHostPage(
     const ends = [
       letProseDrive({
         host,
-        title: lesson.title,
+        title,
         play: (id, isPressed) => {
           if (isPressed) player.setSeen(true);
           else if (scrolledTo.get(player) === id) return;
@@ -74,6 +74,6 @@ export function useHostPage(
       sight.disconnect();
       player.setSeen(false);
     };
-  }, [player, lesson, texts]);
+  }, [player, title, texts]);
   return { isOnSlide, isSteppedByDeck };
 }

@@ -58,7 +58,7 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   }
   const [{ figure, title }] = compiled.value.scenes;
   const all = stepsOfFigure(compiled.value);
-  const steps = figure.play === 'still' ? all.slice(-1) : all;
+  const steps = figure.play === 'still' || figure.play === 'live' ? all.slice(-1) : all;
   const svg = draw(text, { step: steps[0].number, language });
   // An <img> is used, because feeds and Vue's templates drop the styles of an inline SVG.
   const still = element('img', {

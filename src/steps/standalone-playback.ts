@@ -2,7 +2,7 @@
 import { MILLISECOND, type Microseconds, runOfRaftGroup } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
-import { createTrace, extendTrace } from '../engine/trace/trace-operations';
+import { createTrace, extendTrace, forkTrace } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import { type ClockEnvironment, createAnimationClock } from './animation-clock';
 import { hasArrived, type PlayRequest } from './play-request';
@@ -12,6 +12,8 @@ export interface StandalonePlayback extends StepPlayback {
   trace(): Trace;
   /** For the stage. `current` returns the same object while neither run nor time change. */
   readonly frames: { current(): Frame; subscribe(listener: (frame: Frame) => void): () => void };
+  /** Continues with a run that has the same past, without simulating that past again. */
+  fork(run: Step['run'], time: Microseconds): void;
   isPlaying(): boolean;
   /** Called when playback starts or pauses. */
   subscribePlaying(listener: () => void): () => void;
@@ -86,6 +88,10 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
       put(step);
     },
     turnTo: (step) => put({ ...step, time }),
+    fork: (run, at) => {
+      stage = { ...stage, run, trace: forkTrace(stage.trace, runOfRaftGroup(run, stage.group)) };
+      moveTo(at);
+    },
     playTo: (next) => {
       playRequest = next;
       rate = next.rate ?? rate;

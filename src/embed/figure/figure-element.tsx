@@ -2,11 +2,12 @@
 import { createRoot, type Root } from 'react-dom/client';
 import { FigureBoundary, FigureView, type KeptPlayer } from '../../figure/FigureView';
 import { figureRootOf } from '../../figure/figure-styles';
+import type { SiteProps } from '../../figure/SandboxLink';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { sourceTextOf } from './fenced-blocks';
 
-/** @param base the address of the sandbox, unless the attribute `base` is set */
-export function defineFigureElement(base: string): void {
+/** An element's own `base` attribute takes precedence. */
+export function defineFigureElement({ base, likelyBase }: SiteProps): void {
   customElements.define(
     'raftarium-figure',
     class extends HTMLElement {
@@ -43,7 +44,13 @@ export function defineFigureElement(base: string): void {
         this.#root?.render(
           text && (
             <FigureBoundary text={text}>
-              <FigureView text={text} texts={texts} base={this.getAttribute('base') ?? base} kept={this.#kept} />
+              <FigureView
+                text={text}
+                texts={texts}
+                base={this.getAttribute('base') ?? base}
+                likelyBase={likelyBase}
+                kept={this.#kept}
+              />
             </FigureBoundary>
           ),
         );

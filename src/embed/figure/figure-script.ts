@@ -11,7 +11,10 @@ function showBlocks(): void {
 if (typeof customElements !== 'undefined' && customElements.get('raftarium-figure') === undefined) {
   const script = document.currentScript as HTMLScriptElement | null;
   const beside = new URL('.', script?.src || document.baseURI).href;
-  defineFigureElement(script?.dataset.base ?? (import.meta.env.RAFTARIUM_SITE || beside));
+  defineFigureElement({
+    base: script?.dataset.base ?? (import.meta.env.RAFTARIUM_SITE || undefined),
+    likelyBase: beside,
+  });
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(BLOCK_CSS);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];

@@ -39,7 +39,7 @@ function textOf(children: ReactNode): string {
 }
 
 /** A scenario's text as a figure in the page. It needs no other files, and renders its first still on a server. */
-export function Figure({ children, base = DEFAULT_EMBED_BASE, ...attributes }: FigureProps): ReactElement {
+export function Figure({ children, ...attributes }: FigureProps): ReactElement {
   const text = textOf(children).replace(/^\s*\n/, '');
   const [portal, setPortal] = useState<ShadowFigureProps['portal']>(null);
   useEffect(() => void import('react-dom').then((dom) => setPortal(() => dom.createPortal)), []);
@@ -49,7 +49,7 @@ export function Figure({ children, base = DEFAULT_EMBED_BASE, ...attributes }: F
       portal={portal}
       text={text}
       texts={figureTextsIn(attributes.lang ?? 'en')}
-      base={base}
+      likelyBase={DEFAULT_EMBED_BASE}
     />
   );
 }

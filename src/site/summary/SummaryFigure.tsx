@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import { REAL_BUGS } from '../../content/faq/bugs';
 import { summaryFigureText } from '../../content/summary/summary-figures';
 import type { KnownLine, SummarySwitch } from '../../content/summary/summary-lines';
-import { FigureView, LiveFigure } from '../../figure/FigureView';
+import { FigureView, LessonFigure } from '../../figure/FigureView';
 import { ShadowHost } from '../../figure/ShadowFigure';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
@@ -52,7 +52,7 @@ export function SummaryFigure({
         <BrokenFigure rule={without} />
       ) : (
         <ShadowHost portal={createPortal}>
-          <FigureView text={text} texts={texts} base="" />
+          <FigureView text={text} texts={texts} />
         </ShadowHost>
       )}
       {REAL_BUGS.filter(({ line }) => line === id).map((bug) => (
@@ -76,7 +76,7 @@ function BrokenFigure({ rule }: { readonly rule: SummarySwitch }) {
   const lesson = useMemo(() => brokenFigure(rule, words.without[rule]), [rule, words]);
   return (
     <ShadowHost portal={createPortal}>
-      <LiveFigure key={language} lesson={lesson} texts={figureTextsIn(language)} base="" />
+      <LessonFigure key={language} lesson={lesson} texts={figureTextsIn(language)} />
     </ShadowHost>
   );
 }

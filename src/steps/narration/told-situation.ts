@@ -9,7 +9,7 @@ export interface ToldSituation extends SituationText {
 }
 
 /** For a picture that shows a written word without its key. */
+export const asWord = (write: string): string => write.replace(/^x←(.*)/s, '“$1”');
+
 export const withWord = (situation: Situation): Situation =>
-  'write' in situation && situation.write?.startsWith('x←')
-    ? { ...situation, write: `“${situation.write.slice('x←'.length)}”` }
-    : situation;
+  'write' in situation && situation.write ? { ...situation, write: asWord(situation.write) } : situation;

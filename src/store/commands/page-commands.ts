@@ -71,13 +71,13 @@ export const playbackUiCommands = [
 ] as const;
 
 /** The next write of the selected client: x, y and z in turn, each with a new value. */
-function nextWrite({ store }: UiCommandContext): Action | null {
+export function nextWrite({ store }: Pick<UiCommandContext, 'store'>, server: number | null = null): Action | null {
   const client = store.frame().clients[store.getState().view.client - 1];
   if (client === undefined) return null;
   const n = client.serial;
   const { trace } = store.getState().session;
   const operation = { type: 'put', key: 'xyz'[n % 3], value: unusedNumber(valuesWrittenIn(trace.run), n + 1) } as const;
-  return requestByHand(trace, store.frame(), client.id, operation);
+  return requestByHand(trace, store.frame(), client.id, operation, server);
 }
 
 const write: UiCommand<'write'> = {

@@ -187,7 +187,11 @@ function wantedHeight(root: HTMLElement): number {
       ? challengeHeight(question, embed.clientWidth) + heightOf('.embed__controls')
       : Number(
           embed.dataset.wanted ??
-            top + Number(embed.dataset.logs ?? 0) + heightOf('.embed__views') + heightOf('.embed__controls'),
+            top +
+              Number(embed.dataset.logs ?? 0) +
+              heightOf('.embed__views') +
+              heightOf('.embed__actions') +
+              heightOf('.embed__controls'),
         );
   return Math.ceil(wanted * zoom);
 }

@@ -1,49 +1,66 @@
 import { useState } from 'react';
+import type { ServerId } from '../../../engine/cluster-model';
+import type { EmbedOptions } from '../../../engine/share/embed-options';
+import type { AnyAction } from '../../../engine/sim';
 import type { Frame } from '../../../engine/trace/frame-types';
+import { minorityPartition } from '../../../engine/trace/minority-partition';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { uiCommandById, useAppState, useAppStore, useFrameSelector } from '../../../store';
-import { uiCommandContextOf } from '../../../store/commands/command-hooks';
+import { clusterActionsAt } from '../../../steps/cluster-actions';
+import { useAppState, useAppStore, useFrameSelector } from '../../../store';
+import { nextWrite } from '../../../store/commands/page-commands';
 import { Button } from '../../../ui';
 import { leaderOrCandidate } from '../../../views/inspector/default-inspected-server';
-import { useEmbedModel } from '../embed-context';
+import { useEmbedModel, useEmbedState } from '../embed-context';
 
-const statesOf = ({ servers }: Frame) => servers.map(({ role, status, term }) => `${role} ${status} ${term}`).join();
+export const hasActionButtons = ({ controls, allow }: EmbedOptions): boolean =>
+  controls === 'full' && (['client', 'crash', 'partition'] as const).some((one) => allow.includes(one));
 
-/** Invites readers to interact: crashes the selected server, or else the leader, and then restarts it. */
-export function CrashButton() {
-  useFrameSelector(statesOf);
+const offerAt = (frame: Frame) => JSON.stringify([clusterActionsAt(frame), leaderOrCandidate(frame)]);
+
+/** Write, crash, and partition, as far as the author allows them. */
+export function ActionButtons() {
+  useFrameSelector(offerAt);
   const store = useAppStore();
   const model = useEmbedModel();
-  const texts = useTexts(EMBED_TEXTS);
+  const { actions: texts } = useTexts(EMBED_TEXTS);
+  const { server: nameOf } = useTexts().common;
+  const allow = useEmbedState(({ options }) => options.allow);
+  const hasRoles = useAppState(({ session }) => session.trace.kit.hasRoles);
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
-  const [last, setLast] = useState(0);
+  const [lastCrashed, setLastCrashed] = useState<ServerId>(0);
   const frame = store.frame();
-  const isCrashed = (id: number) => frame.servers[id - 1]?.status === 'crashed';
-  const id = selected ?? (isCrashed(last) ? last : leaderOrCandidate(frame));
-  const act = () => {
-    store.act({ type: isCrashed(id) ? 'restart' : 'crash', server: id });
-    setLast(id);
+  const { leader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
+  const act = (action: AnyAction | null) => {
+    if (action !== null) store.act(action);
     if (!store.isHeld()) model.play();
   };
-  return (
-    <Button className="embed__act" variant="outline" onClick={act}>
-      {isCrashed(id) ? texts.restart(id) : texts.crash(id)}
-    </Button>
-  );
-}
-
-/** For a cluster in which only the reader writes. */
-export function WriteButton() {
-  const store = useAppStore();
-  const model = useEmbedModel();
-  const { write } = useTexts(EMBED_TEXTS);
-  const act = () => {
-    uiCommandById('write').run(uiCommandContextOf(store));
-    if (!store.isHeld()) model.play();
+  // After a crash, the same button restarts that server.
+  const server = selected ?? (crashed.includes(lastCrashed) ? lastCrashed : (leader ?? leaderOrCandidate(frame)));
+  const verb = crashed.includes(server) ? 'restart' : 'crash';
+  const crashOrRestart = () => {
+    act({ type: verb, server });
+    setLastCrashed(server);
   };
   return (
-    <Button className="embed__act" onClick={act}>
-      {write}
-    </Button>
+    <div className="embed__actions">
+      {allow.includes('client') &&
+        frame.clients.length > 0 &&
+        writeTargets.map((target, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the first button keeps the focus when a second one appears.
+          <Button key={i} onClick={() => act(nextWrite({ store }, target))}>
+            {target === null ? texts.write : texts.writeTo(nameOf(target))}
+          </Button>
+        ))}
+      {allow.includes('crash') && (
+        <Button onClick={crashOrRestart}>
+          {server === leader && hasRoles ? texts.crashLeader : texts[verb](nameOf(server))}
+        </Button>
+      )}
+      {allow.includes('partition') && (
+        <Button onClick={() => act(canHeal ? { type: 'heal' } : minorityPartition(store.frame()))}>
+          {canHeal ? texts.heal : texts.partition}
+        </Button>
+      )}
+    </div>
   );
 }

@@ -3,11 +3,9 @@ import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { IconButton } from '../../../ui';
-import { isUnnamedCluster } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { fullPageUrl, fullPageUrlForEmbed } from '../full-page-url';
 import { useShortcutNames } from '../playback/useShortcutNames';
-import { CrashButton, WriteButton } from './ActionButtons';
 
 const Menus = lazyComponent<object>(
   async () => (await import('./EmbedMenus')).EmbedMenus,
@@ -23,8 +21,7 @@ const Track = lazyComponent<object>(
 export function EmbedControlBar() {
   const model = useEmbedModel();
   const texts = useTexts(EMBED_TEXTS);
-  const { controls, allow } = useEmbedState((state) => state.options);
-  const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
+  const { controls } = useEmbedState((state) => state.options);
   const nameOf = useShortcutNames();
   if (controls === 'none') return null;
   const full = controls === 'full';
@@ -52,8 +49,6 @@ export function EmbedControlBar() {
         />
       ) : null}
       <Track />
-      {full && isFreePlay && allow.includes('client') ? <WriteButton /> : null}
-      {full && allow.includes('crash') ? <CrashButton /> : null}
       {full ? <Menus /> : null}
       <FullPageLink />
     </div>

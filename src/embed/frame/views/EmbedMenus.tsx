@@ -111,7 +111,7 @@ function Actions() {
     return {
       type: 'item',
       id: 'crash',
-      label: hasRoles ? words.crashLeader : texts.app.few.crash(id),
+      label: hasRoles ? words.actions.crashLeader : texts.app.few.crash(id),
       disabled: status !== 'up' || (hasRoles && role !== 'leader'),
       onSelect: () => uiCommandById('crash').run(uiCommandContextOf(store, { type: 'server', id })),
     };

@@ -13,6 +13,7 @@ import type { EmbedPuzzleProps } from '../challenges/EmbedPuzzle';
 import { isUnnamedCluster } from '../content/load-content';
 import { suggestParameterName } from '../content/misspelt-parameters';
 import { useEmbedModel, useEmbedState } from '../embed-context';
+import { ActionButtons, hasActionButtons } from './ActionButtons';
 import type { EmbedBookmarkCaptionProps } from './EmbedBookmarkCaption';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { EmbedControlBar } from './EmbedControlBar';
@@ -97,7 +98,8 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
   const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
   const views = separateViews(chosen);
   const servers = useAppState((state) => state.session.run.config.servers);
-  const fold = useViewArrangement(chosen, servers, scale, controls !== 'none');
+  const hasActions = useEmbedState(({ options }) => hasActionButtons(options)) && !story.controls;
+  const fold = useViewArrangement(chosen, servers, scale, controls !== 'none', hasActions);
   const folded = fold !== null;
   const hasWhy = views.includes('why') && !folded;
   const isSilent = narration === 'off' && !hasWhy;
@@ -129,6 +131,7 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
         </div>
       ) : null}
       {others.length === 0 ? null : <EmbedViews views={others} folded={folded} />}
+      {hasActions && <ActionButtons />}
       {story.controls || <EmbedControlBar />}
       {story.wayBack}
       <LectureButton />

@@ -19,6 +19,7 @@ export const minViewHeight = (view: EmbedView, servers: number): number =>
 /** Preferred heights of the cluster, the controls, and the caption in narrow frames, in pixels. */
 export const PREFERRED_STAGE_HEIGHT = 256;
 const BAR = 46;
+const ACTIONS = 38;
 export const NARROW_CAPTION_HEIGHT_PX = 84;
 /** Narrower frames stack everything. */
 export const NARROW_EMBED_WIDTH = 520;
@@ -89,9 +90,11 @@ export function useViewArrangement(
   servers: number,
   scale: number,
   hasBar: boolean,
+  hasActions: boolean,
 ): FoldedLayout | null {
   const width = useSyncExternalStore(onResize, () => Math.round(window.innerWidth / scale));
-  const height = useSyncExternalStore(onResize, () => Math.round(window.innerHeight / scale));
+  const actions = hasActions ? ACTIONS : 0;
+  const height = useSyncExternalStore(onResize, () => Math.round(window.innerHeight / scale)) - actions;
   const key = `${views.join()} ${width}`;
   const [fitting, setFitting] = useState<string | null>(null);
   const { least, wanted } = stackedViewsHeight(views, servers, width, hasBar);
@@ -99,5 +102,5 @@ export function useViewArrangement(
   if (fits && fitting !== key) setFitting(key);
   if (fits) return null;
   const turned = isTooShortToStackViews(views, width, height);
-  return { wanted, narrow: width < NARROW_EMBED_WIDTH, below: belowOf(views), turned };
+  return { wanted: wanted + actions, narrow: width < NARROW_EMBED_WIDTH, below: belowOf(views), turned };
 }

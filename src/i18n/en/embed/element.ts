@@ -1,5 +1,5 @@
 /** The custom element, which has no other texts and loads none. */
 export const customElementTexts = {
   noAnswer: (address: string) =>
-    `Raftarium does not answer at ${address}. “base” must name the folder of embed.html, and end with a slash.`,
+    `Raftarium isn’t responding at ${address}. Set “base” to the folder that contains embed.html, including the trailing slash.`,
 };

@@ -1,33 +1,30 @@
 /** The embed. */
 import { formatInstant } from '../../format-numbers';
-import { commonPhrases } from '../core/common-phrases';
+import { clusterActionTexts } from './cluster-actions';
 
 const badge: Record<string, string> = {
   leader: 'leader',
   election: 'election',
   crash: 'crash',
-  cut: 'cut',
+  cut: 'partition',
   restart: 'restart',
   heal: 'healed',
-  members: 'members',
+  members: 'membership',
   snapshot: 'snapshot',
 };
 
 export const embedTexts = {
   title: 'A Raft cluster',
   open: 'Open this run',
-  openHint: 'Opens this run at this instant on the full page',
+  openHint: 'Open this moment of the run on the full site',
   back: 'Previous key moment',
   forward: 'Next key moment',
   play: 'Play',
   pause: 'Pause',
   track: 'Time',
   lecture: 'Lecture',
-  act: 'Try',
-  crash: (id: number) => `Crash ${commonPhrases.server(id)}`,
-  restart: (id: number) => `Restart ${commonPhrases.server(id)}`,
-  write: 'Write',
-  crashLeader: 'Crash the leader',
+  act: 'Actions',
+  actions: clusterActionTexts,
   newCluster: 'Start a new cluster',
   /** @param end in microseconds */
   trackValue: (time: number, end: number) => `${formatInstant(time)} of ${formatInstant(end)}`,
@@ -41,16 +38,16 @@ export const embedTexts = {
   view: 'View',
   why: 'Why',
   cluster: 'Cluster',
-  stopped: 'Stopped after five seconds. Click to continue.',
-  missing: 'Something could not be loaded.',
-  misspelt: (name: string, intended: string) => `There is no “${name}”. Did you mean “${intended}”?`,
-  noWindow: 'This frame cannot open the presenter window. Open the run on its own page, and press S there.',
+  stopped: 'Paused after five seconds. Select to continue.',
+  missing: 'Part of this embed didn’t load.',
+  misspelt: (name: string, intended: string) => `There is no “${name}” parameter. Did you mean “${intended}”?`,
+  noWindow: 'The presenter window can’t be opened from this embed. Open the run on the full site and press S there.',
   faults: {
-    run: 'The run in this address cannot be read: here is a new cluster.',
-    code: 'This run brings its own code, which only the full page can run: here is a new cluster.',
-    scenario: 'There is no such scenario: here is a new cluster.',
-    challenge: 'There is no such challenge: here is a new cluster.',
-    story: 'There is no such chapter: here is a new cluster.',
-    step: 'There is no such step: this is the beginning.',
+    run: 'The run in this link can’t be read, so here’s a new cluster instead.',
+    code: 'This run includes custom code, which only works on the full site. Here’s a new cluster instead.',
+    scenario: 'That scenario doesn’t exist, so here’s a new cluster instead.',
+    challenge: 'That challenge doesn’t exist, so here’s a new cluster instead.',
+    story: 'That chapter doesn’t exist, so here’s a new cluster instead.',
+    step: 'That step doesn’t exist, so we’re starting from the beginning.',
   },
 };

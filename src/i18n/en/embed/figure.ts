@@ -1,29 +1,34 @@
-/** All that a figure says besides its author's sentences. */
+/** Everything a figure says, apart from its author's captions. */
 import { startupTexts } from '../core/startup-texts';
+import { situationTexts } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
+import { clusterActionTexts } from './cluster-actions';
 
 export const figureTexts = {
   stage: startupTexts.stage,
   errors: refusalTexts,
+  situations: situationTexts,
+  actions: clusterActionTexts,
   back: 'Back',
   next: 'Next',
   again: 'Start over',
-  takeBack: 'Take it back',
-  replay: 'Play this step again',
+  takeBack: 'Try again',
+  replay: 'Replay this step',
   play: 'Play',
   pause: 'Pause',
   reset: 'Reset',
   step: (number: number, count: number): string => `Step ${number} of ${count}`,
-  right: 'Right',
-  wrong: 'Wrong',
-  crash: (server: string): string => `Crash ${server}`,
-  restart: (server: string): string => `Restart ${server}`,
+  right: 'Correct',
+  wrong: 'Incorrect',
   resume: (server: string): string => `Resume ${server}`,
   timeOut: 'Time out',
-  write: 'Write',
-  cut: 'Cut off',
-  heal: 'Heal',
-  open: 'Open in free play',
+  isolate: (server: string): string => `Isolate ${server}`,
+  restartAny: 'Restart',
+  /** What readers write to a live cluster. */
+  words: ['tea', 'milk', 'jam', 'cake', 'rice', 'egg', 'pie', 'soup', 'fig', 'nut', 'corn', 'kiwi'],
+  bothSides: (leader: string, committed: string, stranded: string, stuck: string): string =>
+    `${leader} has a majority, so ${committed} commits. ${stranded} doesn’t, so ${stuck} can’t.`,
+  open: 'Open in the sandbox',
   noStep: (step: string, last: number): string =>
-    `There is no step ${step}. ${last === 0 ? 'The text has no steps.' : `The last one is ${last}.`}`,
+    `There is no step ${step}. ${last === 0 ? 'The scenario has no steps.' : `The last one is ${last}.`}`,
 };

@@ -1,6 +1,6 @@
 import type { embedTexts as english } from '../../en/embed/embed';
-import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
+import { clusterActionTexts } from './cluster-actions';
 
 export const embedTexts: typeof english = {
   title: '一个 Raft 集群',
@@ -24,10 +24,7 @@ export const embedTexts: typeof english = {
   },
   lecture: '讲课',
   act: '试一试',
-  crash: (id) => `让 ${commonPhrases.server(id)} 宕机`,
-  restart: (id) => `重启 ${commonPhrases.server(id)}`,
-  write: '写入',
-  crashLeader: '让领导者宕机',
+  actions: clusterActionTexts,
   newCluster: '换一个新集群',
   narration: '刚刚发生了什么',
   logs: '日志',

@@ -1,0 +1,26 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { formatLinkTime } from '../engine/share/link-time-format';
+import { encodeRun } from '../engine/share/run-link';
+import type { TextStep } from '../steps/scenario-steps';
+
+export interface SiteProps {
+  /** The URL of a Raftarium site. If it's empty, there's no link to the sandbox. */
+  readonly base?: string;
+  /** Where a site might be, if the author didn't name one. */
+  readonly likelyBase?: string;
+}
+
+/** Opens a step in the sandbox, unless the author uploaded nothing but `figure.js`. */
+export function SandboxLink(props: SiteProps & { readonly step: TextStep; readonly children: ReactNode }) {
+  const { base, likelyBase, step, children } = props;
+  const [found, setFound] = useState('');
+  useEffect(() => {
+    if (base !== undefined || likelyBase === undefined) return;
+    // Unlike `fetch`, an image also loads from another origin and from a file.
+    const probe = new Image();
+    probe.onload = () => setFound(likelyBase);
+    probe.src = `${likelyBase}cluster.svg`;
+  }, [base, likelyBase]);
+  const site = base ?? found;
+  return site ? <a href={`${site}#run=${encodeRun(step.run)}&t=${formatLinkTime(step.time)}`}>{children}</a> : null;
+}

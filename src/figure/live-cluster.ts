@@ -1,0 +1,58 @@
+/** `figure live`: how the cluster starts, how fast it runs, and what its readers write. */
+import type { ServerId } from '../engine/cluster-model';
+import type { Action, Microseconds } from '../engine/sim';
+import { type AutoSpeedLookahead, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from '../engine/trace/auto-speed';
+import type { Frame } from '../engine/trace/frame-types';
+import { leadersOf, reachesMajority } from '../engine/trace/reach';
+import type { Trace } from '../engine/trace/trace-types';
+import type { StageView } from '../picture/stage/stage-view';
+import { requestByHand, valuesWrittenIn } from '../steps/requests-by-hand';
+import type { TextStep } from '../steps/scenario-steps';
+import { SILENCE } from '../steps/step';
+
+/** The cluster continues from the author's last step, with a client for each side of a partition. */
+export function liveStepOf({ run, time, scene, voice, picture }: TextStep): TextStep {
+  const clients = { ...run.config.clients, count: Math.max(2, run.config.clients.count) };
+  const hasOwnKeys = valuesWrittenIn(run).length > 0 || picture?.expectsClient;
+  const without = [...(picture?.without ?? []), 'values' as const, ...(hasOwnKeys ? [] : ['keys' as const])];
+  return {
+    id: '0',
+    number: 0,
+    line: null,
+    sentence: SILENCE,
+    run: { ...run, config: { ...run.config, clients } },
+    time,
+    scene,
+    voice,
+    picture: { arrangement: picture?.arrangement ?? 'ring', wording: picture?.wording, without, expectsClient: true },
+  };
+}
+
+/** A ring has room for the last few entries beside each server. */
+const RING_ENTRIES = 3;
+
+export const liveViewOf = ({ picture = { arrangement: 'ring' } }: TextStep): StageView => ({
+  ...picture,
+  isTelling: true,
+  entries: picture.arrangement === 'ring' ? RING_ENTRIES : undefined,
+});
+
+/** Someone skimming a post won't wait as long for an election as someone who opened the sandbox. */
+const SPEEDUP = 1.5;
+
+const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
+
+/** How much simulated time passes in `elapsed` real milliseconds. */
+export function livePace(trace: Trace, time: Microseconds, elapsed: number): Microseconds {
+  const lookahead = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
+  lookaheads.set(trace, lookahead);
+  return virtualTimeAtAutoSpeed(trace, time, elapsed * SPEEDUP, lookahead);
+}
+
+/** Writes the next of these words. The second client writes to a leader that can't reach a majority. */
+export function nextWrite(trace: Trace, frame: Frame, target: ServerId | null, words: readonly string[]): Action {
+  const receiver = target === null ? leadersOf(frame)[0] : frame.servers[target - 1];
+  const client = receiver === undefined || reachesMajority(frame, receiver) ? 1 : 2;
+  const value = words[valuesWrittenIn(trace.run).length % words.length];
+  return requestByHand(trace, frame, client, { type: 'put', key: 'x', value }, receiver?.id);
+}

@@ -1,0 +1,39 @@
+import type { Log } from '../engine/cluster-model';
+import { formatOperation } from '../engine/sim/operation-text';
+import type { Frame } from '../engine/trace/frame-types';
+import { ableLeaderOf, leadersOf, reachesMajority } from '../engine/trace/reach';
+import type { FigureWords } from '../i18n/figure-texts';
+import { withServerNames } from '../i18n/server-display-names';
+import { situationText } from '../i18n/situation-text-params';
+import type { StageMoment } from '../picture/stage/stage-view';
+import { situationWithoutEventsAt } from '../steps/narration/situation';
+import { asWord, type ToldSituation, withWord } from '../steps/narration/told-situation';
+import { holds } from '../steps/narration/writes';
+
+/**
+ * The sentence under a live cluster.
+ *
+ * @param jumps the reader sees only the outcome of each action
+ */
+export function narrate({ trace, view }: StageMoment, frame: Frame, texts: FigureWords, jumps = false): ToldSituation {
+  const situation = situationWithoutEventsAt(trace, frame, jumps);
+  const inWords = view.without?.includes('keys') === true;
+  const usual = () => situationText(texts.situations, inWords ? withWord(situation) : situation, true).says;
+  const contrast = situation.type === 'twoLeaders' ? contrastOfWrites(frame, texts, inWords) : null;
+  return { situation, says: contrast ?? withServerNames(trace.run.config.names, usual) };
+}
+
+const lastWriteIn = ({ command }: Log) => (command.type === 'client' ? formatOperation(command.operation) : null);
+
+/** The point of the two-leader demo, once the reader has written to both sides. */
+function contrastOfWrites(frame: Frame, texts: FigureWords, inWords: boolean): string | null {
+  const able = ableLeaderOf(frame);
+  const stranded = leadersOf(frame).find((one) => !reachesMajority(frame, one));
+  if (able === undefined || stranded === undefined) return null;
+  const isCommitted = able.log.term === able.term && able.commitIndex === able.log.index;
+  const isStuck = stranded.commitIndex < stranded.log.index && !holds(able.log, stranded.log);
+  const [committed, stuck] = [able, stranded].map(({ log }) => lastWriteIn(log));
+  if (!isCommitted || !isStuck || committed === null || stuck === null) return null;
+  const shown = inWords ? asWord : String;
+  return texts.bothSides(able.name, shown(committed), stranded.name, shown(stuck));
+}
