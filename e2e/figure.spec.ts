@@ -1,5 +1,6 @@
 /** The article of docs/guides/article.md, and figures in pages that are less kind. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { AxeResults } from 'axe-core';
@@ -24,7 +25,7 @@ const block = (text: string) => `<pre><code class="language-raft">${text}</code>
 const ELECTION = '# Election\nservers 3\n> S1 wins.\nS1 times out';
 
 test('figure.js keeps its weight', () => {
-  expect(gzipSync(readFileSync('dist/figure.js')).length).toBeLessThan(205_000);
+  expect(gzipSync(readFileSync('dist/figure.js')).length).toBeLessThan(225_000);
 });
 
 test('the article is read with keys, words, a button and scrolling, under a strict policy', async ({ page }) => {
@@ -64,7 +65,7 @@ test('the article is read with keys, words, a button and scrolling, under a stri
 
   const question = figureOf(page, 'The longest log');
   await button(question, 'Yes').click();
-  await expect(question.locator('figcaption [aria-live]')).toContainText('Wrong');
+  await expect(question.locator('figcaption [aria-live]')).toContainText('Incorrect');
 
   expect(await heightOf(page.locator('main'))).toBe(height);
   expect(asked.filter((name) => name !== 'icon.svg').sort()).toEqual(['article.css', 'article.html', 'figure.js']);
@@ -139,16 +140,91 @@ test('in a sandbox the reader may do anything, and a link opens the same', async
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openHost(page, block('# Yours\nfigure sandbox\nservers 5\nelect S1'));
   const figure = figureOf(page, 'Yours');
-  await button(figure, 'Write').click();
+  await button(figure, 'Send a write').click();
   await figure.getByRole('button', { name: /^S3, / }).press('Enter');
   await button(figure, 'Time out').click();
   await expect(leaders(figure)).toHaveAttribute('aria-label', /^S3, leader, term 2.*x←1/);
-  await button(figure, 'Cut off').click();
+  await button(figure, 'Isolate S3').click();
   await expect(leaders(figure)).toHaveCount(2);
-  await button(figure, 'Heal').click();
+  await button(figure, 'Heal the network').click();
   await button(figure, 'Crash S3').click();
-  await figure.getByRole('link', { name: 'Open in free play' }).click();
+  await figure.getByRole('link', { name: 'Open in the sandbox' }).click();
   await expect(page.locator('#root').getByRole('button', { name: /^S3, crashed/ })).toBeVisible();
+});
+
+test('a sandbox has no link when only figure.js was uploaded', async ({ page }) => {
+  await page.route('**/alone/figure.js', (route) => route.fulfill({ path: 'dist/figure.js' }));
+  const probed = page.waitForResponse('**/alone/cluster.svg');
+  await openHost(page, block('# Yours\nfigure sandbox\nservers 3'), '<script src="alone/figure.js"></script>');
+  await probed;
+  await button(figureOf(page, 'Yours'), 'Crash S1').click();
+  await expect(page.getByRole('link')).toHaveCount(0);
+});
+
+test('one download and one paste give a post a cluster to partition, write to, and heal at 360 px', async ({ page }, { outputDir }) => {
+  await page.goto('#home');
+  await page.getByRole('banner').getByRole('link', { name: 'Embed' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('link', { name: 'Download figure.js' }).click();
+  await (await download).saveAs(`${outputDir}/${(await download).suggestedFilename()}`);
+  const snippet = await page.locator('.builder__figure-code').textContent();
+  writeFileSync(`${outputDir}/post.html`, `<!doctype html><body style="background:#111;color:#eee">${snippet}`);
+  await page.goto('about:blank');
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(request.url().replace(/.*\//, '')));
+  await page.setViewportSize({ width: 360, height: 700 });
+  await page.goto(pathToFileURL(`${outputDir}/post.html`).href);
+
+  const figure = page.getByRole('figure');
+  const storing = (word: string) => figure.getByRole('button', { name: new RegExp(`^S\\d, .*${word}`) });
+  const height = await heightOf(figure);
+  await button(figure, 'Partition the network').click();
+  await figure.getByRole('button', { name: 'Send a write' }).first().click();
+  await expect(leaders(figure)).toHaveCount(2);
+  await figure.getByRole('button', { name: 'Send a write to' }).last().click();
+  await expect(storing('tea')).toHaveCount(2);
+  await expect(storing('milk')).toHaveCount(3);
+  await expect(figure.locator('[part=caption]')).toContainText('milk');
+  for (const one of await figure.locator('button').all()) await expect(one).toBeInViewport({ ratio: 1 });
+  expect(await heightOf(figure)).toBe(height);
+  await button(figure, 'Heal the network').click();
+  await expect(storing('milk')).toHaveCount(5);
+  await expect(storing('tea')).toHaveCount(0);
+  await expect(leaders(figure)).toHaveCount(1);
+  expect(requests).toEqual(['post.html', 'figure.js']);
+});
+
+test('the Embed page and the iframe builder keep what was typed across a reload and Back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('#embed');
+  await page.getByRole('radio', { name: 'Your own scenario' }).check();
+  const scenario = page.locator('.builder__source');
+  await scenario.fill(`${ELECTION}\nhalf a li`);
+  await page.reload();
+  await expect(scenario).toHaveValue(`${ELECTION}\nhalf a li`);
+  await scenario.fill(ELECTION);
+  await page.getByRole('link', { name: 'Open in the editor' }).click();
+  await expect(scenario).toHaveCount(0);
+  await page.goBack();
+  await expect(scenario).toHaveValue(ELECTION);
+  await page.getByRole('link', { name: 'Use an iframe instead' }).click();
+  await page.getByLabel('Caption').fill('My caption');
+  await page.reload();
+  await expect(page.locator('.builder__text')).toContainText(/run=.*My caption/s);
+});
+
+test('the Embed page exports a chosen range of steps @slow', async ({ page }) => {
+  await page.goto('#embed');
+  await page.getByRole('radio', { name: 'Your own scenario' }).check();
+  await page.locator('.builder__source').fill('servers 3\n> One.\n> Two.\n> Three.\n> Four.');
+  await expect(sentence(page.getByRole('figure'))).toHaveText('One.');
+  await page.getByRole('button', { name: 'Download an image or a GIF' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox', { name: 'Steps' }).selectOption('A range of steps');
+  await dialog.getByLabel('First step').selectOption({ index: 1 });
+  await dialog.getByLabel('Last step').selectOption({ index: 2 });
+  await button(dialog, 'Image').click();
+  await expect(dialog.getByRole('textbox')).toHaveValue('1. Two.\n2. Three.');
 });
 
 test('the Embed page writes the code of a figure from the text at hand, and that code works @slow', async ({
@@ -156,11 +232,11 @@ test('the Embed page writes the code of a figure from the text at hand, and that
 }) => {
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), ELECTION);
   await page.goto('#embed');
-  await expect(page.getByRole('heading', { level: 2 }).first()).toHaveText('A figure between two paragraphs');
+  await page.getByRole('radio', { name: 'Your own scenario' }).check();
+  await page.getByText('Options').click();
   await page.getByRole('checkbox', { name: 'Timers' }).first().uncheck();
-  await expect(page.getByLabel('The text of the figure')).toHaveValue(/^# Election\nfigure without timers\n/);
+  await expect(page.getByRole('textbox', { name: 'Scenario' })).toHaveValue(/^# Election\nfigure without timers\n/);
   await expect(figureOf(page, 'Election').locator('.rim')).toHaveCount(0);
-  await page.getByRole('group', { name: 'Code of the figure' }).getByRole('radio', { name: 'HTML' }).check();
   await openHost(page, (await page.locator('.builder__figure-code').textContent()) ?? '', '<meta charset="utf-8">');
   await button(figureOf(page, 'Election'), 'Next').click();
   await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
@@ -170,11 +246,10 @@ test('the Embed page makes an embed without narration, and one of logs alone', {
   await page.goto('#embed&scenario=figure-8&t=320');
   const [embed, code] = [page.frameLocator('.builder__frame'), page.locator('.builder__text')];
   await expect(embed.locator('.why__sentence')).toBeVisible();
-  await page.getByLabel('Say what happens').uncheck();
+  await page.getByLabel('Show narration').uncheck();
   await expect(code).toContainText('narration=off');
   await expect(embed.locator('.embed--silent .stage-svg')).toBeVisible();
   await expect(embed.locator('.embed__text')).toBeHidden();
-  await page.getByRole('checkbox', { name: 'Logs', exact: true }).check();
   await page.getByRole('checkbox', { name: 'Cluster', exact: true }).uncheck();
   await expect(code).toContainText('views=log');
   await expect(embed.locator('.log-row')).toHaveCount(5);

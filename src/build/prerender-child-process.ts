@@ -59,7 +59,7 @@ export interface PrerenderedPages {
 
 /** The cluster sizes of most scenarios. */
 const PRERENDERED_SIZES = [3, 4, 5];
-const STAGE_OF_EMBED = { width: 390, height: 256 };
+const STAGE_OF_EMBED = { width: 390, height: 218 };
 
 async function renderEmbeds(language: string): Promise<PrerenderedEmbeds> {
   const { prerenderEmbedHtml } = await import('./prerender-to-html');

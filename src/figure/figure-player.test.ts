@@ -2,6 +2,11 @@ import { expect, test } from 'vitest';
 import { compileLesson } from '../engine/scenario-text';
 import { frameAt } from '../engine/trace/frame-at';
 import { stepsOfFigure } from './figure-content';
+import { minorityPartition } from '../engine/trace/minority-partition';
+import { figureTextsIn } from '../i18n/figure-texts';
+import { clusterActionsAt } from '../steps/cluster-actions';
+import { nextWrite } from './live-cluster';
+import { narrate } from './live-narration';
 import { FigurePlayer } from './figure-player';
 
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
@@ -157,4 +162,77 @@ go on`);
   expect(seenAfter(() => player.next())).toEqual(['You are S2.', []]);
   expect(player.state().tried).toEqual([0]);
   expect(seenAfter(() => player.choose(1))).toEqual(['You refuse.', []]);
+});
+
+const LIVE = 'servers 5\nfigure live';
+const texts = figureTextsIn('en');
+
+function liveFigureOf(text = LIVE, isMotionReduced = false) {
+  const figure = figureOf(text, isMotionReduced);
+  const { player } = figure;
+  player.autoplay();
+  const write = (target: number | null) =>
+    player.perform(nextWrite(player.picture().trace, player.frame(), target, ['tea', 'milk']));
+  return { ...figure, write, says: () => narrate(player.picture(), player.frame(), texts).says };
+}
+
+test.each([3, 4, 5, 7, 9])('in a live cluster of %i, only the majority side of a partition commits', (servers) => {
+  const { player, run, leaders, write, says } = liveFigureOf(`servers ${servers}\nfigure live`);
+  run();
+  const [old] = leaders();
+  player.perform(minorityPartition(player.frame()));
+  run(60);
+  const { leader, writeTargets } = clusterActionsAt(player.frame());
+  expect(writeTargets).toEqual([old, leader]);
+  for (const target of writeTargets) write(target);
+  run();
+  expect(says()).toBe(texts.bothSides(`S${leader}`, '“milk”', `S${old}`, '“tea”'));
+  player.perform({ type: 'heal' });
+  run();
+  expect(leaders()).toEqual([leader]);
+  expect(player.frame().servers.map(({ values }) => values.get('x'))).toEqual(Array(servers).fill('milk'));
+});
+
+test('a live cluster stops while hidden or paused, continues from there, and resets', () => {
+  const { player, run, isIdle } = liveFigureOf();
+  run();
+  const { time } = player.picture();
+  player.setSeen(false);
+  expect(isIdle()).toBe(true);
+  player.setSeen(true);
+  player.setLooping(false);
+  expect(isIdle()).toBe(true);
+  player.setLooping(true);
+  run(1);
+  expect(player.picture().time).toBeGreaterThan(time);
+  player.perform({ type: 'crash', server: 1 });
+  player.reset();
+  expect(player.frame().servers[0]).toMatchObject({ status: 'up', term: 0 });
+});
+
+test('under reduced motion, a live cluster stays paused and shows the outcome of each action', () => {
+  const { player, leaders, isIdle } = liveFigureOf(LIVE, true);
+  const [first] = leaders();
+  player.perform({ type: 'crash', server: first });
+  expect(leaders()).toHaveLength(1);
+  expect(leaders()).not.toContain(first);
+  expect(isIdle()).toBe(true);
+});
+
+test('a live cluster starts where its scenario ends, and keeps its names and its own buttons', () => {
+  const { player, run, leaders, says } = liveFigureOf('Ann: 1\nBob: 1\nCy: 1\nfigure live\nelect Bob');
+  expect(leaders()).toEqual([2]);
+  expect(says()).toContain('Bob');
+  player.act('crash leader');
+  run(60);
+  expect(leaders()).toHaveLength(1);
+  expect(leaders()).not.toContain(2);
+});
+
+test('an action in a live cluster reuses the past instead of simulating it again', () => {
+  const { player, run, write } = liveFigureOf();
+  run();
+  const [start] = player.picture().trace.keyframes;
+  write(null);
+  expect(player.picture().trace.keyframes[0]).toBe(start);
 });

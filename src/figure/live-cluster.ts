@@ -28,14 +28,7 @@ export function liveStepOf({ run, time, scene, voice, picture }: TextStep): Text
   };
 }
 
-/** A ring has room for the last few entries beside each server. */
-const RING_ENTRIES = 3;
-
-export const liveViewOf = ({ picture = { arrangement: 'ring' } }: TextStep): StageView => ({
-  ...picture,
-  isTelling: true,
-  entries: picture.arrangement === 'ring' ? RING_ENTRIES : undefined,
-});
+export const liveViewOf = ({ picture }: TextStep): StageView => ({ arrangement: 'ring', ...picture, isTelling: true });
 
 /** Someone skimming a post won't wait as long for an election as someone who opened the sandbox. */
 const SPEEDUP = 1.5;
@@ -46,7 +39,8 @@ const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
 export function livePace(trace: Trace, time: Microseconds, elapsed: number): Microseconds {
   const lookahead = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
   lookaheads.set(trace, lookahead);
-  return virtualTimeAtAutoSpeed(trace, time, elapsed * SPEEDUP, lookahead);
+  const awaitsFirstElection = trace.spans.every((spans) => spans[spans.length - 1].term === 0);
+  return virtualTimeAtAutoSpeed(trace, time, elapsed * SPEEDUP * (awaitsFirstElection ? 3 : 1), lookahead);
 }
 
 /** Writes the next of these words. The second client writes to a leader that can't reach a majority. */

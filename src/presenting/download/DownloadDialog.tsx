@@ -14,10 +14,12 @@ interface DownloadDialogProps {
   readonly stepId?: string | null;
   /** It consists of parts of the tours. */
   readonly hasOurNotes?: boolean;
+  /** Offers only images and videos. */
+  readonly isForPost?: boolean;
   readonly onClose: () => void;
 }
 
-export function DownloadDialog({ address, stepId, hasOurNotes, onClose }: DownloadDialogProps) {
+export function DownloadDialog({ address, stepId, hasOurNotes, isForPost, onClose }: DownloadDialogProps) {
   const { app } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
   const { data: plans, failed, retry } = useLocalizedResource(loadDownloadPlans, address);
@@ -30,6 +32,8 @@ export function DownloadDialog({ address, stepId, hasOurNotes, onClose }: Downlo
             <p role="status">{failed ? texts.notLoaded : app.missing.loading}</p>
             {failed && <Button onClick={retry}>{texts.retry}</Button>}
           </div>
+        ) : isForPost && plans.parts.length > 0 ? (
+          <PostDownloads parts={plans.parts} stepId={stepId} />
         ) : (
           <>
             <SlideDownloads plan={plans.lecture} hasOurNotes={hasOurNotes || plans.isOurs} />

@@ -5,7 +5,7 @@ import { useExportJob } from '../../tools/export/useExportJob';
 import { Button, SelectField, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { type PostFormat, postFile } from '../post/post-file';
-import { decisiveStepsOf, keyStepsOfPost, type PostPart } from '../post/post-steps';
+import { keyStepsOfPost, type PostPart } from '../post/post-steps';
 import { altTextOf } from '../post/post-stills';
 
 interface PostDownloadsProps {
@@ -13,17 +13,14 @@ interface PostDownloadsProps {
   readonly stepId?: string | null;
 }
 
-/** `choice` is "key", "all", or the index of one step. */
-function stepsOf(part: PostPart, choice: string, format: PostFormat) {
-  if (choice === 'key') return format === 'picture' ? keyStepsOfPost(part) : decisiveStepsOf(part);
-  return choice === 'all' ? part.steps : [part.steps[Number(choice)]];
-}
+/** The indexes of the first and last step to export. */
+type StepRange = readonly [first: number, last: number];
 
 export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
   const { stage } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
   const [part, setPart] = useState(() => parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ?? parts[0]);
-  const [choice, setChoice] = useState('key');
+  const [range, setRange] = useState<StepRange | null>(null);
   const [altText, setAltText] = useState('');
   const [hasFailed, setFailed] = useState(false);
   const { running, start, cancel } = useExportJob<PostFormat>();
@@ -31,7 +28,8 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
     setFailed(false);
     if (running?.kind === format) return cancel();
     const make = async (progress: (part: number) => boolean) => {
-      const post = { part, steps: stepsOf(part, choice, format), texts: stage };
+      const steps = range === null ? keyStepsOfPost(part) : part.steps.slice(range[0], range[1] + 1);
+      const post = { part, steps, texts: stage };
       const file = await postFile(post, format, progress);
       if (file === null || !progress(1)) return;
       downloadBlobWithSafeName(file.blob, part.title || 'raftarium', file.ending);
@@ -51,26 +49,22 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
             choices={parts.map(({ title }, i) => ({ value: String(i), label: title }))}
             onChange={(i) => {
               setPart(parts[Number(i)]);
-              setChoice('key');
+              setRange(null);
             }}
           />
         )}
         <SelectField
           quiet
           label={texts.steps}
-          value={choice}
+          value={range === null ? 'key' : 'range'}
           choices={[
             { value: 'key', label: texts.keySteps },
-            { value: 'all', label: texts.wholePart },
-            ...part.steps.map(({ name }, i) => ({
-              value: String(i),
-              label: `${i + 1}. ${name}`,
-              group: texts.oneStep,
-            })),
+            { value: 'range', label: texts.range },
           ]}
-          onChange={setChoice}
+          onChange={(choice) => setRange(choice === 'key' ? null : [0, part.steps.length - 1])}
         />
       </div>
+      {range !== null && <RangeFields part={part} range={range} onChange={setRange} />}
       <div className="wrap">
         {(['picture', 'gif', 'video'] as const).map((format) => (
           <Button key={format} onClick={() => download(format)}>
@@ -92,5 +86,33 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
         />
       )}
     </section>
+  );
+}
+
+interface RangeFieldsProps {
+  readonly part: PostPart;
+  readonly range: StepRange;
+  readonly onChange: (range: StepRange) => void;
+}
+
+/** Moving one end past the other takes the other along, so the range is never empty. */
+function RangeFields({ part, range: [first, last], onChange }: RangeFieldsProps) {
+  const texts = useTexts(DOWNLOAD_TEXTS);
+  const choices = part.steps.map(({ name }, i) => ({ value: String(i), label: `${i + 1}. ${name}` }));
+  return (
+    <div className="download__range">
+      <SelectField
+        label={texts.firstStep}
+        value={String(first)}
+        choices={choices}
+        onChange={(i) => onChange([Number(i), Math.max(Number(i), last)])}
+      />
+      <SelectField
+        label={texts.lastStep}
+        value={String(last)}
+        choices={choices}
+        onChange={(i) => onChange([Math.min(first, Number(i)), Number(i)])}
+      />
+    </div>
   );
 }

@@ -1,5 +1,4 @@
-/** What a post shows of a part: its key steps in a picture, and its decisive steps in a GIF. */
-import { type BeatKind, beatsBetween } from '../../picture/stage/scene/beats';
+/** What a post shows of a part. */
 import { partsOf } from '../../steps/parts';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
@@ -38,29 +37,3 @@ export const keyStepsOfPost = (part: PostPart): readonly SlideStep[] =>
 
 export const violationOf = (step: SlideStep, time = step.time) =>
   step.showsFaults ? violationAt(traceOfStep(step), time) : null;
-
-const MAX_DECISIVE_STEPS = 3;
-
-/** The weightiest first: a loss, a success, and a setback on the way. */
-const CHANGES: readonly (readonly BeatKind[])[] = [['deleted'], ['committed', 'leads'], ['refuses', 'stepsDown']];
-
-/** The last steps on the way to the part's first harm. Without harm, those to the weightiest change of a key step. */
-export function decisiveStepsOf(part: PostPart): readonly SlideStep[] {
-  const steps = toldStepsOf(part);
-  const changesOf = (step: SlideStep) => {
-    const before = part.steps[part.steps.indexOf(step) - 1];
-    return before?.run === step.run ? beatsBetween(traceOfStep(step), before.time, step.time, step.picture ?? {}) : [];
-  };
-  const weightiestOf = (some: readonly SlideStep[]) =>
-    CHANGES.map((kinds) => some.findLast((step) => changesOf(step).some(({ kind }) => kinds.includes(kind)))).find(
-      Boolean,
-    );
-  const harm = steps.find((step) => violationOf(step) !== null);
-  // A property breaks before the loss is seen: a server wins without an entry, and only then overwrites it.
-  const harmed = steps.filter((step) => step.run === harm?.run && step.time >= harm.time);
-  const key = keyStepsOfPost(part);
-  const last = harm ? (weightiestOf(harmed) ?? harm) : (weightiestOf(key) ?? key[key.length - 1]);
-  const scene = steps.filter(({ run }) => run === last.run);
-  const first = Math.max(0, scene.indexOf(last) + 1 - MAX_DECISIVE_STEPS);
-  return scene.slice(first, first + MAX_DECISIVE_STEPS);
-}

@@ -1,10 +1,10 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
 import { loadTexts } from '../../i18n';
 import { loadDownloadPlans } from '../download/load-download-plans';
 import { drawFilm, drawNumberedPicture } from './draw-post';
-import { decisiveStepsOf, keyStepsOfPost } from './post-steps';
+import { keyStepsOfPost } from './post-steps';
 import { altTextOf, framesOfPost } from './post-stills';
 
 const FRAME_MS = 100;
@@ -14,7 +14,7 @@ async function postsOf(address: string, stepId?: string, language: 'en' | 'zh' =
   const { parts } = await loadDownloadPlans(all.language, address);
   const part = parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ?? parts[0];
   const postOf = (steps: typeof part.steps) => ({ part, steps, texts: all.stage });
-  return { key: postOf(keyStepsOfPost(part)), decisive: postOf(decisiveStepsOf(part)), whole: postOf(part.steps) };
+  return { key: postOf(keyStepsOfPost(part)), whole: postOf(part.steps) };
 }
 
 function postsOfText(options: string, more = '') {
@@ -23,30 +23,19 @@ function postsOfText(options: string, more = '') {
   return postsOf(`#lecture=own&run=${encodeAnyRun(lesson.value.scenes[0].run)}`);
 }
 
-describe.each(['en', 'zh'] as const)('in %s', (language) => {
-  test.each([
-    ['tour-2', ['counted', 'rival-wins', 'figure-8']],
-    ['tour', ['replicate', 'confirm', 'committed']],
-  ])('a GIF of %s plays %s in about 20 seconds', async (tour, ids) => {
-    const { decisive } = await postsOf(`#lecture=${tour}`, ids[0], language);
-    expect(decisive.steps.map(({ id }) => id)).toEqual(ids);
-    expect(Math.abs(framesOfPost(decisive, FRAME_MS).length * FRAME_MS - 20_000)).toBeLessThan(5000);
-  });
-});
-
 test('picture, GIF and alt text of Figure 8 show the harm, and say that a rule is off', async () => {
-  const { key, decisive } = await postsOf('#lecture=tour-2', 'figure-8');
-  const film = drawFilm(decisive, FRAME_MS, '');
+  const { key } = await postsOf('#lecture=tour-2', 'figure-8');
+  const film = drawFilm({ ...key, steps: key.steps.filter(({ id }) => id === 'figure-8') }, FRAME_MS, '');
   for (const svg of [drawNumberedPicture(key, '').svg, film.frame(film.count - 1)]) {
     expect(svg).toContain('>committed, yet lost<');
     expect(svg).toContain('>Not Raft');
   }
-  expect(altTextOf(decisive)).toMatch(/^On a majority\?\n1\. \(Not Raft.*\n2\. S1 crashes.*\n3\. .*overwritten/);
+  expect(altTextOf(key)).toMatch(/\n\d\. \(Not Raft/);
   expect(key.steps.filter(({ question }) => question?.turn)).toEqual([]);
 });
 
 test('a film tells each step, moves between them, and keeps one size', async () => {
-  const { width, height, count, frame } = drawFilm((await postsOfText('')).decisive, FRAME_MS, '');
+  const { width, height, count, frame } = drawFilm((await postsOfText('')).key, FRAME_MS, '');
   const files = Array.from({ length: count }, (_, n) => frame(n));
   expect(files.filter((svg) => !svg.includes(`width="${width}" height="${height}"`))).toEqual([]);
   expect(files[0]).toContain('>S1 wins.<');

@@ -4,22 +4,22 @@ import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { Button } from '../../ui';
 
 interface DownloadButtonProps {
-  /** Of the lecture. Asked for only on a press, because a text has to be compiled first. Null: it has an error. */
-  readonly addressOf: () => string | null;
+  /** Of the lecture. */
+  readonly address: string;
   readonly stepId?: string;
   readonly disabled?: boolean;
 }
 
 /** For places that cannot run an embed. */
-export function DownloadButton({ addressOf, stepId, disabled }: DownloadButtonProps) {
+export function DownloadButton({ address, stepId, disabled }: DownloadButtonProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
-  const [address, setAddress] = useState<string | null>(null);
+  const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button disabled={disabled} onClick={() => setAddress(addressOf())}>
+      <Button disabled={disabled} onClick={() => setOpen(true)}>
         {texts.withoutScripts}
       </Button>
-      {address !== null && <LazyDownloadDialog address={address} stepId={stepId} onClose={() => setAddress(null)} />}
+      {isOpen && <LazyDownloadDialog address={address} stepId={stepId} isForPost onClose={() => setOpen(false)} />}
     </>
   );
 }

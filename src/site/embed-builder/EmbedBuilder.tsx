@@ -17,11 +17,11 @@ import {
 } from '../../engine/share/embed-snippet';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { chapterLectureAddress, protocolAddress, scenarioAddress } from '../../store/route';
 import { Checkbox, SegmentedControl, useSize } from '../../ui';
 import { useSettled } from '../../ui/useSettled';
+import { currentHistoryEntry } from '../shell/useScrollRestoration';
 import { CopyButton } from './CopyButton';
 import { DownloadButton } from './DownloadButton';
 import { EmbedOptionsForm, SCENARIO_CHOICES } from './EmbedOptionsForm';
@@ -44,18 +44,14 @@ import {
 } from './embed-draft';
 import { type FilesPlace, FilesPlaceField } from './FilesPlace';
 import { useChosenStory } from './PartFields';
+import { useDraft } from './useDraft';
 
 /** Options on one side, the preview and the code to copy on the other. */
-export function EmbedBuilder({ link, place }: { readonly link: string | null; readonly place: FilesPlace }) {
-  const texts = useTexts(EMBED_BUILDER_TEXTS);
-  const [draft, setDraft] = useState<EmbedDraft>(() =>
-    draftFromPageLink(DEFAULT_EMBED_DRAFT, link ?? lastRunAddress()),
+export function EmbedBuilder({ link, place }: { readonly link: string; readonly place: FilesPlace }) {
+  // Opening the same link again later starts over, because that's a new entry in the history.
+  const [draft, setDraft] = useDraft(`iframe.${currentHistoryEntry()}.${link}`, () =>
+    draftFromPageLink(DEFAULT_EMBED_DRAFT, link),
   );
-  const [opened, setOpened] = useState(link);
-  if (opened !== link) {
-    setOpened(link);
-    setDraft((before) => draftFromPageLink(before, link));
-  }
   const change = async (fields: Partial<EmbedDraft>) => {
     const apply = () => setDraft((before) => updateEmbedDraft(before, fields));
     const { scenario, protocol, link: pasted } = fields;
@@ -86,10 +82,6 @@ export function EmbedBuilder({ link, place }: { readonly link: string | null; re
   const isLow = slide === undefined && room !== null && height < room.height;
   return (
     <section className="builder__main">
-      <div className="builder__head intro">
-        <h2>{texts.frameTitle}</h2>
-        <p>{texts.about}</p>
-      </div>
       <EmbedOptionsForm
         draft={draft}
         views={views}
@@ -191,7 +183,7 @@ function Code({ place, draft, options, width, height, preview, shown, onChange }
         <CopyButton label={texts.copy} text={code} renew={renew} />
         {chapter && (
           <DownloadButton
-            addressOf={() => chapterLectureAddress({ chapter, run: run ?? undefined, stepId: null })}
+            address={chapterLectureAddress({ chapter, run: run ?? undefined, stepId: null })}
             stepId={t?.type === 'cue' ? t.id : part?.id}
           />
         )}

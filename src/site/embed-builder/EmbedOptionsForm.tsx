@@ -32,6 +32,7 @@ import { TOUR_AND_CHAPTERS } from '../../store/texts/syllabus';
 import { Button, Checkbox, FieldGroup, NumberField, SelectField, TextField } from '../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import {
+  draftAutoplays,
   draftFieldsFromPastedRunLink,
   draftHasRandomSeed,
   draftHasSpeakerNotes,
@@ -375,7 +376,11 @@ function BehaviourOptions({ draft, faults, onChange }: ChoicesProps) {
   const set = (fields: Partial<EmbedDraft['options']>) => onChange({ options: { ...options, ...fields } });
   return (
     <FieldGroup label={texts.manners}>
-      <Checkbox label={texts.autoplay} checked={options.autoplay} onChange={(autoplay) => set({ autoplay })} />
+      <Checkbox
+        label={texts.autoplay}
+        checked={draftAutoplays(draft)}
+        onChange={(autoplay) => onChange({ autoplay })}
+      />
       <Checkbox
         label={texts.hotkeys}
         checked={options.hotkeys === 'focus'}

@@ -1,147 +1,202 @@
-import { useDeferredValue, useMemo, useState } from 'react';
+import { useDeferredValue, useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
-import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { TOUR_PARTS, type TourPart } from '../../activities/chapter/tour-parts';
+import { latestText } from '../../activities/example/saved-texts';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { compileLesson, FIGURE_MARKS, type FigureOptions, parseScenario } from '../../engine/scenario-text';
+import { compileScenario, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
+import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { chapterLectureAddress, exampleAddress } from '../../store/route';
-import { Checkbox, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
+import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import { CopyButton } from './CopyButton';
 import { DownloadButton } from './DownloadButton';
-import { CheckboxGroup } from './EmbedOptionsForm';
-import { type FilesPlace, FilesPlaceField, siteFolder } from './FilesPlace';
+import { FigureOptionFields } from './FigureOptionFields';
+import type { FilesPlace } from './FilesPlace';
 import { FIGURE_CODE_KINDS, type FigureCodeKind, figureCode, withFigureLine } from './figure-code';
+import { folderAddressOf } from './folder-address';
+import { useDraft } from './useDraft';
 
-/** A scenario's text and its options on one side, the figure and its code on the other. */
+const SOURCES = ['live', 'part', 'own'] as const;
+type Source = (typeof SOURCES)[number];
+
+const PLAYS = { live: ['live'], part: ['steps', 'loop'], own: ['steps', 'loop', 'still', 'live'] } as const;
+
+const LIVE_CLUSTER = 'servers 5\nfigure live';
+/** The part about partitions is offered first, and stands in for a live cluster in an image. */
+const PARTITION = { tour: 'tour', stepId: 'two-leaders' };
+
+interface FigureDraft {
+  readonly source: Source;
+  readonly partKey?: string;
+  /** The text of each source that the author has changed. */
+  readonly edited: Partial<Record<Source, string>>;
+  readonly kind: FigureCodeKind;
+}
+
+const textOfPart = (part: TourPart) =>
+  forAudience({ text: textOfParts(part.title, [part]) }).text.replace(/\n{3,}/g, '\n\n');
+
+/** A figure's preview, next to the two steps that put it in a post. */
 export function FigureBuilder({ given, place }: { readonly given: string | null; readonly place: FilesPlace }) {
-  const { figure: texts } = useTexts(EMBED_BUILDER_TEXTS);
+  const { figure: texts, files, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
   const figureTexts = useTexts(FIGURE_TEXTS);
   const { language } = useTexts();
-  const [typed, setText] = useState(given);
-  const [kind, setKind] = useState<FigureCodeKind>('Markdown');
-  const text = typed ?? texts.first;
+  const [draft, setDraft] = useDraft<FigureDraft>(`figure.${given ?? ''}`, () => ({
+    source: given === null ? 'live' : 'own',
+    edited: {},
+    kind: 'HTML',
+  }));
+  const { source, partKey, edited, kind } = draft;
+  const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
+  const setText = (text: string) => change({ edited: { ...edited, [source]: text } });
+
+  const loaded = useLocalizedResource(source === 'part' ? TOUR_PARTS : null);
+  const parts = (source === 'part' && loaded.data) || [];
+  const part =
+    parts.find(({ key }) => key === partKey) ??
+    parts.find(({ steps }) => steps.some(({ id }) => id === PARTITION.stepId));
+  const original = useMemo(() => {
+    if (source === 'own') return given ?? latestText()?.text ?? texts.first;
+    return source === 'live' ? LIVE_CLUSTER : part ? textOfPart(part) : '';
+  }, [source, given, part, texts]);
+  const text = edited[source] ?? original;
   const shown = useDeferredValue(text);
+  const scene = useMemo(() => compileScenario(shown), [shown]);
+  const run = useMemo(
+    () => (scene.ok && source === 'own' ? encodeAnyRun(scene.value.run) : undefined),
+    [scene, source],
+  );
   const parsed = useMemo(() => parseScenario(text), [text]);
   const options = parsed.ok ? parsed.value.figure : null;
-  const { base } = place;
-  const code = figureCode(kind, { text, base, language, sandbox: options?.sandbox === true });
+
+  const folder = folderAddressOf(place.typed);
+  const isFolderWrong = folder === null && place.typed.trim() !== '';
+  const code = figureCode(kind, { text, base: folder ?? '', language, sandbox: options?.sandbox === true });
+  const chapter = source === 'own' ? 'own' : (part?.tour.id ?? PARTITION.tour);
   return (
-    <section className="builder__main">
-      <div className="builder__head intro">
-        <h2>{texts.title}</h2>
-        <p>
-          {texts.about} <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
-        </p>
-      </div>
-      <div className="builder__figure-choices">
-        <PartMenu onText={setText} />
-        <textarea
-          translate="no"
-          className="input builder__source"
-          aria-label={texts.text}
-          value={text}
-          rows={11}
-          spellCheck={false}
-          autoCapitalize="off"
-          onChange={(event) => setText(event.target.value)}
+    <section className="builder__main builder__main--figure">
+      <div className="builder__sources">
+        <SegmentedControl
+          label={texts.source}
+          value={source}
+          choices={SOURCES.map((value) => ({ value, label: texts.sources[value] }))}
+          onChange={(source) => change({ source })}
         />
-        <a href={exampleAddress(text)}>{texts.edit}</a>
-        {options && <Options options={options} onChange={(changed) => setText(withFigureLine(text, changed))} />}
       </div>
-      <div className="builder__made">
-        <ShadowFigure
-          portal={createPortal}
-          className="builder__figure"
-          text={shown}
-          texts={figureTexts}
-          base={siteFolder()}
-        />
-        <FilesPlaceField place={place} />
-        <div className="wrap">
-          <SegmentedControl
-            label={texts.code}
-            value={kind}
-            choices={FIGURE_CODE_KINDS.map((value) => ({ value, label: value }))}
-            onChange={setKind}
+      <div className="builder__column">
+        {loaded.failed && <Button onClick={loaded.retry}>{texts.retry}</Button>}
+        {part && (
+          <SelectField
+            quiet
+            label={partLabel}
+            value={part.key}
+            choices={parts.map(({ key, title }, i) => ({ value: key, label: `${i + 1}. ${title}` }))}
+            onChange={(partKey) => change({ partKey, edited: { ...edited, part: undefined } })}
           />
-          <CopyButton text={code} label={texts.copy} />
-          <DownloadButton addressOf={() => lectureAddressOf(text)} disabled={!parsed.ok} />
+        )}
+        {source === 'own' && (
+          <>
+            <textarea
+              translate="no"
+              className="input builder__source"
+              aria-label={texts.text}
+              value={text}
+              rows={8}
+              spellCheck={false}
+              autoCapitalize="off"
+              onChange={(event) => setText(event.target.value)}
+            />
+            <a href={exampleAddress(text)}>{texts.edit}</a>
+          </>
+        )}
+        {shown !== '' && (
+          <ShadowFigure portal={createPortal} className="builder__figure" text={shown} texts={figureTexts} />
+        )}
+      </div>
+      <div className="builder__column">
+        <TwoSteps kind={kind} folder={folder} code={code} />
+        <details>
+          <summary>{texts.options}</summary>
+          <div className="builder__column">
+            <div className="wrap">
+              <SegmentedControl
+                label={texts.code}
+                value={kind}
+                choices={FIGURE_CODE_KINDS.map((value) => ({ value, label: value }))}
+                onChange={(kind) => change({ kind })}
+              />
+            </div>
+            <TextField
+              label={texts.folder}
+              inputMode="url"
+              spellCheck={false}
+              placeholder="/js/"
+              value={place.typed}
+              aria-invalid={isFolderWrong}
+              onChange={place.type}
+            />
+            {isFolderWrong && (
+              <p className="builder__warning" role="status">
+                {files.wrong}
+              </p>
+            )}
+            {options && (
+              <FigureOptionFields
+                options={options}
+                plays={PLAYS[source]}
+                onChange={(changed) => setText(withFigureLine(text, changed))}
+              />
+            )}
+            <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
+          </div>
+        </details>
+        <div className="wrap">
+          {texts.noScripts}
+          <DownloadButton
+            address={chapterLectureAddress({ chapter, run, stepId: null })}
+            stepId={part?.id ?? PARTITION.stepId}
+            disabled={!scene.ok}
+          />
         </div>
-        <p className="builder__hint">{kind === 'React' ? texts.reactHint : texts.scriptHint}</p>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
-        <pre translate="no" className="builder__figure-code" tabIndex={0}>
-          {code}
-        </pre>
+        <a href={iframeBuilderAddress(part, run)}>{texts.toIframe}</a>
       </div>
     </section>
   );
 }
 
-function lectureAddressOf(text: string): string | null {
-  const lesson = compileLesson(text);
-  if (!lesson.ok) return null;
-  return chapterLectureAddress({ chapter: 'own', run: encodeAnyRun(lesson.value.scenes[0].run), stepId: null });
+/** Opens the iframe builder with the same content, or else with the run that the author saw last. */
+function iframeBuilderAddress(part: TourPart | undefined, run: string | undefined): string {
+  if (part) return `#embed&story=${part.tour.id}&cue=${part.id}&to=${part.steps[part.steps.length - 1].id}`;
+  return `#embed&${run ? `run=${run}` : (lastRunAddress()?.slice(1) ?? 'servers=5')}`;
 }
 
-/** Offers each part of the tours as the figure's text. */
-function PartMenu({ onText }: { readonly onText: (text: string) => void }) {
-  const { figure: texts } = useTexts(EMBED_BUILDER_TEXTS);
-  const parts = useLocalizedResource(TOUR_PARTS).data ?? [];
-  const items = (): MenuItem[] =>
-    parts.map((part) => ({
-      type: 'item',
-      id: part.key,
-      label: part.title,
-      onSelect: () => onText(forAudience({ text: textOfParts(part.title, [part]) }).text.replace(/\n{3,}/g, '\n\n')),
-    }));
-  return (
-    <div className="wrap">
-      {parts.length > 0 && (
-        <MenuButton label={texts.part} items={items}>
-          {texts.part}
-        </MenuButton>
-      )}
-    </div>
-  );
+interface TwoStepsProps {
+  readonly kind: FigureCodeKind;
+  readonly folder: string | null;
+  readonly code: string;
 }
 
-interface OptionsProps {
-  readonly options: FigureOptions;
-  readonly onChange: (options: FigureOptions) => void;
-}
-
-function Options({ options, onChange }: OptionsProps) {
-  const { figure: texts } = useTexts(EMBED_BUILDER_TEXTS);
-  const set = (fields: Partial<FigureOptions>) => onChange({ ...options, ...fields });
-  const others = (marks: FigureOptions['without']) => FIGURE_MARKS.filter((mark) => !marks.includes(mark));
+function TwoSteps({ kind, folder, code }: TwoStepsProps) {
+  const { figure: texts, copy } = useTexts(EMBED_BUILDER_TEXTS);
   return (
     <>
-      <div className="wrap">
-        <SegmentedControl
-          label={texts.arrangement}
-          value={options.arrangement}
-          choices={(['rows', 'ring'] as const).map((value) => ({ value, label: texts.choices[value] }))}
-          onChange={(arrangement) => set({ arrangement })}
-        />
-        <SegmentedControl
-          label={texts.play}
-          value={options.play}
-          choices={(['steps', 'loop', 'still'] as const).map((value) => ({ value, label: texts.choices[value] }))}
-          onChange={(play) => set({ play })}
-        />
-      </div>
-      <CheckboxGroup
-        label={texts.marks}
-        all={FIGURE_MARKS}
-        chosen={others(options.without)}
-        names={texts.mark}
-        least={0}
-        onChange={(chosen) => set({ without: others(chosen) })}
-      />
-      <Checkbox label={texts.sandbox} checked={options.sandbox} onChange={(sandbox) => set({ sandbox })} />
+      <h2>{kind === 'React' ? texts.install : folder === null ? texts.upload : texts.uploadTo(folder)}</h2>
+      {kind === 'React' ? (
+        <p>{texts.reactHint}</p>
+      ) : (
+        <a className="button button--outline" href="figure.js" download>
+          {texts.download}
+        </a>
+      )}
+      <h2>{texts.paste}</h2>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
+      <pre translate="no" className="builder__figure-code" tabIndex={0}>
+        {code}
+      </pre>
+      <CopyButton text={code} label={copy} />
     </>
   );
 }

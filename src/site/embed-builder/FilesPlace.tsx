@@ -17,7 +17,7 @@ export interface FilesPlace {
   type(text: string): void;
 }
 
-export const siteFolder = (): string => new URL('.', window.location.href).href;
+const siteFolder = (): string => new URL('.', window.location.href).href;
 
 export function useFilesPlace(): FilesPlace {
   const [typed, setTyped] = useState(() => browserStorage('localStorage')?.getItem(KEY) ?? '');
@@ -57,7 +57,7 @@ export function FilesPlaceField({ place: { typed, type } }: { readonly place: Fi
       >
         {texts.download}
       </Button>
-      <p className={isWrong || isLocal ? 'builder__warning' : 'builder__hint'} role="status">
+      <p className={isWrong ? 'builder__warning' : 'builder__hint'} role="status">
         {isWrong ? texts.wrong : isLocal ? texts.local : isOwn ? texts.own : texts.usual} {download && texts[download]}
       </p>
     </div>

@@ -32,11 +32,11 @@ import { folderAddressOf } from './folder-address';
 
 beforeAll(() => loadAllScenarios());
 
-const embedOf = (link: string | null) => {
+const embedOf = (link: string) => {
   const { options, faults } = draftToEmbedOptions(draftFromPageLink(DEFAULT_EMBED_DRAFT, link));
   return faults.length > 0
     ? faults
-    : embedRelativeUrl(options).replace('&views=cluster', '').replace('embed.html#', '');
+    : embedRelativeUrl(options).replace('&autoplay=1', '').replace('embed.html#', '');
 };
 
 test('a link becomes an embed of its run', () => {
@@ -50,6 +50,14 @@ test('a link becomes an embed of its run', () => {
   expect(embedOf('#servers=3&seed=9&t=40')).toBe('t=40&servers=3&seed=9');
   expect(embedOf('#protocol=paxos&scenario=duel&t=40')).toBe('protocol=paxos&scenario=duel&t=40');
   expect(embedOf('#nothing')).toEqual(['link']);
+});
+
+test('a new snippet of a run shows the logs and plays by itself, while a lesson waits for its reader', () => {
+  const optionsOf = (link: string, autoplay: boolean | null = null) =>
+    draftToEmbedOptions(draftFromPageLink({ ...DEFAULT_EMBED_DRAFT, autoplay }, link)).options;
+  expect(optionsOf('#scenario=split-vote')).toMatchObject({ views: ['cluster', 'log'], autoplay: true });
+  expect(optionsOf('#scenario=split-vote', false).autoplay).toBe(false);
+  expect(optionsOf('#story=tour').autoplay).toBe(false);
 });
 
 test('a chapter about logs is shown with them, unless its author chooses', async () => {
@@ -125,7 +133,7 @@ test('the code of an embed links to the same on the full page, from the first mo
 
 test('a scenario begins where it is to be watched from, and a new cluster at 500 ms', async () => {
   const climaxOf = (id: string) => formatLinkTime(resolveScenarioByName(id)?.climax ?? 0);
-  expect(embedOf(null)).toBe(`scenario=split-vote&t=${climaxOf('split-vote')}`);
+  expect(embedOf('#scenario=split-vote')).toBe(`scenario=split-vote&t=${climaxOf('split-vote')}`);
   expect(embedOf('#scenario=figure-8')).toBe(`scenario=figure-8&t=${climaxOf('figure-8')}`);
   const leaders = updateEmbedDraft(draftFromPageLink(DEFAULT_EMBED_DRAFT, '#scenario=figure-8&t=320'), {
     scenario: 'two-leaders',

@@ -59,10 +59,12 @@ export interface EmbedDraft {
   readonly caption: string;
   /** Null: those that its content needs. */
   readonly views: EmbedOptions['views'] | null;
+  /** Null: the default for its content. */
+  readonly autoplay: boolean | null;
   /** Options that are always valid. */
   readonly options: Pick<
     EmbedOptions,
-    'controls' | 'theme' | 'lang' | 'speed' | 'load' | 'autoplay' | 'hotkeys' | 'allow' | 'narration'
+    'controls' | 'theme' | 'lang' | 'speed' | 'load' | 'hotkeys' | 'allow' | 'narration'
   >;
   readonly picture: boolean;
   readonly kind: EmbedSnippetKind;
@@ -91,6 +93,7 @@ export const DEFAULT_EMBED_DRAFT: EmbedDraft = {
   scale: '',
   caption: '',
   views: null,
+  autoplay: null,
   options: EMBED_DEFAULTS,
   picture: true,
   kind: EMBED_SNIPPET_KINDS[0],
@@ -168,7 +171,7 @@ export function embedViewsOfStory({ steps, lesson }: Story): EmbedOptions['views
  *
  * @param needed the views that its content needs
  */
-export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedResult {
+export function draftToEmbedOptions(draft: EmbedDraft, needed = EMBED_DEFAULTS.views): EmbedResult {
   const faults: (keyof EmbedDraft)[] = [];
   const read = <Name extends keyof EmbedOptions>(name: Name, text: string, field: keyof EmbedDraft) => {
     if (text.trim() === '') return undefined;
@@ -179,7 +182,8 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
   };
   const common: EmbedResult['options'] = {
     ...pick(draft),
-    views: draft.views ?? (isTypedScenario(draft) ? EMBED_DEFAULTS.views : needed),
+    views: draft.views ?? needed,
+    autoplay: draftAutoplays(draft),
     origin: read('origin', draft.origin, 'origin'),
     sync: read('sync', draft.sync, 'sync'),
     scale: read('scale', draft.scale, 'scale'),
@@ -227,15 +231,18 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
   }
 }
 
+/** Readers go through a lesson or a challenge at their own pace, so by default only a run plays by itself. */
+export const draftAutoplays = (draft: EmbedDraft): boolean => draft.autoplay ?? draftIsRun(draft);
+
+const draftIsRun = (draft: EmbedDraft): boolean => draft.content !== 'challenge' && storyOfDraft(draft) === null;
+
 /** Whether each reader gets a random cluster. That needs a protocol whose clients write by default. */
 export const draftHasRandomSeed = ({ protocol, seed }: EmbedDraft): boolean =>
   seed.trim() === '' && protocolKitOf({ protocol }).clientsWrite === true;
 
 /** An instant of a random cluster means nothing. */
 export const draftSupportsStartTime = (draft: EmbedDraft): boolean =>
-  draft.content === 'fresh'
-    ? !draftHasRandomSeed(draft)
-    : draft.content !== 'challenge' && storyOfDraft(draft) === null;
+  draft.content === 'fresh' ? !draftHasRandomSeed(draft) : draftIsRun(draft);
 
 /** A new cluster with a writing client. One named only by its protocol is idle, as in released embeds. */
 function busyRun({ protocol, servers, seed }: Partial<EmbedOptions>): string {
@@ -244,8 +251,8 @@ function busyRun({ protocol, servers, seed }: Partial<EmbedOptions>): string {
 }
 
 function pick({ options }: EmbedDraft): EmbedDraft['options'] {
-  const { controls, theme, lang, speed, load, autoplay, hotkeys, allow, narration } = options;
-  return { controls, theme, lang, speed, load, autoplay, hotkeys, allow, narration };
+  const { controls, theme, lang, speed, load, hotkeys, allow, narration } = options;
+  return { controls, theme, lang, speed, load, hotkeys, allow, narration };
 }
 
 /** The run in a link, or null. */
@@ -253,12 +260,6 @@ function runOfLink(link: string): string | null {
   const fields = linkFragmentOf(link);
   const run = fields === null ? null : new URLSearchParams(fields).get('run');
   return run !== null && parseEmbedOptions([['run', run]]).faults.length === 0 ? run : null;
-}
-
-/** Whether the link's run was made from a scenario's text. Its embed then needs the logs. */
-function isTypedScenario({ content, link }: EmbedDraft): boolean {
-  const run = content === 'link' ? decodeAnyRun(runOfLink(link) ?? '') : null;
-  return run?.ok === true && run.value.text !== undefined;
 }
 
 let latest: { readonly link: string; readonly lesson: Story | null } | undefined;
@@ -348,15 +349,11 @@ export function draftFromPastedLink(draft: EmbedDraft, link: string): EmbedDraft
   return named.content === 'link' || draft.link !== link ? draft : named;
 }
 
-/** A draft for a link to the page; without one, the default draft. Load the protocol that it names first. */
-export function draftFromPageLink(draft: EmbedDraft, link: string | null): EmbedDraft {
-  const fields = new URLSearchParams(linkFragmentOf(link ?? '') ?? '');
+/** A draft for a link to the page. Load the protocol that it names first. */
+export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
+  const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
   const [challenge, story, scenario] = ['challenge', 'story', 'scenario'].map((name) => fields.get(name));
   const instant = fields.get('t') ?? '';
-  if (link === null) {
-    const { content, scenario } = DEFAULT_EMBED_DRAFT;
-    return updateEmbedDraft(draft, { content, scenario });
-  }
   if (challenge !== null) return { ...draft, content: 'challenge', challenge, variant: fields.get('v') ?? '1' };
   const level = LEVEL_IDS.find((id) => id === fields.get('server'));
   if (level !== undefined) return { ...draft, content: 'challenge', challenge: levelChallengeId(level), variant: '1' };

@@ -11,6 +11,11 @@ test('options become one line below the title, which reads as the same options',
   expect(withFigureLine(text, DEFAULT_FIGURE_OPTIONS)).toBe('# A\nservers 3');
 });
 
+test.each(['ring', 'rows'] as const)('a live figure keeps the layout %s', (arrangement) => {
+  const figure: FigureOptions = { ...DEFAULT_FIGURE_OPTIONS, play: 'live', arrangement };
+  expect(parseScenario(withFigureLine('servers 5', figure))).toMatchObject({ value: { figure } });
+});
+
 test('no text breaks out of its code', () => {
   const parts = { text: '> </pre> & ``` $x \\', base: 'https://example.org/', language: 'en', sandbox: false };
   expect(figureCode('HTML', parts)).toContain('<pre>\n> &lt;/pre> &amp; ``` $x \\\n</pre>');

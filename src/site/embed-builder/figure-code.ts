@@ -10,7 +10,7 @@ import { forAudience } from '../../engine/share/for-audience';
 /** The text with one `figure` line that says these options, below its title; without one for the defaults. */
 export function withFigureLine(text: string, { arrangement, play, sandbox, speed, without }: FigureOptions): string {
   const words = [
-    arrangement !== DEFAULT_FIGURE_OPTIONS.arrangement && arrangement,
+    arrangement !== (play === 'live' ? 'ring' : DEFAULT_FIGURE_OPTIONS.arrangement) && arrangement,
     play !== DEFAULT_FIGURE_OPTIONS.play && play,
     sandbox && 'sandbox',
     speed !== undefined && `speed ${speed}`,
@@ -21,12 +21,12 @@ export function withFigureLine(text: string, { arrangement, play, sandbox, speed
   return lines.join('\n');
 }
 
-export const FIGURE_CODE_KINDS = ['Markdown', 'HTML', 'React'] as const;
+export const FIGURE_CODE_KINDS = ['HTML', 'Markdown', 'React'] as const;
 export type FigureCodeKind = (typeof FIGURE_CODE_KINDS)[number];
 
 interface FigureCodeParts {
   readonly text: string;
-  /** The folder of the site. */
+  /** The folder of `figure.js`; empty if it's next to the post. */
   readonly base: string;
   readonly language: string;
   /** Whether it links to the sandbox. */
@@ -40,10 +40,11 @@ export function figureCode(kind: FigureCodeKind, { text: typed, base, language, 
     const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
     return `${script}\n\n${fence}raft\n${text}\n${fence}\n`;
   }
+  const lang = language === 'en' ? '' : ` lang="${language}"`;
   if (kind === 'HTML') {
     const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-    return `${script}\n\n<raftarium-figure><pre>\n${escaped}\n</pre></raftarium-figure>\n`;
+    return `${script}\n\n<raftarium-figure${lang}><pre>\n${escaped}\n</pre></raftarium-figure>\n`;
   }
-  const props = `${language === 'en' ? '' : ` lang="${language}"`}${sandbox ? ` base="${base}"` : ''}`;
+  const props = `${lang}${sandbox && base !== '' ? ` base="${base}"` : ''}`;
   return `import { Figure } from 'raftarium/react';\n\n<Figure${props}>{\`\n${text.replace(/[\\`$]/g, '\\$&')}\n\`}</Figure>\n`;
 }

@@ -56,7 +56,7 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
       ? [
           item(
             'embed',
-            go((run) => `#embed&${run}`),
+            go((run) => `#embed&figure&${run}`),
           ),
         ]
       : []),

@@ -94,10 +94,13 @@ function Name({ page }: { readonly page: PageId }) {
 
 export function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
   const texts = useTexts().pages;
-  const here = sectionOfPage(page)?.pages[0];
+  const here = sectionOfPage(page)?.id;
+  // A phone's header has room for four links. Its menu has them all.
+  const isNarrow = usePageLayout().form === 'narrow';
+  const sections = siteSections().filter(({ id }) => !isNarrow || id !== 'embed');
   return (
     <nav className="pages" aria-label={texts.nav}>
-      {siteSections().map(({ pages: [id] }) => (
+      {sections.map(({ id }) => (
         <a key={id} href={`#${id}`} aria-current={id === here ? 'page' : undefined}>
           {texts[id]}
         </a>

@@ -16,11 +16,11 @@ export function useScrollRestoration(route: Route): void {
   useEffect(() => {
     const before = window.history.scrollRestoration;
     window.history.scrollRestoration = 'manual';
-    let entry = entryHere();
+    let entry = currentHistoryEntry();
     const leave = () => positions.set(entry, window.scrollY);
     const onMove = () => {
       leave();
-      entry = entryHere();
+      entry = currentHistoryEntry();
     };
     const onHide = () => {
       leave();
@@ -38,7 +38,7 @@ export function useScrollRestoration(route: Route): void {
   useLayoutEffect(() => {
     const isFirst = shown.current === null;
     shown.current = page;
-    const place = positions.get(entryHere()) ?? 0;
+    const place = positions.get(currentHistoryEntry()) ?? 0;
     // The summary scrolls to the line that its address names.
     return place === 0 && (isFirst || page === 'summary line') ? undefined : scrollWhenLong(place);
   }, [page]);
@@ -75,7 +75,7 @@ function savePositions(): void {
 }
 
 /** The id of the current history entry. `replaceState` calls elsewhere must preserve it. */
-function entryHere(): string {
+export function currentHistoryEntry(): string {
   const state = window.history.state as { readonly entry?: unknown } | null;
   if (typeof state?.entry === 'string') return state.entry;
   const entry = `${Date.now()}-${Math.random()}`;

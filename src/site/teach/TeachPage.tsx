@@ -7,7 +7,6 @@ import { SECOND_LECTURE } from '../../content/ready-lectures';
 import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { SiteSectionLinks } from '../../views/layout/SiteSectionLinks';
 import { PageShell } from '../shell/PageShell';
 import { ChapterOutlets } from './ChapterOutlets';
 import { CiteThisProject } from './CiteThisProject';
@@ -50,10 +49,7 @@ export function TeachPage({ lecture = null, course = null }: TeachPageProps) {
           </ul>
         </main>
       ) : (
-        <>
-          <SiteSectionLinks page="teach" />
-          <Teach />
-        </>
+        <Teach />
       )}
     </PageShell>
   );

@@ -1,12 +1,12 @@
 /** The sections of the site, as its header lists them. */
 import type { PageId } from '../../store/route';
 
-export type NavigationPageId = 'learn' | 'games' | 'reference' | 'teach' | 'embed';
+type NavigationPageId = 'learn' | 'games' | 'reference' | 'teach' | 'embed';
 
 interface Section {
-  /** The header leads to the first. Each is at `#` and its id. */
-  readonly pages: readonly NavigationPageId[];
-  /** The pages that these lead to, for which the header highlights this section too. */
+  /** Its page is at `#` followed by this id. */
+  readonly id: NavigationPageId;
+  /** The pages that it leads to, for which the header highlights this section too. */
   readonly below?: readonly PageId[];
 }
 
@@ -14,14 +14,15 @@ interface Section {
 const canEmbed = () => window.location.protocol !== 'file:';
 
 export const siteSections = (): readonly Section[] => [
-  { pages: ['learn'], below: ['story', 'quiz'] },
-  { pages: ['games'], below: ['play', 'puzzle', 'example'] },
-  { pages: ['reference'], below: ['summary', 'questions', 'lab', 'write'] },
-  { pages: canEmbed() ? ['teach', 'embed'] : ['teach'] },
+  { id: 'learn', below: ['story', 'quiz'] },
+  { id: 'games', below: ['play', 'puzzle', 'example'] },
+  { id: 'reference', below: ['summary', 'questions', 'lab', 'write'] },
+  { id: 'teach' },
+  ...(canEmbed() ? [{ id: 'embed' } as const] : []),
 ];
 
 export const sectionOfPage = (page: PageId): Section | undefined =>
-  siteSections().find(({ pages, below = [] }) => [...pages, ...below].includes(page));
+  siteSections().find(({ id, below = [] }) => [id, ...below].includes(page));
 
 /** For menus, which name every page. */
-export const availablePages = () => siteSections().flatMap(({ pages }) => pages.map((id) => ({ id, href: `#${id}` })));
+export const availablePages = () => siteSections().map(({ id }) => ({ id, href: `#${id}` }));

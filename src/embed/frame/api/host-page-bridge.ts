@@ -184,7 +184,7 @@ function wantedHeight(root: HTMLElement): number {
   const question = embed.querySelector<HTMLElement>('.embed__question');
   const wanted =
     question !== null
-      ? challengeHeight(question, embed.clientWidth) + heightOf('.embed__controls')
+      ? challengeHeight(question, embed.clientWidth) + heightOf('.embed__actions') + heightOf('.embed__controls')
       : Number(
           embed.dataset.wanted ??
             top +

@@ -9,6 +9,7 @@ import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText'
 import type { EmbedCodeExerciseContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { InteractiveEmbedCluster } from '../views/EmbedCluster';
+import { ActionButtons, hasActionButtons } from '../views/ActionButtons';
 import { EmbedControlBar } from '../views/EmbedControlBar';
 import { ChallengePictures } from './ChallengePictures';
 import { PlainTextEditor } from './PlainTextEditor';
@@ -67,6 +68,7 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
           </div>
         </section>
       </div>
+      {hasActionButtons(embed.state().options) && <ActionButtons />}
       <EmbedControlBar />
       <ScreenReaderText announces />
     </main>

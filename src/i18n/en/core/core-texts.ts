@@ -23,7 +23,6 @@ export const pageTexts = {
   example: 'Your own example',
   write: 'Write a rule',
   teach: 'Teach',
-  lectures: 'Lectures and courses',
   menu: 'Menu',
   titles: {
     home: 'Raftarium: see Raft in action',

@@ -25,7 +25,6 @@ const pages: typeof enPages = {
   example: '你自己的例子',
   write: '自己写规则',
   teach: '教学',
-  lectures: '演示与课程',
   menu: '菜单',
   titles: {
     home: 'Raftarium：运行中的 Raft',
