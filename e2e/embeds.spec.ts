@@ -253,7 +253,7 @@ test('without controls it stops after five seconds until it is asked to go on; r
   const address = embedRelativeUrl({ autoplay: true, controls: 'none', views: ['cluster'], seed: 1 });
   await page.clock.install();
   await page.goto(`${sites.build.url}${address}`);
-  const more = page.getByRole('button', { name: /Stopped after five seconds/ });
+  const more = page.getByRole('button', { name: /Paused after five seconds/ });
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
   await page.clock.runFor(3000);
   await expect(more).toBeHidden();
@@ -535,15 +535,24 @@ test('bookmarks are steps with captions, which the button for presenting leaves 
   await expect.poll(() => embed.getByRole('slider').getAttribute('aria-valuenow')).toMatch(/^7048/);
 });
 
-test('an embed invites to act with one button, and says what its author got wrong', async ({ page, baseURL }) => {
-  await page.goto(`${baseURL}embed.html?seed=1&t=1000`);
-  const crash = page.getByRole('button', { name: /^Crash S\d$/ });
-  const server = (await crash.innerText()).slice(-2);
-  await expect(page.getByRole('button', { name: new RegExp(`^${server}, leader`) }).first()).toBeVisible();
-  await crash.click();
-  await page.getByRole('button', { name: `Restart ${server}`, exact: true }).click();
-  await expect(crash).toBeVisible();
+test('a narrow embed offers the actions that its author allows', async ({ page, baseURL }) => {
+  await page.setViewportSize({ width: 328, height: 386 });
+  await page.goto(`${baseURL}embed.html?seed=1&t=1000&speed=0.2`);
+  const actions = page.locator('.embed__actions button');
+  const press = (hasText: string) => actions.filter({ hasText }).click();
+  await expect(actions).toHaveText(['Send a write', 'Crash the leader', 'Partition the network']);
+  await press('Partition the network');
+  await expect(actions).toHaveText([/write to S4/, /write to S[125]/, 'Crash the leader', 'Heal the network']);
+  for (const one of await actions.all()) await expect(one).toBeInViewport({ ratio: 1 });
+  await press('Heal the network');
+  await press('Crash the leader');
+  await press('Restart');
+  await expect(actions).toHaveText(['Send a write', 'Crash the leader', 'Partition the network']);
+  await page.goto(`${baseURL}embed.html?seed=1&t=1000&allow=partition`);
+  await expect(actions).toHaveText(['Partition the network']);
+});
 
+test('an embed says what its author got wrong', async ({ page, baseURL }) => {
   await page.goto(`${baseURL}#teach`);
   await page.addScriptTag({ url: 'embed.js' });
   await page.evaluate(() => {
@@ -552,8 +561,8 @@ test('an embed invites to act with one button, and says what its author got wron
     document.body.insertAdjacentHTML('afterbegin', html.join(''));
   });
   await expect(embedIn(page, '[senario] iframe').getByText('Did you mean “scenario”?')).toBeVisible();
-  await expect(page.getByText(/does not answer at \S+\/nowhere\/embed.html/)).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByText(/does not answer/).filter({ visible: true })).toHaveCount(1);
+  await expect(page.getByText(/isn’t responding at \S+\/nowhere\/embed.html/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/isn’t responding/).filter({ visible: true })).toHaveCount(1);
 });
 
 test('the page that makes embeds shows the embed, its size and its text, and takes over what the preview shows', async ({
@@ -561,26 +570,26 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   baseURL,
 }) => {
   const faults = watch(page);
-  await page.goto(`${baseURL}#embed`);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`${baseURL}#embed&scenario=split-vote`);
   const preview = embedIn(page, '.builder__frame');
   const code = page.locator('.builder__text');
   await expect(preview.getByRole('button', { name: /^S1, crashed/ })).toBeVisible();
-  await expect(page.getByText('640 × 302 px')).toBeVisible();
+  await expect(page.getByText(/640 × 5\d\d px/)).toBeVisible();
   await expect(code).toContainText('<iframe src="');
   // The warning is read before the code is copied.
-  await expect(page.locator('.builder__code')).toContainText(/^[^<]*this computer, which others cannot open[^<]*Copy/);
-  await expect(page.getByText(/An iframe cannot see the colours/)).toBeVisible();
+  await expect(page.locator('.builder__code')).toContainText(/^[^<]*from this computer[^<]*Copy/);
+  await expect(page.getByText(/An iframe can’t detect/)).toBeVisible();
   // Another run begins at its own moment, and its code links to it before the preview shows it.
   await page.getByLabel('Scenario').selectOption('two-leaders');
   await expect(code).toContainText('#scenario=two-leaders');
   await expect(preview.getByRole('button', { name: /^S\d, leader/ })).toHaveCount(2);
-  await page.getByRole('checkbox', { name: 'Logs' }).check();
   // The height follows the views, until the author types one.
-  await expect(code).toContainText(/height="4\d\d"/);
+  await expect(code).toContainText(/height="5\d\d"/);
   await page.getByLabel('Height').fill('320');
   await expect(code).toContainText('height="320"');
-  await page.getByRole('button', { name: /^Make it 4\d\d px high/ }).click();
-  await expect(code).toContainText(/height="4\d\d"/);
+  await page.getByRole('button', { name: /^Make it 5\d\d px high/ }).click();
+  await expect(code).toContainText(/height="5\d\d"/);
   await expect(page.getByRole('button', { name: /^Make it/ })).toHaveCount(0);
   await page.getByRole('radio', { name: 'Custom element' }).check({ force: true });
   await expect(code).toContainText('src="data:image/svg+xml,');
@@ -614,13 +623,13 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   }
   // Seeking in the preview changes the code.
   await preview.getByRole('button', { name: 'Next key moment' }).click();
-  await page.getByRole('button', { name: 'Use what the preview shows now' }).click();
-  await expect(page.getByLabel('Show')).toHaveValue('link');
+  await page.getByRole('button', { name: 'Start from this point in the preview' }).click();
+  await expect(page.getByLabel('Show', { exact: true })).toHaveValue('link');
   await expect(code).toContainText('#run=');
   await page.getByLabel(/^Link/).fill('nonsense');
-  await expect(page.getByText('This is not a link to a run.')).toBeVisible();
+  await expect(page.getByText('That isn’t a link to a run.')).toBeVisible();
   // Other content, each with its list.
-  const what = page.getByLabel('Show');
+  const what = page.getByLabel('Show', { exact: true });
   await what.selectOption('A tour or chapter');
   await page.getByLabel('Tour or chapter', { exact: true }).selectOption('paxos');
   await expect(code).toContainText('story=paxos');
@@ -642,18 +651,20 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await page.goto(`${baseURL}#servers=7&seed=77&t=900`);
   await expect(page.locator('[data-server]')).toHaveCount(7);
   await page.goto(`${baseURL}#embed`);
+  await page.getByRole('link', { name: 'Use an iframe instead' }).click();
   await expect(preview.locator('[data-server]')).toHaveCount(7);
 
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   // A new cluster at the size that a page about Raft gives it: everything can be tried.
   await page.setViewportSize({ width: 800, height: 640 });
   await page.goto(`${baseURL}embed.html?seed=1&t=1000&views=cluster,log,inspector`);
   const views = page.locator('.fold');
   await expect(views.getByRole('heading', { name: /^S\d/ })).toBeVisible();
   expect(await views.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
-  await page.getByRole('button', { name: 'Try' }).click();
+  await page.getByRole('button', { name: 'Actions' }).click();
   await page.getByRole('menuitem', { name: 'Crash the leader' }).click();
   await expect(page.getByRole('button', { name: /^S\d, crashed/ }).first()).toBeVisible();
-  await page.getByRole('button', { name: 'Try' }).click();
+  await page.getByRole('button', { name: 'Actions' }).click();
   await page.getByRole('menuitem', { name: 'Restart all servers' }).click();
   await expect(page.getByRole('button', { name: /^S\d, crashed/ })).toHaveCount(0);
   await page.keyboard.press('Shift+V');
@@ -667,7 +678,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   // Slow enough to see it on any machine.
   await page.getByRole('button', { name: /^Speed/ }).click();
   await page.getByRole('menuitemradio', { name: '1/20', exact: true }).click();
-  await page.getByRole('button', { name: 'Try' }).click();
+  await page.getByRole('button', { name: 'Actions' }).click();
   await page.getByRole('menuitem', { name: 'Split vote' }).click();
   await expect(page.getByRole('button', { name: /^S\d, candidate/ })).toHaveCount(2);
   expect(faults).toEqual([]);

@@ -14,7 +14,12 @@ import { SILENCE } from '../steps/step';
 export function liveStepOf({ run, time, scene, voice, picture }: TextStep): TextStep {
   const clients = { ...run.config.clients, count: Math.max(2, run.config.clients.count) };
   const hasOwnKeys = valuesWrittenIn(run).length > 0 || picture?.expectsClient;
-  const without = [...(picture?.without ?? []), 'values' as const, ...(hasOwnKeys ? [] : ['keys' as const])];
+  const without: StageView['without'] = [
+    ...(picture?.without ?? []),
+    'values',
+    'verdicts',
+    ...(hasOwnKeys ? [] : ['keys' as const]),
+  ];
   return {
     id: '0',
     number: 0,
@@ -28,7 +33,15 @@ export function liveStepOf({ run, time, scene, voice, picture }: TextStep): Text
   };
 }
 
-export const liveViewOf = ({ picture }: TextStep): StageView => ({ arrangement: 'ring', ...picture, isTelling: true });
+/** Columns start out wide enough for a word, and get narrower as the logs grow. */
+const FIRST_COLUMNS = 3;
+
+export const liveViewOf = ({ picture }: TextStep): StageView => ({
+  arrangement: 'ring',
+  ...picture,
+  isTelling: true,
+  entries: FIRST_COLUMNS,
+});
 
 /** Someone skimming a post won't wait as long for an election as someone who opened the sandbox. */
 const SPEEDUP = 1.5;
