@@ -39,6 +39,7 @@ const PAGES = [
   '#lab',
   '#lab=figure-16&trials=3',
   '#embed',
+  '#embed&scenario=split-vote',
   '#example',
   '#scenario=two-leaders&t=1400',
 ];

@@ -36,7 +36,10 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
     ),
   ],
   lab: [['#lab', `main:has(.opening ${STAGE}) a[href^="#lab="]`]],
-  embed: [['#embed', 'iframe']],
+  embed: [
+    ['#embed', '.builder__figure'],
+    ['#embed&scenario=split-vote', 'iframe'],
+  ],
   lecture: [['#lecture=leader-election', STAGE]],
   teach: [['#teach', 'main .parts__row']],
   course: [['#course=weeks', 'main h1']],

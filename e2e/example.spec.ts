@@ -210,6 +210,7 @@ test('an embed plays the steps of a scenario, and asks its question', async ({ p
   await openPage(page, exampleAddress(QUESTION));
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Embed it' }).click();
+  await page.getByRole('link', { name: 'Use an iframe instead' }).click();
   const embed = page.frameLocator('iframe').first();
   await expect(embed.locator('[data-cell="1 3"]')).toBeVisible();
   await embed.getByRole('button', { name: 'No', exact: true }).click();
@@ -224,7 +225,7 @@ test('an example downloads as PNG, as a GIF that loops, and as a video that can 
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
   };
-  const [png, gif, video] = [await download('Picture'), await download('GIF'), await download('Video')];
+  const [png, gif, video] = [await download('Image'), await download('GIF'), await download('Video')];
   const h264 = await page.evaluate(() =>
     VideoEncoder.isConfigSupported({ codec: 'avc1.64001f', width: 1280, height: 720 }),
   );

@@ -445,7 +445,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await page.keyboard.press('s');
   await expect(slideOf(sandbox)).toBeVisible();
   await page.keyboard.press('s');
-  await expect(sandbox.getByText(/cannot open the presenter window/)).toBeVisible();
+  await expect(sandbox.getByText(/presenter window can’t be opened/)).toBeVisible();
   await expectSame(lead, audience);
   await expectSame(lead, late);
   expect(warnings.filter((text) => text.includes('thrown'))).toEqual([]);

@@ -290,7 +290,7 @@ test('a slide is drawn once all it shows is there', async ({ page }) => {
   await page.getByRole('button', { name: 'Download “Four protocols, the same trouble”' }).click();
   const slides = page.getByRole('dialog');
   const download = page.waitForEvent('download');
-  await slides.getByRole('button', { name: 'Pictures' }).click();
+  await slides.getByRole('button', { name: 'Images' }).click();
   const files = unzipSync(await readFile(await (await download).path()));
   // An empty one has a few thousand bytes.
   expect(files['01.png'].length).toBeGreaterThan(100_000);
