@@ -72,7 +72,7 @@ test('each part stands between its opening and its rule, and names a few key ste
     for (const slide of slides) expect(presenterNotesOf(slide)).toContain(own[0].notes);
     // The first step may be left out, and its answer is not that of later questions.
     expect(slides[0].notes).toContain(own[0].notes);
-    expect(presenterNotesOf(slides[slides.length - 1])).not.toContain('Right answer');
+    expect(presenterNotesOf(slides[slides.length - 1])).not.toContain('Correct answer');
     const animation = stageAnimationOf(
       { from: slides[0], to: slides[1], lead: 0, settle: 0 },
       steps,
