@@ -108,7 +108,7 @@ test('while the first page is read, the tour is fetched, and needs no compiler',
   const tour = page.waitForResponse(/assets\/tour\.en/);
   await page.goto('./');
   await tour;
-  await page.getByRole('link', { name: 'Raft in ten minutes' }).click();
+  await page.getByRole('link', { name: 'Raft in 15 minutes' }).click();
   await expect(page.locator('.tour__sentence')).toContainText('This is a server.');
   expect(files.filter((file) => file.includes('compile'))).toEqual([]);
 });
@@ -252,7 +252,7 @@ test('a page that is slow to come says so', async ({ page }) => {
   await page.goto('./');
   await expect(serverLocator(page, 1)).toBeVisible();
   const release = await holdScripts(page);
-  await page.getByRole('link', { name: 'Raft in ten minutes' }).click();
+  await page.getByRole('link', { name: 'Raft in 15 minutes' }).click();
   await expect(page.getByText('Loading…')).toHaveCSS('opacity', '1');
   await expect(page.getByText('Loading…')).toBeInViewport();
   release();

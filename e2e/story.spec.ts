@@ -121,7 +121,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('End');
     await page.keyboard.press('Space');
     await expect(page).toHaveURL(/#story=tour&cue=raft$/);
-    await chooseFromMenu(page, /^Raft in ten minutes/, 'Contents');
+    await chooseFromMenu(page, /^Raft in 15 minutes/, 'Contents');
     await expect(page.getByRole('link', { name: 'Continue: A leader' })).toBeVisible();
   });
 

@@ -56,7 +56,7 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await page.locator('.cm-content').fill('# Third\nservers 5');
   await chooseFromMenu(page, 'My texts', 'All of them, under Teach');
   const texts = page.locator('.lectures__row > a');
-  await expect(texts).toHaveText(['Erster', 'Why nothing is lost', 'Third']);
+  await expect(texts).toHaveText(['Erster', 'Why Raft is safe', 'Third']);
   await chooseFromMenu(page, 'More for “Erster”', 'Delete');
   await expect(texts).toHaveCount(2);
   await button(page, 'Undo').click();
@@ -85,7 +85,7 @@ test('one part is embedded in a post that has only the files of the embed', asyn
 
   const reader = await browser.newPage({ reducedMotion: 'reduce' });
   await reader.goto(`http://127.0.0.1:${(blog.address() as AddressInfo).port}/`);
-  await expect(reader.locator('iframe')).toHaveAttribute('title', 'Why nothing is lost: On a majority?');
+  await expect(reader.locator('iframe')).toHaveAttribute('title', 'Why Raft is safe: On a majority?');
   const embed = reader.frameLocator('iframe');
   const sentence = embed.locator('.tour__sentence');
   await expect(sentence).toContainText('When is it safe to tell you');

@@ -79,7 +79,7 @@ for (const width of [680, 358]) {
 test('the reader does the tour, and takes over', async ({ page }) => {
   await emulateReducedMotion(page);
   await page.goto('./');
-  await page.getByRole('link', { name: 'Raft in ten minutes' }).first().click();
+  await page.getByRole('link', { name: 'Raft in 15 minutes' }).first().click();
   await expect(page).toHaveURL(/cue=server$/);
   await doTheTour(page);
   await page.getByRole('button', { name: 'Take over' }).click();
@@ -139,7 +139,7 @@ test('a term in bold opens its line, and a chapter that was opened from a step l
   await expect(sentence(page)).toContainText('they agree on all before');
   await page.keyboard.press('ArrowLeft');
   await page.reload();
-  await page.getByRole('link', { name: 'Back to “Why nothing is lost”' }).click();
+  await page.getByRole('link', { name: 'Back to “Why Raft is safe”' }).click();
   await expect(page).toHaveURL(/#story=tour-2&cue=log-matching$/);
 });
 

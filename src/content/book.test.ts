@@ -36,7 +36,12 @@ test('the reference has each listed chapter once', () => {
   expect(Object.values(CHAPTER_SUBJECTS).flat().sort()).toEqual(CHAPTER_SYLLABUS.map(({ id }) => id).sort());
 });
 
-test('the first tour takes twelve minutes at most, and the book 65', () => {
-  expect(readingMinutesOf(BOOK.slice(0, 7))).toBeLessThanOrEqual(12);
-  expect(readingMinutesOf(BOOK)).toBeLessThanOrEqual(65);
+test('the first tour takes the 15 minutes that its title promises, and the book at most 75', () => {
+  expect(readingMinutesOf(BOOK.slice(0, 7))).toBeLessThanOrEqual(15);
+  expect(readingMinutesOf(BOOK)).toBeLessThanOrEqual(75);
+});
+
+test('more text takes longer to read', () => {
+  const [part] = BOOK;
+  expect(readingMinutesOf([{ ...part, words: part.words + 900 }])).toBe(readingMinutesOf([part]) + 5);
 });

@@ -73,7 +73,7 @@ const PLANS = {
     line: 'leader-completeness',
     exercises: ['written'],
     offered: [...challenges('safe-to-apply'), ...puzzles('old-leader')],
-    asides: ['through-later', 'slow-confirmation', 'replaced', 'late-commit'],
+    asides: ['slow-confirmation', 'replaced', 'late-commit'],
     afterAsides: challenges('deposed-leader'),
   },
   'tour-2/disk': {
@@ -167,13 +167,15 @@ export const isAside = (tour: string, stepId: string | null): boolean =>
 /** Where the book goes on after a part: the key of the next one, or `summary`. */
 export const placeAfter = ({ number }: BookPart): string => BOOK.at(number)?.key ?? 'summary';
 
-/** Estimates. A step is one clause, and those of the first tour are the easiest. A turn also takes time to decide. */
-const SECONDS = { firstTour: 9, step: 14, turn: 10 };
+/** Estimates. The pictures of the first tour are the easiest to take in, and a question takes time to decide. */
+const SECONDS = { firstTourPicture: 5, picture: 9, turn: 10 };
+const WORDS_PER_MINUTE = 180;
 
 /** The time to read these parts, without their asides. */
 export function readingMinutesOf(parts: readonly BookPart[]): number {
-  const secondsOf = ({ tour, steps, turns, asides }: BookPart) =>
-    (steps.length - asides.length) * (tour === TOURS[0].id ? SECONDS.firstTour : SECONDS.step) +
-    turns.filter((turn) => !asides.includes(turn)).length * SECONDS.turn;
+  const secondsOf = ({ tour, steps, turns, asides, words }: BookPart) =>
+    (steps.length - asides.length) * (tour === TOURS[0].id ? SECONDS.firstTourPicture : SECONDS.picture) +
+    turns.filter((turn) => !asides.includes(turn)).length * SECONDS.turn +
+    (words * 60) / WORDS_PER_MINUTE;
   return Math.max(1, Math.round(parts.reduce((sum, part) => sum + secondsOf(part), 0) / 60));
 }

@@ -4,6 +4,7 @@ import { loadTour } from '../activities/chapter/load-lesson';
 import { LANGUAGES, languageFolder } from '../i18n/language';
 import { partsOf } from '../steps/parts';
 import { expectGoldenFile } from '../testing/golden';
+import { isAside } from './book';
 import { CHAPTERS } from './chapters/catalogue';
 import { TOURS } from './tours/catalogue';
 
@@ -59,6 +60,8 @@ export interface OutlinedPart {
   readonly steps: readonly string[];
   /** The steps at which the reader decides. */
   readonly turns: readonly string[];
+  /** The length of its English captions and questions, without the asides. */
+  readonly words: number;
 }
 
 // biome-ignore format: a line for each part.
@@ -74,6 +77,11 @@ test('the outline is that of the tours', async () => {
       titles: Object.fromEntries(LANGUAGES.map((language, n) => [languageFolder(language), translations[n][i].title])),
       steps: steps.map((step) => step.id),
       turns: steps.flatMap((step) => (step.question?.turn ? step.id : [])),
+      words: steps
+        .filter((step) => !isAside(tour, step.id))
+        .flatMap(({ sentence, question }) =>
+          [sentence, question?.sentence].flatMap((one) => one?.text.split(' ') ?? []),
+        ).length,
     }));
   });
   const lines = (await Promise.all(tours)).flat().map((part) => `  ${JSON.stringify(part)},`);

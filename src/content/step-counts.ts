@@ -2,8 +2,8 @@
 
 /** The length of each tour and chapter, to tell whether a reader has finished it. */
 export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {
-  tour: { steps: 73 },
-  'tour-2': { steps: 124 },
+  tour: { steps: 75 },
+  'tour-2': { steps: 125 },
   'tour-3': { steps: 90 },
   'replicated-state': { steps: 12 },
   majorities: { steps: 13 },

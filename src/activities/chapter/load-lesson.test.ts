@@ -25,13 +25,16 @@ test.each(TOURS)('the catalogue tells the truth about $id', async ({ id }) => {
   }
 });
 
-test.each(['en', 'zh-CN'])('in %s the first tour plays by itself in less than ten minutes', async (language) => {
-  const { steps } = await loadTour(language, 'tour');
-  const lengths = steps.map(
-    (step, i) => readingTimeOf(step.sentence.text) + (i === 0 ? 0 : planAnimation(steps[i - 1], step).duration),
-  );
-  expect(lengths.reduce((sum, ms) => sum + ms)).toBeLessThan(10 * 60_000);
-});
+test.each(['en', 'zh-CN'])(
+  'in %s the first tour plays by itself in the 15 minutes that its title promises',
+  async (language) => {
+    const { steps } = await loadTour(language, 'tour');
+    const lengths = steps.map(
+      (step, i) => readingTimeOf(step.sentence.text) + (i === 0 ? 0 : planAnimation(steps[i - 1], step).duration),
+    );
+    expect(lengths.reduce((sum, ms) => sum + ms)).toBeLessThan(15 * 60_000);
+  },
+);
 
 test('the candidate that refuses its vote says so, and why', async () => {
   const still = (await stillsOfChapter('tour', 'en')).find(({ id }) => id === 'refused');
@@ -42,7 +45,7 @@ test('the candidate that refuses its vote says so, and why', async () => {
 });
 
 test('the reader’s word takes the place of the tea, and trades places with a word of the story', () => {
-  expect(stepWith(' $& ', 'remembers').sentence.text).toBe('The server remembers “$&”.');
+  expect(stepWith(' $& ', 'remembers').sentence.text).toBe('The server stores “$&”.');
   const { sentence, picture } = stepWith('milk', 'overwritten');
   expect(picture?.words).toEqual({ tea: 'milk', milk: 'tea' });
   expect(sentence.text).toMatch(/“milk” replaces .*“tea”/);

@@ -41,9 +41,9 @@ async function movesOf(tour: string, size: Size) {
 
 /** Each of these changes the arrangement. */
 const MOVES: Readonly<Record<string, Record<string, string[]>>> = {
-  tour: { 'A write': ['machines'], 'A cut': ['three-roles'] },
+  tour: { 'Log replication': ['machines'], 'Network partitions': ['three-roles'] },
   'tour-2': {},
-  'tour-3': { 'No answer': ['answer-lost', 'turn-retry-2-answer'] },
+  'tour-3': { 'Client retries': ['answer-lost', 'turn-retry-2-answer'] },
 };
 
 test.each(cross(TOURS, [LAPTOP_STAGE, PHONE_STAGE], ({ id }, size) => ({ id, size })))(

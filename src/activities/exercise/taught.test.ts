@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
 import { variantToPractise } from '../../content/challenges/self-test';
+import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { allLevelDecisions } from '../../content/levels/judge-decisions';
 import type { LevelId } from '../../content/levels/level-ids';
 import { findLevel } from '../../content/levels/levels';
-import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
 import { TOURS } from '../../content/tours/catalogue';
 import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
@@ -32,7 +32,7 @@ const IN_NO_TOUR = ['lease', 'pre-vote', 'check-quorum'];
 /** The words in a text that come after this tour. */
 function untaughtIn(text: string, tour: string): string[] {
   const place = (id: string) => TOURS.findIndex((one) => one.id === id);
-  const later = Object.keys(TERMS_IN_TOURS).filter((term) => place(TERMS_IN_TOURS[term].chapter) > place(tour));
+  const later = Object.keys(GLOSSARY_TERMS).filter((term) => place(GLOSSARY_TERMS[term].chapter) > place(tour));
   return [...later, ...IN_NO_TOUR].filter((term) =>
     new RegExp(`\\b(${FORMS[term] ?? term.replaceAll('-', '[- ]?')})`, 'i').test(text),
   );

@@ -36,6 +36,14 @@ interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
 /** A story with a sentence of more letters than this gets smaller type. A Chinese character counts as three. */
 const SHORT_SENTENCE = 110;
 
+const widthOf = (text: string) => text.replace(/\p{Script=Han}/gu, '  ').length;
+
+/** Everything that can appear below a step's picture: its caption and question, and the outcome of each wrong answer. */
+const captionsOf = ({ sentence, question }: Step): string[] => [
+  `${sentence.text} ${question?.sentence?.text ?? ''}`,
+  ...Object.values(question?.turn?.detours ?? {}).flatMap(captionsOf),
+];
+
 const PlainWords = ({ sentence }: { readonly sentence: Sentence }) => (
   <SentenceText sentence={sentence} target="_blank" />
 );
@@ -53,8 +61,8 @@ export function LessonScene(props: LessonSceneProps) {
   const position = useSyncExternalStore(player.subscribe, player.position);
   const step = narratedStep(player.steps, position);
   const { id, sentence, question, usualWord, voice } = step;
-  const sentences = player.steps.map((one) => (props.isApart?.(one) ? '' : one.sentence.text));
-  const longest = sentences.reduce((a, b) => (b.length > a.length ? b : a));
+  const captions = player.steps.flatMap((one) => (props.isApart?.(one) ? '' : captionsOf(one)));
+  const longest = captions.reduce((a, b) => (widthOf(b) > widthOf(a) ? b : a));
   const isLong = longest.replace(/\p{Script=Han}/gu, '   ').length > SHORT_SENTENCE;
   // A term in bold stays as it is written, so that it can be copied and searched for.
   const spans = sentence.spans.map((span) => (span.bold ? span : { ...span, text: withUnbrokenNumbers(span.text) }));

@@ -74,7 +74,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     restriction: { roles: 'f4 down l4', words: all('milk tea') },
     rival: { roles: 'down f2 down', terms: '11 1 12' },
     returns: { roles: 'l3 f3 down', terms: '11 1 12' },
-    counted: { roles: 'l3 f3 down', terms: '11 11 12', commits: '2 1 0', answers: 'tea / ?' },
+    counted: { roles: 'l3 f3 down', terms: '11 11 12', commits: '2 1 0', values: 'tea milk -' },
     'rival-wins': { roles: 'down f4 l4', broken: 'leaderCompleteness' },
     'figure-8': { words: 'milk tea / milk jam / milk jam' },
     'own-term': { terms: '11 11 12', commits: '1 1 0' },
@@ -186,7 +186,7 @@ describe.each(Object.keys(CLAIMS))('%s', (id) => {
   test('each step has a name and a short sentence', () => {
     for (const { name, sentence } of steps) {
       expect(name).toBeDefined();
-      expect(sentence.text.split(' ').length, sentence.text).toBeLessThanOrEqual(15);
+      expect(sentence.text.length, sentence.text).toBeLessThanOrEqual(140);
     }
   });
 

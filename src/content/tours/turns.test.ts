@@ -176,7 +176,7 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
       expect(before).toEqual(factsOf(asked[0]));
       if (correct) expect(after.broken).toBe('');
       for (const { sentence } of pair) {
-        expect(sentence.text.split(' ').length, sentence.text).toBeLessThanOrEqual(15);
+        expect(sentence.text.length, sentence.text).toBeLessThanOrEqual(140);
         for (const [word] of sentence.text.matchAll(/(?<=“)(?!done|完成)[^”]+/g))
           expect(`${before.words} ${after.words}`, sentence.text).toContain(word);
       }

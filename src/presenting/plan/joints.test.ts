@@ -24,7 +24,10 @@ function brokenJointsIn(all: readonly SlideStep[]): string[] {
       slide.time !== stepsOfScene(slide)[0].at && fault('another cluster, from its middle'),
       isRuleOff(before) && before.time !== stepsOfScene(before).at(-1)?.at && fault('the harm is not shown'),
       isRuleOff(before) && !isRuleOff(slide) && !text.includes('Raft') && fault('the rule returns unannounced'),
-      !isRuleOff(before) && isRuleOff(slide) && !/try|试/i.test(text) && fault('a rule goes off unannounced'),
+      !isRuleOff(before) &&
+        isRuleOff(slide) &&
+        !/suppose|try|假设|试/i.test(text) &&
+        fault('a rule goes off unannounced'),
     ].filter((one) => one !== false);
   });
 }

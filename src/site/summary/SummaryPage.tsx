@@ -3,7 +3,6 @@ import './summary-page.css';
 import { useEffect, useState } from 'react';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { findSummaryLine, type KnownLine, SUMMARY_PARTS } from '../../content/summary/summary-lines';
-import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import { replaceAddressUnlessNavigated, SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
@@ -107,7 +106,7 @@ function Glossary() {
           .sort(([, one], [, other]) => one.name.localeCompare(other.name, language))
           .map(([id, { name, says }]) => (
             <li key={id} className="summary-line">
-              <a href={listedAddressOf(TERMS_IN_TOURS[id] ?? GLOSSARY_TERMS[id])}>
+              <a href={listedAddressOf(GLOSSARY_TERMS[id])}>
                 <strong>{name}</strong>
               </a>{' '}
               {says}

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { loadStory } from '../../activities/chapter/load-story';
+import { BOOK } from '../../content/book';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { SUMMARY_FIGURES, type SummaryFigureId, summaryFigureText } from '../../content/summary/summary-figures';
 import { findSummaryLine, SUMMARY_LINES } from '../../content/summary/summary-lines';
-import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
+import { isTour } from '../../content/tours/catalogue';
 import { RAFT_RULES, RULE_IDS } from '../../engine/raft';
 import { compileScenario } from '../../engine/scenario-text';
 import type { Run } from '../../engine/sim';
@@ -39,15 +40,38 @@ test('every rule of Figure 2 has its line', () => {
 });
 
 test('the glossary leads to the tours, but for the words that they do not use', async () => {
-  for (const { chapter, stepId } of Object.values(TERMS_IN_TOURS))
+  for (const { chapter, stepId } of Object.values(GLOSSARY_TERMS))
     expect((await loadStory('en', chapter))?.steps.map(({ id }) => id)).toContain(stepId);
-  const others = Object.keys(GLOSSARY_TERMS).filter((id) => !(id in TERMS_IN_TOURS));
+  const others = Object.keys(GLOSSARY_TERMS).filter((id) => !isTour(GLOSSARY_TERMS[id].chapter));
   expect(others).toEqual(['pre-vote', 'check-quorum', 'multi-raft', 'lease']);
 });
 
 test('each function of "Write a rule" has its line', () => {
   const named = new Set(SUMMARY_LINES.flatMap(({ write }) => write ?? []));
   expect(named).toEqual(new Set(USER_FUNCTION_IDS));
+});
+
+test.each(LANGUAGES)('in %s, each part states its rule in the same words as the summary', async (language) => {
+  const { lines } = await SUMMARY_TEXTS.load(language);
+  // The summary's line for applying also names lastApplied, which the book introduces later.
+  for (const { tour, steps, line } of BOOK) {
+    if (line === undefined || line === 'apply') continue;
+    const first = (await loadStory(language, tour))?.steps.find(({ id }) => id === steps[0]);
+    expect(first?.teaching?.rule).toBe(lines[line].says.replaceAll('`', ''));
+  }
+});
+
+test.each([
+  [
+    'en',
+    /current term has committed.*commitIndex.*heartbeats sent after the read arrived.*applied/,
+    /last entry.*last entry/,
+  ],
+  ['zh-CN', /当前任期有条目提交.*commitIndex.*到达之后发出的心跳.*应用/, /候选人最后一个条目的任期/],
+])('in %s, the read rule and the election restriction state all their conditions', async (language, read, vote) => {
+  const { lines } = await SUMMARY_TEXTS.load(language);
+  expect(lines.read.says).toMatch(read);
+  expect(lines['up-to-date'].says).toMatch(vote);
 });
 
 test('a citation finds its line', () => {

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { parseWorksheet } from '../../content/challenges/worksheet-items';
 import { COURSES, type CourseItem } from '../../content/courses';
+import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { findPuzzle } from '../../content/puzzles';
 import { CORE_LECTURE, SECOND_LECTURE } from '../../content/ready-lectures';
-import { TERMS_IN_TOURS } from '../../content/summary/terms-in-tours';
 import type { LectureStep } from '../../engine/share/lecture-file';
 import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
@@ -50,7 +50,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
   }
 
   const partOf = (term: string) => {
-    const { chapter, stepId } = TERMS_IN_TOURS[term] ?? {};
+    const { chapter, stepId } = GLOSSARY_TERMS[term] ?? {};
     return parts.find(({ tour, steps }) => tour.id === chapter && steps.some(({ id }) => id === stepId))?.key;
   };
 
@@ -78,7 +78,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
       const { id, sentence, origin, heading, isList } = slide;
       if (heading !== undefined && !isList) return [];
       for (const term of sentence.spans.flatMap(({ bold, text }) => (bold ? termsIn(text) : []))) known.add(term);
-      for (const [term, { chapter, stepId }] of Object.entries(TERMS_IN_TOURS))
+      for (const [term, { chapter, stepId }] of Object.entries(GLOSSARY_TERMS))
         if (origin?.story === chapter && origin.stepId === stepId) known.add(term);
       const said = [slide, ...stepsBehindTurn(slides, i).map(({ step }) => step)].map((one) => one.sentence.text);
       return said.flatMap(termsIn).flatMap((term) => (known.has(term) || isKnown(term) ? [] : `${id}: ${term}`));

@@ -1,5 +1,5 @@
 /** The first page names the tour before the list of chapters has loaded. */
 export const tourTitle = {
-  title: 'Raft in ten minutes',
+  title: 'Raft in 15 minutes',
   about: 'How servers agree on a value and keep it safe through crashes and network failures.',
 };

@@ -66,17 +66,17 @@ export const siteSearchTexts = {
   /** Pages without documents of their own, by their addresses. */
   pages: {
     'story=tour': {
-      title: 'Raft in ten minutes',
+      title: 'Raft in 15 minutes',
       text: 'The first tour: a step-by-step introduction to consensus, elections, replication, and partitions.',
       also: 'tour, consensus, tutorial, intro, beginner, basics, getting started, start here, how does raft work',
     },
     'story=tour-2': {
-      title: 'Why nothing is lost',
+      title: 'Why Raft is safe',
       text: 'The second tour: Log Matching, log repair, the election restriction, Figure 8, Leader Completeness, and persistence.',
       also: 'second tour, tour 2, safety, why is raft safe, why is raft correct, go deeper',
     },
     'story=tour-3': {
-      title: 'Raft at work',
+      title: 'Raft in practice',
       text: 'The third tour: retries, reads, election timeouts, snapshots, and joint consensus.',
       also: 'third tour, tour 3, raft in practice, rest of the paper',
     },

@@ -3,10 +3,10 @@ import { tourTitle } from '../core/tour-title';
 export const chapterTitles = {
   tour: tourTitle,
   'tour-2': {
-    title: 'Why nothing is lost',
+    title: 'Why Raft is safe',
     about: 'How logs come to differ, how they are repaired, and who may lead.',
   },
-  'tour-3': { title: 'Raft at work', about: 'Retries, reads, timeouts, snapshots, and swapping servers.' },
+  'tour-3': { title: 'Raft in practice', about: 'Retries, reads, timeouts, snapshots, and swapping servers.' },
   'replicated-state': {
     title: 'Replicated state machines',
     about: 'One server dies, and your data with it. Several servers with the same log don’t lose a word.',

@@ -50,8 +50,6 @@ const sentences: Readonly<Record<string, string | undefined>> = {
   'tour-2/on-majority':
     'One more rule: a leader commits by counting copies only for entries that it wrote in this term. Why? Try it without.',
   'tour-2/returns': 'S1 comes back, and wins term 3 with the vote of S2.',
-  'tour-2/counted':
-    'With no answer, you retry. Requests are numbered, so S1 finds your old entry. It copies that to S2, counts a majority, and says: done.',
   'tour-2/rival-refused': 'Now S1 crashes, and S3 returns. It cannot win: S2’s last entry has the later term.',
   'tour-2/turn-count': 'A new case, of five. You are S1, and lead term 4. S2 and now S3 have confirmed entry 2.',
   'tour-2/disk-first':

@@ -154,7 +154,7 @@ export const scenarioDescriptions: typeof enNotes = {
     ackBeforeFsync: '留意 S3 的磁盘：还没写完就回复，随即宕机，已提交的条目丢失了。',
     sameTermClearsVote: '留意 S3 的投票记录：S1 的第一次心跳把它清空，S2 在同一任期又得到一票。',
     lengthOnly: '留意 S1 和 S3 的日志：各有一个条目，任期 1 的那个竟被当成和已提交的一样新。',
-    lastTermOnly: '留意 S2：它缺少第二个条目，但最后的任期相同，S3 就投给它。',
+    lastTermOnly: '留意 S2：它缺少第二个条目，但最后一个条目的任期相同，S3 就投给它。',
     noTruncate: '留意 S1 的日志：自己的条目 1 留着，后面接上新领导者的条目 2。',
     overTruncate: '留意发往 S3 的那条慢心跳：后发的条目先到，提交之后却被它删除。',
     countSentAsAcked: '留意独自在一侧的 S1：条目刚发出就算提交，S2 没有它也当选了。',
@@ -172,7 +172,7 @@ export const scenarioDescriptions: typeof enNotes = {
     preVoteIgnoresLowerTerm: '留意 S1 和 S3 不停地互相询问：谁也不理会对方的任期。',
     removeSelfEarly: '留意 S1 在 S2 得知之前就离开：S2 还差一票，却没有谁会投。',
     noCheckQuorum: '留意 S1：它不断发送心跳，却收不到回复，客户端一直在等。',
-    termAndLength: '留意 S1：它嫌 S3 的日志短，S3 又嫌它最后的任期旧，谁也不投给谁。',
+    termAndLength: '留意 S1：它嫌 S3 的日志短，S3 又嫌它最后一个条目的任期旧，谁也不投给谁。',
     matchWholeLog: '留意 S1：它把任期 1 遗留的条目也确认了，S2 把它当成自己条目的副本。',
   }),
 };

@@ -1,2 +1,2 @@
 /** The first page names the tour before the list of chapters has loaded. */
-export const tourTitle = { title: '十分钟看懂 Raft', about: '几个节点怎样记住同一个词，又为什么宕机也丢不了。' };
+export const tourTitle = { title: '15 分钟看懂 Raft', about: '几个节点怎样记住同一个词，又为什么宕机也丢不了。' };

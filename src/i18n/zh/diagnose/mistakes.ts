@@ -16,8 +16,8 @@ function comparison({
   ownIndex,
   ownTerm,
 }: Extract<ImplementationMistake, { type: 'votedBehind' }>): string {
-  if (entryTerm === ownTerm) return '最后的任期相同，就要比较长度';
-  return index >= ownIndex ? '要先比较最后的任期，再比较长度' : '不该投给这样的候选人';
+  if (entryTerm === ownTerm) return '最后一个条目的任期相同，就要比较长度';
+  return index >= ownIndex ? '要先比较最后一个条目的任期，再比较长度' : '不该投给这样的候选人';
 }
 
 export function mistakeSentence(f: ImplementationMistake): string {

@@ -23,7 +23,7 @@ export const faqTexts: typeof en = {
         command: 'npm run --silent instrument -- ~/6.5840 --undo',
       },
     ],
-    tryIt: '一个节点最后的任期更旧，却当选了。往回退，找到 Raft 本该拒绝的那一票。',
+    tryIt: '一个节点最后一个条目的任期更旧，却当选了。往回退，找到 Raft 本该拒绝的那一票。',
     also: 'MIT 实验, 6.824, 6.5840, lab 3, lab 2, 实验三, 实验二, 调试器, 调试 Raft, 测试过不了, 测试偶尔失败, 排查, 课程作业',
   },
   'bug-vote-cleared': {
@@ -57,7 +57,7 @@ export const faqTexts: typeof en = {
   },
   'bug-log-comparison': {
     ask: '多数派都在运行、彼此连通，却永远互相拒绝投票',
-    answer: '只要候选人的日志更短就拒绝，哪怕它最后一个条目的任期更大。应当先比最后的任期，相同时才比长度。',
+    answer: '只要候选人的日志更短就拒绝，哪怕它最后一个条目的任期更大。应当先比最后一个条目的任期，相同时才比长度。',
     report: '报告从代码推断，集群可能因此卡住。',
     tryIt,
     also: '日志新旧判断写错, 同时要求 lastLogTerm 和 lastLogIndex 都不小于自己, 任期更大但日志更短被拒绝, 两个节点互不投票, 选举死锁, 永远选不出 leader, 日志比较条件, 一个日志长一个任期大, 谁都不给谁投票, 剩下两台僵持',

@@ -64,12 +64,12 @@ export const glossaryTexts: typeof en = {
   'read-index': {
     name: 'ReadIndex',
     forms: ['ReadIndex'],
-    says: '不写日志也能安全读取的办法：领导者在当前任期提交过条目之后，向多数派确认自己仍然在任，应用完已提交的条目再回复。',
+    says: '不写日志也能安全读取的办法：领导者等当前任期有条目提交后，记下 commitIndex，用新发的一轮心跳确认自己仍在任，应用到该索引再回复。',
   },
   'joint-consensus': {
     name: '联合共识（Joint consensus）',
     forms: ['联合共识', '共同一致', 'Cold,new'],
-    says: '两份成员名单交替的阶段，每个决定都要同时得到两边的多数派。',
+    says: '新旧两个配置交替的阶段，每个决定都要同时得到两边的多数派。',
   },
   'split-vote': {
     name: '选票瓜分（Split vote）',
@@ -133,13 +133,13 @@ export const glossaryTexts: typeof en = {
   },
   'up-to-date': {
     name: '日志的新旧（Up-to-date）',
-    forms: ['至少一样新', '末尾条目的任期'],
+    forms: ['至少一样新', '末尾条目的任期', '最后一个条目的任期'],
     says: '两份日志，末尾条目任期大的较新；末尾任期相同，则长的较新。',
   },
   'own-term': {
-    name: '本任期（Own term）',
-    forms: ['本任期', '写入它的那个任期'],
-    says: '领导者收下某个条目时的任期。只有在这个任期，副本过半才算提交；过后只能随后来的条目一起提交。',
+    name: '提交规则（Commit rule）',
+    forms: ['当前任期', '本任期', '提交规则'],
+    says: '领导者只为当前任期的条目清点副本。旧任期的条目，只能随后来的条目一起提交。',
   },
   'figure-8': {
     name: '图 8（Figure 8）',
@@ -189,7 +189,7 @@ export const glossaryTexts: typeof en = {
   lease: {
     name: '租约（Lease）',
     forms: ['租约'],
-    says: '不可能选出别的领导者的一段时间，领导者在此期间可以独自处理读请求。',
+    says: '领导者认定不会选出别的领导者的一段时间，期间它可以独自处理读请求。只有时钟漂移不超过已知的上限，这样做才安全。',
   },
   learner: {
     name: '学习者（Learner）',
@@ -260,5 +260,50 @@ export const glossaryTexts: typeof en = {
     name: '任期（Term）',
     forms: ['任期'],
     says: '至多有一个领导者的一段时间，编号为 1、2、3……每次选举开始一个新任期。',
+  },
+  replication: {
+    name: '复制（Replication）',
+    forms: ['复制'],
+    says: '在多个节点上保存同一份数据，让它经得起故障。',
+  },
+  command: {
+    name: '命令（Command）',
+    forms: ['命令'],
+    says: '客户端请状态机执行的一个操作，比如把 x 设为 3。',
+  },
+  deterministic: {
+    name: '确定性（Deterministic）',
+    forms: ['确定性'],
+    says: '同样的命令按同样的顺序执行，结果总是相同。',
+  },
+  'split-brain': {
+    name: '脑裂（Split brain）',
+    forms: ['脑裂'],
+    says: '集群的两部分各自提交写入，数据因此分叉。Raft 靠多数派来避免它。',
+  },
+  safety: {
+    name: '安全性（Safety）',
+    forms: ['安全性'],
+    says: '即使节点宕机、消息延迟或丢失，集群也绝不给出错误的结果。',
+  },
+  availability: {
+    name: '可用性（Availability）',
+    forms: ['可用性'],
+    says: '持续为客户端服务的能力。2f + 1 个节点的集群，宕机 f 个仍然可用。',
+  },
+  rpc: {
+    name: '远程过程调用（RPC）',
+    forms: ['RPC'],
+    says: '一个节点向另一个节点发出的请求，连同它的回复。',
+  },
+  persist: {
+    name: '持久化（Persist）',
+    forms: ['持久化'],
+    says: '把状态写进磁盘，宕机后也不丢。Raft 持久化 currentTerm、votedFor 和日志。',
+  },
+  'log-compaction': {
+    name: '日志压缩（Log compaction）',
+    forms: ['日志压缩'],
+    says: '用快照保存旧条目的执行结果，再把这些条目丢弃。',
   },
 };

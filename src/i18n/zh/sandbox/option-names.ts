@@ -12,7 +12,7 @@ export const ruleNames: typeof enRules = {
   noPersistTerm: '任期写入磁盘',
   ackBeforeFsync: '先落盘，后回复',
   sameTermClearsVote: '选票在整个任期内有效',
-  lengthOnly: '先比最后的任期',
+  lengthOnly: '先比最后一个条目的任期',
   lastTermOnly: '再比长度',
   noTruncate: '冲突的条目要删除',
   overTruncate: '其余一概不删',

@@ -123,7 +123,7 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: '只能发送、收不到回复的领导者阻塞一切。',
   },
   termAndLength: {
-    says: '候选人最后的任期更大，即使日志更短也能得票（§5.4.1）。',
+    says: '候选人最后一个条目的任期更大，即使日志更短也能得票（§5.4.1）。',
     breaks: '多数派都在运行，却永远互相拒绝投票。',
   },
   matchWholeLog: {

@@ -39,7 +39,7 @@ export function describeObstacle(obstacle: VoteObstacle): string {
     case 'beyondStart':
       return `${who} 不投票：候选人的日志只到条目 ${obstacle.own}，自己的更长。`;
     case 'longerLog':
-      return `${who} 不投票：最后的任期相同，而自己的日志到 ${obstacle.theirs}，候选人只到 ${obstacle.own}。`;
+      return `${who} 不投票：最后一个条目的任期相同，而自己的日志到 ${obstacle.theirs}，候选人只到 ${obstacle.own}。`;
     case 'down':
       return `${who} 已宕机。`;
     case 'paused':

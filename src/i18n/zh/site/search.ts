@@ -61,17 +61,17 @@ export const siteSearchTexts: typeof en = {
   },
   pages: {
     'story=tour': {
-      title: '十分钟看懂 Raft',
+      title: '15 分钟看懂 Raft',
       text: '导览：共识、选举、日志复制和网络分区，每步一句话。',
       also: '导览, 共识, 入门, 教程, 新手, 快速上手, 从头学起, Raft 原理',
     },
     'story=tour-2': {
-      title: '为什么丢不了',
+      title: 'Raft 为什么安全',
       text: '第二段导览：日志匹配、日志修复、选举限制、图 8、领导者完整性和持久化。',
       also: '第二段导览, 安全性, Raft 为什么安全, 正确性, 进阶',
     },
     'story=tour-3': {
-      title: '把 Raft 用起来',
+      title: 'Raft 的工程实践',
       text: '第三段导览：重试、读取、选举超时、快照和联合共识。',
       also: '第三段导览, Raft 实战, 工程实践',
     },

@@ -3,8 +3,8 @@ import { tourTitle } from '../core/tour-title';
 
 export const chapterTitles: typeof en = {
   tour: tourTitle,
-  'tour-2': { title: '为什么丢不了', about: '日志怎么会不一样，怎样修好，谁有资格当领导者。' },
-  'tour-3': { title: '把 Raft 用起来', about: '重试、读取、超时、快照，还有怎样换节点。' },
+  'tour-2': { title: 'Raft 为什么安全', about: '日志怎么会不一样，怎样修好，谁有资格当领导者。' },
+  'tour-3': { title: 'Raft 的工程实践', about: '重试、读取、超时、快照，还有怎样换节点。' },
   'replicated-state': {
     title: '复制状态机',
     about: '只有一个节点，它一坏，数据就没了。几个节点保存同一份日志，就一个字也不会丢。',

@@ -39,8 +39,8 @@ export const chapterCaptions: typeof en = {
       ask: '请每个人在这里选定答案：这个条目安全了吗？然后再继续。',
     },
     d: {
-      say: '(d) 然而 {leader} 在任期 {leaderTerm} 当选了！{voters} 投给它：它最后的任期是 {own}，比它们的 {theirs} 新。',
-      ask: '问听众：是哪一票造成的？那一票没有投错：最后的任期大的较新。',
+      say: '(d) 然而 {leader} 在任期 {leaderTerm} 当选了！{voters} 投给它：它最后一个条目的任期是 {own}，比它们的 {theirs} 新。',
+      ask: '问听众：是哪一票造成的？那一票没有投错：最后一个条目的任期大的较新。',
     },
     'd-gone': { say: '{actor} 只能以 {leader} 的日志为准：任期 {old} 的条目 {entry} 被删除，换成任期 {fresh} 的。' },
     'd-all': { say: '{actor} 也丢了它。到过多数派的条目，就这样没了！好在从来没有谁说过它已提交，所以没有损害。' },
@@ -48,7 +48,7 @@ export const chapterCaptions: typeof en = {
     'e-own': { say: '(e) 这一次，{leader} 自己任期 {leaderTerm} 的条目送到了：{holders} 都有条目 {entry}。' },
     e: { say: '条目 {own} 属于领导者自己的任期，可以靠副本数提交：已提交。它前面的条目 {old} 也随之提交。' },
     'e-refuse': {
-      say: '{dead} 宕机，{candidate} 像 (d) 那样参选。但 {actor} 最后的任期已经是 {own}，比 {theirs} 新：不投！',
+      say: '{dead} 宕机，{candidate} 像 (d) 那样参选。但 {actor} 最后一个条目的任期已经是 {own}，比 {theirs} 新：不投！',
       ask: '问听众：和 (d) 有什么不同？只是最后一个条目的任期，而这就够了。',
     },
     'e-safe': {

@@ -21,7 +21,7 @@ export const chapterCaptions: typeof en = {
       ask: '先请听众代替其中一个节点投票，再看它怎么投。',
     },
     refuse: {
-      say: '{actor} 比较日志：最后的任期都是 {both}，自己到条目 {own}，{candidate} 只到条目 {theirs}。对方较旧，不投。',
+      say: '{actor} 比较日志：最后一个条目的任期都是 {both}，自己到条目 {own}，{candidate} 只到条目 {theirs}。对方较旧，不投。',
       tryIt: '在“规则”中关闭这条规则。谁会丢掉什么？',
     },
     alone: { say: '其他节点都拒绝了，{candidate} 只有自己的{votes}票。它可以一再参选，但永远选不上。' },
@@ -37,18 +37,18 @@ export const chapterCaptions: typeof en = {
       ask: '请听众快速判断：较新还是较旧？最后一题多数人会错，因为长的反而旧。',
     },
     longer: {
-      say: '{actor} 最后的任期也是 {lastTerm}，但日志到条目 {own}，对方只到 {theirs}。任期相同，长的较新：不投。',
+      say: '{actor} 最后一个条目的任期也是 {lastTerm}，但日志到条目 {own}，对方只到 {theirs}。任期相同，长的较新：不投。',
     },
     newer: {
-      say: '{actor} 最后的任期是 {own}，{candidate} 的是 {theirs}。任期大的较新，与长短无关：不投。',
+      say: '{actor} 最后一个条目的任期是 {own}，{candidate} 的是 {theirs}。任期大的较新，与长短无关：不投。',
       predict: {
-        question: '下一个节点的日志比 {candidate} 的长，但最后的任期较小。它投不投？',
+        question: '下一个节点的日志比 {candidate} 的长，但最后一个条目的任期较小。它投不投？',
         options: ['投', '不投'],
         right: 0,
       },
     },
     older: {
-      say: '{actor} 的日志更长（{own} 条对 {theirs} 条），但最后的任期 {ownTerm} 比 {theirTerm} 旧：它投赞成票。',
+      say: '{actor} 的日志更长（{own} 条对 {theirs} 条），但最后一个条目的任期 {ownTerm} 比 {theirTerm} 旧：它投赞成票。',
     },
     result: {
       say: '{leader} 以{all}票中的{votes}票当选。现在你能解释，为什么领导者不会缺少已提交的条目。',

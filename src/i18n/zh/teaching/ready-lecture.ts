@@ -56,8 +56,6 @@ export const readyLectureTexts: typeof english = {
     'tour-2/turn-vote-answer': 'S2 的末尾任期更大，你投给它，日志也换成它的。“{word}”为什么还是虚线？下一节揭晓。',
     'tour-2/on-majority': '还有一条规则：领导者只为自己这一任写下的条目清点副本。为什么？关掉它试试。',
     'tour-2/returns': 'S1 回来了，靠 S2 的一票赢得任期 3。',
-    'tour-2/counted':
-      '你没等到回复，于是重试。请求都有编号，S1 认出了你那条旧条目，把它复制给 S2，一看过半，就回复：完成。',
     'tour-2/rival-refused': '这时 S1 宕机，S3 回来了。可它赢不了：S2 的末尾任期更大。',
     'tour-2/turn-count': '换个例子，这次有五个节点。你是 S1，任期 4 的领导者。S2 和 S3 先后确认了条目 2。',
     'tour-2/disk-first': '最后一条规则：任期、选票和日志都要先落盘，再回复。不然节点重启之后，可能再投一票。',

@@ -5,7 +5,7 @@ import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
 import { markGlossaryTerms } from './find-terms';
 
 /** In these steps, bold only stresses a word. */
-const STRESSED = ['users', 'random', 'never', 'commits', 'kept', 'same', 'first-without', 'voter', 'both'];
+const STRESSED = ['users', 'random', 'never', 'commits', 'kept', 'first-without', 'voter', 'both'];
 
 test.each(['en', 'zh-CN'])('in %s, each term that a tour sets in bold opens its line', async (language) => {
   const glossary = await GLOSSARY_TEXTS.load(language);

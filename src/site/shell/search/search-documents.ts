@@ -4,7 +4,6 @@ import { BOOK } from '../../../content/book';
 import { FAQ_TOPICS } from '../../../content/faq';
 import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';
 import { SUMMARY_PARTS, type SummaryPartId } from '../../../content/summary/summary-lines';
-import { TERMS_IN_TOURS } from '../../../content/summary/terms-in-tours';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import {
@@ -111,10 +110,8 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
   ) => ({ kind, id, address, title, text, names: also });
   return [
     ...Object.entries(terms)
-      .filter(([id]) => !(id in TERMS_WITH_QUESTION))
-      .map(([id, { name, forms, says }]) =>
-        made('term', id, listedAddressOf(TERMS_IN_TOURS[id] ?? GLOSSARY_TERMS[id]), name, says, forms),
-      ),
+      .filter(([id]) => !TERMS_WITH_QUESTION.includes(id))
+      .map(([id, { name, forms, says }]) => made('term', id, listedAddressOf(GLOSSARY_TERMS[id]), name, says, forms)),
     ...Object.entries(questions).map(([id, { ask, answer, also }]) =>
       made('question', id, `#question=${id}`, ask, answer, also.split(', ')),
     ),

@@ -23,7 +23,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['no-op', 'term:no-op'],
   ['etcd slow disk', 'question:etcd-slow-disk'],
   ['tour', 'page:story=tour'],
-  ['ten minutes', 'page:story=tour'],
+  ['15 minutes', 'page:story=tour'],
   ['导览', 'page:story=tour'],
   ['can a follower with a longer log lose', 'chapter:election-restriction'],
   ['does the longer log always win?', 'chapter:election-restriction'],
