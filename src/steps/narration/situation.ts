@@ -276,7 +276,7 @@ function routine({ spans }: Trace, frame: Frame): Situation {
     const outdated = leadersOf(frame).find(isUp);
     const term = Math.max(...frame.servers.map((one) => one.term));
     if (outdated !== undefined) return { type: 'outdatedLeader', leader: outdated.id, term };
-    const led = spans.flat().filter(({ role, from }) => role === 'leader' && from <= frame.time);
+    const led = spans.flatMap((own) => own.findLast(({ role, from }) => role === 'leader' && from <= frame.time) ?? []);
     const last = led.reduce((a, b) => (b.term > a.term ? b : a), led[0]);
     const server = last && frame.servers[last.server - 1];
     const fallen = server && !isUp(server) && server.term === last.term ? server.id : null;
