@@ -158,6 +158,8 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     hold: (held) => held,
     votedFor: (id) => `${vote}: ${server(id)}`,
     inBoth: (ids) => `∩ ${names(ids)}`,
+    mustOverlap: (ids) => `∩ ${names(ids)}?`,
+    disagree: '≠',
     atLeastInBoth: (ids) => `∩ ${names(ids) || '∅'}`,
     comparison: (id, other, unit, relation) => `${server(id)} – ${server(other)}: ${labels[unit]} ${relation}`,
     clientReads: '?',

@@ -23,14 +23,18 @@ export interface PartSentence<S extends Step> {
   readonly text: string;
   /** The part's first step, or its last. */
   readonly at: S;
+  /** The step whose picture it shows, if that isn't `at`. */
+  readonly shown?: S;
 }
 
-/** Says it beside the picture of the neighbouring step. */
-export function stepSaying<S extends Step>({ type, id, title, text, at }: PartSentence<S>): S {
+/** Says it beside the picture of another step. */
+export function stepSaying<S extends Step>({ type, id, title, text, at, shown = at }: PartSentence<S>): S {
   const spans: Sentence['spans'] =
     type === 'opening' ? [{ text: title, bold: true }, { text: '\n' }, { text }] : [{ text, bold: true }];
   return {
-    ...at,
+    ...shown,
+    // It keeps its place in the text, whichever picture it shows.
+    ...('number' in at && { number: at.number }),
     id,
     standsAt: at.id,
     sentence: { text: spans.map((span) => span.text).join(''), spans },
@@ -43,6 +47,14 @@ export function stepSaying<S extends Step>({ type, id, title, text, at }: PartSe
 
 type StepMaker<S extends Step> = (sentence: PartSentence<S>) => S;
 
+/** A quiz is a special case, so a part that ends with one is illustrated by its last key step that obeys Raft's rules. */
+function illustrationOf<S extends Step>({ steps }: Part<S>): S | undefined {
+  const isQuiz = (i: number) => Boolean(steps[i].question?.turn ?? steps[i - 1]?.question?.turn);
+  if (!isQuiz(steps.length - 1)) return undefined;
+  const told = steps.filter(({ run, question }, i) => !isQuiz(i) && !question && run.config.options.off.length === 0);
+  return told.findLast(({ isKey }) => isKey);
+}
+
 /** Each part that has a rule ends with it. */
 export function withRules<S extends Step>(steps: readonly S[], stepOf: StepMaker<S> = stepSaying): readonly S[] {
   const parts = partsOf(steps);
@@ -52,7 +64,10 @@ export function withRules<S extends Step>(steps: readonly S[], stepOf: StepMaker
     if (part === undefined || !text) return at;
     return [
       at,
-      { ...stepOf({ type: 'rule', id: `${part.id}-closing`, title: part.title, text, at }), part: undefined },
+      {
+        ...stepOf({ type: 'rule', id: `${part.id}-closing`, title: part.title, text, at, shown: illustrationOf(part) }),
+        part: undefined,
+      },
     ];
   });
 }

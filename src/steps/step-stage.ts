@@ -52,30 +52,31 @@ function sharedUntil(one: AnyRun, other: AnyRun): Microseconds {
   return until;
 }
 
-const likenesses = new WeakMap<Step, string>();
+const likenesses = new WeakMap<Step, readonly string[]>();
 
 /** The terms and logs of a step's servers. */
-function likenessOf(step: Step): string {
+function likenessOf(step: Step): readonly string[] {
   const logOf = (entry: Entry | null): unknown[] =>
     entry?.previous ? [entry.term, logCommandLabel(entry.command, ''), logOf(entry.previous)] : [];
   const read = () =>
-    frameAt(traceOfStep(step), step.time).servers.map(({ term, log }) => [
-      term,
-      log.index > 40 ? log.index : logOf(log),
-    ]);
-  const likeness = likenesses.get(step) ?? JSON.stringify(read());
+    frameAt(traceOfStep(step), step.time)
+      .servers.filter(({ membership }) => membership !== 'spare')
+      .map(({ term, log }) => JSON.stringify([term, log.index > 40 ? log.index : logOf(log)]));
+  const likeness = likenesses.get(step) ?? read();
   likenesses.set(step, likeness);
   return likeness;
 }
 
 /**
  * Whether two steps show different clusters. They do not if the second run continues the first, or begins with the
- * terms and logs that the first has reached.
+ * terms and logs that the first has reached. A single server may also turn into several copies of itself.
  */
 export function isNewCluster(from: Step, to: Step): boolean {
   if (from.run === to.run) return false;
   const isTurn = from.picture?.you !== undefined && to.picture?.you !== undefined;
-  return sharedUntil(from.run, to.run) < (isTurn ? 0 : from.time) && likenessOf(from) !== likenessOf(to);
+  if (sharedUntil(from.run, to.run) >= (isTurn ? 0 : from.time)) return false;
+  const [before, after] = [from, to].map(likenessOf);
+  return before.length === 1 ? after.some((one) => one !== before[0]) : before.join() !== after.join();
 }
 
 const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
@@ -83,6 +84,8 @@ const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   const before = steps[steps.indexOf(step) - 1];
   if (before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
+  // A part's rule goes back to a picture that the reader has already seen.
+  if (step.standsAt === before.id) return undefined;
   // A turn or a new part shows a new example; it does not replay the previous one with the rule on.
   const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
   if (isAgain && protocolKitOf(step.run).hasRoles) return 'byTheRules';
@@ -103,8 +106,9 @@ const pictureOf = ({ picture, run }: Step): StepPicture => picture ?? pictureOfR
 /** @param scene the steps of the same run */
 function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   const { arrangement, without = [] } = pictureOf(step);
-  // A rule that has changed the picture of its neighbour has a frame of its own.
-  const isApart = scene.some(({ id, picture }) => id === step.standsAt && picture !== step.picture);
+  // A rule that has changed the picture that it borrows has a frame of its own.
+  const isApart =
+    step.standsAt !== undefined && !scene.some(({ id, picture }) => id !== step.id && picture === step.picture);
   const alike = (isApart ? [step] : scene).filter(
     (other) => showsStage(other) && pictureOf(other).arrangement === arrangement,
   );

@@ -74,7 +74,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly sentence: Sentence;
   /** The next step answers it. */
   readonly question?: StepQuestion;
-  /** Set on the opening and on the rule of a part: the id of the step whose picture it shows. */
+  /** Set on the opening and on the rule of a part: the id of the step that it stands next to. */
   readonly standsAt?: string;
   /** For the lecturer. */
   readonly notes?: string;

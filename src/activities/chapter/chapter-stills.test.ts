@@ -17,14 +17,14 @@ test('a step draws its claim in place of the latest verdict', async () => {
   expect(few).not.toMatch(/stores/);
 });
 
-test('followers that do not know of a commit have a pale entry, and their commitIndex before it', async () => {
-  const paleAt = async (step: string) =>
-    (await marksAt('log-replication', step)).filter(
-      (mark) => mark.type === 'entry' && mark.solid === 1 && mark.filled === 0,
-    );
-  expect(await paleAt('learn')).toHaveLength(3);
-  expect((await wordsAt('log-replication', 'learn')).filter((text) => text === 'commitIndex 1')).toHaveLength(3);
-  expect(await paleAt('same')).toEqual([]);
+test('a committed entry is solid everywhere, and the bars show which servers know that', async () => {
+  const barsAt = async (step: string) =>
+    (await marksAt('log-replication', step)).flatMap((mark) => (mark.type === 'commitBar' ? mark.to : [])).sort();
+  const marks = await marksAt('log-replication', 'learn');
+  expect(marks.flatMap((mark) => (mark.type === 'entry' && mark.cell ? mark.solid : []))).toEqual(Array(10).fill(1));
+  expect(await barsAt('learn')).toEqual([1, 1, 1, 2, 2]);
+  expect(wordsOf(marks).filter((text) => text === 'commitIndex = 1')).toHaveLength(3);
+  expect(new Set(await barsAt('same')).size).toBe(1);
 });
 
 /** The words of each message between servers, those without any first. */

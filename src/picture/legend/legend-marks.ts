@@ -45,7 +45,6 @@ const entry = (own: Partial<EntryMark>): Mark => ({
   label: 'x←1',
   font: 15,
   solid: 1,
-  filled: 1,
   ...own,
 });
 
@@ -91,7 +90,6 @@ export function legendGroups(
       height: 22,
       label: i === 0 ? 'x←1' : '',
       solid: 0,
-      filled: 0,
     }),
   );
   const messages: LegendGroup['items'] =
@@ -106,7 +104,19 @@ export function legendGroups(
           ),
         ];
   const disk: Mark = { ...PLACE, type: 'disk', key: 'disk', x: 26, y: -15, r: 4, fraction: 0 };
-  const outline: Mark = { ...PLACE, type: 'box', key: 'outline', look: 'named', width: 61, height: 37, r: 7 };
+  const bar: Mark = {
+    ...PLACE,
+    type: 'commitBar',
+    key: 'bar',
+    server: 2,
+    from: 1,
+    to: 1,
+    x: -29,
+    y: 16,
+    width: 58,
+    height: 8,
+  };
+  const outline: Mark = { ...PLACE, type: 'box', key: 'outline', look: 'named', width: 64, height: 40, r: 9 };
   return [
     {
       title: legend.servers,
@@ -127,16 +137,16 @@ export function legendGroups(
       title: legend.log,
       height: 44,
       items: [
-        [legend.uncommitted, entry({ solid: 0, filled: 0 })],
-        [legend.unaware, entry({ filled: 0 })],
+        [legend.uncommitted, entry({ solid: 0 })],
         [legend.committed, entry({})],
+        [legend.unaware, entry({ y: -5, height: 28 }), bar],
         [legend.numbered, entry({ width: 34, label: legend.cell, term: Number.parseInt(legend.cell, 10) || 0 })],
         [legend.older, entry({ width: 80, label: '', count: 10 })],
         [legend.snapshot, entry({ width: 80, look: 'snapshot', label: 'x = 5' })],
-        [legend.pushedOut, entry({ look: 'deleted', solid: 0, filled: 0, degrees: 7 })],
-        [legend.harm, entry({ look: 'lost', filled: 0, degrees: 7 })],
-        [legend.calledOff, entry({ look: 'deleted', filled: 0 })],
-        [legend.unsaved, entry({ solid: 0, filled: 0 }), disk],
+        [legend.pushedOut, entry({ look: 'deleted', solid: 0, degrees: 7 })],
+        [legend.harm, entry({ look: 'lost', degrees: 7 })],
+        [legend.calledOff, entry({ look: 'deleted' })],
+        [legend.unsaved, entry({ solid: 0 }), disk],
         [legend.compared, entry({}), outline],
         [legend.nextIndex, path('pointer', POINTER_PATH)],
         [legend.matchIndex, path('filled-pointer', POINTER_PATH)],

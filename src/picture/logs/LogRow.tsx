@@ -150,7 +150,6 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
         font={firstThatFits([label], room, layout.font) === '' ? MIN_FONT : layout.font}
         tab={tab}
         solid={Number(committed || look === 'void')}
-        filled={Number(look === 'sure')}
       />
     </td>
   );
@@ -179,7 +178,6 @@ function LogSnapshot({ last, columns, layout }: { last: Entry; columns: number; 
         font={MIN_FONT}
         tab={tab}
         solid={1}
-        filled={0}
       />
     </td>
   );

@@ -16,6 +16,21 @@ export function entryStorageStatus(
   return stored?.get(entry) ?? { note: String(entry.term), look: entry.index <= commitIndex ? 'sure' : 'open' };
 }
 
+/**
+ * The indexes that a server knows to be committed. In Raft that is one range, which may be empty. Other protocols learn
+ * of their entries one by one, and can leave gaps.
+ */
+export function knownCommitRanges(server: ServerView, first: LogIndex): { from: LogIndex; to: LogIndex }[] {
+  if (server.stored === null) return [{ from: first, to: server.commitIndex }];
+  const ranges: { from: LogIndex; to: LogIndex }[] = [];
+  for (let entry = server.log; entry.previous !== null; entry = entry.previous) {
+    if (entryStorageStatus(server, entry).look === 'open') continue;
+    if (ranges[0]?.from === entry.index + 1) ranges[0].from = entry.index;
+    else ranges.unshift({ from: entry.index, to: entry.index });
+  }
+  return ranges;
+}
+
 /** How many entries back to look for the previous configuration. */
 const MAX_LOOKBACK_ENTRIES = 4000;
 

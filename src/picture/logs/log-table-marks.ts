@@ -10,7 +10,7 @@ import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
 import { decisionEvidenceCells, rejectedAppendCells } from '../stage/scene/decision-to-show';
 import { arePartitioned } from '../timeline/timeline-lanes';
 import { isBeyondRepair } from './committed-entries';
-import { entryAtIndex, entryStorageStatus, lastMatchingIndex } from './log-lookup';
+import { entryAtIndex, entryStorageStatus, knownCommitRanges, lastMatchingIndex } from './log-lookup';
 import { CELL_GAP, type LogColumn, type LogTableLayout, logIndexCenterX, logRowY } from './log-table-layout';
 
 export interface LogTableScene {
@@ -43,6 +43,7 @@ export const logTableMarks = (scene: LogTableScene): Mark[] => [
   ...scene.frame.servers.flatMap((server) => [
     ...cutBelow(scene, server.id),
     ...differences(scene, server),
+    ...commitBars(scene, server),
     ...unsaved(scene, server),
     ...deleted(scene, server),
     ...pointers(scene, server.id),
@@ -72,6 +73,19 @@ function outline(scene: LogTableScene, key: string, id: ServerId, from: LogIndex
   const [{ x, y }, last] = [cells[0], cells[cells.length - 1]];
   const size = { width: last.x - x + pitch, height: cellHeight + CELL_GAP, r: 6 };
   return [{ ...PLAIN, ...size, type: 'box', key: `${key} ${id} ${from}`, look: 'named', x: (x + last.x) / 2, y }];
+}
+
+function commitBars(scene: LogTableScene, server: ServerView): Mark[] {
+  const { cellWidth, cellHeight, left } = scene.layout;
+  const { id } = server;
+  return knownCommitRanges(server, 1).flatMap(({ from, to }): Mark | [] => {
+    const cells = cellsOf(scene, id, from, to);
+    const last = cells.at(-1);
+    if (last === undefined) return [];
+    const x = from === 1 ? left : cells[0].x - cellWidth / 2;
+    const box = { x, y: last.y + cellHeight / 2 + 2.5, width: last.x + cellWidth / 2 - x, height: 5 };
+    return { ...PLAIN, ...box, type: 'commitBar', key: `commitIndex ${id} from ${from}`, server: id, from, to };
+  });
 }
 
 function cutBelow({ frame, layout }: LogTableScene, id: ServerId): Mark[] {
@@ -138,7 +152,6 @@ function deleted(scene: LogTableScene, server: ServerView): Mark[] {
       label: note,
       font: MIN_FONT,
       solid: Number(isLost),
-      filled: 0,
       opacity: isPaused ? 1 : clamp(1 - event.age / EVENT_HIGHLIGHT_DURATION),
     }));
   });

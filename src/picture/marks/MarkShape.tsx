@@ -30,6 +30,14 @@ export function MarkShape({ mark }: Of<Mark>) {
       return <path className={`rim is-${mark.look}`} d={rimPath(mark.r, mark.thickness, mark.fraction)} />;
     case 'entry':
       return <Entry mark={mark} />;
+    case 'commitBar':
+      return (
+        <path
+          className="commit-bar"
+          strokeWidth={tenth(Math.max(1.6, mark.height * 0.3))}
+          d={`M0 0H${tenth(mark.width)}m0 ${tenth(-mark.height / 2)}v${tenth(mark.height)}`}
+        />
+      );
     case 'pill':
       return <Pill mark={mark} />;
     case 'strip':
@@ -57,9 +65,7 @@ export function MarkShape({ mark }: Of<Mark>) {
         />
       );
     case 'box':
-      return (
-        <rect className={`stage-box is-${mark.look}`} {...rectOf(mark, mark.r)} strokeDasharray={dashesOf(mark)} />
-      );
+      return <rect className={`stage-box is-${mark.look}`} {...rectOf(mark, mark.r)} />;
     case 'path':
       return <path className={`stage-line is-${mark.look}`} d={mark.d} />;
   }
@@ -73,7 +79,7 @@ const rectOf = ({ width, height }: Size, rx: number) => ({
   rx: tenth(rx),
 });
 
-const dashesOf = ({ solid = 1 }: { readonly solid?: number }) =>
+const dashesOf = ({ solid }: EntryMark) =>
   solid === 1 ? undefined : `${tenth(4.5 + 3 * solid)} ${tenth(3 - 3 * solid)}`;
 
 /** For a text whose middle is at `y`. Not every viewer of an SVG file knows `dominant-baseline`. */
@@ -164,19 +170,21 @@ export function ServerValue({ mark }: Of<ServerMark>) {
 export const tabWidth = (tab: string | undefined): number => (tab ? estimateTextWidth(tab, MIN_FONT) + 7 : 0);
 
 function Entry({ mark }: Of<EntryMark>) {
-  const { look, label, font, tab, solid, filled, count = 1, degrees } = mark;
+  const { look, label, font, tab, solid, count = 1, degrees } = mark;
   const box = rectOf(mark, cornerOfCell(mark));
   const step = box.width / count;
   const isDeleted = look === 'deleted' || look === 'lost';
+  // An aborted transaction is final, but it must not look committed.
+  const filled = look === 'deleted' ? 0 : solid;
   return (
     <g
-      className={`entry is-${look}${filled > 0.5 ? ' is-known' : ''}`}
+      className={`entry is-${look}${filled > 0.5 ? ' is-committed' : ''}`}
       transform={degrees ? `rotate(${tenth(degrees)})` : undefined}
     >
       <rect
         className={filled === 1 ? 'entry__body is-full' : 'entry__body'}
         {...box}
-        strokeWidth={tenth(1.6 - 0.8 * solid)}
+        strokeWidth={tenth((mark.height > 40 ? 2 : 1.6) * (1 - solid / 2))}
         strokeDasharray={dashesOf(mark)}
       />
       {filled > 0 && filled < 1 && <rect className="entry__body is-full" {...box} strokeWidth={0} opacity={filled} />}
@@ -232,23 +240,27 @@ function Pill({ mark }: Of<PillMark>) {
 }
 
 function Strip({ mark }: Of<StripMark>) {
-  const { r, seats, isElection, line, isUpright } = mark;
-  const reach = tenth((isUpright ? mark.width : mark.height) / 2 + r / 5);
+  const { r, seats, isElection, line } = mark;
+  const reach = tenth(mark.height / 2 + r / 5);
+  const checked = line === undefined ? seats.filter(({ name, vote }) => name === '' && vote === 'yes') : [];
   return (
     <g className={isElection ? 'strip is-election' : 'strip'}>
       <rect className="strip__ground" {...rectOf(mark, Math.min(mark.width, mark.height) / 2)} />
       {line !== undefined && (
-        <path
-          className="strip__line"
-          strokeWidth={tenth(1 + r / 12)}
-          d={isUpright ? `M${-reach} ${tenth(line)}H${reach}` : `M${tenth(line)} ${-reach}V${reach}`}
-        />
+        <path className="strip__line" strokeWidth={tenth(1 + r / 12)} d={`M${tenth(line)} ${-reach}V${reach}`} />
       )}
       {(['open', 'yes', 'twice', 'no'] as const).map((vote) => {
         const alike = seats.filter((seat) => seat.vote === vote);
         const d = alike.map((seat) => (vote === 'no' ? crossPath(r * 0.55, seat) : circlePath(r - 0.5, seat))).join('');
         return d === '' ? null : <path key={vote} className={`strip__seats is-${vote}`} d={d} />;
       })}
+      {checked.length > 0 && (
+        <path
+          className="strip__checks"
+          strokeWidth={tenth(0.8 + r / 9)}
+          d={checked.map((seat) => checkPath(r * 0.45, seat)).join('')}
+        />
+      )}
       {seats.map(({ id, name, vote, x, y }) =>
         name === '' || vote === 'no' ? null : (
           <text key={id} className={`strip__name is-${vote}`} {...textAt(x, y, Math.max(MIN_FONT, r * 0.8))}>

@@ -2,7 +2,7 @@ import { mix } from '../primitives/geometry';
 import type { Mark } from './mark-types';
 
 /** The fields that change gradually. All others change half way. */
-const GRADUAL = ['x', 'y', 'r', 'width', 'height', 'font', 'degrees', 'opacity', 'solid', 'filled'];
+const GRADUAL = ['x', 'y', 'r', 'width', 'height', 'font', 'degrees', 'opacity', 'solid'];
 
 function blendMark(from: Mark, to: Mark, t: number): Mark {
   const blended = { ...(t < 0.5 ? from : to) };
@@ -20,7 +20,7 @@ const shapeOf = (mark: Mark) =>
   mark.type === 'path'
     ? mark.d
     : mark.type === 'strip'
-      ? `${mark.seats.length} ${mark.isUpright}`
+      ? `${mark.seats.length} ${mark.line === undefined}`
       : mark.type === 'text'
         ? mark.anchor
         : '';

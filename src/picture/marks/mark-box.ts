@@ -8,6 +8,7 @@ import { crownHeight, heightOfDisc, type Sizes } from './sizes';
 export function boxOfMark(mark: Mark): Box | null {
   switch (mark.type) {
     case 'path':
+    case 'commitBar':
       return null;
     case 'text': {
       const width = estimateTextWidth(mark.text, mark.font);

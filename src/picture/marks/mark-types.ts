@@ -70,15 +70,22 @@ export interface EntryMark extends MarkBase, Size {
   readonly head?: string;
   /** Its term, where that has no room above it. */
   readonly tab?: string;
-  /** 0: dashed, because it is not committed. 1: solid. */
+  /** 0: pale and dashed, because it is uncommitted. 1: solid. */
   readonly solid: number;
-  /** 0: pale. 1: full, because its holder knows that it is committed. */
-  readonly filled: number;
   /** How many entries a bar stands for. */
   readonly count?: number;
   readonly degrees?: number;
   /** Its server and index. */
   readonly cell?: string;
+}
+
+/** The bar under the entries that a server knows to be committed. `x` is its left end. */
+export interface CommitBarMark extends MarkBase, Size {
+  readonly type: 'commitBar';
+  readonly server: ServerId;
+  /** The indexes that it covers. In Raft, `to` is the commitIndex. */
+  readonly from: number;
+  readonly to: number;
 }
 
 /** A message: a few words in a rounded shape or, without words, a small sign. */
@@ -109,8 +116,6 @@ export interface StripMark extends MarkBase, Size {
   readonly isElection: boolean;
   /** Where the line stands that the filled seats must reach, from the centre; absent if each seat is on a row. */
   readonly line?: number;
-  /** Its seats fill from the bottom, and not from the left. */
-  readonly isUpright?: boolean;
 }
 
 export interface ClientMark extends MarkBase {
@@ -130,14 +135,13 @@ export interface TextMark extends MarkBase {
 
 /**
  * `ground` lies behind a row or a role, `veil` hides a log, and `envelope` holds the entries of a message. `named` is the
- * heavy edge of a server or an entry that the sentence is about, and `broken` the same where there is harm.
+ * outline of a server or an entry that the caption is about, and `broken` the same where something went wrong. `shared`
+ * highlights a row that is in two majorities.
  */
 export interface BoxMark extends MarkBase, Size {
   readonly type: 'box';
   readonly r: number;
-  readonly look: 'ground' | 'veil' | 'envelope' | 'machine' | 'named' | 'broken';
-  /** Like that of the entry whose edge it is. */
-  readonly solid?: number;
+  readonly look: 'ground' | 'veil' | 'envelope' | 'machine' | 'named' | 'broken' | 'shared';
 }
 
 /** A line or a small sign. `d` is relative to the mark's position. */
@@ -152,6 +156,7 @@ export type Mark =
   | RimMark
   | DiskMark
   | EntryMark
+  | CommitBarMark
   | PillMark
   | StripMark
   | ClientMark

@@ -28,7 +28,7 @@ const LARGE = {
   cell: 68,
   column: 68,
   ownColumn: 108,
-  wideColumn: 216,
+  wideColumn: 184,
   /** The arrow from a log to its state machine. */
   arrow: 84,
   /** The widths of the words beside a server, of a client's words, and of a strip with its words. */
@@ -51,7 +51,7 @@ const SMALL: Sizes = {
   line: 15,
   sign: 7.5,
   seat: 5.5,
-  rowSeat: 7.5,
+  rowSeat: 9,
   largeSeat: 15,
   client: 10,
   ringRadius: 56,
@@ -88,6 +88,9 @@ export const radiusInHeight = (height: number, besides = 0): number =>
   Math.min(height / (2 + CROWN.share + besides), (height - CROWN.least) / (2 + besides));
 
 export const cornerOfCell = ({ width, height }: Size): number => Math.min(6, height / 5, width / 3);
+
+/** How far an outline stands from its cell, so that the cell's own edge stays visible. */
+export const outsetOfCell = (height: number): number => (height > 40 ? 3.5 : 2.5);
 
 /** Between a disc and its words or its log. */
 export const MARGIN_OF_DISC = 8;

@@ -55,9 +55,10 @@ const CROWN = [
 export const crownPath = (height: number): string =>
   `M${CROWN.map(([x, y]) => formatSvgPoint({ x: x * height, y: y * height })).join('L')}Z`;
 
-/** A check mark at the origin, `size` pixels to each side. */
-export function checkPath(size: number): string {
-  return `M${formatSvgNumber(-size)} ${formatSvgNumber(size * 0.08)}L${formatSvgNumber(-size * 0.28)} ${formatSvgNumber(size * 0.76)}L${formatSvgNumber(size)} ${formatSvgNumber(-size * 0.72)}`;
+/** A check mark, `size` pixels to each side. */
+export function checkPath(size: number, { x, y } = ORIGIN): string {
+  const point = (across: number, down: number) => formatSvgPoint({ x: x + across * size, y: y + down * size });
+  return `M${point(-1, 0.08)}L${point(-0.28, 0.76)}L${point(1, -0.72)}`;
 }
 
 /** A question mark as a path instead of a text, because many of them may be drawn at once. */
@@ -74,6 +75,19 @@ export const pausePath = (size: number): string =>
 export function arrowHeadPath(curve: QuadraticCurve, size = 7): string {
   const [left, right] = [2.65, -2.65].map((turn) => polarPoint(curve.b, size, angleOnCurve(curve, 1) + turn));
   return `M${formatSvgPoint(left)}L${formatSvgPoint(curve.b)}L${formatSvgPoint(right)}`;
+}
+
+/** An arrow that leaves `from` to the right, runs up or down at `x`, and turns left to reach `to`. */
+export function bracketArrowPath(from: Point, x: number, to: Point): string {
+  const r = Math.min(12, Math.abs(to.y - from.y) / 2, (x - Math.max(from.x, to.x)) / 2);
+  const turn = r * Math.sign(to.y - from.y);
+  const at = (dx: number, y: number) => formatSvgPoint({ x: x + dx, y });
+  const corner = { x, y: to.y };
+  return (
+    `M${formatSvgPoint(from)}L${at(-r, from.y)}Q${at(0, from.y)} ${at(0, from.y + turn)}` +
+    `L${at(0, to.y - turn)}Q${at(0, to.y)} ${at(-r, to.y)}L${formatSvgPoint(to)}` +
+    arrowHeadPath({ a: corner, control: corner, b: to })
+  );
 }
 
 /** A stroke across a curve at `t`, `size` pixels to each side. */

@@ -48,10 +48,10 @@ function sentencesOf(marks: readonly Mark[], pattern: RegExp): string[] {
   );
 }
 
-function cellOf({ label, head = '', look, solid, filled }: EntryMark): SpokenCell {
+function cellOf({ label, head = '', look, solid }: EntryMark, isUnaware: boolean): SpokenCell {
   // The only struck-out entry that stands in a row is a transaction that was called off.
   if (look === 'deleted') return { label, head, state: 'aborted' };
-  const state = solid < 1 ? 'open' : filled < 1 ? 'unaware' : 'committed';
+  const state = solid < 1 ? 'open' : isUnaware ? 'unaware' : 'committed';
   return { label, head, state: look === 'snapshot' ? look : state };
 }
 
@@ -92,20 +92,24 @@ function restOf(marks: readonly Mark[]): string[] {
 }
 
 function tableOf(marks: readonly Mark[]): Pick<SpokenPicture, 'logs' | 'indexes'> {
+  const bars = marks.filter((mark) => mark.type === 'commitBar');
+  const isUnaware = (id: number, index: number) =>
+    bars.length > 0 && !bars.some(({ server, from, to }) => server === id && from <= index && index <= to);
   const cells = marks.flatMap((mark) => {
     const place = mark.type === 'entry' ? /^(?:cell|snapshot) (\d+) (\d+)(?: \d+)?$/.exec(mark.key) : null;
     if (mark.type !== 'entry' || place === null) return [];
     const [id, from] = place.slice(1).map(Number);
     // A bar stands for several old entries.
-    return { id, from, to: from + (mark.count ?? 1) - 1, cell: cellOf(mark) };
+    return { id, from, to: from + (mark.count ?? 1) - 1, mark };
   });
   const ends = groups(cells, ({ id }) => id).flatMap(([, own]) => sort(own.map(({ to }) => to)).slice(-MAX_CELLS));
   const indexes = sort(new Set(ends));
   const logs = (cells.length === 0 ? [] : discsOf(marks)).map(({ id, name }) => ({
     name,
-    cells: indexes.map(
-      (index) => cells.find((one) => one.id === id && one.from <= index && index <= one.to)?.cell ?? null,
-    ),
+    cells: indexes.map((index) => {
+      const cell = cells.find((one) => one.id === id && one.from <= index && index <= one.to);
+      return cell === undefined ? null : cellOf(cell.mark, isUnaware(id, index));
+    }),
   }));
   return { logs, indexes };
 }

@@ -147,8 +147,9 @@ function marksOf(scene: StageScene): Mark[] {
   const deleted = deletedMarks(scene);
   const bodies = bodyMarks(scene);
   const isHarmMarked = [...bodies, ...deleted].some((mark) => mark.type === 'text' && mark.look === 'fault');
+  const beats = beatMarks(scene, isHarmMarked);
   const standing = [
-    ...bodies,
+    ...withoutSlotsUnder([...beats, ...deleted], bodies),
     ...deleted,
     ...machineMarks(scene),
     ...timerMarks(scene, clocks),
@@ -159,7 +160,7 @@ function marksOf(scene: StageScene): Mark[] {
         ? rivalCountMarks(scene, tally, tally.owner === last[0].owner)
         : largeCountMarks(scene, tally, place ?? 'hub'),
     ),
-    ...beatMarks(scene, isHarmMarked),
+    ...beats,
     ...stripsBesideRows(scene, tallies),
     ...(place === 'below' ? [] : noteMarks(scene, isHarmMarked)),
   ];
@@ -184,6 +185,17 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
   return effects.every(Number.isInteger)
     ? remember(frame, `bodies ${effects.join('')} ${detail} ${scene.slack} ${scene.beats.length} ${id}`, draw)
     : draw();
+}
+
+/** A word in an empty slot would look like an entry, so the slot fades. */
+function withoutSlotsUnder(marks: readonly Mark[], bodies: readonly Mark[]): readonly Mark[] {
+  const words = marks.filter(({ type }) => type === 'text');
+  if (words.length === 0) return bodies;
+  return bodies.map((mark) => {
+    if (mark.type !== 'box' || !mark.key.includes(' slot ')) return mark;
+    const word = words.find(({ x, y }) => y === mark.y && Math.abs(x - mark.x) < mark.width * 0.7);
+    return word === undefined ? mark : { ...mark, opacity: mark.opacity * (1 - word.opacity) };
+  });
 }
 
 /** Fades the words under a message or an overwritten entry until that has gone: a half-covered word cannot be read. */

@@ -50,7 +50,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
 
 /** A lost disk is an accident. A committed entry that a message deletes is harm, even if others still hold it. */
 function isHarm(scene: StageScene, server: ServerView, entry: Entry, at: Microseconds): boolean {
-  if (!scene.shows('commit') || !scene.kit.hasRoles || commitmentOf(scene, server, entry).solid !== 1) return false;
+  if (!scene.shows('commit') || !scene.kit.hasRoles || commitmentOf(scene, server, entry) !== 1) return false;
   const wasTold = senderAt(scene, server.id, at) !== undefined;
   return (
     isBeyondRepair(scene.frame.servers, server, entry) ||
@@ -85,7 +85,6 @@ function marksOf(
       ...wordsOfEntry(scene, server, entry, to),
       look: isFault(entry) ? 'lost' : 'deleted',
       layer: LAYER.messages,
-      filled: 0,
       degrees: -FALLEN.degrees * pushed,
       opacity: hasRoom ? 1 : 1 - pushed,
     };

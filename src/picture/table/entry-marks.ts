@@ -10,17 +10,16 @@ import type { StageScene } from '../stage/scene/stage-scene';
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 
-/** Whether an entry is committed, and whether its holder knows, each from 0 to 1. */
-export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): Pick<EntryMark, 'solid' | 'filled'> {
-  if (!scene.shows('commit')) return { solid: 1, filled: 1 };
+/** Whether an entry is committed, from 0 to 1. Its holder may not know. */
+export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): number {
+  if (!scene.shows('commit')) return 1;
   const knows = (server: ServerView) => {
     if (server.stored !== null) return entryStorageStatus(server, entry).look === 'open' ? 0 : 1;
     if (entry.index > server.commitIndex || !has(server.log, entry)) return 0;
     const event = scene.events('commit', server.id).findLast(({ from, to }) => from < entry.index && entry.index <= to);
     return event === undefined ? 1 : scene.effect(event.at);
   };
-  const filled = knows(holder);
-  if (filled === 1) return { solid: 1, filled };
+  if (knows(holder) === 1) return 1;
   if (holder.stored !== null) {
     // Where terms are hidden, only its text distinguishes an entry from another at the same index.
     const isSure = (log: Entry) => {
@@ -29,14 +28,12 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
       return isSame && other.index === entry.index && entryStorageStatus(holder, other).look === 'sure';
     };
     const logs = [...scene.history.committed, ...scene.frame.servers.map(({ log }) => log)];
-    return { solid: Number(logs.some(isSure)), filled };
+    return Number(logs.some(isSure));
   }
   const wasCommitted =
     scene.history.committed.some((log) => has(log, entry)) ||
     scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
-  const solid = wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
-  // Without indexes, committed entries look alike on all servers, whether these know of the commit or not.
-  return { solid, filled: scene.shows('indexes') && scene.shows('unaware') ? filled : solid };
+  return wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
 }
 
 /** An entry of a server's log, without words. */
@@ -48,15 +45,13 @@ export function entryMark(
   { x, y, width, height }: Point & Size,
 ): EntryMark {
   const { note, look } = entryStorageStatus(holder, entry);
-  const { solid, filled } = commitmentOf(scene, holder, entry);
   // This runs for every column of every log, and spreading objects would be several times slower.
   return {
     x,
     y,
     width,
     height,
-    solid,
-    filled,
+    solid: commitmentOf(scene, holder, entry),
     type: 'entry',
     key,
     layer: LAYER.bodies,

@@ -18,7 +18,7 @@ const MAX_COMMAND = 11;
 const MAX_SAMPLES = 80;
 
 /** Between two cells. */
-const gapOf = (width: number): number => clamp(width * 0.06, 2, 7);
+const gapOf = (width: number): number => clamp(width * 0.07, 2, 8);
 
 /** The columns that stay wide: those that the sentence names, the last, and where logs begin to differ. */
 function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): number[] {

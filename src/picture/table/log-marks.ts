@@ -10,13 +10,14 @@ import { firstThatFits, fitText } from '../marks/fit-text';
 import { textMark } from '../marks/label';
 import { tabWidth } from '../marks/MarkShape';
 import { type BoxMark, type EntryMark, LAYER, type Mark } from '../marks/mark-types';
-import { cornerOfCell, MIN_FONT } from '../marks/sizes';
+import { cornerOfCell, MIN_FONT, outsetOfCell } from '../marks/sizes';
 import { estimateTextWidth, mix } from '../primitives/geometry';
 import { isTerse } from '../stage/layout/layout-needs';
 import type { LogsLayout, TableLayout } from '../stage/layout/stage-layout';
 import type { LogCellPosition } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
-import { commandIn, commitmentOf, entryMark, termIn, wordsOfEntry } from './entry-marks';
+import { commitBarsOf } from './commit-bars';
+import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
 import { snapshotsOf } from './log-columns';
 import { pointerMarks } from './pointer-marks';
 import { chipsInGap, gapBeside, heightInGap } from './table-ways';
@@ -30,7 +31,12 @@ export function logMarks(scene: StageScene): Mark[] {
   const rows = scene.servers.flatMap((server) => [
     ...snapshotMarks(scene, server, logs),
     ...cellMarks(scene, server, logs),
-    ...(logs.table === null ? [] : rowMarks(scene, server, logs, logs.table.names)),
+    ...commitBarsOf(scene, server),
+    ...(logs.table === null
+      ? []
+      : logs.table.names === null
+        ? slotMarks(scene, server, logs)
+        : rowMarks(scene, server, logs, logs.table.names)),
   ]);
   const named = (scene.subject.cells ?? []).flatMap(({ servers, from, to }) =>
     servers.flatMap((id) => outlineMarks(scene, 'named', { server: id, index: to }, 'named', from)),
@@ -70,9 +76,7 @@ function piecesOf(scene: StageScene, server: ServerView, height: number): Piece[
       height,
     });
     const before = pieces.at(-1);
-    const isAlike = (['term', 'look', 'solid', 'filled'] as const).every(
-      (field) => before?.mark[field] === mark[field],
-    );
+    const isAlike = (['term', 'look', 'solid'] as const).every((field) => before?.mark[field] === mark[field]);
     if (before?.to === from - 1 && isAlike && isThin(from) && isThin(before.from)) before.to = to;
     else pieces.push({ entry, mark, from, to });
   }
@@ -138,7 +142,7 @@ function isNamedAbove(scene: StageScene, { rows }: TableLayout, id: number, colu
 
 /** From a cell to the middle of the words above it. Where there is room, they keep clear of an outline. */
 const liftOfTerm = ({ layout: { logs, sizes } }: StageScene): number =>
-  clamp((logs?.table?.gap ?? 0) / 2, sizes.note * 0.7, sizes.note * 0.5 + 6);
+  clamp((logs?.table?.gap ?? 0) / 2, sizes.note * 0.7, sizes.note * 0.5 + 7);
 
 const landedAt = (scene: StageScene, id: number, { index }: Entry) =>
   scene.events('append', id).findLast(({ from, to }) => from <= index && index <= to)?.at ?? -1;
@@ -164,23 +168,36 @@ function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): 
   return { ...mark, x, y, width, height, font, layer: LAYER.signs };
 }
 
-/** One grey block with the values. The entries that it replaces fade into it. */
-function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, table }: LogsLayout): Mark[] {
+/** A snapshot is smaller than the entries it replaces, and stands where the last of them was. */
+function boxOfSnapshot(
+  scene: StageScene,
+  { id, base, snapshotValues }: ServerView,
+  { cellHeight, column, table }: LogsLayout,
+) {
+  const replaced = scene.columns.width(scene.frame.firstIndex, base);
+  const wanted = scene.layout.sizes.note * ((table?.hasTermsAbove ? 1 : 5) + 4 * (snapshotValues?.size ?? 0));
+  const width = Math.min(replaced, Math.max(column * 0.8, wanted));
+  const { x, y } = scene.endOf(id, base);
+  return { x: x - width / 2, y, width, height: cellHeight };
+}
+
+/** One gray block with the values. The entries that it replaces slide into it, and leave a thin line behind. */
+function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout): Mark[] {
+  const { cellHeight, table } = logs;
   const { id, base, log, snapshotValues = [] } = server;
   const { layout, texts, frame, columns } = scene;
   const last = base >= frame.firstIndex ? entryAtIndex(log, base) : null;
   if (last === null) return [];
   const made = snapshotsOf(scene).findLast(({ server }) => server === id);
   const done = made === undefined ? 1 : scene.effect(made.at);
-  const box = {
-    ...scene.slot(id, frame.firstIndex, base),
-    width: columns.width(frame.firstIndex, base),
-    height: cellHeight,
-  };
+  const box = boxOfSnapshot(scene, server, logs);
+  const span = columns.width(frame.firstIndex, base);
   const { note: font } = layout.sizes;
   const values = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
   const titles = [texts.verdicts.snapshot(last), texts.labels.snapshot, `≤ ${base}`];
-  const title = table?.hasTermsAbove ? firstThatFits(titles, box.width, font) : '';
+  const title = table?.hasTermsAbove ? firstThatFits(titles, span, font) : '';
+  const isLarge =
+    scene.view.subject !== undefined && (table?.gap ?? 0) >= 3 * layout.sizes.line && span > 2 * box.width;
   const inside =
     title === '' ? [texts.verdicts.withReason(titles[1], values), ...titles.slice(1)].slice(values ? 0 : 1) : [values];
   const label =
@@ -191,33 +208,68 @@ function snapshotMarks(scene: StageScene, server: ServerView, { cellHeight, tabl
     look: 'snapshot',
     ...((title !== '' && commandIn([label], box, layout.sizes)) || { label, font }),
     solid: 1,
-    filled: 1,
     opacity: done,
   };
   const above = textMark(
-    { key: `${key} title`, text: title, look: 'quiet' },
-    box.x - box.width / 2 + 1,
+    { key: `${key} title`, text: title, look: 'plain' },
+    box.x + box.width / 2 - 1,
     box.y - cellHeight / 2 - liftOfTerm(scene),
-    font,
-    'start',
+    isLarge ? layout.sizes.cause : font,
+    'end',
   );
+  const d = `M0 ${-cellHeight / 8}v${cellHeight / 4}M0 0H${Math.round(span - box.width)}`;
+  const line: Mark = {
+    type: 'path',
+    key: `${key} span`,
+    layer: LAYER.ways,
+    look: 'rule',
+    d,
+    x: box.x + box.width / 2 - span,
+    y: box.y,
+    opacity: span > box.width + 4 ? done : 0,
+  };
   const first = done < 1 && made?.type === 'compact' ? made.from : base + 1;
   const replaced = columns.shown.flatMap((index): Mark | [] => {
     const entry = first <= index && index <= base ? entryAtIndex(log, index) : null;
     if (entry === null) return [];
     const cell = { ...scene.slot(id, index), width: columns.width(index), height: cellHeight };
     const mark = entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, cell);
-    return { ...mark, ...wordsOfEntry(scene, server, entry, cell), opacity: 1 - done ** 2 };
+    return {
+      ...mark,
+      ...wordsOfEntry(scene, server, entry, cell),
+      x: mix(cell.x, box.x, done),
+      opacity: 1 - done ** 2,
+    };
   });
-  return [...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
+  return [line, ...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
 }
 
-/** Beside a ring, each row has a background and the name of its server. In rows, only an empty log has a background. */
+/** In rows, the columns that a log hasn't filled yet. */
+function slotMarks(scene: StageScene, server: ServerView, { cellHeight: height }: LogsLayout): Mark[] {
+  const length = scene.lengthOf(server);
+  const first = Math.max(scene.frame.firstIndex, Math.floor(length) + 1);
+  return range(first, scene.lastSlot + 1).flatMap((column): Mark | [] => {
+    const size = { width: scene.columns.width(column), height };
+    if (size.width < MIN_CELL_WIDTH) return [];
+    return {
+      ...scene.slot(server.id, column),
+      ...size,
+      type: 'box',
+      key: `row ${server.id} slot ${column}`,
+      layer: LAYER.ground,
+      look: 'ground',
+      r: cornerOfCell(size),
+      opacity: clamp(column - length),
+    };
+  });
+}
+
+/** Beside a ring, each row has a background and the name of its server. */
 function rowMarks(
   scene: StageScene,
   { id, role, status, term }: ServerView,
   { width, cellHeight }: LogsLayout,
-  x: number | null,
+  x: number,
 ): Mark[] {
   const { sizes, seats } = scene.layout;
   const { x: left, y } = seats[id - 1].log;
@@ -233,11 +285,6 @@ function rowMarks(
     r: 6,
     opacity: 1,
   };
-  if (x === null) {
-    const { frame, columns } = scene;
-    const opacity = clamp(frame.firstIndex - scene.lengthOf(frame.servers[id - 1]));
-    return [{ ...ground, ...scene.slot(id, frame.firstIndex), width: columns.width(frame.firstIndex), opacity }];
-  }
   const font = Math.max(MIN_FONT, Math.min(sizes.note + 1, cellHeight - 2));
   const room = 2 * (left - x) - 8;
   const text = fitText(scene.nameOf(id), room, font);
@@ -274,12 +321,13 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
     ...columns.shown.filter(isNamed),
     ...columns.shown.filter((index) => columns.isWide(index)).reverse(),
     ...columns.shown.filter((index) => index % (columns.width(index) >= font ? 1 : Math.max(5, every)) === 0).reverse(),
+    ...range(last + 1, scene.lastSlot + 1),
   ];
   const y = Math.min(...scene.servers.map(({ id }) => layout.seats[id - 1].log.y)) - head;
   const placed: { x: number; half: number }[] = [];
   return [...new Set(candidates)].flatMap((index): Mark | [] => {
     const opacity =
-      isNamed(index) || view.showsNext ? 1 : clamp(Math.max(frame.firstIndex, scene.longestLog) + 1 - index);
+      isNamed(index) || view.showsNext ? 1 : clamp(Math.max(scene.lastSlot, scene.longestLog) + 1 - index);
     const word = index === frame.firstIndex ? texts.verdicts.entries(index, index) : '';
     const text = firstThatFits([word], columns.width(index), font) || String(index);
     const [{ x }, half] = [scene.slot(scene.servers[0].id, index), estimateTextWidth(text, font) / 2];
@@ -292,7 +340,7 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
   });
 }
 
-/** A heavy edge on the cells of a log up to `index`, as far as it has them. An empty slot has one, too. */
+/** An outline around the cells of a log up to `index`, as far as it has them. An empty slot has one, too. */
 export function outlineMarks(
   scene: StageScene,
   key: string,
@@ -311,21 +359,23 @@ export function outlineMarks(
     scene.columnAt(log, one),
   );
   const length = scene.lengthOf(holder);
-  const columns = range(from, to + 1);
-  const areApart = first > base && columns.every((column) => scene.columns.isWide(column));
-  return (areApart ? columns.map((column) => [column, column]) : [[from, to]]).map(([start, end]) => {
-    const size = { width: scene.columns.width(start, end), height: logs.cellHeight };
-    const entry = end <= base ? null : scene.entryIn(log, end);
-    return {
-      ...scene.slot(server, start, end),
+  const end = isNamed ? clamp(length, from, to) : to;
+  const snapshot = first <= base ? boxOfSnapshot(scene, holder, logs) : null;
+  const { x: right, y } = scene.endOf(server, end);
+  const width = snapshot === null ? scene.columns.width(from, end) : right - snapshot.x + snapshot.width / 2;
+  const outset = Math.min(outsetOfCell(logs.cellHeight), (logs.table?.gap ?? Infinity) / 2);
+  const size = { width: width + 2 * outset, height: logs.cellHeight + 2 * outset };
+  return [
+    {
       ...size,
+      x: right - width / 2,
+      y,
       type: 'box',
-      key: `${key} ${server} ${start} ${end}${first <= base ? ' @snapshot' : ''}`,
+      key: `${key} ${server} ${from} ${index}${snapshot ? ' @snapshot' : ''}`,
       layer: LAYER.notes,
       look,
-      r: cornerOfCell(size),
-      solid: entry === null ? 1 : commitmentOf(scene, holder, entry).solid,
-      opacity: isNamed ? clamp(length + 1 - end) ** 4 : 1,
-    };
-  });
+      r: cornerOfCell(size) + outset,
+      opacity: isNamed ? clamp(length + 1 - from) ** 4 : 1,
+    },
+  ];
 }

@@ -9,6 +9,7 @@ import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../pr
 import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
 import { rejectedAppendCells } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
+import { commitBarsOf, dropOfBar } from './commit-bars';
 
 const MIN_WIDTH_FOR_CROSS = 13;
 
@@ -28,7 +29,7 @@ function below(scene: StageScene, id: ServerId, index: number): Point {
     y:
       y +
       (scene.layout.logs?.cellHeight ?? 0) / 2 +
-      clamp((scene.layout.logs?.table?.gap ?? 0) / 2 - 4, 6, scene.layout.sizes.note * 0.5 + 5),
+      clamp((scene.layout.logs?.table?.gap ?? 0) / 2 - 4, 6, scene.layout.sizes.note * 0.5 + 7 + dropOfBar(scene)),
   };
 }
 
@@ -66,16 +67,14 @@ function wordsBeside(
     logs?.table?.strips?.width ? logs.table.strips.left - scene.slack : Infinity,
   );
   const [before, after] = [left - start, end - right];
-  const text = firstThatFits(wordings, Math.max(before, after), sizes.note);
-  const isRight = estimateTextWidth(text, sizes.note) <= after;
+  const room = Math.max(before, after);
+  const isLarge =
+    scene.view.subject !== undefined && gap >= 3 * sizes.line && estimateTextWidth(wordings[0], sizes.cause) <= room;
+  const font = isLarge ? sizes.cause : sizes.note;
+  const text = firstThatFits(wordings, room, font);
+  const isRight = estimateTextWidth(text, font) <= after;
   const key = isRight ? words.key : `${words.key} @left`;
-  const mark = textMark(
-    { ...words, key, text },
-    isRight ? right : left,
-    points[0].y,
-    sizes.note,
-    isRight ? 'start' : 'end',
-  );
+  const mark = textMark({ ...words, key, text }, isRight ? right : left, points[0].y, font, isRight ? 'start' : 'end');
   return text === '' ? [] : [mark];
 }
 
@@ -90,7 +89,8 @@ function refusalMarks(scene: StageScene): Mark[] {
       return [];
     const { x, y } = scene.slot(server, index);
     const isEmpty = frame.servers[server - 1].log.index < index;
-    const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - 3, y: y - height / 2 + 3 };
+    const inset = height >= 36 ? height / 4.5 : 3;
+    const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - inset, y: y - height / 2 + inset };
     const d = crossPath(isEmpty ? Math.min(6, scene.columns.width(index) / 4) : 4);
     return {
       ...place,
@@ -126,7 +126,7 @@ function progressMarks(scene: StageScene): Mark[] {
       ...(match > 0 ? [pointer(`matchIndex ${key} ${match}`, below(scene, id, match), 'filled-pointer', term)] : []),
     ];
     if (marks.length === 0) return [];
-    const short = match > 0 ? [`matchIndex ${match}`, 'matchIndex'] : [`nextIndex ${next}`, 'nextIndex'];
+    const short = match > 0 ? [`matchIndex = ${match}`, 'matchIndex'] : [`nextIndex = ${next}`, 'nextIndex'];
     const wordings = hasNext
       ? [texts.verdicts.progress(leader.id, next, match), ...short]
       : [
@@ -143,17 +143,17 @@ function progressMarks(scene: StageScene): Mark[] {
   });
 }
 
-function commitMarks(scene: StageScene, { id, commitIndex, status, stored }: ServerView): Mark[] {
-  if (scene.subject.commitIndex !== true || status === 'crashed' || stored !== null) return [];
-  const column = scene
-    .events('commit', id)
-    .reduce((index, { from, to, at }) => index - (to - from) * (1 - scene.effect(at)), commitIndex);
-  const at = below(scene, id, column);
-  const words = { key: `commitIndex ${id} ${commitIndex} words`, look: 'plain' } as const;
-  return [
-    pointer(`commitIndex ${id}`, at, 'filled-pointer', 0),
-    ...wordsBeside(scene, id, words, [`commitIndex ${commitIndex}`], [at]),
-  ];
+/** A bar is labeled only in a step that is about commitIndex. */
+function commitMarks(scene: StageScene, server: ServerView): Mark[] {
+  const { id, commitIndex, stored } = server;
+  const [bar] = scene.subject.commitIndex && stored === null ? commitBarsOf(scene, server) : [];
+  if (bar === undefined) return [];
+  const words = { key: `commitIndex ${id} ${commitIndex} words`, look: 'strong' } as const;
+  const wordings = [`commitIndex = ${commitIndex}`];
+  const x = bar.x + bar.width;
+  const marks = wordsBeside(scene, id, words, wordings, [{ x, y: bar.y + scene.layout.sizes.note * 0.3 }]);
+  // To the left of the bar's end, the words go under the bar.
+  return marks.map((mark) => (mark.x < x ? { ...mark, y: bar.y + scene.layout.sizes.line * 0.7 } : mark));
 }
 
 /**
@@ -180,6 +180,8 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
       text: isTwice ? appliedTwice : skipped,
       look: isTwice ? 'fault' : 'strong',
     } as const;
-    return { ...textMark(words, x, y, scene.layout.sizes.note), layer: LAYER.messages };
+    const { sizes, logs } = scene.layout;
+    const font = (logs?.table?.gap ?? 0) >= 3 * sizes.line ? sizes.cause : sizes.note;
+    return { ...textMark(words, x, y, font), layer: LAYER.messages };
   });
 }

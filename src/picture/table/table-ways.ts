@@ -1,36 +1,44 @@
 /** In rows, entries and long messages travel down the table, and wait in the gaps between its rows. */
-import { least, sum } from 'd3';
+import { least } from 'd3';
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import { MIN_FONT } from '../marks/sizes';
 import { estimateTextWidth, interpolatePoint, mix } from '../primitives/geometry';
+import { bracketArrowPath } from '../primitives/svg-paths';
 import type { Way } from '../stage/network/travel';
 import type { StageScene } from '../stage/scene/stage-scene';
 
+/** The top of each gap belongs to the pointers and their labels, if a step is about them and a message still fits. */
+function roomOfPointers({ layout: { logs, sizes }, view, subject }: StageScene): number {
+  const free = (logs?.table?.gap ?? 0) - MIN_FONT - 16;
+  return view.showsNext || subject.commitIndex ? clamp(free, 0, sizes.line * 1.2) : 0;
+}
+
 /** The middle of the gap beside a row, on the side of another server; without one, below. */
-export function gapBeside(
-  { layout: { seats, logs, sizes }, view }: StageScene,
-  id: ServerId,
-  other: ServerId | null,
-): number {
+export function gapBeside(scene: StageScene, id: ServerId, other: ServerId | null): number {
+  const { seats, logs, sizes } = scene.layout;
   const { y } = seats[id - 1].log;
   const { gap = 0, hasTermsAbove = false } = logs?.table ?? {};
   const side = other !== null && seats[other - 1].log.y < y ? -1 : 1;
   // Keeps clear of the next row's terms at the bottom of the gap, and of pointers at its top.
-  const lift = hasTermsAbove && !view.showsNext ? clamp((gap - sizes.line * 1.5) / 2, 0, sizes.line * 0.4) : 0;
-  return y + (side * ((logs?.cellHeight ?? 0) + gap)) / 2 - lift;
+  const pointers = roomOfPointers(scene);
+  const lift = hasTermsAbove && pointers === 0 ? clamp((gap - sizes.line * 1.5) / 2, 0, sizes.line * 0.4) : 0;
+  return y + (side * ((logs?.cellHeight ?? 0) + gap)) / 2 - lift + pointers / 2;
 }
 
 /** The height of an entry between two rows. */
-export const heightInGap = ({ layout: { logs, sizes } }: StageScene): number =>
-  clamp((logs?.table?.gap ?? 0) - sizes.line - 8, MIN_FONT + 6, (logs?.cellHeight ?? 0) * 0.7);
+export function heightInGap(scene: StageScene): number {
+  const { logs, sizes } = scene.layout;
+  const taken = Math.max(sizes.line + 8, roomOfPointers(scene) + 18);
+  return clamp((logs?.table?.gap ?? 0) - taken, MIN_FONT + 6, (logs?.cellHeight ?? 0) * 0.7);
+}
 
 /** Of more entries, a message shows the last. */
 const MAX_CHIPS = 40;
 /** Between the entries of a message, and around them. */
 export const CHIP_MARGIN = 4;
 
-/** The entries of a message, packed together over the columns that they will fill, so that they look like no log. */
+/** The entries of a message, packed together from the first column that they will fill, so that they don't look like a log. */
 export function chipsInGap(scene: StageScene, to: ServerId, entries: readonly Entry[]) {
   const { word, note } = scene.layout.sizes;
   const height = Math.min(heightInGap(scene), 1.8 * word);
@@ -43,7 +51,7 @@ export function chipsInGap(scene: StageScene, to: ServerId, entries: readonly En
     return { entry, column, width, step: Math.min(room, width + CHIP_MARGIN) };
   });
   if (cells.length === 0) return [];
-  let left = scene.slot(to, cells[0].column, cells[cells.length - 1].column).x - sum(cells, ({ step }) => step) / 2;
+  let left = scene.slot(to, cells[0].column).x - cells[0].step / 2;
   return cells.map(({ entry, width, step }) => {
     left += step;
     return { entry, x: left - step / 2, width, height };
@@ -89,5 +97,31 @@ export function wayThroughTable(
     restAt: (share) => (isAnswer ? (stops.find((gap) => gap >= share - 1e-6) ?? last) : last),
     pauseAt: (share) => least(stops, (gap) => Math.abs(gap - share)) ?? share,
     staysOnArrival: true,
+  };
+}
+
+/**
+ * From the end of one log to the end of another, around the rows between them.
+ *
+ * @param width that of the message
+ * @param aside how much farther right it runs, to make way for another message
+ */
+export function wayBetweenLogEnds(scene: StageScene, from: ServerId, to: ServerId, width: number, aside: number): Way {
+  const { layout, frame, viewBox } = scene;
+  const { line } = layout.sizes;
+  const endOf = (id: ServerId) => {
+    const isHidden = scene.isVeiled && id !== scene.view.you;
+    const { x, y } = scene.endOf(id, isHidden ? scene.lastSlot : scene.lengthOf(frame.servers[id - 1]));
+    return { x: x + line / 3, y };
+  };
+  const [start, end] = [from, to].map(endOf);
+  const passed = scene.servers.map(({ id }) => endOf(id)).filter(({ y }) => (y - start.y) * (y - end.y) <= 0);
+  const edge = Math.max(...passed.map(({ x }) => x));
+  const wanted = Math.max(edge + line * 1.5, layout.seats[to - 1].log.x + width / 2) + aside;
+  const limit = Math.min(viewBox.x + viewBox.width - 3, Math.max(edge + line / 2, scene.limitOfRow(to) + aside));
+  const x = Math.min(wanted, limit);
+  return {
+    ...wayThroughTable(scene, from, to, Math.min(x, limit - width / 2), false),
+    line: bracketArrowPath(start, x, end),
   };
 }

@@ -59,12 +59,11 @@ export function stepsToRead(
 
 /** Adds the rules of the parts that end with one. Beside its rule, a picture is nobody's turn, and has less room. */
 const withEndings = (tour: string, steps: readonly Step[]): readonly Step[] =>
-  withRules(steps, (rule) => ({
-    ...stepSaying(rule),
-    sentence: plainSentence(rule.text),
-    picture: rule.at.picture && {
-      ...rule.at.picture,
-      you: undefined,
-      without: [...(rule.at.picture.without ?? []), 'client', 'verdicts'],
-    },
-  })).filter(({ id, standsAt }) => standsAt === undefined || partEndingAt(`${tour}/${id}`));
+  withRules(steps, (rule): Step => {
+    const { picture, ...step } = stepSaying(rule);
+    return {
+      ...step,
+      sentence: plainSentence(rule.text),
+      picture: picture && { ...picture, you: undefined, without: [...(picture.without ?? []), 'client', 'verdicts'] },
+    };
+  }).filter(({ id, standsAt }) => standsAt === undefined || partEndingAt(`${tour}/${id}`));

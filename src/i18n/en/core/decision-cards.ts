@@ -321,6 +321,9 @@ export const decisionCardTexts = {
   confirmed: 'confirmed',
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')}: in both`,
+  mustOverlap: (ids: readonly number[]): string =>
+    `The majorities must overlap, for example at ${ids.map(server).join(', ')}`,
+  disagree: 'The servers disagree',
   /** Of two majorities that share as few servers as possible. */
   atLeastInBoth: (ids: readonly number[]): string =>
     ids.length === 0

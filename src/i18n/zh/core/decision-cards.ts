@@ -234,7 +234,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   stateMachine: '状态机',
   applies: '应用',
   progress: (leader, next, match) =>
-    `${server(leader)} 记的 nextIndex ${next}${match > 0 ? `，matchIndex ${match}` : ''}`,
+    `${server(leader)} 记的 nextIndex = ${next}${match > 0 ? `，matchIndex = ${match}` : ''}`,
   counts: {
     votes: '得票',
     prevotes: '预投票',
@@ -285,7 +285,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     newOnly: () => '仅新成员',
   },
   halves: ['旧成员', '新成员'],
-  membersOf: (id) => (id === null ? '成员' : `${server(id)} 的名单`),
+  membersOf: (id) => (id === null ? '成员' : `${server(id)} 的配置`),
   counted: (what, ids) =>
     `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,
   log: (entries, commit) => `日志：${entries.join('、') || '空'}${commit === null ? '' : `；已提交至 ${commit}`}`,
@@ -294,6 +294,8 @@ export const decisionCardTexts: DecisionCardTexts = {
   confirmed: '已确认',
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
+  mustOverlap: (ids) => `两个多数派必有交集，比如 ${ids.map(server).join('、')}`,
+  disagree: '节点之间不一致',
   atLeastInBoth: (ids) =>
     ids.length === 0 ? '这两个多数派没有共同的节点' : `两个多数派再怎么错开，也都有 ${ids.map(server).join('、')}`,
   comparison: (id, other, unit, relation) =>

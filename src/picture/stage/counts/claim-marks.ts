@@ -15,7 +15,7 @@ import type { Mark } from '../../marks/mark-types';
 import { outlineMarks } from '../../table/log-marks';
 import type { StageScene } from '../scene/stage-scene';
 import { largeCountMarks, placeOfCounts } from './ring-count';
-import { stripsBesideRows } from './row-counts';
+import { sharedRowMarks, stripsBesideRows } from './row-counts';
 import { type Count, countStatements } from './strip-marks';
 
 type Counted = Omit<Count, 'key' | 'opacity'>;
@@ -78,8 +78,19 @@ function apart([one, other]: readonly Counted[]): Counted[] {
   return [first, filled(other, grantedVotersIn(first.rows[0]))];
 }
 
-/** The strips of a claim, and the sentence below the picture. */
-function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; notes: string[] } {
+/** The running holders of an entry that a candidate would still need if every other server voted for it. */
+function neededHolders({ frame }: StageScene, counted: readonly Counted[]): ServerId[] {
+  const [holders, votes] = [false, true].map(
+    (kind) => counted.find(({ isElection = false }) => isElection === kind)?.rows[0],
+  );
+  if (holders === undefined || votes === undefined) return [];
+  const ids = grantedVotersIn(holders);
+  const missing = votes.majority - votes.voters.filter((id) => !ids.includes(id)).length;
+  return missing > 0 ? ids.filter((id) => frame.servers[id - 1].status !== 'crashed').slice(-missing) : [];
+}
+
+/** The strips of a claim, the sentence below the picture, and the servers that two majorities share. */
+function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; notes: string[]; shared?: ServerId[] } {
   const { verdicts } = scene.texts;
   const agreedIn = ({ rows }: Counted) => rows.flatMap(grantedVotersIn);
   const inBoth = ([one, other]: readonly Counted[]) =>
@@ -93,13 +104,19 @@ function contentOf(scene: StageScene, claim: StepClaim): { counted: Counted[]; n
         'index' in side ? holdersOf(scene, side) : votersOf(scene, side.candidate),
       );
       const both = inBoth(counted);
-      return { counted: byName(counted), notes: both.length === 0 ? [] : [verdicts.inBoth(both)] };
+      if (both.length > 0) return { counted: byName(counted), notes: [verdicts.inBoth(both)], shared: both };
+      const needed = neededHolders(scene, counted);
+      return {
+        counted: byName(counted),
+        notes: needed.length === 0 ? [] : [verdicts.mustOverlap(needed)],
+        shared: needed,
+      };
     }
     case 'members': {
       const counted = claim.of.flatMap((id) => membersOf(scene, id, claim));
       if (claim.count === undefined && claim.of.length === 2 && counted.length === 2) {
         const majorities = apart(counted);
-        return { counted: majorities, notes: [verdicts.atLeastInBoth(inBoth(majorities))] };
+        return { counted: majorities, notes: [verdicts.atLeastInBoth(inBoth(majorities))], shared: inBoth(majorities) };
       }
       // Two servers count different things, so their counts are not added up.
       if (claim.count === undefined || claim.of.length > 1) return { counted: byName(counted), notes: [] };
@@ -129,12 +146,13 @@ export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   const { layout, frame } = scene;
   const opacity = scene.progress.claimed;
   if (claim === undefined || opacity === 0) return [];
-  const { counted, notes } = contentOf(scene, claim);
+  const { counted, notes, shared = [] } = contentOf(scene, claim);
   const counts = counted.map((one, i): Count => ({ ...one, key: `claim ${i}`, opacity: 1 }));
-  const isByName = counts.some((count) => count.isByName);
   const said = notes.map(
     (text, i): Statement => ({
-      parts: [{ key: `claim note ${i}`, text, look: 'strong', font: isByName ? layout.sizes.word : undefined }],
+      parts: [
+        { key: `claim note ${i}`, text, look: 'strong', font: notes.length === 1 ? layout.sizes.cause : undefined },
+      ],
       rank: -1,
     }),
   );
@@ -144,6 +162,7 @@ export function claimMarks(scene: StageScene, note: LabelPlace | null): Mark[] {
   const compared = claim.type === 'lastEntries' ? [claim.server, ...claim.others] : [];
   return [
     ...(place === null ? stripsBesideRows(scene, counts) : largeCountMarks(scene, counts[0], place)),
+    ...sharedRowMarks(scene, shared, counts.length),
     ...labelMarks(place === 'below' ? null : note, [...inLine, ...said], layout.sizes),
     ...compared.flatMap((server) =>
       outlineMarks(scene, 'claim outline', { server, index: frame.servers[server - 1].log.index }, 'named'),

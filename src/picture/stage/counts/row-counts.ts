@@ -8,10 +8,10 @@ import { firstThatFits } from '../../marks/fit-text';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
 import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
-import { type Count, isMajority, lengthOfStrip, seatOf, shareOf, stripInLine, stripOf } from './strip-marks';
+import { type Count, isMajority, seatOf, shareOf, stripOf } from './strip-marks';
 
 /** The most that a seat's radius takes of its strip's width, and of a server's radius if it stands on its row. */
-const SHARE = { width: 0.35, server: 0.5, named: 0.8 };
+const SHARE = { width: 0.35, server: 0.5, inStep: 0.7 };
 /** Around the seats on rows, and between a strip and its words. */
 const MARGIN = 4;
 
@@ -31,31 +31,21 @@ function roomLeftBy(scene: StageScene, { id, role }: ServerView): number {
   return change === undefined || change.from === 'leader' || change.from === role ? 0 : 1 - scene.effect(change.at);
 }
 
-/** In a step, the seats fill from the bottom towards their line. Null if they would be too small for that. */
-function uprightStrip(scene: StageScene, count: Count, half: number, { x, width, top, bottom }: Column): Placed | null {
-  const { sizes, seating } = scene.layout;
-  const length = lengthOfStrip(seating.length);
-  const r = Math.min(sizes.largeSeat, width * SHARE.width, (bottom - top + 2 * sizes.rowSeat) / length);
-  if (scene.view.subject === undefined || count.isByName || r < sizes.seat) return null;
-  const { width: height, height: across, seats, line = 0, ...lying } = stripInLine(scene, count, half, r);
-  const below = (top + bottom + length * r) / 2;
-  const upright = { width: across, height, line: -line, seats: seats.map((seat) => ({ ...seat, x: 0, y: -seat.x })) };
-  return { strip: { ...lying, ...upright, isUpright: true, x, y: below - height / 2 }, above: below - height, below };
-}
-
 function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, top, bottom }: Column): Placed {
   const { layout, view } = scene;
   const { sizes } = layout;
   const row = count.rows[half];
   const r = Math.min(
     view.subject ? sizes.rowSeat : sizes.seat + 2,
-    layout.r * (count.isByName ? SHARE.named : SHARE.server),
+    layout.r * (view.subject ? SHARE.inStep : SHARE.server),
     width * SHARE.width,
   );
   const y = (top + bottom) / 2;
+  // A list of members counts nothing, so its seats have names and not check marks.
+  const isRoster = count.isByName && grantedVotersIn(row).length === 0;
   const seats = row.voters
     .filter((id) => scene.isSeated(id))
-    .map((id) => ({ ...seatOf(scene, count, row, id, count.isByName ? r : 0), x: 0, y: layout.seats[id - 1].y - y }));
+    .map((id) => ({ ...seatOf(scene, count, row, id, isRoster ? r : 0), x: 0, y: layout.seats[id - 1].y - y }));
   const size = { width: Math.min(2 * (r + MARGIN), width - 1), height: bottom - top + 2 * (r + MARGIN) };
   return { strip: { ...stripOf(count, half), ...size, x, y, r, seats }, above: top - r, below: bottom + r };
 }
@@ -73,8 +63,7 @@ function marksOfHalf(
   const { verdicts } = scene.texts;
   const { x, width } = column;
   const row = count.rows[half];
-  const { strip, above, below } = uprightStrip(scene, count, half, column) ?? stripOnRows(scene, count, half, column);
-  const isBesideCut = strip.isUpright && scene.cuts.length > 0;
+  const { strip, above, below } = stripOnRows(scene, count, half, column);
   const agreed = grantedVotersIn(row).map((voter) => scene.nameOf(voter));
   const say = (name: string, text: string, look: Words['look'], rank: number, font?: number): Statement => ({
     parts: [
@@ -85,7 +74,7 @@ function marksOfHalf(
   const words = (grows: 'up' | 'down', statements: readonly Statement[]) => {
     const reach = MARGIN + 1 + sizes.line / 2;
     // The remark on why a majority is not enough is wider than a small strip. The first has spare room at its left.
-    const extra = grows === 'down' && count.remark && isFirst && !isBesideCut ? sizes.strip / 2 : 0;
+    const extra = grows === 'down' && count.remark && isFirst ? sizes.strip / 2 : 0;
     const [left, right, lines] = [x - width / 2 - extra, x + width / 2, logs?.table?.strips?.lines ?? 1];
     return labelMarks(
       { left, right, x, y: grows === 'up' ? above - reach : below + reach, lines, grows },
@@ -95,8 +84,8 @@ function marksOfHalf(
   };
   const remark = count.remark ?? (scene.kit.hasRoles ? verdicts.majority(isMajority(row)) : '');
   const isNarrow = width < sizes.note * 4;
-  const isLarge = strip.isUpright || count.isByName;
-  const font = isLarge && count.share === undefined && width >= sizes.word * 5 ? sizes.word : undefined;
+  const isLarge = scene.view.subject !== undefined;
+  const font = isLarge && count.share === undefined && width >= sizes.word * 5 ? sizes.cause : undefined;
   const isReached = isLarge && isMajority(row) && count.remark === undefined;
   return [
     { ...strip, layer: LAYER.ground, says: verdicts.withReason(count.longTitle ?? count.title, agreed.join(' ')) },
@@ -137,4 +126,31 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
     });
     return faded(marks, count.opacity);
   });
+}
+
+/** Highlights the rows of the servers that two counts share, from the disc to the last strip. */
+export function sharedRowMarks(scene: StageScene, ids: readonly ServerId[], strips: number): Mark[] {
+  const { seats, sizes, logs, r } = scene.layout;
+  const place = logs?.table?.strips;
+  if (!place) return [];
+  const right = place.left - scene.slack + Math.min(place.width, strips * sizes.strip) - 1;
+  const height = Math.min(Math.max(2 * r, logs.cellHeight) + 3 * MARGIN, logs.cellHeight + logs.table.gap - 2);
+  return ids
+    .filter((id) => scene.isSeated(id))
+    .map((id) => {
+      const { x, y } = seats[id - 1];
+      const left = x - r - 2 * MARGIN;
+      return {
+        type: 'box',
+        key: `shared row ${id}`,
+        layer: LAYER.ground,
+        look: 'shared',
+        x: (left + right) / 2,
+        y,
+        width: right - left,
+        height,
+        r: height / 4,
+        opacity: 1,
+      };
+    });
 }

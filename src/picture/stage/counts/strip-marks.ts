@@ -25,7 +25,7 @@ export interface Count {
   /** Replaces the usual remark on whether that is a majority. */
   readonly remark?: string;
   readonly isElection?: boolean;
-  /** What matters is who its voters are: each seat has its name and, in rows, stands on its server's row. */
+  /** What matters is who its voters are, so even an empty seat has its name. */
   readonly isByName?: boolean;
   /** Those that have voted for another winner, too. */
   readonly twice?: readonly ServerId[];

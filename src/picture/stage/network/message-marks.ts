@@ -11,10 +11,19 @@ import { LAYER, type Mark } from '../../marks/mark-types';
 import type { Size } from '../../primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
 import { outlineMarks } from '../../table/log-marks';
-import { wayThroughTable } from '../../table/table-ways';
+import { wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
+import type { LogCellPosition } from '../scene/decision-to-show';
 import type { Journey } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
-import { clientPart, entriesCarried, entriesInLine, isChecked, partsInColumns, partsOfMessage } from './message-parts';
+import {
+  clientPart,
+  comparesLogs,
+  entriesCarried,
+  entriesInLine,
+  isChecked,
+  partsInColumns,
+  partsOfMessage,
+} from './message-parts';
 import { type Parcel, STAYS, travel, wasRefused, wayAlong } from './travel';
 
 type Message = AnyProtocolTypes['message'];
@@ -118,22 +127,23 @@ function serverMessageMarks(scene: StageScene, journey: Journey, message: Messag
   const parts = end === undefined ? [{ ...first, message: { key: flight.key, description } }, ...rest] : parcel.parts;
   const isFaint = first.type === 'pill' && first.look === 'echo';
   const marks = travel(scene, journey, { ...parcel, parts, isFaint }, light);
-  // The consistency check points at the entry that it asks about.
-  const request = kit.summarizeRequest?.(message);
-  if (
-    request?.type !== 'append' ||
-    light < 0.5 ||
-    !entriesCarried(scene, journey, message) ||
-    !isChecked(scene, journey, request)
-  )
-    return marks;
-  const outline = outlineMarks(
-    scene,
-    `check ${flight.key} outline`,
-    { server: message.to, index: request.index },
-    'named',
+  const outlines = (light < 0.5 ? [] : comparedCells(scene, journey, message)).flatMap((cell) =>
+    outlineMarks(scene, `check ${flight.key} outline`, cell, 'named'),
   );
-  return [...marks, ...outline.map((one) => ({ ...one, opacity: marks[0].opacity }))];
+  return [...marks, ...outlines.map((one) => ({ ...one, opacity: marks[0].opacity }))];
+}
+
+/** The entries that a request asks about: the one before its new entries, or the last ones of candidate and voter. */
+function comparedCells(scene: StageScene, journey: Journey, message: Message): LogCellPosition[] {
+  const { from, to } = message;
+  const request = scene.kit.summarizeRequest?.(message);
+  if (request?.type === 'append')
+    return entriesCarried(scene, journey, message) && isChecked(scene, journey, request)
+      ? [{ server: to, index: request.index }]
+      : [];
+  if (request === undefined || !comparesLogs(scene, journey, message)) return [];
+  const own = { server: to, index: scene.frame.servers[to - 1].log.index };
+  return scene.isVeiled ? [own] : [own, { server: from, index: request.index }];
 }
 
 function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel {
@@ -143,7 +153,8 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   const isRows = layout.arrangement === 'rows';
   if (carried !== null && isRows) {
     const parts = partsInColumns(scene, journey, carried.request, carried.entries);
-    const { x } = parts[0];
+    // The arrow points at the entry that is checked, if one is.
+    const { x } = parts.find(({ type }) => type === 'pill') ?? parts[0];
     const isTaken = journey.end?.isLost === false && !wasRefused(journey);
     // The message's entries fade out as the stored ones appear in their place.
     const opacity = isTaken && journey.end ? 1 - Math.min(1, 4 * scene.effect(journey.end.at)) : 1;
@@ -175,5 +186,6 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
       (end?.at ?? Infinity) > sentAt,
   );
   const aside = isOpposed ? width + 6 : 0;
+  if (comparesLogs(scene, journey, message)) return { way: wayBetweenLogEnds(scene, from, to, width, aside), parts };
   return { way: wayThroughTable(scene, from, to, layout.seats[to - 1].log.x + width / 2 + aside, isAnswer), parts };
 }

@@ -40,7 +40,7 @@ const LOOKS: Readonly<Record<MessageSymbol, Pick<PillMark, 'look' | 'ballot'>>> 
 export const lookOfSymbol = (symbol: MessageSymbol) => LOOKS[symbol];
 
 /** A longer line ends in an ellipsis. In ems. */
-const MAX_LINE = 14;
+const MAX_LINE = 16;
 /** Of more entries, a message in a ring shows the last. */
 const MAX_CELLS = 4;
 
@@ -132,6 +132,14 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
   return entryAtIndex(log, index)?.term !== term || isWatched === true || isChosen;
 }
 
+/** Whether a vote request says how the candidate's log ends: it does if it is selected, or the step is about its voter. */
+export function comparesLogs(scene: StageScene, journey: Journey, message: Message): boolean {
+  const { subject, kit } = scene;
+  if (kit.summarizeRequest?.(message)?.type !== 'vote' || !scene.shows('logs') || !scene.shows('indexes')) return false;
+  const isNamed = [subject, ...(subject.cells ?? [])].some(({ servers }) => servers?.includes(message.to));
+  return (isNamed || scene.selects(journey.flight.key)) && speaks(scene, journey) && !repeatsEarlier(scene, journey);
+}
+
 /** In rows, one envelope holds the check and the entries, over the columns that they are for. Positions are absolute. */
 export function partsInColumns(
   scene: StageScene,
@@ -155,7 +163,10 @@ export function partsInColumns(
       firstThatFits([texts.verdicts.asks(texts.chip(request.term))], room - sizes.note, sizes.note) ||
       texts.verdicts.asks(String(request.term));
     const check = pillMark(`check ${key}`, { look: 'ask', term: request.term }, [text], sizes);
-    const x = start === null ? scene.slot(packet.to, request.index).x : start - check.width / 2;
+    const x =
+      start === null
+        ? scene.slot(packet.to, request.index).x
+        : Math.min(start, scene.endOf(packet.to, request.index).x) - check.width / 2;
     parts.unshift({ ...check, x, height: Math.min(check.height, Math.max(heightInGap(scene), sizes.note + 4)) });
   }
   if (cells.length === 0) return parts;
@@ -183,11 +194,14 @@ export function partsInColumns(
 const fitsGap = ({ layout: { sizes, logs } }: StageScene, lines: number, font: number): boolean =>
   (logs?.table?.gap ?? 0) >= (lines * 1.15 + 0.5) * font + (lines > 1 ? 2 * sizes.line : sizes.note);
 
-/** What the reader decides on is written as large as an entry's word, if it has room. */
+/** In a step, a message's words are larger if they have room, and largest if the reader decides on them. */
 function sizesOfMessage(scene: StageScene, lines: number): Sizes {
   const { sizes, arrangement, seating } = scene.layout;
   const hasRoom = arrangement === 'ring' ? seating.length <= 3 : fitsGap(scene, lines, sizes.word);
-  return scene.view.you !== undefined && hasRoom ? { ...sizes, note: sizes.word } : sizes;
+  if (scene.view.you !== undefined && hasRoom) return { ...sizes, note: sizes.word };
+  return scene.view.subject !== undefined && hasRoom && arrangement === 'rows'
+    ? { ...sizes, note: sizes.cause }
+    : sizes;
 }
 
 /** In a step, a question that is too high for the gap between rows has its words in one line, if the table is wide. */
@@ -280,12 +294,11 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
   if (words.length === 0 || label?.cells === undefined) return [pill];
   const sender = scene.frame.servers[message.from - 1];
   const cells = label.cells.slice(-2).map(({ text, note, look }, i) => {
-    const filled = Number(look !== 'open');
     // Like its copy in the sender's log, it is solid once anybody has committed it.
     const held = [sender.log, sender.log.previous].find(
       (one) => one?.previous && scene.labelOf(one) === text && entryStorageStatus(sender, one).note === note,
     );
-    const solid = filled || (held ? commitmentOf(scene, sender, held).solid : 0);
+    const solid = Number(look !== 'open') || (held ? commitmentOf(scene, sender, held) : 0);
     const cell = {
       type: 'entry',
       key: `carried ${key} ${i}`,
@@ -299,11 +312,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
       font: pill.font,
     } as const;
     const term = scene.hueOf(Number.parseInt(note, 10) || 0);
-    return asChip(
-      { ...cell, look: 'travelling', term, solid, filled },
-      text || scene.texts.verdicts.noop,
-      layout.sizes,
-    );
+    return asChip({ ...cell, look: 'travelling', term, solid }, text || scene.texts.verdicts.noop, layout.sizes);
   });
   // In rows, label and entries share one line, to fit between two rows.
   if (layout.arrangement === 'rows') return inLine([pill, ...cells]);
@@ -330,13 +339,8 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
       hasIndexes && subject.commitIndex && request.commitIndex > 0 ? texts.commit(request.commitIndex) : '';
     return kit.hasRoles && isTold ? [verdicts.isHeartbeat, commit || term] : [];
   }
-  if (request?.type === 'vote') {
-    const isCompared = [subject, ...(subject.cells ?? [])].some(({ servers }) => servers?.includes(message.to));
-    return [
-      verdicts.asksVote,
-      hasIndexes && (isCompared || scene.selects(journey.flight.key)) ? verdicts.endsAt(request) : term,
-    ];
-  }
+  if (request?.type === 'vote')
+    return [verdicts.asksVote, comparesLogs(scene, journey, message) ? verdicts.endsAt(request) : term];
   const { mark } = kit.appearanceOf(message);
   if (mark === 'granted' || mark === 'denied') return [verdicts.answers[mark]];
   const { origin } = journey;

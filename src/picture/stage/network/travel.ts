@@ -16,6 +16,8 @@ import { BLOCKED_AT, shareAtCut } from './network-marks';
 /** All numbers are shares of the curve, from 0 to 1. */
 export interface Way {
   readonly curve: QuadraticCurve;
+  /** The arrow to draw, if that isn't the curve itself. */
+  readonly line?: string;
   /** Where a message is when it leaves, and when it arrives. */
   readonly start: number;
   readonly end: number;
@@ -120,7 +122,8 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
   );
   const line = { layer: LAYER.ways, x: 0, y: 0, term: parts[0].term };
   if (!isFaint) {
-    const d = reach === null ? curvePath(curve) + arrowHeadPath(curve) : curvePath(subCurve(curve, 0, reach));
+    const d =
+      reach === null ? (way.line ?? curvePath(curve) + arrowHeadPath(curve)) : curvePath(subCurve(curve, 0, reach));
     marks.push({
       ...line,
       type: 'path',

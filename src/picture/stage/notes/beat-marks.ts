@@ -6,6 +6,7 @@ import { faded } from '../../marks/blend-marks';
 import { type Statement, textMark } from '../../marks/label';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { estimateTextWidth, type Point } from '../../primitives/geometry';
+import { dropOfBar } from '../../table/commit-bars';
 import { outlineMarks } from '../../table/log-marks';
 import { type Beat, isDecisive, isInLog, SAME_BEAT, WORD_STAYS } from '../scene/beats';
 import type { StageScene } from '../scene/stage-scene';
@@ -114,9 +115,14 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   // Only a decisive word may hide the terms of the next row.
   const lines = logs.table?.hasTermsAbove && !isDecisive({ kind }) ? 2.4 : 1;
   const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
-  if (index === undefined || hasPointers || (logs.table !== null && logs.table.gap < lines * sizes.line)) return null;
+  if (
+    index === undefined ||
+    hasPointers ||
+    (logs.table !== null && logs.table.gap < lines * sizes.line + dropOfBar(scene))
+  )
+    return null;
   const { x, y } = scene.slotOfIndex(server, index);
-  const line = y + (seat.log.free ?? 1) * (logs.cellHeight / 2 + sizes.line * 0.8);
+  const line = y + (seat.log.free ?? 1) * (logs.cellHeight / 2 + sizes.line * 0.8 + dropOfBar(scene) * 0.8);
   const isOnCut = layout.arrangement === 'rows' && scene.cuts.some(({ a }) => Math.abs(a.y - line) < sizes.line * 0.7);
   return isOnCut ? null : { x: clamp(x, left, right), y: line };
 }

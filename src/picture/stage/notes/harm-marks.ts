@@ -1,4 +1,7 @@
-/** After a wrong turn, harm that leaves no other mark: nobody leads, or somebody waits in vain. */
+/** Trouble that leaves no other mark: there's no leader, a client waits in vain, or the servers disagree. */
+import { mode } from 'd3';
+import type { ServerView } from '../../../engine/trace/frame-types';
+import { faded } from '../../marks/blend-marks';
 import { labelMarks } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark } from '../../marks/mark-types';
@@ -38,4 +41,36 @@ export function stallMarks(scene: StageScene): Mark[] {
       opacity,
     },
   ];
+}
+
+/** Where servers are nothing but copies of a value, a step that ends with different values marks the odd ones out. */
+export function disagreementMarks(scene: StageScene): readonly Mark[] {
+  const { layout, view, progress, texts } = scene;
+  const areCopies = scene.shows('values') && !scene.shows('logs') && !scene.shows('roles') && !scene.shows('messages');
+  if (!areCopies || view.subject === undefined || view.isQuestion || scene.isVeiled || scene.time !== progress.until)
+    return [];
+  const heldBy = ({ values }: ServerView) => [...values].join();
+  const running = scene.servers.filter(({ status, values }) => status === 'up' && values.size > 0);
+  const usual = running[mode(running, (one) => running.findIndex((other) => heldBy(other) === heldBy(one)))];
+  const r = layout.r + 2;
+  const outlines = running
+    .filter((server) => heldBy(server) !== heldBy(usual))
+    .map(({ id }): Mark => {
+      const { x, y } = layout.seats[id - 1];
+      return {
+        type: 'box',
+        key: `harm value ${id}`,
+        layer: LAYER.notes,
+        look: 'broken',
+        x,
+        y,
+        r,
+        width: 2 * r,
+        height: 2 * r,
+        opacity: 1,
+      };
+    });
+  if (outlines.length === 0) return [];
+  const words = { key: 'harm', text: texts.verdicts.disagree, look: 'fault', font: layout.sizes.word } as const;
+  return faded([...outlines, ...labelMarks(scene.note, [{ parts: [words] }], layout.sizes)], progress.settle);
 }

@@ -5,6 +5,7 @@ import type { DecisionView } from '../../../engine/trace/decision-evidence';
 import { faded } from '../../marks/blend-marks';
 import { labelMarks, type Words } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
+import { estimateTextWidth } from '../../primitives/geometry';
 import { outlineMarks } from '../../table/log-marks';
 import { claimMarks } from '../counts/claim-marks';
 import { sidesAmong } from '../layout/sides';
@@ -12,7 +13,7 @@ import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } fr
 import { LINGER } from '../scene/effects';
 import type { StageScene } from '../scene/stage-scene';
 import { misappliedIn } from '../servers/machine-marks';
-import { stallMarks } from './harm-marks';
+import { disagreementMarks, stallMarks } from './harm-marks';
 
 /** A step that names no server shows only decisions that are at most this old: those of its last event. */
 const LAST_EVENT: Microseconds = MILLISECOND;
@@ -64,7 +65,11 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
     const note = lineMarks(scene, { key: 'notice', text: texts.verdicts.veil.note(view.you), look: 'quiet' });
     return [...claimMarks(scene, null), ...note];
   }
-  const said = [...claimMarks(scene, scene.note), ...(hasVerdicts ? verdictMarks(scene) : [])];
+  const said = [
+    ...disagreementMarks(scene),
+    ...claimMarks(scene, scene.note),
+    ...(hasVerdicts ? verdictMarks(scene) : []),
+  ];
   if (said.length > 0) return said;
   if (!view.notice) return networkNote(scene);
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
@@ -134,7 +139,11 @@ function violationMarks(scene: StageScene, { property, servers, index, election 
   ];
 }
 
-function lineMarks({ layout, note }: StageScene, title: Words, reason = ''): Mark[] {
-  const why: Words = { key: `${title.key} reason`, text: reason, look: 'quiet' };
-  return labelMarks(note, [{ parts: [title], rank: 1 }, { parts: [why] }], layout.sizes);
+/** In a step, a line that says what happened is the subject, so it is larger if it has room. */
+function lineMarks({ layout: { sizes }, note, view }: StageScene, title: Words, reason = ''): Mark[] {
+  const fits =
+    note !== null && estimateTextWidth(`${title.text}  ${reason}`, sizes.cause) + sizes.note < note.right - note.left;
+  const font = view.subject !== undefined && title.look !== 'quiet' && fits ? sizes.cause : undefined;
+  const why: Words = { key: `${title.key} reason`, text: reason, look: 'quiet', font };
+  return labelMarks(note, [{ parts: [{ font, ...title }], rank: 1 }, { parts: [why] }], sizes);
 }

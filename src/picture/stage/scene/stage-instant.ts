@@ -111,7 +111,8 @@ export class StageInstant {
   /** The term whose hue a mark has. A lesson that never shows terms has one hue. */
   hueOf(term: number): number {
     if (this.shows('terms')) return term;
-    return this.view.keepsHues ? Math.max(1, term) : 1;
+    if (!this.view.keepsHues) return 1;
+    return this.kit.hasRoles ? term : Math.max(1, term);
   }
 
   /** The decisions, except those that sent a message which the step leaves out. */

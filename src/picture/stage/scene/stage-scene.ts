@@ -1,4 +1,5 @@
 /** An instant with its layout: all that is needed to draw marks. */
+import { range } from 'd3';
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import type { LabelPlace } from '../../marks/label';
@@ -48,6 +49,8 @@ export class StageScene extends StageInstant {
   /** The columns that the longest log fills; see `lengthOf`. */
   readonly longestLog: number;
   readonly columns: LogColumns;
+  /** The last column that is drawn even while it is empty. A story in rows shows all that its scene will fill. */
+  readonly lastSlot: number;
   /**
    * The width reserved for later entries. Until they exist, what is drawn at the end of the rows moves left by this
    * much.
@@ -60,7 +63,6 @@ export class StageScene extends StageInstant {
     const { servers, clients, needs, layout, cuts, viewBox, note } = remember(this.frame, `layout ${this.id}`, () =>
       arrange(this),
     );
-    const { view } = this;
     this.servers = servers;
     this.clients = clients;
     this.layout = layout.roles ? { ...layout, seats: seatsAtRoles(this, layout, layout.roles) } : layout;
@@ -73,14 +75,15 @@ export class StageScene extends StageInstant {
     this.longestLog = Math.max(...servers.map((server) => this.lengthOf(server)));
     this.columns = new LogColumns(this, layout);
     const { width = 0, spare = 0 } = layout.arrangement === 'rows' && needs.entries !== 0 ? (layout.logs ?? {}) : {};
-    const used = Math.max(this.frame.firstIndex, ...servers.map((server) => this.reachOf(server)));
+    const { firstIndex } = this.frame;
+    const reserved = range(firstIndex, firstIndex + (needs.entries ?? 0));
+    this.lastSlot = reserved.findLast((column) => this.columns.left(column + 1) <= width + 1) ?? firstIndex;
+    const used = Math.max(this.lastSlot, ...servers.map((server) => this.reachOf(server)));
     const slack = layout.machines ? 0 : Math.max(0, width - spare - this.columns.left(used + 1));
     // Room for the entries of an animation is made before it begins, so that nothing shifts when they come.
     const end = this.atEnd();
     this.slack = end === this ? slack : Math.min(slack, end.slack);
-    // In a step, the seats of a count are not on their rows, so no cut runs between them.
-    const strips = view.subject === undefined ? null : layout.logs?.table?.strips;
-    this.cuts = strips?.width ? cuts.map((cut) => endingAt(cut, strips.left - this.slack)) : cuts;
+    this.cuts = cuts;
     this.emphasis = emphasisOf(this);
   }
 
@@ -139,12 +142,6 @@ function beatsOf({ trace, view, time, frame, progress }: StageInstant): readonly
   const recent = view.isTelling ? beatsBetween(trace, frame.time - 2 * WORD_STAYS, frame.time, view) : [];
   return recent.filter(({ kind }) => kind === 'committed');
 }
-
-const endingAt = ({ a, b }: QuadraticCurve, x: number): QuadraticCurve => ({
-  a,
-  control: { x: (a.x + x) / 2, y: a.y },
-  b: { x, y: b.y },
-});
 
 const LAYOUTS = { ring: ringLayout, rows: rowsLayout, roles: rolesLayout };
 

@@ -1,0 +1,45 @@
+/** What each server knows about commits: a bar under its log that ends at its commitIndex. */
+import type { ServerView } from '../../engine/trace/frame-types';
+import { clamp } from '../../engine/utils';
+import { knownCommitRanges } from '../logs/log-lookup';
+import { type CommitBarMark, LAYER } from '../marks/mark-types';
+import type { StageScene } from '../stage/scene/stage-scene';
+
+export const showsCommitBars = (scene: StageScene): boolean =>
+  scene.shows('commit') && scene.shows('indexes') && (scene.shows('unaware') || scene.subject.commitIndex === true);
+
+/** From the bottom of a cell to the middle of the bar; 0 without bars. */
+export function dropOfBar(scene: StageScene): number {
+  const { logs, sizes } = scene.layout;
+  const { gap = sizes.line, hasTermsAbove = false } = logs?.table ?? {};
+  return showsCommitBars(scene) ? clamp((gap - (hasTermsAbove ? sizes.note : 0)) * 0.36, 1, sizes.line / 2) : 0;
+}
+
+export function commitBarsOf(scene: StageScene, server: ServerView): CommitBarMark[] {
+  const { id, log, status, stored } = server;
+  const { layout, frame, columns, view, subject } = scene;
+  const isUnknown = scene.isVeiled && id !== view.you;
+  // A crashed server has lost its commitIndex.
+  if (!showsCommitBars(scene) || isUnknown || (status === 'crashed' && stored === null)) return [];
+  if (log.index === 0 && !subject.commitIndex) return [];
+  const drop = dropOfBar(scene);
+  const commits = stored === null ? scene.events('commit', id) : [];
+  const pending = commits.reduce((total, { from, to, at }) => total + (to - from) * (1 - scene.effect(at)), 0);
+  return knownCommitRanges(server, frame.firstIndex).map(({ from, to }) => {
+    const { x, y } = scene.slot(id, from);
+    const end = Math.min(to, log.index) - pending;
+    return {
+      type: 'commitBar',
+      key: `commitIndex ${id} from ${from}`,
+      layer: LAYER.bodies,
+      server: id,
+      from,
+      to,
+      x: x - columns.width(from) / 2,
+      y: y + (layout.logs?.cellHeight ?? 0) / 2 + drop,
+      width: end + 1 > from ? columns.width(from, end) : 0,
+      height: Math.max(4, drop * 1.1),
+      opacity: 1,
+    };
+  });
+}
