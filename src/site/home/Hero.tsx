@@ -1,7 +1,9 @@
 import { type FormEvent, type ReactNode, type RefObject, useCallback, useRef, useState } from 'react';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
-import type { Run } from '../../engine/sim';
+import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
+import { minorityPartition } from '../../engine/trace/minority-partition';
+import { ableLeaderOf } from '../../engine/trace/reach';
 import { useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
@@ -14,8 +16,9 @@ import { Button, Icon, IconButton } from '../../ui';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ClickServerHint } from './ClickServerHint';
-import type { HomeNarrationEvent } from './home-narration';
+import { type HomeNarrationEvent, isPartitioned } from './home-narration';
 import { storeWordAction, withOneKey } from './home-page-run';
+import { useHomeDemo } from './useHomeDemo';
 import { useHomeNarration } from './useHomeNarration';
 
 /** The longest word that fits beside a server. */
@@ -26,11 +29,12 @@ const VIEW: StageView = {
   arrangement: 'ring',
   entries: 3,
   isTelling: true,
+  keepsHues: true,
   without: ['terms', 'values', 'verdicts', 'indexes', 'keys'],
 };
 
 /** The headline, next to a cluster that stores the reader's word. */
-export function Hero({ isLost }: { readonly isLost: boolean }) {
+export function Hero({ isLost, isShared }: { readonly isLost: boolean; readonly isShared: boolean }) {
   const store = useAppStore();
   const texts = useTexts().pages.hero;
   const stays = useRef(false);
@@ -45,7 +49,7 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
         <PageHeading className="hero__title">{texts.title}</PageHeading>
         <p className="hero__about">{isLost ? texts.noLink : texts.about}</p>
       </div>
-      <Cluster stays={stays} onAct={act}>
+      <Cluster stays={stays} isShared={isShared} onAct={act}>
         <WordField onWord={(word, key) => act(storeWordAction(word, key))} />
       </Cluster>
       <WaysOn />
@@ -132,29 +136,35 @@ interface SuggestedAction {
   readonly isSecond?: true;
 }
 
-function nextOf(saying: HomeNarrationEvent, { servers }: Frame): SuggestedAction | null {
+function nextOf(saying: HomeNarrationEvent, frame: Frame): SuggestedAction | null {
+  const { servers } = frame;
   const ids = (isDown: boolean) =>
     servers.filter(({ status }) => (status === 'crashed') === isDown).map(({ id }) => id);
   if (saying.type === 'leads') return { type: 'crash', server: saying.server, isSecond: true };
   const isWhole = saying.up === saying.all;
-  if (saying.type === 'kept' && isWhole) return { type: 'crash', server: saying.leader };
+  if (saying.type === 'kept' && isWhole && !isPartitioned(frame)) return { type: 'crash', server: saying.leader };
   if (saying.up * 2 <= saying.all) return { type: 'restart', server: ids(true)[0] };
   const isOpen = saying.type === 'down' || (['elected', 'kept'].includes(saying.type) && !isWhole);
   // The sentence comes before its event, when the new leader is still a candidate.
   const leads = (id: number) =>
     servers[id - 1].role === 'leader' || (saying.type === 'elected' && saying.server === id);
   const follower = ids(false).find((id) => !leads(id));
-  return isOpen && follower !== undefined ? { type: 'crash', server: follower } : null;
+  if (isOpen && follower !== undefined) return { type: 'crash', server: follower };
+  const leader = saying.type === 'elected' ? saying.server : ableLeaderOf(frame)?.id;
+  if (leader !== undefined) return { type: 'crash', server: leader, isSecond: true };
+  const [crashed] = ids(true);
+  return crashed === undefined ? null : { type: 'restart', server: crashed, isSecond: true };
 }
 
 interface ClusterProps {
   readonly stays: RefObject<boolean>;
-  readonly onAct: (action: Pick<SuggestedAction, 'type' | 'server'>) => void;
+  readonly isShared: boolean;
+  readonly onAct: (action: Action) => void;
   /** Beside the button that crashes. */
   readonly children: ReactNode;
 }
 
-function Cluster({ stays, onAct, children }: ClusterProps) {
+function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
   const store = useAppStore();
   const { narration, words } = useHomeNarration(stays);
   const texts = useTexts();
@@ -164,17 +174,21 @@ function Cluster({ stays, onAct, children }: ClusterProps) {
     useCallback((frame: Frame) => frame.servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), []),
     isSameList,
   );
+  const demo = useHomeDemo(narration, isShared);
+  const isSplit = useFrameSelector(isPartitioned);
+  const network = isSplit ? hero.heal : hero.partition;
   const saying = narration?.event;
   const next = saying === undefined ? null : nextOf(saying, store.frame());
   // Each event type has its own text function; their types match by name.
   const sentence =
     saying === undefined ? '' : (hero.say[saying.type] as (saying: HomeNarrationEvent) => string)(saying);
-  const overlay: LiveStageProps['overlay'] = (layout) =>
-    next === null || next.isSecond ? null : (
+  const overlay: LiveStageProps['overlay'] = (layout, _, marks) =>
+    next === null || next.isSecond || (demo.isRunning && down.length > 0) ? null : (
       <ClickServerHint
         layout={layout}
         server={next.server}
         label={next.type === 'crash' ? hero.crashMe : hero.restartMe}
+        term={marks.find(({ key }) => key === `server ${next.server}`)?.term ?? 0}
         isLeader={saying?.type === 'kept' && next.server === saying.leader}
       />
     );
@@ -182,11 +196,19 @@ function Cluster({ stays, onAct, children }: ClusterProps) {
     if (target?.type === 'server') onAct({ type: down.includes(target.id) ? 'restart' : 'crash', server: target.id });
   };
   return (
-    <section id="stage" className="hero__live" aria-label={hero.stage} tabIndex={-1}>
+    <section
+      id="stage"
+      className="hero__live"
+      aria-label={hero.stage}
+      tabIndex={-1}
+      onClickCapture={demo.stop}
+      onFocusCapture={demo.stop}
+    >
       <div className="hero__stage">
         <LiveStage view={VIEW} selection={null} onSelect={select} overlay={overlay} />
       </div>
-      <p className="hero__say" aria-live="polite">
+      {/* The demo never ends, so it would keep interrupting a screen reader. */}
+      <p className="hero__say" aria-live={demo.isRunning ? 'off' : 'polite'}>
         {sentence}
       </p>
       <div className="hero__next">
@@ -198,8 +220,16 @@ function Cluster({ stays, onAct, children }: ClusterProps) {
             </Button>
           )}
         </div>
+        <Button
+          className="hero__network"
+          aria-label={network.label}
+          onClick={() => onAct(isSplit ? { type: 'heal' } : minorityPartition(store.frame()))}
+        >
+          <span className="hero__long">{network.label}</span>
+          <span className="hero__short">{network.short}</span>
+        </Button>
         <div className="hero__more">
-          <ShareButton />
+          {demo.isRunning ? null : <ShareButton />}
           <IconButton
             tip="end"
             variant={playing ? 'plain' : 'outline'}
@@ -232,7 +262,7 @@ function ShareButton() {
   const { pages, app } = useTexts();
   const run = useAppState((state) => state.session.run);
   const [sent, setSent] = useState<object | null>(null);
-  if (!run.actions.some(({ action }) => action.type === 'crash')) return null;
+  if (!run.actions.some(({ action }) => action.type === 'crash' || action.type === 'partition')) return null;
   const send = async () => {
     const link = `#home&${(await store.link()).slice(1).replace(/&t=.*/, '')}`;
     try {

@@ -23,7 +23,7 @@ export function HomePage({ sent }: { readonly sent: string | null }) {
   return (
     <PageShell look="home" page="home" content="stage">
       <main>
-        <Hero isLost={isLost} />
+        <Hero isLost={isLost} isShared={sent !== null && !isLost} />
         <HomeCards />
       </main>
       <ScreenReaderText announces={false} />

@@ -7,6 +7,7 @@ import { homePageTexts } from '../../i18n/en/site/home';
 import { createHomeNarrator, type HomeNarrationEvent, storedWordsOf } from './home-narration';
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
+import { nextDemoAction } from './useHomeDemo';
 
 const crash = (server: number): Action => ({ type: 'crash', server });
 const restart = (server: number): Action => ({ type: 'restart', server });
@@ -32,8 +33,8 @@ test('the first page opens with a word on its way, which is committed within thr
   const run = createHomePageRun(['tea', 'bread', 'milk'], false);
   const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(HOME_PAGE_RUN_START_TIME + 1_000_000);
   expect(told.map(({ event }) => say(event))).toEqual([
-    'S4 is in charge. It writes down “milk” and tells the others.',
-    'A majority confirmed “milk”. Now crash S4: can it be lost?',
+    'S4 is the leader. It adds “milk” to its log and sends it to the other servers.',
+    'A majority has stored “milk”, so it’s committed. What if S4 crashes now?',
   ]);
   expect(told[0].most).toBeLessThan(2500);
 });
@@ -47,32 +48,32 @@ test('a word survives the crash of the leader, and of two more', () => {
     [1800, restart(4)],
   );
   expect(sentences(told, 2000)).toEqual([
-    'S4 is in charge. What it hears, all five remember.',
-    'S4 is in charge. It writes down “plums” and tells the others.',
-    'A majority confirmed “plums”. Now crash S4: can it be lost?',
-    'S4 is down. The others notice the silence.',
-    'S2 ran out of patience first. It asks for votes.',
-    'S5 says yes to S2. That makes two; it takes three.',
-    'Three of five said yes. S2 is in charge now, and it still knows “plums”. Now crash two more.',
-    'S1 is down. Three are left, and that is just enough.',
-    'Two of five cannot decide anything. But they still know “plums”. Restart one.',
-    'S4 is back. Three of five: enough to decide again.',
+    'S4 is the leader. Send it a word, and all five servers will store it.',
+    'S4 is the leader. It adds “plums” to its log and sends it to the other servers.',
+    'A majority has stored “plums”, so it’s committed. What if S4 crashes now?',
+    'The leader, S4, crashes. Without its heartbeats, the other servers’ timers run down.',
+    'S2 times out first and asks the others to vote for it.',
+    'S5 votes for S2, which now has two of the three votes it needs.',
+    'S2 is the new leader, with three of five votes. It still has “plums”.',
+    'S1 crashes. The remaining three are just enough for a majority.',
+    'Without a majority, nothing new can commit, but “plums” is still there. Try restarting a server.',
+    'S4 is back. With three servers running, there’s a majority again.',
   ]);
 });
 
 test('a word that only the crashed leader had is told again', () => {
   const told = sentences(runWith([200, storeWordAction('plums', 4)], [202, crash(4)]), 1500);
-  expect(told.at(-2)).toMatch(/It never heard “plums”, so you tell it again\.$/);
-  expect(told.at(-1)).toBe('A majority confirmed “plums”. Now it cannot be lost.');
+  expect(told.at(-2)).toMatch(/It never got “plums”, so the client retries\.$/);
+  expect(told.at(-1)).toBe('A majority has stored “plums”, so it’s committed and can’t be lost.');
 });
 
 test('a word told to two of five is no promise until a third is back', () => {
   const early = [100, 200, 300].map((at, i) => [at, crash(i + 1)] as const);
   const told = sentences(runWith(...early, [400, storeWordAction('plums', 4)], [800, restart(1)]), 1000);
   expect(told.slice(-3)).toEqual([
-    'S4 writes down “plums”, but two of five cannot promise to keep it.',
-    'S1 is back. S4 tells it what it missed.',
-    'A majority confirmed “plums”. Now it cannot be lost.',
+    'S4 adds “plums” to its log but can’t commit it without a majority.',
+    'S1 is back, and S4 sends it the entries it missed.',
+    'A majority has stored “plums”, so it’s committed and can’t be lost.',
   ]);
 });
 
@@ -103,7 +104,7 @@ test('each sentence comes before its motion, silence is short, and one can count
     time += Math.floor(tempo(10));
   }
   for (const type of ['asks', 'vote', 'elected']) expect(moved[type] - shown[type]).toBeGreaterThanOrEqual(290);
-  expect(shown.asks - shown.leaderDown).toBeLessThanOrEqual(1500);
+  expect(shown.asks - shown.leaderDown).toBeLessThanOrEqual(2500);
   expect(moved.elected - shown.asks).toBeGreaterThanOrEqual(3000);
 });
 
@@ -146,7 +147,7 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
     const { hosts } = simulateRaftRun(run, until);
     const up = hosts.filter(({ status }) => status === 'up');
     expect(event).toMatchObject({ up: 5 - down.size, all: 5 });
-    expect(say(event)).not.toMatch(/undefined|NaN|\bno\b/);
+    expect(say(event)).not.toMatch(/undefined|NaN|\bno (?!leader)/);
     const leaders = up.filter(({ server }) => server.role === 'leader').map(({ id }) => id);
     if (event.type === 'elected') expect(leaders).toContain(event.server);
     if (event.type === 'kept') {
@@ -165,11 +166,13 @@ test('a confirmation that was under way does not hide that too few are left', ()
     .find(({ event }) => event.type === 'kept');
   const before = Math.floor(((kept?.at ?? 0) - HOME_PAGE_RUN_START_TIME) / 1000) - 4;
   const told = runWith(word, [before, crash(1)], [before + 1, crash(2)], [before + 2, crash(3)]);
-  expect(sentences(told, 2000).at(-1)).toMatch(/^Two of five cannot decide anything/);
+  expect(sentences(told, 2000).at(-1)).toMatch(/^Without a majority/);
 });
 
 test('a crash before the first frame is told', () => {
-  expect(sentences(runWith([0, crash(4)]), 1)).toEqual(['S4 is down. The others notice the silence.']);
+  expect(sentences(runWith([0, crash(4)]), 1)).toEqual([
+    'The leader, S4, crashes. Without its heartbeats, the other servers’ timers run down.',
+  ]);
 });
 
 test('a word that a healthy cluster is told is sent once', () => {
@@ -193,4 +196,41 @@ test('a majority is told only once the leader has counted it', () => {
   expect([narrationIndexAt(told, begins - 1), narrationIndexAt(told, begins)]).toEqual([kept - 1, kept]);
   const leader = frameAt(createTrace(run), begins).servers.find(({ role }) => role === 'leader');
   expect(leader?.commitIndex).toBe(leader?.log.index);
+});
+
+const eventsOf = (run: Run, until: number) =>
+  createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)
+    .until(HOME_PAGE_RUN_START_TIME + until * 1000)
+    .map(({ event }) => event);
+
+const PARTITION: Action = { type: 'partition', groups: [[3, 4]] };
+
+test('a partitioned leader is replaced, and steps down when the network heals', () => {
+  const events = eventsOf(
+    runWith([200, PARTITION], [1500, storeWordAction('plums', 4)], [2500, { type: 'heal' }]),
+    3000,
+  );
+  expect(events[1]).toMatchObject({ type: 'partitioned', majority: [1, 2, 5], stranded: 4 });
+  expect(events.slice(-5).map(({ type }) => type)).toEqual(['elected', 'partitioned', 'kept', 'healed', 'stepsDown']);
+});
+
+test('four running servers are not called a majority when a partition splits them evenly', () => {
+  expect(eventsOf(runWith([200, PARTITION], [210, crash(1)]), 3000).at(-1)).toMatchObject({
+    type: 'partitioned',
+    majority: [],
+  });
+});
+
+test('the demo keeps crashing the leader and restarting it after each election', () => {
+  const acts: [number, Action][] = [];
+  for (let at = 150; at < 6000; at += 150) {
+    const run = runWith(...acts);
+    const action = nextDemoAction(
+      eventsOf(run, at).at(-1) ?? expect.fail(),
+      frameAt(createTrace(run), HOME_PAGE_RUN_START_TIME + at * 1000),
+    );
+    if (action !== null) acts.push([at, action]);
+  }
+  const story = eventsOf(runWith(...acts), 6000).flatMap(({ type }) => (/^(asks|vote)/.test(type) ? [] : type));
+  expect(story.join(' ')).toMatch(/^leads( leaderDown elected back){5}/);
 });

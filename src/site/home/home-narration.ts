@@ -1,4 +1,5 @@
 /** Narrates the home page's run: which events a newcomer should notice, when, and the data for each sentence. */
+import { greatest } from 'd3';
 import { EMPTY_LOG, entriesBetween, entryAt, type Log, type ServerId } from '../../engine/cluster-model';
 import {
   type Action,
@@ -32,6 +33,18 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
       readonly leader: ServerId | null;
       readonly isBehind: boolean;
     }
+  /**
+   * Whatever the reader does during a partition. `majority`: the running servers on the side that has one, if any.
+   * `stranded`: a leader on another side. `word`: the one that was just sent.
+   */
+  | {
+      readonly type: 'partitioned';
+      readonly majority: readonly ServerId[];
+      readonly stranded: ServerId | null;
+      readonly word: string | null;
+    }
+  | { readonly type: 'healed' }
+  | { readonly type: 'stepsDown'; readonly server: ServerId }
   /** A server asks for votes. `again`: the last election had no winner. */
   | { readonly type: 'asks'; readonly server: ServerId; readonly again: boolean }
   /** A second server asks in the same term. */
@@ -91,8 +104,8 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     if (last !== undefined && isWrittenDown(last.event, transition)) last.seenAt ??= transition.at;
     const saying = sayingOf(transition, after, memory);
     if (saying === null || transition.at < from) return;
-    // While there is no majority, that remains the narration, whatever is in flight or retried.
-    if (transition.action === null && !hasMajority(after)) return;
+    // Nothing that happens in a minority changes the outcome, so the narration ignores it.
+    if (transition.action === null && !majorityIn(after).some((id) => id === transition.server)) return;
     // Of two events at almost the same instant, the later one is the outcome.
     if (told.length > 0 && transition.at - told[told.length - 1].at < SIMULTANEITY_WINDOW) told.pop();
     // A sentence begins just before its instant. One that tells a count must wait until the picture shows it.
@@ -123,10 +136,13 @@ const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedNarrationE
   leads: { least: 1500, most: 2500 },
   told: { least: 1600, most: 1800 },
   kept: { least: 1500, most: 3000 },
-  leaderDown: { least: 1200, most: 1500 },
+  leaderDown: { least: 2200, most: 2500 },
   down: { least: 1500, most: 2500 },
   tooFew: { least: 2500, most: 4000 },
   back: { least: 1500, most: 2500 },
+  partitioned: { least: 3500, most: 4000 },
+  healed: { least: 2000, most: 2500 },
+  stepsDown: { least: 2500, most: 3500 },
   asks: { least: 1700, most: 2000 },
   asksToo: { least: 1500, most: 1800 },
   vote: { least: 1200, most: 1500 },
@@ -156,14 +172,29 @@ function strengthOf({ hosts }: SimulatedCluster): { readonly up: number; readonl
   return { up: hosts.filter(({ status }) => status === 'up').length, all: hosts.length };
 }
 
-const hasMajority = (cluster: SimulatedCluster): boolean => {
-  const { up, all } = strengthOf(cluster);
-  return up * 2 > all;
-};
+/** The running servers that can reach a majority. */
+function majorityIn({ hosts, network: { groups } }: SimulatedCluster): ServerId[] {
+  const running = hosts.filter(({ status }) => status === 'up').map(({ id }) => id);
+  return running.filter(
+    (id) => running.filter((other) => groups[other - 1] === groups[id - 1]).length * 2 > hosts.length,
+  );
+}
+
+export const isPartitioned = ({ network }: { readonly network: { readonly groups: readonly number[] } }): boolean =>
+  new Set(network.groups).size > 1;
+
+function duringPartition(action: Action, cluster: SimulatedCluster): Plain {
+  const majority = majorityIn(cluster);
+  const stranded = cluster.hosts.find((host) => isLeading(host) && !majority.includes(host.id))?.id ?? null;
+  return { type: 'partitioned', majority, stranded, word: wordWrittenByAction(action) };
+}
 
 function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Memory): Plain | null {
   const { action, server: id, before, after } = transition;
-  if (action !== null) return afterAction(action, transition, cluster, memory);
+  if (action !== null) {
+    const usual = afterAction(action, transition, cluster, memory);
+    return isPartitioned(cluster) ? duringPartition(action, cluster) : usual;
+  }
   if (id === null || before === null || after === null) return null;
   const { server } = cluster.hosts[id - 1];
   if (becameLeader(transition)) {
@@ -171,13 +202,16 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
     const knows = putsIn(after.log).some(({ text }) => text === memory.word);
     return { type: 'elected', server: id, votes: server.votesGranted.length, word: memory.word, knows };
   }
-  if (startedElection(transition)) return asked(id, after.currentTerm, memory);
+  if (before.role === 'leader' && after.role === 'follower') return { type: 'stepsDown', server: id };
+  if (startedElection(transition) && majorityIn(cluster).includes(id)) return asked(id, after.currentTerm, memory);
   const known = memory.kept[memory.kept.length - 1].log;
   if (after.role === 'leader' && after.commitIndex > known.index) {
     const log = entryAt(after.log, after.commitIndex) ?? after.log;
     memory.kept.push({ at: transition.at, log });
     const word = putsIn(log).findLast(({ index }) => index > known.index)?.text;
-    return word === undefined ? null : { type: 'kept', word, leader: id, isFirst: !memory.crashed };
+    return word === undefined
+      ? null
+      : { type: 'kept', word, leader: id, isFirst: !memory.crashed && !isPartitioned(cluster) };
   }
   const packet = transition.flight?.packet;
   const isVote = packet?.type === 'RequestVoteResponse' && packet.voteGranted && after.role === 'candidate';
@@ -199,7 +233,8 @@ const isWrittenDown = (saying: HomeNarrationEvent, { server, before, after }: Tr
   putsIn(after?.log ?? EMPTY_LOG).at(-1)?.text === saying.word;
 
 function afterAction(action: Action, { before }: Transition, cluster: SimulatedCluster, memory: Memory): Plain | null {
-  const leader = cluster.hosts.find(isLeading)?.id ?? null;
+  const leader = greatest(cluster.hosts.filter(isLeading), ({ server }) => server.currentTerm)?.id ?? null;
+  if (action.type === 'heal') return { type: 'healed' };
   const word = wordWrittenByAction(action);
   if (word !== null) {
     memory.word = word;
@@ -209,7 +244,7 @@ function afterAction(action: Action, { before }: Transition, cluster: SimulatedC
     const { server } = action;
     memory.crashed = true;
     memory.asked = null;
-    if (!hasMajority(cluster)) {
+    if (majorityIn(cluster).length === 0) {
       const knows = (host: ServerHost) => putsIn(host.server.log).some(({ text }) => text === memory.word);
       const isKnown = cluster.hosts.every((host) => host.status !== 'up' || knows(host));
       return { type: 'tooFew', server, word: isKnown ? memory.word : null };

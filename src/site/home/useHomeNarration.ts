@@ -5,7 +5,7 @@ import { recentHistory } from '../../picture/stage/scene/recent-history';
 import { type AppStore, useAppState, useAppStore } from '../../store';
 import { loadedLinkCodec } from '../../store/loading/preload-for-address';
 import { createHomeNarrator, type HomeWordLogEntry, type NarratedHomeEvent, storedWordsOf } from './home-narration';
-import { createHomePageRun, HOME_PAGE_RUN_START_TIME, wordWrittenByAction } from './home-page-run';
+import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction, wordWrittenByAction } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 
 /** The playback speed (virtual per real time) while nothing is narrated. */
@@ -33,13 +33,16 @@ export function openHomePageRun(store: AppStore, words: readonly string[], sent:
   return isRead;
 }
 
-/** Gives an untouched cluster the words of another language. */
+/** Gives a cluster the words of another language, unless the visitor has added any. */
 export function translateHomePageRun(store: AppStore, words: readonly string[]): void {
   const { run } = store.getState().session;
-  const known = run.actions.map(({ action }) => wordWrittenByAction(action));
+  const known = run.actions.flatMap(({ action }) => wordWrittenByAction(action) ?? []);
   if (opened.get(store) !== null || known.length !== words.length || known.join() === words.join()) return;
   const { playing } = store.getState().playback;
-  store.openRun(createHomePageRun(words, store.isMotionReduced()), store.time());
+  const actions = run.actions.map((one, i) =>
+    i < words.length ? { ...one, action: storeWordAction(words[i], i + 1) } : one,
+  );
+  store.openRun({ ...run, actions }, store.time());
   if (playing) store.play();
 }
 

@@ -1,7 +1,7 @@
-/** The first page: a cluster that remembers the reader's word. */
+/** The home page: a cluster that stores the reader's word. */
 import { commonPhrases } from '../core/common-phrases';
 
-const { server, number, capital, share } = commonPhrases;
+const { server, servers, number, share } = commonPhrases;
 
 const said = (word: string): string => `“${word}”`;
 
@@ -15,29 +15,30 @@ interface Strength {
 
 const isEnough = ({ up, all }: Strength): boolean => up >= enough(all);
 
-/** "Three are left: just enough." */
 const rest = ({ up, all }: Strength): string =>
   up === enough(all)
-    ? `${capital(number(up))} are left, and that is just enough.`
-    : `${capital(number(up))} are left; ${number(enough(all))} are enough.`;
+    ? `The remaining ${number(up)} are just enough for a majority.`
+    : `The remaining ${number(up)} are still a majority.`;
 
 export const homePageTexts = {
   title: 'Watch five servers agree.',
-  about: 'Raft keeps the same data on several servers, even when some crash.',
+  about: 'Raft keeps the same data on several servers, even when some of them crash.',
   /** What the servers have stored when the reader arrives, and words to add. */
   words: ['tea', 'bread', 'milk'],
   suggestions: ['plums', 'figs', 'salt', 'rice'],
-  word: 'A word',
-  tell: 'Tell them',
-  sandbox: 'Open in free play',
+  word: 'Word to store',
+  tell: 'Send',
+  sandbox: 'Open in the sandbox',
   stage: 'A live cluster',
   play: 'Play',
   pause: 'Pause',
-  send: 'Send this run to a friend',
-  sent: 'Link copied. Your friend sees what you did.',
-  noLink: 'This link is damaged, so here is a new cluster.',
+  send: 'Copy a link to this run',
+  sent: 'Link copied. Anyone who opens it will see what you did.',
+  noLink: 'That link is broken, so here’s a new cluster instead.',
   crash: (id: number): string => `Crash ${server(id)}`,
   restart: (id: number): string => `Restart ${server(id)}`,
+  partition: { label: 'Partition the network', short: 'Partition' },
+  heal: { label: 'Heal the network', short: 'Heal' },
   /** On the server that the reader is invited to crash or restart. */
   crashMe: 'Crash me',
   restartMe: 'Restart me',
@@ -47,33 +48,29 @@ export const homePageTexts = {
   /** What happened, each event in a sentence or two. */
   say: {
     leads: ({ server: id, all }: Strength & { server: number }): string =>
-      `${server(id)} is in charge. What it hears, all ${number(all)} remember.`,
+      `${server(id)} is the leader. Send it a word, and all ${number(all)} servers will store it.`,
     told: ({ word, leader, ...strength }: Strength & { word: string; leader: number | null }): string => {
-      const few = share(strength.up, strength.all);
       if (strength.up === 0)
-        return `Nobody is left to hear ${said(word)}. It waits until ${number(enough(strength.all))} are back.`;
+        return `Every server is down, so ${said(word)} has to wait until ${number(enough(strength.all))} are back.`;
       if (!isEnough(strength)) {
         return leader === null
-          ? `Nobody can take ${said(word)} now: ${few} ${strength.up === 1 ? 'is' : 'are'} too few. It waits.`
-          : `${server(leader)} writes down ${said(word)}, but ${few} cannot promise to keep it.`;
+          ? `There aren’t enough servers to elect a leader, so ${said(word)} has to wait.`
+          : `${server(leader)} adds ${said(word)} to its log but can’t commit it without a majority.`;
       }
-      if (leader === null) return `Nobody is in charge right now, so ${said(word)} has to wait.`;
-      return `${server(leader)} is in charge. It writes down ${said(word)} and tells the others.`;
+      if (leader === null) return `There’s no leader right now, so ${said(word)} has to wait.`;
+      return `${server(leader)} is the leader. It adds ${said(word)} to its log and sends it to the other servers.`;
     },
     kept: ({ word, leader, isFirst }: Strength & { word: string; leader: number; isFirst: boolean }): string =>
-      `A majority confirmed ${said(word)}. ` +
-      (isFirst ? `Now crash ${server(leader)}: can it be lost?` : 'Now it cannot be lost.'),
+      `A majority has stored ${said(word)}, so it’s committed` +
+      (isFirst ? `. What if ${server(leader)} crashes now?` : ' and can’t be lost.'),
     leaderDown: ({ server: id }: Strength & { server: number }): string =>
-      `${server(id)} is down. The others notice the silence.`,
+      `The leader, ${server(id)}, crashes. Without its heartbeats, the other servers’ timers run down.`,
     down: ({ server: id, ...strength }: Strength & { server: number }): string =>
-      `${server(id)} is down. ${rest(strength)}`,
+      `${server(id)} crashes. ${rest(strength)}`,
     tooFew: ({ up, all, word }: Strength & { word: string | null }): string =>
       up === 0
-        ? `All ${number(all)} are down. What they knew is still on their disks.`
-        : `${capital(share(up, all))} cannot decide anything. ` +
-          (word === null
-            ? 'Restart one.'
-            : `But ${up === 1 ? 'it still knows' : 'they still know'} ${said(word)}. Restart one.`),
+        ? `All ${number(all)} servers are down, but their logs are safe on disk.`
+        : `Without a majority, nothing new can commit${word === null ? '' : `, but ${said(word)} is still there`}. Try restarting a server.`,
     back: ({
       server: id,
       leader,
@@ -81,37 +78,52 @@ export const homePageTexts = {
       ...strength
     }: Strength & { server: number; leader: number | null; isBehind: boolean }): string => {
       const { up, all } = strength;
-      if (!isEnough(strength))
-        return `${server(id)} is back. ${capital(share(up, all))} ${up === 1 ? 'is' : 'are'} still too few.`;
-      const again = up === enough(all) ? `${capital(share(up, all))}: enough to decide again.` : '';
-      if (leader === null) return `${server(id)} is back. ${again || 'It remembers what it stored.'}`;
-      if (isBehind) return `${server(id)} is back. ${server(leader)} tells it what it missed.`;
-      return `${server(id)} is back. ${again || 'It remembers everything.'}`;
+      if (!isEnough(strength)) return `${server(id)} is back, but ${share(up, all)} servers still isn’t a majority.`;
+      const again = up === enough(all) ? `With ${number(up)} servers running, there’s a majority again.` : '';
+      if (leader === null) return `${server(id)} is back. ${again || 'Its log was safe on disk.'}`;
+      if (isBehind) return `${server(id)} is back, and ${server(leader)} sends it the entries it missed.`;
+      return `${server(id)} is back. ${again || 'It rejoins as a follower, with its log intact.'}`;
     },
     asks: ({ server: id, again, all }: Strength & { server: number; again: boolean }): string =>
       again
-        ? `Nobody got ${number(enough(all))} votes. ${server(id)} asks again.`
-        : `${server(id)} ran out of patience first. It asks for votes.`,
+        ? `Nobody got ${number(enough(all))} votes, so ${server(id)} starts another election.`
+        : `${server(id)} times out first and asks the others to vote for it.`,
     asksToo: ({ server: id, all }: Strength & { server: number }): string =>
-      `${server(id)} asks too. Only one can get ${number(enough(all))}.`,
+      `${server(id)} is a candidate too, but only one of them can get ${number(enough(all))} votes.`,
     vote: ({ voter, server: id, votes, all }: Strength & { voter: number; server: number; votes: number }): string =>
-      `${server(voter)} says yes to ${server(id)}. That makes ${number(votes)}; it takes ${number(enough(all))}.`,
+      `${server(voter)} votes for ${server(id)}, which now has ${number(votes)} of the ${number(enough(all))} votes it needs.`,
     elected: ({
       server: id,
       votes,
       word,
       knows,
-      ...strength
+      all,
     }: Strength & { server: number; votes: number; word: string | null; knows: boolean }): string => {
-      const { up, all } = strength;
-      const won = `${capital(share(votes, all))} said yes. ${server(id)} is in charge now`;
-      if (!isEnough(strength)) return `${won}, but ${share(up, all)} cannot decide anything. Restart one.`;
-      if (word !== null && !knows) return `${won}. It never heard ${said(word)}, so you tell it again.`;
-      const more = up - enough(all) + 1;
-      return (
-        `${won}${word === null ? '' : `, and it still knows ${said(word)}`}.` +
-        (up < all ? ` Now crash ${more === 1 ? 'one' : number(more)} more.` : '')
-      );
+      const won = `${server(id)} is the new leader, with ${share(votes, all)} votes.`;
+      if (word === null) return won;
+      return `${won} ${knows ? `It still has ${said(word)}.` : `It never got ${said(word)}, so the client retries.`}`;
     },
+    partitioned: ({
+      majority,
+      stranded,
+      word,
+    }: {
+      majority: readonly number[];
+      stranded: number | null;
+      word: string | null;
+    }): string => {
+      if (majority.length === 0) return 'Neither side has a majority, so nothing can commit. Try healing the network.';
+      if (word !== null)
+        return `Only the side with a majority can commit ${said(word)}. The client retries until it gets there.`;
+      return stranded === null
+        ? `${servers(majority)} can reach each other, so their side has a majority.`
+        : `${server(stranded)} is cut off from the majority. It still thinks it’s the leader, but it can’t commit new writes.`;
+    },
+    healed: (strength: Strength): string =>
+      isEnough(strength)
+        ? 'The network heals, and the servers can reach each other again.'
+        : 'The network heals, but too many servers are down. Try restarting one.',
+    stepsDown: ({ server: id }: { server: number }): string =>
+      `${server(id)} finds out there’s been a newer election, so it steps down and becomes a follower.`,
   },
 };

@@ -1,7 +1,7 @@
 import type { homePageTexts as en } from '../../en/site/home';
 import { commonPhrases } from '../core/common-phrases';
 
-const { server, number } = commonPhrases;
+const { server, servers, number } = commonPhrases;
 
 /** Never broken between two lines. */
 const whole = (words: string): string => [...words].join('\u2060');
@@ -23,17 +23,19 @@ export const homePageTexts: typeof en = {
   about: 'Raft 让多个节点保存同样的数据，坏掉几个也不丢。',
   words: ['茶', '面包', '牛奶'],
   suggestions: ['李子', '鸡蛋', '盐', '大米'],
-  word: '一个词',
-  tell: '告诉它们',
+  word: '要保存的词',
+  tell: '发送',
   sandbox: '打开沙盒',
   stage: '实时集群',
   play: '播放',
   pause: '暂停',
-  send: '把这一幕发给朋友',
+  send: '复制这次运行的链接',
   sent: '链接已复制，朋友会看到你做的一切。',
   noLink: '链接已损坏，这里是一个新的集群。',
   crash: (id) => `让 ${server(id)} 宕机`,
   restart: (id) => `重启 ${server(id)}`,
+  partition: { label: '制造网络分区', short: '网络分区' },
+  heal: { label: '恢复网络', short: '恢复网络' },
   crashMe: '让我宕机',
   restartMe: '重启我',
   stored: (words) => (words.length === 0 ? '什么也没有保存' : `保存着${words.join('、')}`),
@@ -52,8 +54,8 @@ export const homePageTexts: typeof en = {
       return `${server(leader)} 是领导者。它记下${said(word)}，再告诉其他节点。`;
     },
     kept: ({ word, leader, isFirst }) =>
-      `过半节点已确认记下${said(word)}。${isFirst ? `现在让 ${server(leader)} 宕机，它会丢吗？` : '它不会再丢了。'}`,
-    leaderDown: ({ server: id }) => `${server(id)} 宕机了。其他节点察觉到它没了声音。`,
+      `过半节点存下了${said(word)}，它已提交。${isFirst ? `如果 ${server(leader)} 现在宕机呢？` : '它不会再丢了。'}`,
+    leaderDown: ({ server: id }) => `领导者 ${server(id)} 宕机了。收不到心跳，其他节点的定时器就会走完。`,
     down: ({ server: id, ...strength }) => `${server(id)} 宕机了。${rest(strength)}`,
     tooFew: ({ up, all, word }) =>
       up === 0
@@ -71,20 +73,24 @@ export const homePageTexts: typeof en = {
     asks: ({ server: id, again, all }) =>
       again
         ? `谁也没有得到${number(enough(all))}票，${server(id)} 再次拉票。`
-        : `${server(id)} 最先等不及，开始向大家拉票。`,
+        : `${server(id)} 最先超时，开始向大家拉票。`,
     asksToo: ({ server: id, all }) => `${server(id)} 也来拉票。只有一个能得到${number(enough(all))}票。`,
     vote: ({ voter, server: id, votes, all }) =>
       `${server(voter)} 投给 ${server(id)}：已有${number(votes)}票，需要${number(enough(all))}票。`,
-    elected: ({ server: id, votes, word, knows, ...strength }) => {
-      const { up, all } = strength;
+    elected: ({ server: id, votes, word, knows, all }) => {
       const won = `${number(all)}票中得了${number(votes)}票，${server(id)} 当选新的领导者`;
-      if (!isEnough(strength)) return `${won}，但只剩${number(up)}个节点，什么也决定不了。重启一个吧。`;
-      if (word !== null && !knows) return `${won}。它没听说过${said(word)}，你又告诉了它一遍。`;
-      const more = up - enough(all) + 1;
-      return (
-        `${won}${word === null ? '' : `，而且还记得${said(word)}`}。` +
-        (up < all ? `现在再让${number(more)}个宕机。` : '')
-      );
+      if (word === null) return `${won}。`;
+      return knows ? `${won}，${said(word)}也还在。` : `${won}。它没收到过${said(word)}，所以客户端会重试。`;
     },
+    partitioned: ({ majority, stranded, word }) => {
+      if (majority.length === 0) return '两边都不够多数，什么也提交不了。试试恢复网络吧。';
+      if (word !== null) return `只有占多数的一边才能提交${said(word)}，客户端会一直重试，直到找对节点。`;
+      return stranded === null
+        ? `${servers(majority)} 还能互相通信，它们这一边占多数。`
+        : `${server(stranded)} 联系不上多数节点了。它还以为自己是领导者，却提交不了新的写入。`;
+    },
+    healed: (strength) =>
+      isEnough(strength) ? '网络恢复了，节点之间又能通信了。' : '网络恢复了，但宕机的节点太多。重启一个吧。',
+    stepsDown: ({ server: id }) => `${server(id)} 得知已经有过新的选举，于是退位，成为跟随者。`,
   },
 };
