@@ -81,6 +81,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     brokenEntry: (ids, index) => `${entry} ${index}: ${names(ids)}`,
     clock: (milliseconds) => `${milliseconds} ms`,
     entries: (from, to) => `${entry} ${range(from, to)}`,
+    index: (index) => `${entry} ${index}`,
     you: '☞',
     notices: { newExample: '* * *', byTheRules: '↻' },
     veil: { note: () => '', unknown: '?', restUnknown: '?' },

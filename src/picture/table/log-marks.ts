@@ -194,12 +194,18 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
   const span = columns.width(frame.firstIndex, base);
   const { note: font } = layout.sizes;
   const values = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
-  const titles = [texts.verdicts.snapshot(last), texts.labels.snapshot, `≤ ${base}`];
-  const title = table?.hasTermsAbove ? firstThatFits(titles, span, font) : '';
+  const titles = [texts.labels.snapshot, `≤ ${base}`];
+  const title = table?.hasTermsAbove
+    ? firstThatFits(
+        [texts.verdicts.snapshot(last), `${titles.join(' ')}, ${texts.chip(last.term)}`, ...titles],
+        span,
+        font,
+      )
+    : '';
   const isLarge =
     scene.view.subject !== undefined && (table?.gap ?? 0) >= 3 * layout.sizes.line && span > 2 * box.width;
   const inside =
-    title === '' ? [texts.verdicts.withReason(titles[1], values), ...titles.slice(1)].slice(values ? 0 : 1) : [values];
+    title === '' ? [texts.verdicts.withReason(titles[0], values), ...titles].slice(values ? 0 : 1) : [values];
   const label =
     firstThatFits(inside, box.width - 6, font) || (box.width > 4 * font ? fitText(inside[0], box.width - 6, font) : '');
   const key = `snapshot ${id} ${base}`;
@@ -328,7 +334,7 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
   return [...new Set(candidates)].flatMap((index): Mark | [] => {
     const opacity =
       isNamed(index) || view.showsNext ? 1 : clamp(Math.max(scene.lastSlot, scene.longestLog) + 1 - index);
-    const word = index === frame.firstIndex ? texts.verdicts.entries(index, index) : '';
+    const word = index === frame.firstIndex ? texts.verdicts.index(index) : '';
     const text = firstThatFits([word], columns.width(index), font) || String(index);
     const [{ x }, half] = [scene.slot(scene.servers[0].id, index), estimateTextWidth(text, font) / 2];
     if (opacity === 0 || placed.some((other) => Math.abs(other.x - x) < other.half + half + 3)) return [];

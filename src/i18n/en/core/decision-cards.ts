@@ -6,6 +6,9 @@ import type {
   VoteTallyRow,
 } from '../../../engine/trace/decision-evidence';
 import { serverName as server } from '../../server-display-names';
+import { commonPhrases } from './common-phrases';
+
+const { servers } = commonPhrases;
 
 const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote === 'granted').length;
 
@@ -18,84 +21,86 @@ function decided({ question, answer, asker }: DecisionView): string {
     case 'stand':
       return question.isPreVote ? 'asks for pre-votes' : `asks for votes in term ${question.term}`;
     case 'win':
-      return isYes ? `wins term ${question.term}` : 'has not won';
+      return isYes ? `wins term ${question.term}` : 'hasn’t won';
     case 'vote':
-      if (question.isPreVote) return `${isYes ? 'would' : 'would not'} vote for ${other}`;
+      if (question.isPreVote) return `${isYes ? 'would' : 'wouldn’t'} vote for ${other}`;
       return isYes ? `votes for ${server(question.candidate)}` : `denies ${other} its vote`;
     case 'append':
-      if (question.to < question.from) return `${isYes ? 'accepts' : 'refuses'} ${other}’s heartbeat`;
-      return `${isYes ? 'stores' : 'refuses'} ${entries(question.from, question.to)}`;
+      if (question.to < question.from) return `${isYes ? 'accepts' : 'rejects'} ${other}’s heartbeat`;
+      return `${isYes ? 'appends' : 'rejects'} ${entries(question.from, question.to)}`;
     case 'overwrite':
-      return `deletes its ${entries(question.from, question.to)}`;
+      return `deletes ${entries(question.from, question.to)}`;
     case 'commit':
       if (isYes) return `has committed entry ${question.index}`;
-      return `cannot commit entry ${question.index}${answer === 'open' ? ' yet' : ''}`;
+      return `can’t commit entry ${question.index}${answer === 'open' ? ' yet' : ''}`;
     case 'choose':
-      return isYes ? `has chosen slot ${question.index}` : `cannot choose slot ${question.index}`;
+      return isYes ? `has chosen slot ${question.index}` : `can’t choose slot ${question.index}`;
     case 'callView':
       return `calls for view ${question.view}`;
     case 'sendLog':
-      return `hands in its log for view ${question.view}`;
+      return `sends its log for view ${question.view}`;
     case 'startView':
-      return isYes ? `starts view ${question.view}` : `cannot start view ${question.view} yet`;
+      return isYes ? `starts view ${question.view}` : `can’t start view ${question.view} yet`;
     case 'enterView':
       return `enters view ${question.view}`;
     case 'lead':
       return 'is elected';
     case 'recover':
-      return isYes ? 'has recovered' : 'may not take part yet';
+      return isYes ? 'has recovered' : 'can’t participate yet';
     case 'compact':
-      return `replaces ${entries(question.from, question.to)} by a snapshot`;
+      return `replaces ${entries(question.from, question.to)} with a snapshot`;
     case 'install':
-      return `${isYes ? 'installs' : 'does not need'} ${other}’s snapshot`;
+      return `${isYes ? 'installs' : 'doesn’t need'} ${other}’s snapshot`;
     case 'read':
-      return isYes ? 'answers the read' : 'lets the read wait';
+      return isYes ? 'answers the read' : 'delays the read';
     case 'changeMembers':
-      return 'refuses the change';
+      return 'rejects the change';
     case 'stepBack':
-      return `lowers nextIndex of ${server(question.follower)}`;
+      return `lowers nextIndex for ${server(question.follower)}`;
     case 'redirect':
-      return question.leader === null ? 'turns the client away' : `sends the client to ${server(question.leader)}`;
+      return question.leader === null ? 'turns the client away' : `redirects the client to ${server(question.leader)}`;
     case 'handOver':
-      return question.heir === null ? 'gives up the handover' : `hands over to ${server(question.heir)}`;
+      return question.heir === null
+        ? 'cancels the leadership transfer'
+        : `transfers leadership to ${server(question.heir)}`;
     case 'startEmpty':
       return 'starts with an empty disk';
     case 'abstain':
-      return 'starts no election';
+      return 'doesn’t start an election';
     case 'adopt':
-      return `proposes ${question.value}, not its own ${question.own}`;
+      return `proposes ${question.value} instead of its own ${question.own}`;
     case 'stepDown':
       return 'steps down';
     case 'promise':
-      return isYes ? `promises ${other}` : `refuses ${other}`;
+      return isYes ? `sends ${other} a promise` : `rejects ${other}`;
     case 'accept':
-      return `${isYes ? 'accepts' : 'refuses'} ${other}’s value`;
+      return `${isYes ? 'accepts' : 'rejects'} ${other}’s value`;
     case 'propose':
-      return isYes ? 'may propose' : 'may not propose yet';
+      return isYes ? 'can propose' : 'can’t propose yet';
     case 'prepare':
-      return isYes ? 'says yes' : 'says no';
+      return isYes ? 'votes yes' : 'votes no';
     case 'transaction':
-      return { yes: 'commits', no: 'calls it off', open: 'waits for votes' }[answer];
+      return { yes: 'commits', no: 'aborts', open: 'waits for votes' }[answer];
   }
 }
 
 function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): string {
-  if (theirs.index === own.index && theirs.term === own.term) return 'I have not voted, our logs end alike';
-  if (theirs.index === 0) return `${other}’s log is empty, mine is not`;
+  if (theirs.index === own.index && theirs.term === own.term) return 'I haven’t voted, and our last entries match';
+  if (theirs.index === 0) return `${other}’s log is empty, but mine isn’t`;
   if (own.index === 0) return 'my log is empty';
-  if (theirs.term !== own.term) return `${other}’s log ends in term ${theirs.term}, mine in ${own.term}`;
-  return `${other}’s log ends at entry ${theirs.index}, mine at ${own.index}`;
+  if (theirs.term !== own.term) return `${other}’s log ends in term ${theirs.term}, mine in term ${own.term}`;
+  return `${other}’s log ends at index ${theirs.index}, mine at ${own.index}`;
 }
 
-const UNITS = { term: 'term', ballot: 'no.', epoch: 'epoch', view: 'view', zxid: 'last', id: 'id' };
+const UNITS = { term: 'term', ballot: 'ballot', epoch: 'epoch', view: 'view', zxid: 'last', id: 'id' };
 const COUNTED = {
   votes: 'votes',
   prevotes: 'pre-votes',
-  copies: 'confirmed',
+  copies: 'acknowledged',
   promises: 'promises',
   calls: 'call for it',
   logs: 'logs',
-  answers: 'answers',
+  answers: 'replies',
 };
 
 function reason(evidence: DecisionEvidence, asker: number | null): string {
@@ -105,10 +110,10 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return lastEntries(other, evidence.theirs, evidence.local);
     case 'slot': {
       const { theirs, found } = evidence;
-      if (theirs.index === 0) return 'nothing has to come before';
-      if (found === null) return `I have no entry ${theirs.index}`;
+      if (theirs.index === 0) return 'there’s no earlier entry to check';
+      if (found === null) return `I don’t have entry ${theirs.index}`;
       if (found === theirs.term) return `entry ${theirs.index} matches: term ${found}`;
-      return `my entry ${theirs.index} has term ${found}, ${other}’s has term ${theirs.term}`;
+      return `my entry ${theirs.index} is from term ${found}, ${other}’s from term ${theirs.term}`;
     }
     case 'numbers': {
       const { unit, theirs, relation, local, rival } = evidence;
@@ -124,62 +129,62 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `${shares}, needs ${rows.map(({ majority }) => majority).join(' and ')}`;
     }
     case 'committed':
-      return `${other} says: committed up to ${evidence.index}`;
+      return `${other}’s commitIndex is ${evidence.index}`;
     case 'mismatch':
-      return `${other} has no match at entry ${evidence.index}`;
+      return `${other}’s log doesn’t match at index ${evidence.index}`;
     case 'leads':
-      return `${other} leads term ${evidence.term}`;
+      return `${other} is the leader in term ${evidence.term}`;
     case 'applied':
-      return `I have applied up to entry ${evidence.index}`;
+      return `I’ve applied up to entry ${evidence.index}`;
     case 'keeps':
       return `and I keep my log up to entry ${evidence.index}`;
     case 'behind':
       return 'it replaces my whole log';
     case 'unasked':
-      return 'from my own copy, without asking anybody';
+      return 'from my own copy, without checking';
     case 'lease':
-      return 'at once: my lease still holds';
+      return 'my lease is still valid';
     case 'noOwnCommit':
-      return 'nothing of my term is committed';
+      return 'nothing from my term is committed yet';
     case 'changeOpen':
-      return 'the last one is not committed';
+      return 'the previous change isn’t committed';
     case 'tooSlow':
-      return 'the newcomer does not catch up';
+      return 'the new server isn’t catching up';
     case 'notMember':
-      return 'I am not among the new members';
+      return 'I’m not in the new configuration';
     case 'leaderLacks':
       return `not in ${other}’s log`;
     case 'timeout':
       return 'my timer ran out';
     case 'hearsLeader':
-      return 'a leader is still at work';
+      return 'I’m still hearing from a leader';
     case 'notLeader':
-      return 'I do not lead';
+      return 'I’m not the leader';
     case 'noQuorum':
-      return 'no majority answers';
+      return 'I can’t reach a majority';
     case 'handsOver':
-      return 'I am handing over';
+      return 'I’m transferring leadership';
     case 'told':
       return 'the leader told me to';
     case 'priority':
-      return 'it has the higher priority';
+      return 'it has a higher priority';
     case 'noPriority':
       return 'my priority is 0';
     case 'noTakeover':
       return 'nobody took over in time';
     case 'noDecision':
-      return 'my log has no commit';
+      return 'my log has no commit record';
     case 'wiped':
-      return 'term, vote and log are gone';
+      return 'my term, vote, and log are gone';
     case 'locked':
       return 'the key is locked';
   }
 }
 
 const BROKEN: Readonly<Record<string, string>> = {
-  leaderAppendOnly: 'A leader has changed its own log',
+  leaderAppendOnly: 'A leader overwrote its own log',
   logMatching: 'Same index and term, different logs',
-  leaderCompleteness: 'A leader lacks a committed entry',
+  leaderCompleteness: 'A leader is missing a committed entry',
   stateMachineSafety: 'Different commands were applied',
 };
 
@@ -190,40 +195,46 @@ export const decisionCardTexts = {
   reason,
   withReason: (decided: string, why: string): string => `${decided}: ${why}`,
   twoLeaders: (term: number): string => `Two leaders in term ${term}`,
-  votedForBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')} voted for both`,
-  broken: (property: string): string => BROKEN[property] ?? 'A promise is broken here',
+  votedForBoth: (ids: readonly number[]): string => `${servers(ids)} voted for both`,
+  broken: (property: string): string => BROKEN[property] ?? 'A safety property is violated',
   brokenEntry: (ids: readonly number[], index: number): string =>
-    `entry ${index}: see ${ids.map(server).join(' and ')}`,
+    `at index ${index} on ${ids.map(server).join(' and ')}`,
   clock: (milliseconds: number): string => `at ${milliseconds} ms`,
   timeLeft: (milliseconds: number): string =>
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
   entries,
+  /** Above the first column of the logs. */
+  index: (index: number): string => `index ${index}`,
   you: 'You',
   /** Shown while the stage fades from one cluster to another. */
-  notices: { newExample: 'A new example', byTheRules: 'Once more, by Raft’s rules' },
-  /** While the reader decides: the line below the picture, and the words for what she cannot know. */
+  notices: { newExample: 'A new example', byTheRules: 'Again, with the rule on' },
+  /** While the reader decides: the line below the picture, and the words for what they can't know. */
   veil: {
     note: (id?: number): string => `You see only what ${id === undefined ? 'the client' : server(id)} knows`,
     unknown: 'unknown',
     restUnknown: 'the rest is unknown',
   },
   /** At a client whose write was overwritten. */
-  doneYetLost: '✕ done, yet lost',
+  doneYetLost: '✕ done but lost',
   /** At an entry that was overwritten. */
-  lost: 'committed, yet lost',
+  lost: 'committed but lost',
   /** The same while the leader still holds it. */
-  deletedCopy: 'committed, yet deleted',
+  deletedCopy: 'committed but deleted',
   /** After a wrong turn. */
-  stalls: { noLeader: 'Nobody leads', clientWaits: 'The client waits, and waits', noCommit: 'Nothing commits' },
+  stalls: {
+    noLeader: 'There’s no leader',
+    clientWaits: 'The client is still waiting',
+    noCommit: 'Nothing gets committed',
+  },
   /** The one word at what has just changed. */
   beats: {
     leads: 'elected',
     committed: 'committed',
     deleted: 'deleted',
-    refuses: 'refuses',
+    refuses: 'says no',
     stepsDown: 'steps down',
     compacted: 'new snapshot',
-    copied: 'copied',
+    copied: 'replicated',
     appended: 'new entry',
     learned: 'committed',
     applied: 'applied',
@@ -231,17 +242,17 @@ export const decisionCardTexts = {
     restarts: 'restarts',
     timesOut: 'times out',
   },
-  network: { splits: 'The network splits', heals: 'The network heals' },
+  network: { splits: 'The network is partitioned', heals: 'The network heals' },
   /** At the arrows of the state diagram. */
   causes: {
     timesOut: 'times out',
     again: 'times out again',
     wins: 'wins a majority',
-    yields: 'finds the leader, or a higher term',
+    yields: 'finds a leader or a higher term',
     stepsDown: 'sees a higher term',
     restarts: 'restarts',
     takesOver: 'is told to take over',
-    givesUp: 'steps down by itself',
+    givesUp: 'steps down on its own',
   },
   /** The two parts of a server, and the word on the arrow between them. */
   logHeading: 'log',
@@ -249,16 +260,16 @@ export const decisionCardTexts = {
   applies: 'applies',
   /** What a leader notes about a follower. */
   progress: (leader: number, next: number, match: number): string =>
-    `${server(leader)}’s nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
-  /** The texts of a strip, which counts towards a majority: what is counted, how many so far, and what that means. */
+    `${server(leader)}’s nextIndex = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,
+  /** The texts of a strip, which counts toward a majority: what is counted, how many so far, and what that means. */
   counts: {
     votes: 'votes',
     prevotes: 'pre-votes',
-    copies: 'copies',
+    copies: 'replicas',
     promises: 'promises',
     calls: 'calls',
     logs: 'logs',
-    answers: 'answers',
+    answers: 'replies',
   },
   stillLeader: 'still leader',
   ofAll: (count: number, all: number): string => `${count} of ${all}`,
@@ -270,15 +281,15 @@ export const decisionCardTexts = {
   answers: { granted: 'yes', denied: 'no' },
   asks: (what: string): string => `${what}?`,
   endsAt: ({ index, term }: IndexAndTerm): string =>
-    index === 0 ? 'its log is empty' : `last: entry ${index}, term ${term}`,
+    index === 0 ? 'my log is empty' : `last index ${index}, term ${term}`,
   /** The lines of text on a message, by the kind of label that its protocol gives it. */
   messageLabels: {
     preVote: ([id, term]) => [`would you vote for ${server(Number(id))}?`, `pre-vote for term ${term}`],
     wouldVote: () => ['I would'],
-    wouldNotVote: () => ['I would not'],
+    wouldNotVote: () => ['I wouldn’t'],
     timeoutNow: () => ['TimeoutNow', 'start an election'],
     snapshot: ([index]) => [`snapshot up to ${index}`],
-    installed: ([index]) => [`I have all up to ${index}`],
+    installed: ([index]) => [`installed up to ${index}`],
     askReadIndex: () => ['read index?'],
     readIndex: ([index]) => [`read index: ${index}`],
     confirm: () => ['still leader?'],
@@ -287,15 +298,15 @@ export const decisionCardTexts = {
   isHeartbeat: 'heartbeat',
   newerTerm: (term: number): string => `no: term ${term}`,
   again: (request: string): string => `${request} again`,
-  snapshot: ({ index, term }: IndexAndTerm): string => `snapshot to ${index}, term ${term}`,
+  snapshot: ({ index, term }: IndexAndTerm): string => `snapshot up to index ${index}, term ${term}`,
   /** At an entry whose command was applied before. */
   skipped: 'skipped',
   appliedTwice: 'applied twice',
   lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left}`),
-  loyal: (left: string): string => `no vote for ${left}`,
-  slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `disk writes: ${time}` : `slow disk: ${time}`),
+  loyal: (left: string): string => `won’t vote for ${left}`,
+  slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `writing: ${time}` : `slow disk: ${time}`),
   stuck: (areHeartbeats: boolean, count: number): string =>
-    `${count} ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? ' waits' : 's wait'}`,
+    `${count} ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? '' : 's'} queued`,
   /** Follows the result of a stale read, and names the value that it missed. */
   butIs: (value: string): string => `but ${value}`,
   insteadOf: (word: string): string => `not ${word}`,
@@ -307,36 +318,33 @@ export const decisionCardTexts = {
     joint: (): string => 'old+new',
     newOnly: (): string => 'new only',
   },
-  halves: ['old members', 'new members'],
-  membersOf: (id: number | null): string => (id === null ? 'members' : `${server(id)}’s members`),
+  halves: ['old config', 'new config'],
+  membersOf: (id: number | null): string => (id === null ? 'members' : `${server(id)}’s config`),
   /** @param what a number is the index of an entry */
   counted: (what: 'running' | 'votes' | number, ids: readonly number[]): string =>
-    `${typeof what === 'number' ? `confirmed entry ${what}` : what}: ${ids.map(server).join(' ') || 'none'}`,
+    `${typeof what === 'number' ? `Entry ${what} acknowledged by` : { running: 'Running:', votes: 'Votes from' }[what]} ${servers(ids) || 'no one'}`,
   /** For screen readers. */
   log: (entries: readonly string[], commit: number | null): string =>
     `log: ${entries.join(', ') || 'empty'}${commit === null ? '' : `; commit ${commit}`}`,
-  hold: (entry: string): string => `copies of ${entry}`,
-  /** A leader counts only the copies that were confirmed to it. There may be more. */
-  confirmedTo: (entry: string, id: number): string => `${entry}, confirmed to ${server(id)}`,
-  confirmed: 'confirmed',
+  hold: (entry: string): string => `has ${entry}`,
+  /** A leader counts only the replicas that were acknowledged. There may be more. */
+  confirmedTo: (entry: string, id: number): string => `${server(id)}’s acks for ${entry}`,
+  confirmed: 'acks',
   votedFor: (id: number): string => `voted for ${server(id)}`,
-  inBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')}: in both`,
-  mustOverlap: (ids: readonly number[]): string =>
-    `The majorities must overlap, for example at ${ids.map(server).join(', ')}`,
+  inBoth: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} in both`,
+  mustOverlap: (ids: readonly number[]): string => `The majorities must overlap, for example at ${servers(ids)}`,
   disagree: 'The servers disagree',
   /** Of two majorities that share as few servers as possible. */
   atLeastInBoth: (ids: readonly number[]): string =>
-    ids.length === 0
-      ? 'These majorities share no server'
-      : `Even the most distant majorities share ${ids.map(server).join(', ')}`,
-  /** The end of a server's log against that of another: "S5 against S2: last term 3 > 2". */
+    ids.length === 0 ? 'These majorities don’t overlap' : `The majorities always overlap, here at ${servers(ids)}`,
+  /** The end of a server's log against that of another: "S5 vs. S2: last term 3 > 2". */
   comparison: (id: number, other: number, unit: 'term' | 'entry', relation: string): string =>
-    `${server(id)} against ${server(other)}: last ${unit} ${relation}`,
+    `${server(id)} vs. ${server(other)}: last ${unit === 'term' ? unit : 'index'} ${relation}`,
   clientReads: 'read',
-  clientWaits: 'waits',
+  clientWaits: 'waiting',
   /** @param value what a read returned */
   clientResult: (status: 'ok' | 'fail' | 'unknown', value: string | null): string =>
-    ({ ok: value === null ? '✓ done' : `reads ${value}`, fail: 'failed', unknown: 'no answer' })[status],
+    ({ ok: value === null ? '✓ done' : `reads ${value}`, fail: 'failed', unknown: 'no reply' })[status],
   noop: 'no-op',
   client: 'Client',
   clientRedirect: (id: number | null): string => (id === null ? 'no leader' : `ask ${server(id)}`),

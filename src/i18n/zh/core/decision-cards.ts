@@ -193,6 +193,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   clock: (milliseconds) => `第 ${milliseconds} 毫秒`,
   timeLeft: (milliseconds) => (milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`),
   entries,
+  index: (index) => `索引 ${index}`,
   you: '你',
   notices: { newExample: '新的例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
@@ -219,7 +220,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     restarts: '重启',
     timesOut: '超时',
   },
-  network: { splits: '网络断成两边', heals: '网络恢复了' },
+  network: { splits: '网络分区了', heals: '网络恢复了' },
   causes: {
     timesOut: '超时',
     again: '再次超时',
@@ -284,7 +285,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     joint: () => '新+旧',
     newOnly: () => '仅新成员',
   },
-  halves: ['旧成员', '新成员'],
+  halves: ['旧配置', '新配置'],
   membersOf: (id) => (id === null ? '成员' : `${server(id)} 的配置`),
   counted: (what, ids) =>
     `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,

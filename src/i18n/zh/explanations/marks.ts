@@ -21,7 +21,7 @@ export const markTexts: MarkTexts = {
       ? `王冠表示 ${server(id)} 赢得了选举。在得知更大的任期之前，它都是领导者。`
       : `空心王冠表示 ${server(id)} 想当领导者，还需要过半的选票。`,
   noop: () => '这是一个空条目。新领导者提交它，就连带提交了前面的所有条目。',
-  timer: ({ id, milliseconds }) => `${server(id)} 的定时器：没人续满的话，${milliseconds} 毫秒后它就参选。`,
+  timer: ({ id, milliseconds }) => `${server(id)} 的定时器：如果不被重置，${milliseconds} 毫秒后它就参选。`,
   entry: ({ id, index, holders, all, state }) => {
     const name = index === null ? '这个条目' : `条目 ${index} `;
     const where = `${name}存在${share(holders, all)}上`;
@@ -38,7 +38,7 @@ export const markTexts: MarkTexts = {
   values: ({ id }) => `这是 ${server(id)} 按顺序执行条目后得到的值。`,
   tally: ({ id, isVotes, yes, all }) =>
     `${server(id)} 数到了${number(yes)}${isVotes ? '张票' : '份副本'}，过半要${number(Math.floor(all / 2) + 1)}${isVotes ? '张' : '份'}。`,
-  strip: () => '一个座位代表一个节点，坐满一半以上才是多数派。',
+  strip: () => '一个圆圈代表一个节点，超过一半才是多数派。',
   cut: ({ sides }) =>
     sides.length === 2
       ? `消息过不了这条线：${servers(sides[0])} 联系不上 ${servers(sides[1])}。`
