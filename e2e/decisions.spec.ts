@@ -165,7 +165,7 @@ test('a level shows no verdict while its question is open', async ({ page }) => 
 // Free play tells a broken guarantee below the stage. An exported picture has to say it itself.
 for (const [address, onStage, verdict] of [
   ['#scenario=figure-8&t=395', 'but term', 'but term'],
-  ['#scenario=figure-8-unsafe&t=600', 'committed, yet lost', 'Different commands were applied'],
+  ['#scenario=figure-8-unsafe&t=600', 'committed but lost', 'Different commands were applied'],
 ]) {
   test(`an exported picture says “${verdict}”`, async ({ page }) => {
     await openPage(page, address);

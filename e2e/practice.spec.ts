@@ -26,7 +26,7 @@ async function vote(page: Page, belief: Belief): Promise<{ request: string; isRi
   await expect(button(page, 'Yes')).toBeInViewport({ ratio: 1 });
   const you = /what\s(\w+)\sknows/.exec((await page.locator('.stage-svg').textContent()) ?? '')?.[1];
   const request = await page.getByText(new RegExp(`^RequestVote from \\w+ to ${you},`)).innerText();
-  const [index, term] = /last: entry (\d+), term (\d+)/.exec(request)?.slice(1).map(Number) ?? [];
+  const [index, term] = /last index (\d+), term (\d+)/.exec(request)?.slice(1).map(Number) ?? [];
   const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: you, exact: true }) });
   const terms = (await row.innerText()).match(/(?<=term )\d+/g) ?? [];
   const grants = belief({ index, term }, { index: terms.length, term: Number(terms.at(-1)) });

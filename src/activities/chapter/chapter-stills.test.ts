@@ -9,9 +9,9 @@ const wordsAt = async (chapter: string, step: string) => wordsOf(await marksAt(c
 
 test('a step draws its claim in place of the latest verdict', async () => {
   expect(await wordsAt('election-restriction', 'wins')).toEqual(
-    expect.arrayContaining(['copies of', 'entry 3', 'voted for S3', 'S2, S3: in both']),
+    expect.arrayContaining(['has entry 3', 'voted for S3', 'S2 and S3 are in both']),
   );
-  expect(await wordsAt('earlier-terms', 'd')).toContain('S5 against S2: last term 3 > 2');
+  expect(await wordsAt('earlier-terms', 'd')).toContain('S5 vs. S2: last term 3 > 2');
   const few = (await wordsAt('partition', 'few')).join(' | ');
   expect(few).toMatch(/2 of 5 \| no majority/);
   expect(few).not.toMatch(/stores/);
@@ -117,12 +117,12 @@ test.each([
 test.each([
   ['staying-calm', 'deposed', 'S1 steps down'],
   ['staying-calm', 'hold', 'S1 turns the client away'],
-  ['staying-calm', 'abandon', 'S1 gives up the handover'],
-  ['staying-calm', 'wanted', 'S1 hands over to S3'],
-  ['staying-calm', 'never', 'S5 starts no election'],
-  ['paxos', 'adopt', 'S5 proposes x=5, not its own x=7'],
-  ['two-phase-commit', 'recover', 'S1 calls it off'],
-  ['two-phase-commit', 'torn', 'S4 calls it off'],
+  ['staying-calm', 'abandon', 'S1 cancels the leadership transfer'],
+  ['staying-calm', 'wanted', 'S1 transfers leadership to S3'],
+  ['staying-calm', 'never', 'S5 doesn’t start an election'],
+  ['paxos', 'adopt', 'S5 proposes x=5 instead of its own x=7'],
+  ['two-phase-commit', 'recover', 'S1 aborts'],
+  ['two-phase-commit', 'torn', 'S4 aborts'],
 ])('the verdict at %s/%s is its subject: %s', async (chapter, stepId, verdict) => {
   expect((await wordsAt(chapter, stepId)).join(' ')).toContain(verdict);
 });

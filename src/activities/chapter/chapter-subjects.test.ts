@@ -16,17 +16,17 @@ test.each([
   ['reads/old', 'S1 answers the read'],
   ['reads/off-broken', '✕ reads 1 | but x = 2'],
   ['reads/cut-done', 'x? | reads 2'],
-  ['snapshots/take', 'snapshot to 6, term 1'],
-  ['snapshots/late', 'S3 does not need S1’s snapshot'],
-  ['members/joint-half', 'old members | 1 of 3 | no majority'],
-  ['members/joint-half', 'new members | 2 of 3 | a majority | confirmed entry 3: S1 S4 S5'],
+  ['snapshots/take', 'snapshot up to index 6, term 1'],
+  ['snapshots/late', 'S3 doesn’t need S1’s snapshot'],
+  ['members/joint-half', 'old config | 1 of 3 | no majority'],
+  ['members/joint-half', 'new config | 2 of 3 | a majority | Entry 3 acknowledged by S1, S4, and S5'],
   ['members/one-entry', 'add S4'],
-  ['members/wait-second', 'the last one is not committed'],
-  ['replacing-servers/fails', '2 of 4 | no majority | running: S1 S2'],
-  ['slow-disks/waits', '4 heartbeats wait'],
+  ['members/wait-second', 'the previous change isn’t committed'],
+  ['replacing-servers/fails', '2 of 4 | no majority | Running: S1 and S2'],
+  ['slow-disks/waits', '4 heartbeats queued'],
   ['what-clients-do/numbered', 'x++ #1 | x++ #1'],
   ['what-clients-do/once', 'skipped'],
-  ['consistency-check/step', 'S1’s nextIndex 6'],
+  ['consistency-check/step', 'S1’s nextIndex = 6'],
 ])('%s says "%s"', async (step, words) => {
   expect(wordsOf(await marksAt(step)).join(' | ')).toContain(words);
 });
@@ -64,13 +64,13 @@ test.each(['earlier-terms/d-all', 'repairing-logs/f', 'tour-2/conflict', 'tour-2
 );
 
 test('only the loss of a committed entry is named as harm', async () => {
-  expect(wordsOf(await marksAt('tour-2/figure-8'))).toContain('committed, yet lost');
-  expect(wordsOf(await marksAt('tour-2/conflict'))).not.toContain('committed, yet lost');
+  expect(wordsOf(await marksAt('tour-2/figure-8'))).toContain('committed but lost');
+  expect(wordsOf(await marksAt('tour-2/conflict'))).not.toContain('committed but lost');
 });
 
 test('the check finds a count that belongs to another entry than the one it stands beside', async () => {
   const marks = await marksAt('members/joint-begin', { claim: undefined });
-  expect(wordsOf(marks).join(' | ')).toMatch(/old members \| 1 of 3 .* new members \| 0 of 3/);
+  expect(wordsOf(marks).join(' | ')).toMatch(/old config \| 1 of 3 .* new config \| 0 of 3/);
   expect(findFalseCounts(marks)).toEqual([]);
   const all = (mark: Mark): Mark =>
     mark.type === 'strip' ? { ...mark, seats: mark.seats.map((seat) => ({ ...seat, vote: 'yes' })) } : mark;

@@ -34,12 +34,12 @@ test('a jump between clusters of different sizes never shows a step with the oth
     ),
   );
   const described = page.textContent;
-  expect(described).toContain('members');
+  expect(described).toContain('config');
   act(() => player.goTo(small));
-  expect(page.textContent).not.toContain('members');
+  expect(page.textContent).not.toContain('config');
   // The step of another window arrives before its run.
   act(() => player.follow({ index: large, goal: null }));
-  expect(page.textContent).not.toContain('members');
+  expect(page.textContent).not.toContain('config');
   act(() => player.goTo(large));
   expect(page.textContent).toBe(described);
   act(() => root.unmount());

@@ -79,7 +79,7 @@ describe.each(TOURS.map(({ id }) => id))('in %s', (tour) => {
 test.each([
   ['tour', 'leader', 'elected'],
   ['tour', 'committed', 'committed'],
-  ['tour', 'refused', 'refuses'],
+  ['tour', 'refused', texts.verdicts.beats.refuses],
   ['tour', 'steps-down', 'steps down'],
   ['tour-2', 'conflict', 'deleted'],
   ['tour-3', 'joint-commits', 'committed'],
@@ -128,7 +128,7 @@ test.each([
   ['tour-2', 'two-leaders', ['Two leaders in term 1']],
   ['tour-3', 'twice', ['applied twice']],
   ['tour-3', 'two-majorities', ['Different commands were applied']],
-  ['tour-3', 'second-change', ['A leader lacks a committed entry']],
+  ['tour-3', 'second-change', ['A leader is missing a committed entry']],
 ])('the harm of %s/%s is red', async (tour, id, words) => {
   const marks = (await stillsOfTour(tour)).find((still) => still.id === id)?.marks ?? [];
   const red = wordsOf(marks.filter((mark) => mark.type === 'text' && mark.look === 'fault'));
@@ -172,7 +172,7 @@ test('a focus zooms, and moves no mark', async () => {
 
 test('harm is spoken first, and logs with their terms and serial numbers', async () => {
   expect((await spoken('tour-2', 'two-leaders')).subject[0]).toContain('Two leaders in term 1');
-  expect((await spoken('tour-2', 'figure-8')).subject.join()).toContain('tea: committed, yet lost');
+  expect((await spoken('tour-2', 'figure-8')).subject.join()).toContain('tea: committed but lost');
   expect((await spoken('tour-2', 'conflict')).logs[0].cells[1]).toEqual({
     label: 'cake',
     head: 'term 2',

@@ -16,7 +16,7 @@ const { stage: texts } = loadAllTextsSync('en');
 
 test('a leader’s count says that it counts confirmations', async () => {
   const still = (await stillsOfTour('tour')).find(({ id }) => id.endsWith('confirm'));
-  expect(wordsOf(still?.marks ?? [])).toContain('tea, confirmed to S1');
+  expect(wordsOf(still?.marks ?? [])).toContain('acknowledged tea to S1');
 });
 
 test('a leader’s + covers no word at its log', async () => {

@@ -245,7 +245,7 @@ function Strip({ mark }: Of<StripMark>) {
   const checked = line === undefined ? seats.filter(({ name, vote }) => name === '' && vote === 'yes') : [];
   return (
     <g className={isElection ? 'strip is-election' : 'strip'}>
-      <rect className="strip__ground" {...rectOf(mark, Math.min(mark.width, mark.height) / 2)} />
+      {mark.width > mark.height && <rect className="strip__ground" {...rectOf(mark, mark.height / 2)} />}
       {line !== undefined && (
         <path className="strip__line" strokeWidth={tenth(1 + r / 12)} d={`M${tenth(line)} ${-reach}V${reach}`} />
       )}

@@ -43,7 +43,7 @@ test('each server stands at its role, and a crashed one outside', () => {
 test.each([
   [['S2 times out, only to nobody', 'S1 sends heartbeats, until S1 hears', 'go on'], 'sees a higher term'],
   [['crash S2', 'wait 10 ms', 'restart S2'], 'restarts'],
-  [['write x←1', 'remove S1'], 'steps down by itself'],
+  [['write x←1', 'remove S1'], 'steps down on its own'],
 ])('after %j, the arrow says "%s"', (lines, cause) => {
   const moment = momentOf('servers 3', 'elect S1', ...lines);
   expect(litIn(stagePicture(moment, null, { size: LAPTOP_STAGE, texts }).marks)).toBe(cause);
@@ -69,7 +69,7 @@ test('the tour takes all five arrows, one after the other, and no server jumps',
     'times out',
     'times out again',
     'sees a higher term',
-    'finds the leader, or a higher term',
+    'finds a leader or a higher term',
     'wins a majority',
   ]);
   expect(findMotionFaults(film, animation.duration, LAPTOP_STAGE)).toEqual([]);

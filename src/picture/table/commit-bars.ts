@@ -5,8 +5,12 @@ import { knownCommitRanges } from '../logs/log-lookup';
 import { type CommitBarMark, LAYER } from '../marks/mark-types';
 import type { StageScene } from '../stage/scene/stage-scene';
 
-export const showsCommitBars = (scene: StageScene): boolean =>
-  scene.shows('commit') && scene.shows('indexes') && (scene.shows('unaware') || scene.subject.commitIndex === true);
+function showsCommitBars(scene: StageScene): boolean {
+  if (!scene.shows('commit') || !scene.shows('indexes')) return false;
+  // In a step about nextIndex, the leader's pointers need the space under the rows.
+  const isTaken = scene.view.showsNext && scene.view.subject !== undefined;
+  return scene.subject.commitIndex === true || (scene.shows('unaware') && !isTaken);
+}
 
 /** From the bottom of a cell to the middle of the bar; 0 without bars. */
 export function dropOfBar(scene: StageScene): number {

@@ -134,6 +134,13 @@ function progressMarks(scene: StageScene): Mark[] {
           texts.verdicts.confirmed,
         ];
     const isWorded = view.onlyPointer !== undefined || (named.length > 0 ? named.includes(id) : id === followers[0]);
+    const label = (name: string, text: string, at: Point) =>
+      wordsBeside(scene, id, { key: `progress ${key} ${name}`, look: 'term', term }, [text], [at]);
+    // Each of two pointers gets its own label if both fit on the right.
+    const own = isWorded && marks.length === 2 && marks[0].x - marks[1].x > estimateTextWidth(short[0], layout.sizes.cause) + 24
+        ? [...label(`${next} @both`, `nextIndex = ${next}`, marks[0]), ...label(`match ${match}`, short[0], marks[1])]
+        : [];
+    if (own.length === 2 && own[0].x > marks[0].x) return [...marks, ...own];
     return [
       ...marks,
       ...(isWorded

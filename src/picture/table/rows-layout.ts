@@ -80,7 +80,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const { seating, borders, entries, clients } = needs;
   const sizes = sizesFor(needs);
   // A story leaves as much free at its right as the lane does at its left.
-  const width = needs.width - (entries !== null && needs.width >= BESIDE.width ? sizes.lane / 2 : 0);
+  const width = needs.width - (entries === null ? 0 : needs.width >= BESIDE.width ? sizes.lane / 2 : 2 * MARGIN);
   const { line, note: font } = sizes;
   const { note, height } = noteAndHeight(needs, sizes);
   const hasBand = clients.length > 0 && (width < WIDTH_FOR_CLIENTS || height < clients.length * 3 * line);
@@ -92,7 +92,8 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
   // From a disc to its log.
   const indent = font + (hasWordsBeside ? sizes.label : 0);
-  const before = (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + indent;
+  const margin = entries !== null && needs.width >= BESIDE.width ? line : 0;
+  const before = margin + (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + indent;
   const values = valuesBox(needs, sizes, pitch, width * SHARE.values);
   const machine = needs.hasMachines ? widthOfMachine(needs, sizes, width - before) : 0;
   const widthOfValues = needs.hasMachines ? 0 : values.width;
@@ -214,7 +215,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     cutsBetween: (sides) =>
       bordersIn(seating, sides, 'rows').map((row) => {
         const y = (yOf(row - 1) + below + yOf(row) - above) / 2;
-        return straight({ x: Math.max(2, x - r - lane), y }, { x: Math.min(width - 2, end + after), y });
+        return straight({ x: Math.max(font / 2, x - r - lane), y }, { x: Math.min(width - font / 2, end + after), y });
       }),
   };
 }

@@ -27,7 +27,7 @@ test('picture, GIF and alt text of Figure 8 show the harm, and say that a rule i
   const { key } = await postsOf('#lecture=tour-2', 'figure-8');
   const film = drawFilm({ ...key, steps: key.steps.filter(({ id }) => id === 'figure-8') }, FRAME_MS, '');
   for (const svg of [drawNumberedPicture(key, '').svg, film.frame(film.count - 1)]) {
-    expect(svg).toContain('>committed, yet lost<');
+    expect(svg).toContain('>committed but lost<');
     expect(svg).toContain('>Not Raft');
   }
   expect(altTextOf(key)).toMatch(/\n\d\. \(Not Raft/);

@@ -328,7 +328,7 @@ export const decisionCardTexts = {
     `log: ${entries.join(', ') || 'empty'}${commit === null ? '' : `; commit ${commit}`}`,
   hold: (entry: string): string => `has ${entry}`,
   /** A leader counts only the replicas that were acknowledged. There may be more. */
-  confirmedTo: (entry: string, id: number): string => `${server(id)}’s acks for ${entry}`,
+  confirmedTo: (entry: string, id: number): string => `acknowledged ${entry} to ${server(id)}`,
   confirmed: 'acks',
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} in both`,

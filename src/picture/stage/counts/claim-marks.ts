@@ -56,8 +56,9 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
         : count === 'running' && servers[other - 1].status !== 'crashed';
   const members = command?.type === 'configuration' ? command.configuration : configuration;
   const rows = voteTalliesPerVoterSet(members, (other) => (counts(other) ? 'granted' : 'unknown'));
+  const title = count === 'votes' && of.length === 1 ? words.votedFor(id) : words.membersOf(of.length > 1 ? id : null);
   return rows.map((row, half) => ({
-    title: rows.length > 1 ? words.halves[half] : words.membersOf(of.length > 1 ? id : null),
+    title: rows.length > 1 ? words.halves[half] : title,
     term: scene.hueOf(term),
     rows: [row],
     ...(count === undefined && { share: words.needs(row.majority, row.voters.length), remark: '', isByName: true }),

@@ -40,14 +40,16 @@ function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, 
     layout.r * (view.subject ? SHARE.inStep : SHARE.server),
     width * SHARE.width,
   );
+  const voters = row.voters.filter((id) => scene.isSeated(id));
   const y = (top + bottom) / 2;
   // A list of members counts nothing, so its seats have names and not check marks.
   const isRoster = count.isByName && grantedVotersIn(row).length === 0;
-  const seats = row.voters
-    .filter((id) => scene.isSeated(id))
+  const seats = voters
     .map((id) => ({ ...seatOf(scene, count, row, id, isRoster ? r : 0), x: 0, y: layout.seats[id - 1].y - y }));
   const size = { width: Math.min(2 * (r + MARGIN), width - 1), height: bottom - top + 2 * (r + MARGIN) };
-  return { strip: { ...stripOf(count, half), ...size, x, y, r, seats }, above: top - r, below: bottom + r };
+  // The title keeps clear of a highlighted first row.
+  const reach = count.isByName ? Math.max(r, (layout.logs?.cellHeight ?? 0) / 2 - 2) : r;
+  return { strip: { ...stripOf(count, half), ...size, x, y, r, seats }, above: top - reach, below: bottom + r };
 }
 
 /** @param owner names the server that counts, if there are several */
@@ -130,16 +132,15 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
 
 /** Highlights the rows of the servers that two counts share, from the disc to the last strip. */
 export function sharedRowMarks(scene: StageScene, ids: readonly ServerId[], strips: number): Mark[] {
-  const { seats, sizes, logs, r } = scene.layout;
+  const { seats, sizes, logs } = scene.layout;
   const place = logs?.table?.strips;
   if (!place) return [];
   const right = place.left - scene.slack + Math.min(place.width, strips * sizes.strip) - 1;
-  const height = Math.min(Math.max(2 * r, logs.cellHeight) + 3 * MARGIN, logs.cellHeight + logs.table.gap - 2);
+  const height = Math.min(logs.cellHeight + sizes.line / 2, logs.cellHeight + logs.table.gap - 2);
   return ids
     .filter((id) => scene.isSeated(id))
     .map((id) => {
-      const { x, y } = seats[id - 1];
-      const left = x - r - 2 * MARGIN;
+      const { x: left, y } = seats[id - 1];
       return {
         type: 'box',
         key: `shared row ${id}`,
