@@ -29,7 +29,7 @@ function overlapsIn(page: Page): Promise<string[]> {
     /** Each kind of mark, and the share of its box at each side that is empty: texts have leading, others are round. */
     const kinds = {
       '.stage-text': 0.25,
-      '.strip__ground': 0.15,
+      '.strip': 0.15,
       '.drawing text, .beside :is(th, td)': 0.15,
       '[data-server] .server__disc': 0.2,
       '.broken-mark span': 0.1,

@@ -58,7 +58,7 @@ export interface StepSubject {
   readonly messages?: boolean;
   /** The keys of flights to hide. Neither they nor the decisions to send them are drawn. */
   readonly untold?: readonly number[];
-  /** Says which servers do not know yet that their last entry is committed. */
+  /** Labels each server's bar with its commitIndex. */
   readonly commitIndex?: boolean;
   /** Shows from where the leader sends entries to each follower. */
   readonly nextIndex?: boolean;

@@ -118,7 +118,7 @@ export function wayBetweenLogEnds(scene: StageScene, from: ServerId, to: ServerI
   const passed = scene.servers.map(({ id }) => endOf(id)).filter(({ y }) => (y - start.y) * (y - end.y) <= 0);
   const edge = Math.max(...passed.map(({ x }) => x));
   const wanted = Math.max(edge + line * 1.5, layout.seats[to - 1].log.x + width / 2) + aside;
-  const limit = Math.min(viewBox.x + viewBox.width - 3, Math.max(edge + line / 2, scene.limitOfRow(to) + aside));
+  const limit = Math.min(viewBox.x + viewBox.width - line / 2, Math.max(edge + line / 2, scene.limitOfRow(to) + aside));
   const x = Math.min(wanted, limit);
   return {
     ...wayThroughTable(scene, from, to, Math.min(x, limit - width / 2), false),

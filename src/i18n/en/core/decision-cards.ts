@@ -293,7 +293,7 @@ export const decisionCardTexts = {
     askReadIndex: () => ['read index?'],
     readIndex: ([index]) => [`read index: ${index}`],
     confirm: () => ['still leader?'],
-    confirmed: () => ['yes, still leader'],
+    confirmed: () => ['yes'],
   } as Readonly<Record<string, (numbers: readonly (number | string)[]) => readonly string[]>>,
   isHeartbeat: 'heartbeat',
   newerTerm: (term: number): string => `no: term ${term}`,

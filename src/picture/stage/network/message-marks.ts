@@ -187,9 +187,5 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   );
   const aside = isOpposed ? width + 6 : 0;
   if (comparesLogs(scene, journey, message)) return { way: wayBetweenLogEnds(scene, from, to, width, aside), parts };
-  const first = layout.seats[to - 1].log.x + width / 2 + aside;
-  // A snapshot leaves from where it stands in its sender's row.
-  const last = kit.appearanceOf(message).mark === 'snapshot' ? Number(kit.labelOf(message)?.numbers[0]) : 0;
-  const x = last > 0 && scene.shows('logs') ? Math.max(first, scene.slotOfIndex(from, last).x) : first;
-  return { way: wayThroughTable(scene, from, to, x, isAnswer), parts };
+  return { way: wayThroughTable(scene, from, to, layout.seats[to - 1].log.x + width / 2 + aside, isAnswer), parts };
 }

@@ -120,7 +120,7 @@ export function emphasisOf(scene: StageInstant): Emphasis {
  * Whether a message with the same label was on its way to the same receiver when this one was sent, and is still
  * visible when the step ends.
  */
-function echoes(scene: StageInstant, { flight, origin, confirmsRead }: Journey, isTold: (journey: Journey) => boolean): boolean {
+function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journey: Journey) => boolean): boolean {
   const wordsOf = ({ packet }: Journey['flight']) =>
     JSON.stringify(
       isServerToServerPacket<AnyProtocolTypes>(packet)
@@ -129,7 +129,7 @@ function echoes(scene: StageInstant, { flight, origin, confirmsRead }: Journey, 
     );
   // In free play, the refusals sent to an old leader are all alike, so one label is enough.
   const isRefusal = scene.view.subject === undefined && origin?.answer === 'no' && origin.asker === flight.packet.to;
-  if ((scene.kit.hasRoles && !isRefusal && !confirmsRead) || scene.selects(flight.key)) return false;
+  if ((scene.kit.hasRoles && !isRefusal) || scene.selects(flight.key)) return false;
   const until = scene.progress.until ?? Infinity;
   return scene.history.journeys.some((one) => {
     const { key, packet, due } = one.flight;
