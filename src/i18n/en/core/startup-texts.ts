@@ -80,7 +80,7 @@ const stage = {
   labels: lessonLabels,
   /** Names the rules of Raft that are off. */
   rulesOff: (ids: readonly string[]): string =>
-    `Not Raft: running without the rule${ids.length > 1 ? 's' : ''} ${ids.map((id) => `“${ruleNames[id as RuleName] ?? id}”`).join(', ')}`,
+    `Not Raft: ${ids.map((id) => `“${ruleNames[id as RuleName] ?? id}”`).join(', ')} ${ids.length > 1 ? 'are' : 'is'} turned off`,
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
     `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +
