@@ -92,7 +92,7 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
 test('answers say that they ignore a cut, here and in the sandbox', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, exampleAddress('S1: 1 / S2: 1 / S3: 1\n> Whole.\n> S1 is alone.\ncut S1\nwait 1 ms'));
-  const note = page.getByText(/^The network is cut\./);
+  const note = page.getByText(/^The network is partitioned\./);
   await expect(page.getByText(/^S1 can win/)).toBeVisible();
   await expect(note).toHaveCount(0);
   await button(page, 'Next').click();
@@ -209,7 +209,7 @@ test('an embed plays the steps of a scenario, and asks its question', async ({ p
   await emulateReducedMotion(page);
   await openPage(page, exampleAddress(QUESTION));
   await button(page, 'More').click();
-  await page.getByRole('menuitem', { name: 'Embed it' }).click();
+  await page.getByRole('menuitem', { name: 'Embed' }).click();
   await page.getByRole('link', { name: 'Use an iframe instead' }).click();
   const embed = page.frameLocator('iframe').first();
   await expect(embed.locator('[data-cell="1 3"]')).toBeVisible();
