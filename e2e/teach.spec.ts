@@ -69,7 +69,7 @@ test('one part is embedded in a post that has only the files of the embed', asyn
   await tick(page, 'On a majority?');
   await chosen(page, 'Embed').click();
   const builder = page.locator('.builder__code');
-  await builder.getByLabel('Address of the files on your site').fill('/raftarium');
+  await builder.getByLabel('URL of the files on your site').fill('/raftarium');
   const download = page.waitForEvent('download');
   await builder.getByRole('button', { name: 'Download the files' }).click();
   const files = unzipSync(readFileSync(await (await download).path()));

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { SentenceSpan } from '../../engine/scenario-text';
 import { around, type Drawing, fileOf, layOut, lineAt, linesOf, viewsOf } from '../../figure/draw-stills';
 import type { Box } from '../../picture/primitives/geometry';
-import { framesOfPost, type Post, type PostStill, stillsOfPost } from './post-stills';
+import { framesOfPost, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
 
 /** The room of one picture. Posts are read on phones, too. */
 const WIDTH = { alone: 520, paired: 440 };
@@ -127,7 +127,8 @@ export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
     const inRow = row.filter(alike).map((j) => panels[j].box);
     return { ...around(inRow, 0), x, width };
   };
-  const { title, opening, rule: closing } = post.part;
+  const { title, rule: closing } = post.part;
+  const opening = openingOf(post);
   const rule = <rect width={width} height={1} fill="var(--rule)" />;
   const divider = stacked([space(16), { height: 16, drawn: rule }]);
   const rows = Array.from({ length: Math.ceil(stills.length / columns) }, (_, n): Block => {

@@ -30,7 +30,10 @@ const orAll = <T>(all: readonly T[], isWanted: (one: T) => boolean) =>
 
 /** Nobody can answer a picture, so turns are left out. So is the start, before anything has happened. */
 const toldStepsOf = ({ steps }: PostPart) =>
-  orAll(steps, ({ id, picture }) => id !== '0' && picture?.you === undefined);
+  orAll(steps, (step) => {
+    const isTurn = step.question?.turn || steps[steps.indexOf(step) - 1]?.question?.turn;
+    return step.id !== '0' && step.picture?.you === undefined && !isTurn;
+  });
 
 export const keyStepsOfPost = (part: PostPart): readonly SlideStep[] =>
   orAll(toldStepsOf(part), ({ isMinor }) => !isMinor);

@@ -9,7 +9,7 @@ import type { Step } from '../../steps/step';
 import { planAnimation, sampleAnimation } from '../../steps/step-animation';
 import { ruleOffNoteOf, stageAnimationOf, stillOfStep } from '../../steps/step-stage';
 import type { SlideStep } from '../plan/lecture-plan';
-import { type PostPart, violationOf } from './post-steps';
+import { keyStepsOfPost, type PostPart, violationOf } from './post-steps';
 
 export interface Post {
   readonly part: PostPart;
@@ -43,6 +43,12 @@ function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hides
   };
 }
 
+/** The opening describes how the part starts, so a range that starts later goes without it. So does a single step. */
+export function openingOf({ part, steps }: Post): string {
+  const startsLater = part.steps.indexOf(steps[0]) > part.steps.indexOf(keyStepsOfPost(part)[0]);
+  return startsLater || steps.length === 1 ? '' : part.opening;
+}
+
 const rulesOffIn = (step: SlideStep | undefined) => step?.run.config.options.off.join();
 
 /** A rule that is off is named once. The steps after that only say that one is. */
@@ -60,7 +66,13 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
   const { part, steps } = post;
   const lead = part.steps[part.steps.indexOf(steps[0]) - 1];
   const among = lead?.run === steps[0].run ? [lead, ...steps] : steps;
-  return steps.flatMap((step) => {
+  const text = openingOf(post);
+  const opening = Array<PostStill>(text === '' ? 0 : Math.ceil(readingTimeOf(text) / frameMs)).fill({
+    ...stillOf(among[0], among, post),
+    sentence: text,
+    spans: [{ text }],
+  });
+  const story = steps.flatMap((step) => {
     const still = stillOf(step, among, post);
     const before = among[among.indexOf(step) - 1];
     const animation = before && planAnimation(before, step);
@@ -78,6 +90,7 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
     const held = Math.max(unread, step === steps.at(-1) ? HOLD_MS.last : HOLD_MS.least);
     return [...moving, ...Array<PostStill>(Math.ceil(held / frameMs)).fill(still)];
   });
+  return [...opening, ...story];
 }
 
 /** The title and the sentences. A step without a sentence is described. */
@@ -89,5 +102,5 @@ export function altTextOf(post: Post): string {
     const warning = still.warning && rulesOffIn(steps[i]) !== rulesOffIn(steps[i - 1]) ? `(${still.warning}) ` : '';
     return `${stills.length > 1 ? `${i + 1}. ` : ''}${warning}${said.replaceAll('\n', ' ')}`;
   });
-  return [part.title, ...lines].filter(Boolean).join('\n');
+  return [part.title, openingOf(post), ...lines].filter(Boolean).join('\n');
 }

@@ -23,6 +23,19 @@ function postsOfText(options: string, more = '') {
   return postsOf(`#lecture=own&run=${encodeAnyRun(lesson.value.scenes[0].run)}`);
 }
 
+test.each(['en', 'zh'] as const)('in %s, the partition part shows each write before its outcome', async (language) => {
+  const { key } = await postsOf('#lecture=tour', 'two-leaders', language);
+  expect(key.steps.map(({ id }) => id).join(' ')).toMatch(/^apart .*milk stuck .*other-side commits heals/);
+  const said = new Set(framesOfPost(key, FRAME_MS).map(({ sentence }) => sentence));
+  expect([...said]).toEqual([key.part.opening, ...key.steps.map(({ sentence }) => sentence.text)]);
+  expect(altTextOf({ ...key, steps: key.steps.slice(3) })).not.toContain(key.part.opening);
+});
+
+test('a question for an operator is left out, along with its answer', async () => {
+  const { key } = await postsOf('#lecture=tour-3', 'turn-timeout');
+  expect(key.steps.at(-1)?.id).toBe('timing');
+});
+
 test('picture, GIF and alt text of Figure 8 show the harm, and say that a rule is off', async () => {
   const { key } = await postsOf('#lecture=tour-2', 'figure-8');
   const film = drawFilm({ ...key, steps: key.steps.filter(({ id }) => id === 'figure-8') }, FRAME_MS, '');
