@@ -54,7 +54,7 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await button(page, 'Examples').click();
   await page.getByRole('menuitem').first().click();
   await page.locator('.cm-content').fill('# Third\nservers 5');
-  await chooseFromMenu(page, 'My texts', 'All of them, under Teach');
+  await chooseFromMenu(page, 'My scenarios', 'See all on the Teach page');
   const texts = page.locator('.lectures__row > a');
   await expect(texts).toHaveText(['Erster', 'Why Raft is safe', 'Third']);
   await chooseFromMenu(page, 'More for “Erster”', 'Delete');

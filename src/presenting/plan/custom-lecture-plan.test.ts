@@ -229,7 +229,7 @@ test('a function to write shows its start to the class, then what goes wrong', a
     expect(slides.map(({ isQuestion = false }) => isQuestion)).toEqual([true, false]);
     expect(slides[0].lines?.join('\n')).toBe(start.trim());
     expect(slides[0].time).toBeLessThan(slides[1].time);
-    expect(slides[1].sentence.text).toMatch(/ is broken: S\d/);
+    expect(slides[1].sentence.text).toMatch(/ was violated: S\d/);
   }
 });
 

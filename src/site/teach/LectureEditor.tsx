@@ -294,8 +294,8 @@ function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
         </Button>
         <Button onClick={() => setDownloading(true)}>{download}</Button>
         <Button onClick={() => setInClass(true)}>{hall.title}</Button>
+        <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about : texts.notKept}</p>
       </div>
-      <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about : texts.notKept}</p>
       {isDownloading && <LazyDownloadDialog address={lectureAddress(lecture)} onClose={() => setDownloading(false)} />}
       {isInClass && (
         <LazyClassDialog

@@ -82,7 +82,7 @@ export const exampleTexts = {
     contradictory: 'There’s no answer, because these logs contradict each other.',
     pause: 'Pause and analyze the logs',
     messagesLost: 'These answers assume that messages in flight are lost.',
-    outdated: 'The picture shows your scenario before the error. Fix the highlighted line to see the answers.',
+    outdated: 'Fix the highlighted line to update the picture and see the answers.',
     edit: 'Edit these logs as your own example',
   },
   grammar: {
