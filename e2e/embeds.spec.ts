@@ -588,7 +588,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(code).toContainText(/height="5\d\d"/);
   await page.getByLabel('Height').fill('320');
   await expect(code).toContainText('height="320"');
-  await page.getByRole('button', { name: /^Make it 5\d\d px high/ }).click();
+  await page.getByRole('button', { name: /^Make it 5\d\d px tall/ }).click();
   await expect(code).toContainText(/height="5\d\d"/);
   await expect(page.getByRole('button', { name: /^Make it/ })).toHaveCount(0);
   await page.getByRole('radio', { name: 'Custom element' }).check({ force: true });

@@ -4,7 +4,7 @@ import type { Frame } from '../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf, reachesMajority } from '../engine/trace/reach';
 import type { FigureWords } from '../i18n/figure-texts';
 import { withServerNames } from '../i18n/server-display-names';
-import { situationText } from '../i18n/situation-text-params';
+import { situationSentence } from '../i18n/situation-text-params';
 import type { StageMoment } from '../picture/stage/stage-view';
 import { situationWithoutEventsAt } from '../steps/narration/situation';
 import { asWord, type ToldSituation, withWord } from '../steps/narration/told-situation';
@@ -18,7 +18,7 @@ import { holds } from '../steps/narration/writes';
 export function narrate({ trace, view }: StageMoment, frame: Frame, texts: FigureWords, jumps = false): ToldSituation {
   const situation = situationWithoutEventsAt(trace, frame, jumps);
   const inWords = view.without?.includes('keys') === true;
-  const usual = () => situationText(texts.situations, inWords ? withWord(situation) : situation, true).says;
+  const usual = () => situationSentence(texts.situations, inWords ? withWord(situation) : situation, true);
   const contrast = situation.type === 'twoLeaders' ? contrastOfWrites(frame, texts, inWords) : null;
   return { situation, says: contrast ?? withServerNames(trace.run.config.names, usual) };
 }

@@ -130,7 +130,7 @@ export type Situation = {
 }[keyof SituationFacts];
 
 export interface SituationText {
-  /** About 14 words at most. It only describes what is visible, so it is also true with a rule off. */
+  /** It only describes what is visible, so it is also true with a rule off. */
   readonly says: string;
   /** What follows from it by Raft's rules. */
   readonly more?: string;
@@ -138,13 +138,30 @@ export interface SituationText {
   readonly button?: string;
 }
 
-/** @param isOwn the reader has acted in this run, and does not only watch a scenario */
-export type SituationTexts = {
-  readonly [Type in keyof SituationFacts]: (facts: SituationFacts[Type], isOwn: boolean) => SituationText;
-};
+export interface SituationTexts {
+  /** @param isOwn the reader has acted in this run, rather than just watching a scenario */
+  readonly sentences: {
+    readonly [Type in keyof SituationFacts]: (facts: SituationFacts[Type], isOwn: boolean) => string;
+  };
+  readonly details: {
+    readonly [Type in keyof SituationFacts]?: (facts: SituationFacts[Type]) => Omit<SituationText, 'says'>;
+  };
+}
 
-export const situationText = (texts: SituationTexts, situation: Situation, isOwn: boolean): SituationText =>
-  texts[situation.type](situation as never, isOwn);
+export const situationSentence = (
+  sentences: SituationTexts['sentences'],
+  situation: Situation,
+  isOwn: boolean,
+): string => sentences[situation.type](situation as never, isOwn);
+
+export const situationText = (
+  { sentences, details }: SituationTexts,
+  situation: Situation,
+  isOwn: boolean,
+): SituationText => ({
+  says: situationSentence(sentences, situation, isOwn),
+  ...details[situation.type]?.(situation as never),
+});
 
 export type ProposalId =
   | 'cutLeader'

@@ -37,7 +37,7 @@ export function explanationTopicOf(transition: Transition): ExplanationTopic {
   return mostImportant(rules) ?? topicWithoutRule(transition);
 }
 
-const RANK = new Map(EXPLANATION_TOPIC_PRIORITY.map((rule, rank) => [rule, rank]));
+const RANK = /* @__PURE__ */ new Map(/* @__PURE__ */ EXPLANATION_TOPIC_PRIORITY.map((rule, rank) => [rule, rank]));
 
 /** Called for thousands of transitions several times a second, so rules are looked up by rank instead of searched. */
 function mostImportant(rules: readonly RuleId[]): RuleId | undefined {

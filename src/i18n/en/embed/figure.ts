@@ -1,13 +1,13 @@
 /** Everything a figure says, apart from its author's captions. */
 import { startupTexts } from '../core/startup-texts';
-import { situationTexts } from '../explanations/situations';
+import { situationSentences } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 import { clusterActionTexts } from './cluster-actions';
 
 export const figureTexts = {
   stage: startupTexts.stage,
   errors: refusalTexts,
-  situations: situationTexts,
+  situations: situationSentences,
   actions: clusterActionTexts,
   back: 'Back',
   next: 'Next',

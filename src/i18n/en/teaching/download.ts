@@ -9,7 +9,7 @@ export const downloadTexts = {
 
   slides: 'For slides',
   pictures: 'Images',
-  film: 'Video',
+  film: 'Lecture video',
   frames: 'Video frames',
   speakerNotes: 'Speaker notes',
   allSteps: 'Include every step in PowerPoint',

@@ -1,13 +1,13 @@
 import type { figureTexts as en } from '../../en/embed/figure';
 import { startupTexts } from '../core/startup-texts';
-import { situationTexts } from '../explanations/situations';
+import { situationSentences } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 import { clusterActionTexts } from './cluster-actions';
 
 export const figureTexts: typeof en = {
   stage: startupTexts.stage,
   errors: refusalTexts,
-  situations: situationTexts,
+  situations: situationSentences,
   actions: clusterActionTexts,
   back: '上一步',
   next: '下一步',

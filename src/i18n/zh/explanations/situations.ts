@@ -1,5 +1,5 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
-import type { ElectionCause, SituationText, SituationTexts } from '../../situation-text-params';
+import type { ElectionCause, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../sandbox/option-names';
@@ -13,32 +13,61 @@ const sizeOf = (members: number): string =>
 
 const STALLED = '现在发出的写入提交不了，再发起选举也赢不了。';
 
-function lostMessage(symbol: MessageSymbol, from: string, to: string): SituationText {
+function lostMessage(symbol: MessageSymbol, from: string, to: string): string {
   switch (symbol) {
     case 'heartbeat':
-      return { says: `${from} 发给 ${to} 的心跳丢了。`, more: `只要下一个及时赶到，${to} 就不会发起选举。` };
+      return `${from} 发给 ${to} 的心跳丢了。`;
     case 'append':
-      return { says: `${from} 发给 ${to} 的条目丢了。`, more: `领导者会一直重发，直到 ${to} 确认。` };
+      return `${from} 发给 ${to} 的条目丢了。`;
     case 'snapshot':
-      return { says: `${from} 发给 ${to} 的快照丢了。`, more: `领导者会一直重发，直到 ${to} 确认。` };
+      return `${from} 发给 ${to} 的快照丢了。`;
     case 'vote':
     case 'prevote':
-      return { says: `${from} 发给 ${to} 的投票请求丢了。`, more: `${from} 不必拿到每一票，过半就够。` };
+      return `${from} 发给 ${to} 的投票请求丢了。`;
     case 'granted':
     case 'pregranted':
-      return { says: `${from} 投给 ${to} 的票丢了。`, more: `没送到的票，${to} 不能算。` };
+      return `${from} 投给 ${to} 的票丢了。`;
     case 'denied':
     case 'predenied':
-      return { says: `${from} 给 ${to} 的拒绝丢了。`, more: '没有回音，同样不算一票。' };
+      return `${from} 给 ${to} 的拒绝丢了。`;
     case 'success':
     case 'rejected':
     case 'installed':
-      return { says: `${from} 给 ${to} 的回复丢了。`, more: '领导者最迟在下一次心跳时再问。' };
+      return `${from} 给 ${to} 的回复丢了。`;
     case 'handover':
-      return { says: `${from} 发给 ${to} 的 TimeoutNow 丢了。`, more: `收不到它，${to} 就不会马上发起选举。` };
+      return `${from} 发给 ${to} 的 TimeoutNow 丢了。`;
     case 'readindex':
     case 'readable':
-      return { says: `${from} 发给 ${to} 的读取消息丢了。`, more: '客户端只好再问一次。' };
+      return `${from} 发给 ${to} 的读取消息丢了。`;
+  }
+}
+
+function afterLostMessage(symbol: MessageSymbol, from: string, to: string): string {
+  switch (symbol) {
+    case 'heartbeat':
+      return `只要下一个及时赶到，${to} 就不会发起选举。`;
+    case 'append':
+      return `领导者会一直重发，直到 ${to} 确认。`;
+    case 'snapshot':
+      return `领导者会一直重发，直到 ${to} 确认。`;
+    case 'vote':
+    case 'prevote':
+      return `${from} 不必拿到每一票，过半就够。`;
+    case 'granted':
+    case 'pregranted':
+      return `没送到的票，${to} 不能算。`;
+    case 'denied':
+    case 'predenied':
+      return '没有回音，同样不算一票。';
+    case 'success':
+    case 'rejected':
+    case 'installed':
+      return '领导者最迟在下一次心跳时再问。';
+    case 'handover':
+      return `收不到它，${to} 就不会马上发起选举。`;
+    case 'readindex':
+    case 'readable':
+      return '客户端只好再问一次。';
   }
 }
 
@@ -63,147 +92,120 @@ const WAYS_TO_READ = {
 
 const answer = (key: string, value: string | null): string => (value === null ? `${key} 为空` : `${key} = ${value}`);
 
-export const situationTexts: SituationTexts = {
-  leaderless: ({ fallen, isPaused }) => ({
-    says:
-      fallen === null
-        ? startupTexts.app.quiet
-        : `${server(fallen)} ${isPaused ? '暂停' : '停'}了。没有心跳，外圈的定时器越走越短。`,
-  }),
-  outdatedLeader: ({ leader, term }) => ({ says: `${server(leader)} 还戴着王冠，别人却已进入任期 ${term}。` }),
-  tooSlow: () => ({
-    says: '消息太慢：选举还没结束，定时器就走完了。',
-    more: 'Raft 依然安全，但超时必须远长于消息在路上的时间。',
-    button: '恢复网速',
-  }),
+export const situationSentences: SituationTexts['sentences'] = {
+  leaderless: ({ fallen, isPaused }) =>
+    fallen === null
+      ? startupTexts.app.quiet
+      : `${server(fallen)} ${isPaused ? '暂停' : '停'}了。没有心跳，外圈的定时器越走越短。`,
+  outdatedLeader: ({ leader, term }) => `${server(leader)} 还戴着王冠，别人却已进入任期 ${term}。`,
+  tooSlow: () => '消息太慢：选举还没结束，定时器就走完了。',
   election: ({ candidates, term, isPreVote, cause, deposed, fallen }) => {
-    if (isPreVote) return { says: `${few(candidates)}先打听：参选的话能不能赢？` };
+    if (isPreVote) return `${few(candidates)}先打听：参选的话能不能赢？`;
     const asks = `${few(candidates)}在任期 ${term} 拉票。`;
-    if (fallen !== undefined) return { says: `${server(fallen)} 宕机了。${asks}` };
-    if (deposed !== undefined) return { says: `${server(deposed)} 下台了。${asks}` };
-    return { says: cause === null ? asks : CAUSES[cause] + asks };
+    if (fallen !== undefined) return `${server(fallen)} 宕机了。${asks}`;
+    if (deposed !== undefined) return `${server(deposed)} 下台了。${asks}`;
+    return cause === null ? asks : CAUSES[cause] + asks;
   },
-  elected: ({ leader: { id, term }, isAfterTie }) => ({
-    says: isAfterTie
+  elected: ({ leader: { id, term }, isAfterTie }) =>
+    isAfterTie
       ? `随机的超时打破了僵局：${server(id)} 赢得任期 ${term}。`
       : `${server(id)} 赢得任期 ${term}，戴上了王冠。`,
-  }),
-  deposed: ({ server: id, term }) => ({ says: `${server(id)} 得知已是任期 ${term}，摘下了王冠。` }),
-  heartbeats: ({ leader }) => ({ says: `${server(leader)} 是领导者。它不时发出小圆点似的心跳，把别人的定时器续满。` }),
-  stream: ({ leader }) => ({ says: `${server(leader)} 是领导者，把每个请求复制给其他节点。` }),
-  away: ({ servers: ids, how, leader }) => ({
-    says: `${few(ids)}${AWAY[how]}，不过 ${server(leader)} 仍有多数派。`,
-  }),
-  termClimbs: ({ servers: ids }) => ({
-    says: `${few(ids)}被隔开了，每次参选都失败，任期越涨越高。`,
-    more: '收不到心跳就会超时，凑不齐多数又赢不了。',
-  }),
-  returning: ({ server: id, term, leader }) => ({
-    says: `${server(id)} 带着任期 ${term} 回来了，比领导者 ${server(leader)} 的还高。`,
-    more: '领导者一听说更高的任期，就必须退位。',
-  }),
-  disrupted: ({ server: id, leader }) => ({
-    says: `${server(id)} 带回更高的任期，把好好的领导者 ${server(leader)} 拉下了台。`,
-    more: '有了 PreVote，被隔开的节点就不会抬高任期。',
-  }),
-  back: ({ server: id }) => ({ says: `${server(id)} 回来了，任期和日志都从磁盘读回。` }),
-  healed: () => ({ says: '网络恢复了。' }),
-  snapshotTaken: ({ server: id, index }) => ({
-    says: `${server(id)} 把条目 ${index} 及之前的日志换成了快照。`,
-    more: '快照里存着这些条目执行后的值。',
-  }),
-  snapshotSent: ({ server: id, leader }) => ({
-    says: `${server(id)} 缺的条目 ${server(leader)} 已经丢弃，只好发快照。`,
-  }),
-  catchingUp: ({ servers: ids, leader }) => ({ says: `${few(ids)}回来了，日志落后，${server(leader)} 给补上。` }),
-  caughtUp: ({ servers: ids }) => ({ says: `${few(ids)}追上了领导者的日志。` }),
-  matchTooHigh: ({ server: id, leader, index }) => ({
-    says: `${server(leader)} 以为 ${server(id)} 还有条目 ${index}，不会再发一遍。`,
+  deposed: ({ server: id, term }) => `${server(id)} 得知已是任期 ${term}，摘下了王冠。`,
+  heartbeats: ({ leader }) => `${server(leader)} 是领导者。它不时发出小圆点似的心跳，把别人的定时器续满。`,
+  stream: ({ leader }) => `${server(leader)} 是领导者，把每个请求复制给其他节点。`,
+  away: ({ servers: ids, how, leader }) => `${few(ids)}${AWAY[how]}，不过 ${server(leader)} 仍有多数派。`,
+  termClimbs: ({ servers: ids }) => `${few(ids)}被隔开了，每次参选都失败，任期越涨越高。`,
+  returning: ({ server: id, term, leader }) =>
+    `${server(id)} 带着任期 ${term} 回来了，比领导者 ${server(leader)} 的还高。`,
+  disrupted: ({ server: id, leader }) => `${server(id)} 带回更高的任期，把好好的领导者 ${server(leader)} 拉下了台。`,
+  back: ({ server: id }) => `${server(id)} 回来了，任期和日志都从磁盘读回。`,
+  healed: () => '网络恢复了。',
+  snapshotTaken: ({ server: id, index }) => `${server(id)} 把条目 ${index} 及之前的日志换成了快照。`,
+  snapshotSent: ({ server: id, leader }) => `${server(id)} 缺的条目 ${server(leader)} 已经丢弃，只好发快照。`,
+  catchingUp: ({ servers: ids, leader }) => `${few(ids)}回来了，日志落后，${server(leader)} 给补上。`,
+  caughtUp: ({ servers: ids }) => `${few(ids)}追上了领导者的日志。`,
+  matchTooHigh: ({ server: id, leader, index }) =>
+    `${server(leader)} 以为 ${server(id)} 还有条目 ${index}，不会再发一遍。`,
+  seeksLeader: ({ write }) => `${write === null ? '读请求' : `${write} `}还没有领导者接收，客户端在等。`,
+  sending: ({ write, server: id }) => `${write} 发往 ${server(id)}。`,
+  copying: ({ write, server: id }) => `${server(id)} 收下 ${write}，再抄送给大家。`,
+  stuck: ({ write, server: id }) => `${write} 一直是虚线：${server(id)} 凑不齐多数派。`,
+  committed: ({ write, server: id, isByRules }) =>
+    isByRules ? `多数节点存下了 ${write}，它提交了。` : `${server(id)} 提交了 ${write}。`,
+  unanswered: ({ write, server: id, isDown }) =>
+    `${write === null ? '读请求' : `${write} `}没有回音：${server(id)} ${isDown ? '停了' : '已不是领导者'}。`,
+  lateWrite: ({ write, after }) => `${write} 比 ${after} 先发出，却后到，所以最后生效。`,
+  overwriting: ({ write, index, leader }) =>
+    `${write ?? `条目 ${index}`} 曾在多数节点上，却没提交过，${server(leader)} 可以覆盖它。`,
+  reading: ({ server: id, isChecked }) =>
+    isChecked ? `${server(id)} 要等多数派回应，才回答这次读。` : `客户端向 ${server(id)} 读取。`,
+  readWaits: ({ server: id }) => `读请求只能等：${server(id)} 凑不齐多数派，它的值可能过时。`,
+  read: ({ server: id, key, value, how }) => `${server(id)} 回答 ${answer(key, value)}。${WAYS_TO_READ[how]}`,
+  staleRead: ({ server: id, key, value, newer }) =>
+    `读到了旧值：${server(id)} 回答 ${answer(key, value)}，可 ${newer} 早已提交。`,
+  lostCommit: ({ write, index, leader }) => `${write ?? `条目 ${index}`} 提交过，领导者 ${server(leader)} 却没有它。`,
+  sharedTerm: ({ servers: ids, term }) => `${servers(ids)} 都是任期 ${term} 的领导者。这绝不该发生。`,
+  twoLeaders: ({ leaders, able }) =>
+    `${number(leaders.length)}个领导者：${servers(leaders.map(({ id }) => id))}。${able === null ? '谁都没有' : `只有 ${server(able)} 有`}多数派支持。`,
+  leaderCutOff: ({ leader }) => `${server(leader)} 联系不上多数派，却还戴着王冠。`,
+  tooFewUp: ({ down, all }) =>
+    down === all ? '节点全停了，只有磁盘还记得。' : `${number(all)}个节点停了${number(down)}个，剩下的不够多数。`,
+  noMajority: () => '谁都联系不上多数派。',
+  removed: ({ server: id, deposed }) =>
+    `${server(id)} 不知道自己已被移除，${deposed === undefined ? '不停把领导者拉下台' : `把 ${server(deposed)} 拉下了台`}。`,
+  deaf: ({ server: id, remedy }) =>
+    `${server(id)} 收不到消息，${remedy ? '不停把领导者拉下台。对策是 PreVote。' : '一遍遍拉票，都是白费。'}`,
+  brokenLink: ({ from, to, isOneWay, unled }) =>
+    `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
+  staleCandidate: ({ server: id, term, deposed }) =>
+    `${server(id)} ${deposed === undefined ? '' : `把 ${server(deposed)} 拉下了台，自己却`}赢不了任期 ${term}：它的日志落后。`,
+  splitVote: ({ term }) => `选票被瓜分了：任期 ${term} 谁也过不了半数。`,
+  lostWrite: ({ write, by, again }, isOwn) =>
+    again === null
+      ? `${isOwn ? '你写的 ' : ''}${write} 没提交就丢了。客户端没有答复，无从知道。`
+      : `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。`,
+  lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
+  spare: ({ server: id }) => `${server(id)} 还不是成员，只有领导者能接纳它。`,
+  joining: ({ server: id }) => `${server(id)} 正在加入：先追上日志，然后才有投票权。`,
+  joined: ({ server: id, members }) => `${server(id)} 加入了。${sizeOf(members)}`,
+  left: ({ server: id, members }) => `${server(id)} 退出了。${sizeOf(members)}`,
+};
+
+const details: SituationTexts['details'] = {
+  tooSlow: () => ({ more: 'Raft 依然安全，但超时必须远长于消息在路上的时间。', button: '恢复网速' }),
+  termClimbs: () => ({ more: '收不到心跳就会超时，凑不齐多数又赢不了。' }),
+  returning: () => ({ more: '领导者一听说更高的任期，就必须退位。' }),
+  disrupted: () => ({ more: '有了 PreVote，被隔开的节点就不会抬高任期。' }),
+  snapshotTaken: () => ({ more: '快照里存着这些条目执行后的值。' }),
+  matchTooHigh: ({ server: id }) => ({
     more: `matchIndex 只增不减。要等到下一次选举，或者把 ${server(id)} 移除后重新加入，它才能追上。`,
   }),
-  seeksLeader: ({ write }) => ({ says: `${write === null ? '读请求' : `${write} `}还没有领导者接收，客户端在等。` }),
-  sending: ({ write, server: id }) => ({ says: `${write} 发往 ${server(id)}。` }),
-  copying: ({ write, server: id }) => ({ says: `${server(id)} 收下 ${write}，再抄送给大家。` }),
-  stuck: ({ write, server: id }) => ({
-    says: `${write} 一直是虚线：${server(id)} 凑不齐多数派。`,
-    more: '虚线的条目还没有提交，以后的领导者可以覆盖它。',
-  }),
-  committed: ({ write, server: id, isByRules }) => ({
-    says: isByRules ? `多数节点存下了 ${write}，它提交了。` : `${server(id)} 提交了 ${write}。`,
-  }),
-  unanswered: ({ write, server: id, isDown }) => ({
-    says: `${write === null ? '读请求' : `${write} `}没有回音：${server(id)} ${isDown ? '停了' : '已不是领导者'}。`,
-    more: '客户端无从知道结果。重发时带着同一个序号，所以不会执行两次。',
-    button: '再发一次',
-  }),
-  lateWrite: ({ write, after }) => ({
-    says: `${write} 比 ${after} 先发出，却后到，所以最后生效。`,
-    more: '两个请求同时悬着，谁先谁后都对，以日志为准。',
-  }),
-  overwriting: ({ write, index, leader }) => ({
-    says: `${write ?? `条目 ${index}`} 曾在多数节点上，却没提交过，${server(leader)} 可以覆盖它。`,
-    more: '只有本任期的条目，才能靠数副本来提交。',
-  }),
-  reading: ({ server: id, isChecked }) => ({
-    says: isChecked ? `${server(id)} 要等多数派回应，才回答这次读。` : `客户端向 ${server(id)} 读取。`,
-  }),
-  readWaits: ({ server: id }) => ({ says: `读请求只能等：${server(id)} 凑不齐多数派，它的值可能过时。` }),
-  read: ({ server: id, key, value, how }) => ({
-    says: `${server(id)} 回答 ${answer(key, value)}。${WAYS_TO_READ[how]}`,
-  }),
-  staleRead: ({ server: id, key, value, newer }) => ({
-    says: `读到了旧值：${server(id)} 回答 ${answer(key, value)}，可 ${newer} 早已提交。`,
-    more: `${server(id)} 没问多数派，直接用自己的副本回答。`,
-  }),
-  lostCommit: ({ write, index, leader }) => ({
-    says: `${write ?? `条目 ${index}`} 提交过，领导者 ${server(leader)} 却没有它。`,
-  }),
-  sharedTerm: ({ servers: ids, term }) => ({ says: `${servers(ids)} 都是任期 ${term} 的领导者。这绝不该发生。` }),
+  stuck: () => ({ more: '虚线的条目还没有提交，以后的领导者可以覆盖它。' }),
+  unanswered: () => ({ more: '客户端无从知道结果。重发时带着同一个序号，所以不会执行两次。', button: '再发一次' }),
+  lateWrite: () => ({ more: '两个请求同时悬着，谁先谁后都对，以日志为准。' }),
+  overwriting: () => ({ more: '只有本任期的条目，才能靠数副本来提交。' }),
+  staleRead: ({ server: id }) => ({ more: `${server(id)} 没问多数派，直接用自己的副本回答。` }),
   twoLeaders: ({ leaders, able }) => ({
-    says: `${number(leaders.length)}个领导者：${servers(leaders.map(({ id }) => id))}。${able === null ? '谁都没有' : `只有 ${server(able)} 有`}多数派支持。`,
     more: `${leaders.map(({ id, term }) => `${server(id)} 在任期 ${term}`).join('，')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}新的写入。`,
   }),
-  leaderCutOff: ({ leader }) => ({
-    says: `${server(leader)} 联系不上多数派，却还戴着王冠。`,
-    more: '它还以为自己是领导者，可现在发给它的写入提交不了。',
-  }),
-  tooFewUp: ({ down, all }) => ({
-    says: down === all ? '节点全停了，只有磁盘还记得。' : `${number(all)}个节点停了${number(down)}个，剩下的不够多数。`,
-    more: STALLED,
-  }),
-  noMajority: () => ({ says: '谁都联系不上多数派。', more: STALLED }),
-  removed: ({ server: id, deposed }) => ({
-    says: `${server(id)} 不知道自己已被移除，${deposed === undefined ? '不停把领导者拉下台' : `把 ${server(deposed)} 拉下了台`}。`,
+  leaderCutOff: () => ({ more: '它还以为自己是领导者，可现在发给它的写入提交不了。' }),
+  tooFewUp: () => ({ more: STALLED }),
+  noMajority: () => ({ more: STALLED }),
+  removed: () => ({
     more: `对策是规则“${booleanOptionNames.stickyLeader}”。`,
     button: `打开“${booleanOptionNames.stickyLeader}”`,
   }),
-  deaf: ({ server: id, remedy }) => ({
-    says: `${server(id)} 收不到消息，${remedy ? '不停把领导者拉下台。对策是 PreVote。' : '一遍遍拉票，都是白费。'}`,
-    button: '打开 PreVote',
-  }),
-  brokenLink: ({ from, to, isOneWay, unled }) => ({
-    says: `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
+  deaf: () => ({ button: '打开 PreVote' }),
+  brokenLink: ({ unled }) => ({
     more: unled === null ? '领导者联系得上多数派就够了。' : `所以 ${server(unled)} 会超时。`,
   }),
-  staleCandidate: ({ server: id, term, ahead, deposed }) => ({
-    says: `${server(id)} ${deposed === undefined ? '' : `把 ${server(deposed)} 拉下了台，自己却`}赢不了任期 ${term}：它的日志落后。`,
-    more: `所以 ${servers(ahead)} 不投给它。`,
-  }),
-  splitVote: ({ term, candidates }) => ({
-    says: `选票被瓜分了：任期 ${term} 谁也过不了半数。`,
-    more: `${servers(candidates)} 同时参选。随机的超时会打破僵局。`,
-  }),
-  lostWrite: ({ write, by, again }, isOwn) =>
+  staleCandidate: ({ ahead }) => ({ more: `所以 ${servers(ahead)} 不投给它。` }),
+  splitVote: ({ candidates }) => ({ more: `${servers(candidates)} 同时参选。随机的超时会打破僵局。` }),
+  lostWrite: ({ by, again }) =>
     again === null
-      ? {
-          says: `${isOwn ? '你写的 ' : ''}${write} 没提交就丢了。客户端没有答复，无从知道。`,
-          more: `它被 ${server(by)} 覆盖了。在客户端看来，这和答复来得慢没有区别。`,
-          button: '再发一次',
-        }
-      : { says: `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。` },
-  lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
-  spare: ({ server: id }) => ({ says: `${server(id)} 还不是成员，只有领导者能接纳它。` }),
-  joining: ({ server: id }) => ({ says: `${server(id)} 正在加入：先追上日志，然后才有投票权。` }),
-  joined: ({ server: id, members }) => ({ says: `${server(id)} 加入了。${sizeOf(members)}` }),
-  left: ({ server: id, members }) => ({ says: `${server(id)} 退出了。${sizeOf(members)}` }),
+      ? { more: `它被 ${server(by)} 覆盖了。在客户端看来，这和答复来得慢没有区别。`, button: '再发一次' }
+      : {},
+  lostMessage: ({ symbol, from, to }) => ({ more: afterLostMessage(symbol, server(from), server(to)) }),
 };
+
+export const situationTexts: SituationTexts = { sentences: situationSentences, details };
