@@ -74,11 +74,13 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   await presetSettings(page, { motion: 'reduce' });
   await page.goto('./#levels');
   await page.getByRole('link', { name: 'Two candidates', exact: true }).press('Enter');
-  await page.getByRole('button', { name: 'Vote for it' }).press('Enter');
+  await page.getByRole('button', { name: 'Grant the vote' }).press('Enter');
   await expect(page.getByRole('group', { name: 'S4 wants your vote in term 1.' })).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(page.locator('#narration')).toContainText('S1 and S4 both lead term 1, because you voted twice.');
+  await expect(page.locator('#narration')).toContainText(
+    'S1 and S4 are both leaders in term 1 because you voted twice.',
+  );
   await expect(page.locator('.server.is-leader')).toHaveCount(2);
   await page.getByRole('button', { name: 'Replay with the rule on' }).press('Enter');
   await page.getByRole('button', { name: 'Refuse' }).press('Enter');

@@ -79,7 +79,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(projector.getByText('Before this, S4 was right.')).toBeVisible();
   // While a question is open, neither an earlier answer nor the explanation gives it away.
   await expect(projector.locator('.server__last, .why__sentence')).toHaveCount(0);
-  await phone.getByRole('button', { name: 'I lead' }).click();
+  await phone.getByRole('button', { name: 'Become the leader' }).click();
   await expect(projector.getByText(/S4: “I lead”|Before this, S4 made a mistake/)).toBeVisible();
   stop();
   for (const page of [projector, phone]) await expect(page.getByText('The class’s server is away.')).toBeVisible();

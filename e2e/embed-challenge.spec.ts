@@ -123,13 +123,13 @@ test('a level of “Be a server” stands still until the reader decides, and le
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
   expect(await accessibilityViolations(page)).toEqual([]);
   expect(await ask(page, 'getState')).toMatchObject({ challenge: 'server-second-candidate', phase: 'predict' });
-  await embed.getByRole('button', { name: 'Vote for it' }).click();
-  await embed.getByRole('button', { name: 'Vote for it' }).click();
+  await embed.getByRole('button', { name: 'Grant the vote' }).click();
+  await embed.getByRole('button', { name: 'Grant the vote' }).click();
   await expect(embed.locator('#narration')).toContainText(/^S1 and S4 both lead term 1/);
   await embed.getByRole('button', { name: 'Replay with the rule on' }).click();
   await embed.getByRole('button', { name: 'Refuse' }).click();
   await embed.getByRole('button', { name: 'Next level' }).click();
-  await expect(embed.getByRole('heading', { level: 1 })).toHaveText('A log that lacks entries');
+  await expect(embed.getByRole('heading', { level: 1 })).toHaveText('A candidate with missing entries');
 });
 
 test('the host is told about unreadable input, failed requests and exceptions', async ({ page }) => {

@@ -38,7 +38,7 @@ const JOURNEYS: Readonly<Record<string, (tab: BrowserTab) => Promise<void>>> = {
     await expect.poll(() => tab.evaluate(leader)).toMatch(/^S[2-5], leader/);
   },
   '#write=grantVote': async (tab) => {
-    await click(tab, 'Find my mistake');
+    await click(tab, 'Test my code');
     await expect.poll(() => textOf(tab, '.write__outcome'), { timeout: 90_000 }).toContain('were both elected in term');
   },
 };

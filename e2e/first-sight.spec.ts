@@ -56,7 +56,7 @@ test('the leader can be crashed at once, and everybody can go back', { tag: '@sl
   expect(await serverIdOf(serversInState(page, 'leader'))).toBe(leader);
 
   await openPage(page, '#scenario=first-election');
-  const task = page.getByText('Crash S4. Who asks next?');
+  const task = page.getByText('Crash S4. Who times out next?');
   await expect(task).toBeVisible();
   await page.getByRole('button', { name: 'Crash S4' }).click();
   await expect(page.locator('.why__sentence')).toContainText('S4 is down');

@@ -334,7 +334,7 @@ test('from page to page nothing is lost', async ({ page }) => {
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Search' }).fill('split brain');
   await page.keyboard.press('Enter');
-  const question = page.getByRole('heading', { name: 'Can Raft end up with two leaders, a split brain?' });
+  const question = page.getByRole('heading', { name: 'Can Raft end up with two leaders (a split brain)?' });
   await expect(question).toBeVisible();
   await expect(serversInState(page, 'leader')).toHaveCount(2);
   await page.getByRole('main').getByRole('button', { name: 'majority', exact: true }).first().press('Enter');

@@ -133,7 +133,7 @@ test('an entry, a no-op and the crown explain themselves', async ({ page }) => {
 test('a calm cluster proposes an experiment, and says what it showed', async ({ page }) => {
   await openAt(page, runWith(), 400);
   await page.getByRole('button', { name: 'Try cutting off the leader' }).click();
-  await expect(page.getByText('The majority elected a new leader. S1 could not hear of it.')).toBeVisible();
+  await expect(page.getByText('The majority elected a new leader, and S1 had no way to find out.')).toBeVisible();
   await letSecondsPass(page, 1);
   await expect(page.getByRole('button', { name: 'Try letting a follower fall behind' })).toBeVisible();
   await expect(page.getByText('The majority elected a new leader.')).toBeVisible();

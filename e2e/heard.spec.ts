@@ -121,7 +121,7 @@ test('each round of Paxos is announced in the words that one reads', async ({ pa
   await recordAnnouncements(page);
   await goTo(page, '#protocol=paxos');
   const said = await heardUntil(page, / concludes that x=5 is chosen\.$/);
-  expect(said).toContain('S1 holds the promises of a majority, and proposes x=5.');
+  expect(said).toContain('S1 has promises from a majority, so it proposes x=5.');
   for (const sentence of said) expect(sentence).toMatch(SENTENCES);
   // What happened is no election.
   expect(said.join(' ')).not.toMatch(/election|leader/);

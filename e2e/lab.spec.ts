@@ -103,8 +103,8 @@ test('invalid values are reported beside the field, valid ones appear in the add
 test('a custom experiment can be shared as a link', async ({ page }) => {
   await page.goto('./#lab=own');
   await page.getByRole('combobox', { name: 'What to run' }).selectOption({ label: 'A follower comes back' });
-  await page.getByRole('combobox', { name: 'What changes' }).selectOption({ label: 'Entries behind' });
-  const values = page.getByRole('textbox', { name: 'Its values' });
+  await page.getByRole('combobox', { name: 'What to vary' }).selectOption({ label: 'Entries behind' });
+  const values = page.getByRole('textbox', { name: 'Values' });
   await values.fill('5, 5000');
   await expect(page.getByText('From 1 to 900.')).toBeVisible();
   await values.fill('5, 50');

@@ -23,7 +23,7 @@ function complaintsOf(page: Page): string[] {
 /** Plays a wrong function of the reader's. */
 async function expectCodeToRun(page: Page): Promise<void> {
   await page.evaluate('location.hash = "#write=countVotes"');
-  await page.getByRole('button', { name: 'Find my mistake' }).click();
+  await page.getByRole('button', { name: 'Test my code' }).click();
   await expect(page.locator('.write__outcome')).toContainText('Raft returns', { timeout: 60_000 });
 }
 
@@ -213,7 +213,7 @@ test.describe('with the service worker', () => {
       await page.getByRole('combobox', { name: 'Search' }).fill('脑裂');
       await page.keyboard.press('Enter');
       await expect(
-        page.getByRole('heading', { name: 'Can Raft end up with two leaders, a split brain?' }),
+        page.getByRole('heading', { name: 'Can Raft end up with two leaders (a split brain)?' }),
       ).toBeVisible();
       await expect(page.getByRole('main').getByRole('button', { name: 'term', exact: true })).toBeVisible();
       await expectCodeToRun(page);

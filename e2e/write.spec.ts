@@ -13,7 +13,7 @@ async function write(page: Page, source: string): Promise<void> {
   await page.keyboard.insertText(source);
 }
 
-const find = (page: Page) => page.getByRole('button', { name: 'Find my mistake' }).click();
+const find = (page: Page) => page.getByRole('button', { name: 'Test my code' }).click();
 
 test('the first try elects two leaders, and the run opens where it went wrong', async ({ page }) => {
   await page.goto('./#write');
@@ -22,7 +22,7 @@ test('the first try elects two leaders, and the run opens where it went wrong', 
   expect(await accessibilityViolations(page)).toEqual([]);
   await find(page);
   await expect(outcome(page)).toContainText('were both elected in term', { timeout: 60_000 });
-  await expect(outcome(page)).toContainText('A server that has voted in this term refuses every other candidate.');
+  await expect(outcome(page)).toContainText('Once a server has voted in a term, it turns down every other candidate.');
   await expect(outcome(page).getByText('Raft returns')).toBeInViewport();
   await expect(serversInState(page, 'leader')).toHaveCount(2, { timeout: 30_000 });
 });
@@ -53,7 +53,7 @@ test('what does not end is stopped, with its line if that is known, and what was
   await expect(outcome(page)).toContainText('One call in your code takes too long', { timeout: 30_000 });
   await write(page, 'function countVotes(me) {\n  while (true) {}\n}');
   await find(page);
-  await expect(outcome(page)).toHaveText('Line 2 repeats without end.', { timeout: 30_000 });
+  await expect(outcome(page)).toHaveText('Line 2 is stuck in an infinite loop.', { timeout: 30_000 });
   await page.reload();
   await expect(page.getByRole('textbox', { name: 'Your function' })).toContainText('while (true)');
 });
@@ -88,7 +88,7 @@ test('a frame that cannot be loaded is named as the cause', async ({ page, fault
   await page.goto('./#write=persist');
   await expect(outcome(page)).toContainText('own-code.html could not be loaded', { timeout: 30_000 });
   await page.unroute('**/own-code.html');
-  await page.getByRole('button', { name: 'Play it' }).click();
+  await page.getByRole('button', { name: 'Run it' }).click();
   await expect(outcome(page)).toContainText('The servers decide by your function.', { timeout: 30_000 });
   faults.length = 0;
 });
@@ -110,7 +110,7 @@ test('code from a link is shown, and waits for a click', async ({ page }) => {
   await expect(page.getByText('It runs only when you press a button.')).toBeVisible();
   await expect(outcome(page)).toBeEmpty();
   await expect(serversInState(page, 'follower')).toHaveCount(5);
-  await page.getByRole('button', { name: 'Play it' }).click();
+  await page.getByRole('button', { name: 'Run it' }).click();
   await expect(outcome(page)).toContainText('The servers decide by your function.', { timeout: 30_000 });
 });
 

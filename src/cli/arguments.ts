@@ -53,7 +53,7 @@ export function parseCommandLine(
 export function didYouMean(word: string, words: readonly string[], before = ''): string {
   const near = closestSpelling(word, words);
   if (near !== null) return `did you mean ${before}${near}?`;
-  return `there ${words.length === 1 ? 'is' : 'are'} ${words.map((other) => before + other).join(', ')}`;
+  return `valid choices: ${words.map((other) => before + other).join(', ')}`;
 }
 
 /** Prints the answer to `--help` or `--version`, which every command accepts. Returns whether one was given. */

@@ -7,15 +7,15 @@ import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments
 import { readLinkOrFile } from './trace';
 
 const HELP = `
-Tells what happened in a scenario, and of its logs whether they can happen, who can win the next election, and which entries are safe.
+Describes what happened in a scenario, whether its logs are possible, who can win the next election, and which entries are safe.
 
   raftarium ask example.raft
   echo "S1: 3 / S2: 3 3 4 / S3: 3 3 5" | raftarium ask -
-  raftarium ask "https://…#run=…&t=1044"    the cluster at that instant
+  raftarium ask "https://…#run=…&t=1044"    analyze the cluster at that moment
 
-  --step N    the cluster after step N of the text, or after its last line: --step last
-  --json      for programs, with links that play each proof
-  --lang L    en or zh
+  --step N    analyze the cluster after step N (use "last" for the end of the scenario)
+  --json      print JSON, including links that replay each proof
+  --lang L    output language: en or zh
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -31,9 +31,9 @@ export async function main(argv: string[]): Promise<number> {
   if (language !== 'en' && language !== 'zh') return printUsageError('ask', '--lang must be en or zh');
   const step = flags.step === undefined || flags.step === 'last' ? flags.step : Number(flags.step);
   if (typeof step === 'number' && !Number.isInteger(step))
-    return printUsageError('ask', '--step must be a number or last');
+    return printUsageError('ask', '--step must be a number or "last"');
   if (positionals.length !== 1)
-    return printUsageError('ask', 'name one scenario file, one link, or - for standard input');
+    return printUsageError('ask', 'specify one scenario file, one link, or - for standard input');
   const [given] = positionals;
   const input =
     given === '-'

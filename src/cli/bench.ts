@@ -46,11 +46,11 @@ const ofLimit = (limit: keyof typeof LIMITS, perSecond: number): number =>
   round(perSecond / LIMITS[limit].perSecond, 3);
 
 const HELP = `
-Measures how fast the engine is, and prints it as JSON.
+Measures the speed of the engine and prints the results as JSON.
 
   raftarium bench [--no-browser]
 
-  --no-browser    without the frames of the page, which are measured in Chromium
+  --no-browser    skip the frame rate measurement, which needs Chromium
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -83,7 +83,7 @@ export async function main(argv: string[]): Promise<number> {
   };
   process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
   if (frames.ok) return 0;
-  process.stderr.write(`The page could not be measured. \`--no-browser\` measures only the engine.\n${frames.error}\n`);
+  process.stderr.write(`Could not measure the page. \`--no-browser\` measures only the engine.\n${frames.error}\n`);
   return 1;
 }
 

@@ -15,7 +15,7 @@ const REPEATS = 9;
 export function twentiethMoveMs(): number {
   const puzzle = builtInPuzzle('figure-8-five', puzzleTexts, 'en');
   const state = puzzle && openPuzzle(puzzle, parseMoves(NINETEEN_MOVES));
-  if (state?.game.length !== 19) throw new Error('The game of the benchmark cannot be played.');
+  if (state?.game.length !== 19) throw new Error('The benchmark game could not be played.');
   const times = Array.from({ length: REPEATS }, () => {
     const started = performance.now();
     puzzleReducer(state, { type: 'move', move: { type: 'talk', from: 3, to: 4 } });

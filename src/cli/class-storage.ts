@@ -26,7 +26,8 @@ export async function chooseClassStorage(flags: CliFlags, isRehearsal: boolean):
   const secrets = newClassSecrets(address === undefined ? 'hall' : 'online');
   if (isRehearsal) return okResult(storageOf(createMemoryClassLog(secrets)));
   if (typeof room === 'string') {
-    if (isNew && existsSync(room)) return errorResult(`${room} exists; name another file for a new class`);
+    if (isNew && existsSync(room))
+      return errorResult(`${room} already exists; choose a different file for a new class`);
     return fileStorage(newClassFile(secrets, room), []);
   }
   const recent = isNew ? [] : recentClassPaths().map(readClassFile);
@@ -34,7 +35,7 @@ export async function chooseClassStorage(flags: CliFlags, isRehearsal: boolean):
   const resumed = recent.find((file) => file.ok && (port === undefined || file.value.port === Number(port)));
   const passed = recent.slice(0, resumed === undefined ? undefined : recent.indexOf(resumed));
   const notes = passed.map((file) =>
-    file.ok ? `Another class is in ${file.value.path}, for --room.` : `Not resumed: ${file.error}.`,
+    file.ok ? `Another class is saved in ${file.value.path}. Use --room to resume it.` : `Not resumed: ${file.error}.`,
   );
   return fileStorage(newClassFile(secrets, resumed?.ok ? resumed.value.path : undefined), notes);
 }
@@ -46,7 +47,7 @@ async function redisStorage(url: string, isNew: boolean): Promise<Result<ClassSt
     return okResult(storageOf(await createRedisClassLog(url, { isNew, warn })));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'MODULE_NOT_FOUND') return errorResult('--redis needs one more package: npm install @redis/client');
+    if (code === 'MODULE_NOT_FOUND') return errorResult('--redis requires an extra package: npm install @redis/client');
     const host = url.replace(/^.*@|^\w+:\/\//s, '').replace(/\?.*$/s, '');
     return errorResult(`cannot use Redis at ${host}: ${message || code}`);
   }
@@ -60,7 +61,9 @@ async function fileStorage(fresh: ClassFile, notes: readonly string[]): Promise<
   if ('holder' in lock) {
     const hash = read.ok && read.value !== fresh ? `#class=${read.value.code}&key=${read.value.key}` : '';
     const where = lock.holder === '' ? '' : ` at ${lock.holder}${hash}`;
-    return errorResult(`the class in ${path} is running already${where}\nFor a second class: raftarium class --new`);
+    return errorResult(
+      `the class in ${path} is already running${where}\nTo start a second class, run: raftarium class --new`,
+    );
   }
   if (!read.ok) {
     lock.release();
@@ -73,9 +76,10 @@ async function fileStorage(fresh: ClassFile, notes: readonly string[]): Promise<
     open: (port, base) => {
       lock.describe(base);
       log = createFileClassLog(file, port, warn);
-      const begun = log.isDurable() ? `The class is kept in ${path}.` : 'The class is not kept.';
-      const kept = file === fresh ? begun : `The class in ${path} goes on. --new begins another.`;
-      const moved = (file.port ?? port) === port ? [] : [`It had port ${file.port}, so phones need the new address.`];
+      const begun = log.isDurable() ? `The class is saved in ${path}.` : 'This class will not be saved.';
+      const kept = file === fresh ? begun : `Resuming the class in ${path}. Use --new to start a new one.`;
+      const moved =
+        (file.port ?? port) === port ? [] : [`It was on port ${file.port}, so students will need the new URL.`];
       return { log, notes: [...file.damage, kept, ...moved, ...notes] };
     },
     close: () => {

@@ -14,21 +14,21 @@ import { DEFAULT_PORT } from './package-info';
 import { browserHostName, type ServeSiteHooks, serveSite } from './serve';
 
 const HELP = `
-Serves the page to all in your network. Their phones answer what your lecture asks. Ctrl+C ends it.
-Started again within twelve hours, it resumes the class: the same address, with all answers.
+Serves the page on your local network so that students can answer questions on their phones. Press Ctrl+C to stop.
+If you restart within 12 hours, the class resumes with the same URL and all its answers.
 
   raftarium class [my.lecture.json] [--port ${DEFAULT_PORT}] [--host 0.0.0.0] [--no-open] [--new] [--room FILE]
                   [--rehearse 300] [--redis redis://HOST:6379] [--address https://class.example.org/]
 
   FILE          a saved lecture or a .raft file to present
-  --port N      where to serve it; if that is in use, the next free port
-  --host H      the address of this computer to use, if it has several
-  --no-open     opens no browser
-  --new         begins a new class
-  --room FILE   keeps the class in this file, not in ~/.raftarium/classes; resumes it whatever its age
-  --rehearse N  adds N phones of its own, which answer at random, and says how long that takes; keeps nothing
-  --redis URL   shares the class with all processes that name the same Redis database
-  --address A   where phones find it, if that is not this computer; the port must then be free
+  --port N      the port to listen on (uses the next free port if it is taken)
+  --host H      the network address to listen on, if this computer has several
+  --no-open     do not open a browser
+  --new         start a new class
+  --room FILE   save the class in this file instead of ~/.raftarium/classes, and resume it regardless of age
+  --rehearse N  simulate N phones that answer at random, and report the timing (nothing is saved)
+  --redis URL   share the class with every process that uses the same Redis database
+  --address A   the public URL for students, such as a proxy (the port must be free)
 `;
 
 /** An error may quote an address with a password. */
@@ -72,7 +72,7 @@ export async function main(argv: string[]): Promise<number> {
       const forPhones = new URL(code, address ?? `http://${browserHostName(addresses[0] ?? host)}:${found}/`).href;
       room.setAddress(forPhones);
       const warnings = addresses.filter((one) => !isPrivateAddress(one)).map(publicWarning);
-      return [renderUnicodeCompact(forPhones, { border: 2 }), ...warnings, `For the phones: ${forPhones}`].join('\n');
+      return [renderUnicodeCompact(forPhones, { border: 2 }), ...warnings, `For students: ${forPhones}`].join('\n');
     };
     if (host === '0.0.0.0' && address === undefined)
       endings.push(watchLanAddresses((all) => process.stdout.write(`The network has changed.\n${invite(all)}\n`)));
@@ -85,7 +85,7 @@ export async function main(argv: string[]): Promise<number> {
       exitWarning: () => (room.hasUnsaved() && !log.isDurable() && phones.value === 0 ? UNSAVED : null),
       announcement: [
         invite(host === '0.0.0.0' ? lanAddresses() : [host]),
-        `For you alone: ${new URL(desk, address ?? own).href}`,
+        `For the instructor: ${new URL(desk, address ?? own).href}`,
         ...(hash === desk ? [] : [`Your lecture: ${new URL(hash, address ?? own).href}`]),
         ...notes,
       ].join('\n'),
@@ -93,8 +93,7 @@ export async function main(argv: string[]): Promise<number> {
   };
   const firstPort = flags.port === undefined ? (storage.value.port ?? DEFAULT_PORT) : port.value;
   const ifPortInUse =
-    address &&
-    `port ${firstPort} is in use, and ${address} would not lead to another; free it, or name one with --port`;
+    address && `port ${firstPort} is in use, and ${address} depends on it; free the port or choose another with --port`;
   const exitCode = await serveSite(
     { port: firstPort, host, opensBrowser: flags['no-open'] !== true, ifPortInUse },
     siteAt,
@@ -106,7 +105,7 @@ export async function main(argv: string[]): Promise<number> {
 /** The text of the lecture that the command line names, if any. */
 function readLecture([path, ...others]: readonly string[]): Result<string | undefined> {
   if (path === undefined) return okResult(undefined);
-  if (others.length > 0) return errorResult(`name one lecture, not ${others.length + 1}`);
+  if (others.length > 0) return errorResult(`specify one lecture, not ${others.length + 1}`);
   const text = readTextFile(path);
   if (!text.ok) return text;
   if (beginsAsScenario(text.value)) {
@@ -120,19 +119,20 @@ function readLecture([path, ...others]: readonly string[]): Result<string | unde
   const { code, detail } = lecture.fault;
   if (code === 'newer') return errorResult(`${path} was made by a newer version of Raftarium`);
   if (code === 'invalid') return errorResult(`${path} cannot be read: ${detail}`);
-  return errorResult(`${path} is not a lecture; on the page Teach, "Save as a file" writes one`);
+  return errorResult(`${path} is not a lecture file; you can save one from the Teach page`);
 }
 
 /** The folder in which the page is found, with a final slash. */
 function readAddress(text: unknown): Result<string | undefined> {
   if (typeof text !== 'string') return okResult(undefined);
   if (!/^https?:\/\//i.test(text)) return errorResult(`--address ${text} must begin with http:// or https://`);
-  if (!URL.canParse(text)) return errorResult(`--address ${text} is no address`);
+  if (!URL.canParse(text)) return errorResult(`--address ${text} is not a valid URL`);
   const { origin, pathname } = new URL(text);
   return okResult(origin + pathname.replace(/\/(?:index\.html)?$|$/, '/'));
 }
 
-const UNSAVED = 'The answers are not saved yet: your own page does that. Ctrl+C once more ends the class without them.';
+const UNSAVED =
+  'The answers have not been saved yet. Save them from the instructor page, or press Ctrl+C again to quit without them.';
 
 const publicWarning = (address: string): string =>
-  `Take care: ${address} may be reached from outside the local network. Name another address with --host.`;
+  `Warning: ${address} may be reachable from outside the local network. Use --host to choose a different address.`;

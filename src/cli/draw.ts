@@ -7,18 +7,18 @@ import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
 
 const HELP = `
-Draws a scenario as SVG or PNG, for a README, a paper or slides.
+Draws a scenario as SVG or PNG for a README, paper, or slide deck.
 
   raftarium draw example.raft > example.svg
   raftarium draw example.raft --step each --out slide.svg    writes slide-0.svg, slide-1.svg, …
 
-  --step N     the step with this number; 0 is the start (default: the last)
-  --step all   all steps in one picture, with their sentences
-  --step each  a file for each step, all of one size
-  --out FILE   in place of standard output. A .png needs one more package: npm install @napi-rs/canvas
-  --theme T    auto (light on paper, dark where the viewer is), or light or dark, without a background
-  --width N    the room that it may take, in pixels (default: 680)
-  --lang L     en or zh
+  --step N     draw step N, where 0 is the start (default: the last step)
+  --step all   draw every step in one image, with captions
+  --step each  write one file per step, all the same size
+  --out FILE   write to a file instead of standard output (for .png, first run: npm install @napi-rs/canvas)
+  --theme T    auto (follows the viewer, and prints light), light, or dark (both without a background)
+  --width N    the maximum width in pixels (default: 680)
+  --lang L     output language: en or zh
 `;
 
 const TEXT = { type: 'string' } as const;
@@ -34,12 +34,13 @@ export async function main(argv: string[]): Promise<number> {
   const width = readIntegerFlag(flags, 'width', 320, 2000, 680);
   if (!width.ok) return refuse(width.error);
   if (language !== 'en' && language !== 'zh') return refuse('--lang must be en or zh');
-  if (theme !== 'auto' && theme !== 'light' && theme !== 'dark') return refuse('--theme must be auto, light or dark');
-  if (step !== undefined && !/^(?:\d{1,4}|all|each)$/.test(step)) return refuse('--step must be a number, all or each');
+  if (theme !== 'auto' && theme !== 'light' && theme !== 'dark') return refuse('--theme must be auto, light, or dark');
+  if (step !== undefined && !/^(?:\d{1,4}|all|each)$/.test(step))
+    return refuse('--step must be a number, "all", or "each"');
   if (out !== undefined && !/\.(?:svg|png)$/i.test(out))
     return refuse('--out must name a file that ends in .svg or .png');
   if (step === 'each' && out === undefined) return refuse('--step each needs --out, such as --out slide.svg');
-  if (positionals.length !== 1) return refuse('name one scenario file, or - for standard input');
+  if (positionals.length !== 1) return refuse('specify one scenario file, or - for standard input');
   const [file] = positionals;
   const input = file === '-' ? okResult(readFileSync(0, 'utf8')) : readTextFile(file);
   if (!input.ok) return refuse(input.error);
@@ -57,7 +58,7 @@ export async function main(argv: string[]): Promise<number> {
     return 0;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND')
-      return refuse('a PNG needs one more package: npm install @napi-rs/canvas');
+      return refuse('a PNG requires an extra package: npm install @napi-rs/canvas');
     if (error instanceof RangeError) return refuse(`${file === '-' ? 'standard input' : file}: ${error.message}`);
     if (error instanceof Error && 'syscall' in error) return refuse(fileErrorMessage(error, out));
     throw error;

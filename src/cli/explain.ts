@@ -33,13 +33,13 @@ const CHUNK_BYTES = 1 << 20;
 const STANDARD_INPUT = 0;
 
 const HELP = `
-Tells from the logs of a cluster who led when, why that ended, and what stands out.
+Reads logs from a cluster and reports each leader, why its leadership ended, and anything unusual.
 
   raftarium explain etcd-0.log etcd-1.log
   journalctl -u etcd | raftarium explain -
 
-  --lines         under each sentence, the lines of the logs that it rests on
-  --json          the same as JSON
+  --lines         show the log lines that support each finding
+  --json          print the report as JSON
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -84,7 +84,7 @@ function choose(argv: readonly string[]): Result<ExplainOptions> {
   const read = parseCommandLine(argv, { json: { type: 'boolean' }, lines: { type: 'boolean' } });
   if (!read.ok) return read;
   const { flags, positionals } = read.value;
-  if (positionals.length === 0) return errorResult('name the files or folders to explain, or - for standard input');
+  if (positionals.length === 0) return errorResult('specify the files or folders to explain, or - for standard input');
   try {
     const files = listFilesRecursively(positionals);
     return okResult({ files, isJson: flags.json === true, showsLines: flags.lines === true });
@@ -215,12 +215,12 @@ function textOf(report: LogReport, linesOf: LinesOf): string[] {
       : [
           title,
           ...all.slice(0, most).flatMap((one) => sentence(one, one.group === null ? '' : `${one.group}: `)),
-          ...(all.length > most ? [`  and ${all.length - most} more, which --json prints`] : []),
+          ...(all.length > most ? [`  and ${all.length - most} more (use --json to see them all)`] : []),
           '',
         ];
   const led = groups.flatMap(({ name, servers, leaderships }) => [
     `${name === null ? 'Servers' : `${name}, servers`}: ${servers.join(', ')}`,
-    ...(leaderships.length > MAX_LEADERS ? [`  ${leaderships.length - MAX_LEADERS} leaderships before these`] : []),
+    ...(leaderships.length > MAX_LEADERS ? [`  ${leaderships.length - MAX_LEADERS} earlier leaders not shown`] : []),
     ...leaderships
       .slice(-MAX_LEADERS)
       .flatMap((one) =>

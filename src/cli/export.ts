@@ -6,12 +6,12 @@ import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments
 import { PACKAGE_ROOT } from './package-info';
 
 const HELP = `
-Writes the page and the embed into a folder, for any path of any static host.
+Writes the page and the embed to a folder that you can serve from any path on a static host.
 
   raftarium export DIR [--site https://your.host/path/] [--embed]
 
-  --embed       only the files that embeds and figures need
-  --site URL    where the folder will be found: links to chapters and scenarios then have previews with a picture
+  --embed       export only the files that embeds and figures need
+  --site URL    the public URL of the folder, which enables preview images for chapter and scenario links
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -20,14 +20,14 @@ export async function main(argv: string[]): Promise<number> {
   if (!read.ok) return printUsageError('export', read.error);
   const { flags, positionals } = read.value;
   const site = typeof flags.site === 'string' ? flags.site : null;
-  if (positionals.length !== 1) return printUsageError('export', 'name one folder to write to');
+  if (positionals.length !== 1) return printUsageError('export', 'specify one folder to write to');
   if (site !== null && !/^https?:\/\/[^\s?#]+$/.test(site)) {
-    return printUsageError('export', `--site must be an address such as https://your.host/path/, not "${site}"`);
+    return printUsageError('export', `--site must be a URL such as https://your.host/path/, not "${site}"`);
   }
   const [folder] = positionals;
   try {
     const isOther = existsSync(folder) && readdirSync(folder).length > 0 && !existsSync(join(folder, 'embed-deck.js'));
-    if (isOther) return printUsageError('export', `${folder} holds other files; name a new folder`);
+    if (isOther) return printUsageError('export', `${folder} contains other files; choose a new folder`);
     if (flags.embed) writeEmbed(folder);
     else await write(folder, site);
   } catch (error) {

@@ -17,6 +17,7 @@ import {
 import { createUserFunctionCaller } from '../user-code/rules/call-user-function';
 import { printUsageError, readTextFile } from './arguments';
 import { definesUserProtocol, fuzzProtocolFile } from './fuzz-user-protocol';
+import { functionResultLines } from './hunt-result-lines';
 import { localSiteUrl } from './package-info';
 
 /** Exits with 1 if a function causes a violation or is invalid, with 2 if the file cannot be read or defines none. */
@@ -35,7 +36,7 @@ export async function fuzzFunctionsFile(path: string, seed: number, runs: number
     const outcome = runGeneratorToEnd(fuzzUserFunction, { id, source, seed, runs });
     isWrong ||= !['right', 'differs'].includes(outcome.type);
     process.stdout.write(
-      `${id}: ${functionFuzzSentence(outcome, id, texts, ({ violation }) => `${violation.text}.`)}\n`,
+      `${id}: ${functionFuzzSentence(outcome, id, { ...texts, ...functionResultLines }, ({ violation }) => `${violation.text}.`)}\n`,
     );
     if (outcome.type === 'right') continue;
     if (outcome.type === 'failed') {

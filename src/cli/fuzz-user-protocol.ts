@@ -7,6 +7,7 @@ import { userProtocolTexts as texts } from '../i18n/en/user-code/user-protocol';
 import { runGeneratorToEnd } from '../lab';
 import { actionSentence } from '../picture/texts/protocol-sentences';
 import { counterexampleSentences, fuzzUserProtocol, protocolFuzzSentence } from '../user-code/protocols';
+import { protocolResultLines } from './hunt-result-lines';
 import { localSiteUrl } from './package-info';
 
 /** Whether the source is a user protocol rather than a set of user functions. */
@@ -16,7 +17,7 @@ export const definesUserProtocol = (source: string): boolean =>
 /** Exits with 1 on a violation or invalid code, with 2 if the code defines no property. */
 export async function fuzzProtocolFile(source: string, seed: number, runs: number): Promise<number> {
   const found = runGeneratorToEnd(fuzzUserProtocol, { source, code: compressUserCode(source), seed, runs });
-  process.stdout.write(`${protocolFuzzSentence(found, texts)}\n`);
+  process.stdout.write(`${protocolFuzzSentence(found, { ...texts, ...protocolResultLines })}\n`);
   if (found.type === 'right') return found.promises === 0 ? 2 : 0;
   if (found.type === 'failed') return 1;
   if (found.type === 'broken') {

@@ -63,7 +63,7 @@ const MOVES_PER_ROUND = 20_000;
 const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 
 const HELP = `
-Looks for a run that breaks a safety property, and prints a link to it. Ends with 1 if there is one.
+Looks for a run that breaks a safety property and prints a link to it. Exits with status 1 if it finds one.
 
   raftarium hunt [--runs 1000] [--seed 1]
   raftarium hunt --off commitOldTerm,voteTwice
@@ -71,18 +71,18 @@ Looks for a run that breaks a safety property, and prints a link to it. Ends wit
   raftarium hunt my-functions.js
   raftarium hunt my-protocol.js
 
-  FILE.js         with these functions of a server, such as grantVote, or with a protocol of your own; ends with 1 if
+  FILE.js         test your own server functions, such as grantVote, or your own protocol; exits with status 1 if
                   something is wrong
 
   --protocol ID   ${PROTOCOLS.join(', ')}
-  --off RULE,…    with these of its rules switched off
-  --rounds N      how many rounds of guided search
-  --runs N        how many random runs of Raft after them
-  --seed N        another seed tries other runs
-  --servers N     3 to 9 servers
-  --for MS        the length of a run, in virtual milliseconds
-  --plain         only what Figure 2 of the paper knows
-  --jobs N        how many threads
+  --off RULE,…    turn off these rules
+  --rounds N      the number of guided search rounds
+  --runs N        the number of random Raft runs after the guided search
+  --seed N        the random seed
+  --servers N     the number of servers (3 to 9)
+  --for MS        the length of a run, in simulated milliseconds
+  --plain         use only the features in Figure 2 of the paper
+  --jobs N        the number of threads
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -211,7 +211,7 @@ function startClock(): ProgressLog {
 function readHunt(flags: CliFlags): Result<Hunt> {
   const protocol = String(flags.protocol ?? DEFAULT_PROTOCOL);
   if (!PROTOCOLS.includes(protocol))
-    return errorResult(`no protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
+    return errorResult(`unknown protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
   const off = readRules(flags, findProtocolKit(protocol)?.switches ?? []);
   if (!off.ok) return off;
   const runs = readIntegerFlag(flags, 'runs', 0, 10_000_000, 100);
@@ -249,8 +249,8 @@ function readRules(flags: CliFlags, rules: readonly string[]): Result<string[]> 
   const named = given.map((name) => rules.find((rule) => rule === ruleNamed(name)) ?? name);
   const unknown = named.find((rule) => !rules.includes(rule));
   if (unknown !== undefined) {
-    const others = rules.length === 0 ? 'this protocol has none to leave out' : didYouMean(unknown, rules);
-    return errorResult(`no rule "${unknown}"; ${others}`);
+    const others = rules.length === 0 ? 'this protocol has no rules to turn off' : didYouMean(unknown, rules);
+    return errorResult(`unknown rule "${unknown}"; ${others}`);
   }
   return okResult([...new Set(named)]);
 }

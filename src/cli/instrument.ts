@@ -8,13 +8,13 @@ import tracer from './instrument/tracer.go?raw';
 const HELP = `
 raftarium instrument PATH
 
-Puts a tracer into a checkout of MIT's Raft lab (6.824 or 6.5840). Your own files stay as they are.
-PATH is the checkout, or its folder src. Then:
+Adds a tracer to a checkout of MIT's Raft lab (6.824 or 6.5840). Your own files are not changed.
+PATH is the checkout or its src folder. Then run:
 
   RAFT_TRACE=run.jsonl go test -run '^TestBasicAgree'
   raftarium explain run.jsonl
 
-  --undo    takes the tracer out again
+  --undo    remove the tracer
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -22,7 +22,7 @@ export async function main(argv: string[]): Promise<number> {
   const read = parseCommandLine(argv, { undo: { type: 'boolean' } });
   if (!read.ok) return printUsageError('instrument', read.error);
   const { flags, positionals } = read.value;
-  if (positionals.length !== 1) return printUsageError('instrument', 'name the folder of the checkout');
+  if (positionals.length !== 1) return printUsageError('instrument', 'specify the folder that contains your lab');
   const changed = instrumentMitLab(positionals[0], flags.undo === true);
   if (!changed.ok) return printUsageError('instrument', changed.error);
   process.stdout.write(`${changed.value.join('\n')}\n`);
@@ -153,9 +153,9 @@ export function instrumentMitLab(path: string, isUndo: boolean): Result<string[]
     existsSync(join(one, 'labrpc/labrpc.go')),
   );
   if (folder === undefined)
-    return errorResult(`${path} holds no labrpc/labrpc.go, so it is no checkout of MIT's Raft lab`);
+    return errorResult(`${path} has no labrpc/labrpc.go, so it is not a checkout of MIT's Raft lab`);
   const tester = TESTERS.find((name) => existsSync(join(folder, name)));
-  if (tester === undefined) return errorResult(`${path} holds neither ${TESTERS.slice(0, 2).join(' nor ')}`);
+  if (tester === undefined) return errorResult(`${path} contains neither ${TESTERS.slice(0, 2).join(' nor ')}`);
   const processes = GROUPS.find((name) => readIfAny(join(folder, name)).includes('runDaemon('));
   const added = join(folder, 'labrpc', TRACER);
   const shown = (file: string) => relative('.', resolve(file)) || file;
@@ -173,13 +173,15 @@ export function instrumentMitLab(path: string, isUndo: boolean): Result<string[]
     if (!isIn && !existsSync(added)) return errorResult(`there is no tracer in ${path}`);
     for (const { file, text } of texts) writeFileSync(file, without(text));
     rmSync(added, { force: true });
-    return okResult([...texts.map(({ file }) => `${shown(file)}: as before`), `${shown(added)}: removed`]);
+    return okResult([...texts.map(({ file }) => `${shown(file)}: restored`), `${shown(added)}: removed`]);
   }
-  if (isIn || existsSync(added)) return errorResult(`the tracer is in ${path} already; --undo takes it out`);
+  if (isIn || existsSync(added))
+    return errorResult(`the tracer is already installed in ${path}; use --undo to remove it`);
   const changes: { readonly file: string; readonly text: string; readonly lines: readonly string[] }[] = [];
   for (const { file, text, insertions } of texts) {
     const changed = insert(text, insertions);
-    if (!changed.ok) return errorResult(`${shown(file)} is not as expected: ${changed.error}. Nothing was changed`);
+    if (!changed.ok)
+      return errorResult(`${shown(file)} has unexpected contents: ${changed.error}. Nothing was changed`);
     changes.push({ file, ...changed.value });
   }
   for (const { file, text } of changes) writeFileSync(file, text);
@@ -211,7 +213,9 @@ function insert(text: string, insertions: readonly Insertion[]): Result<{ text: 
     const end = within === null ? lines.length : lines.findIndex((one, i) => i > start && one.startsWith('}'));
     const places = lines.flatMap((one, i) => (i >= start && i < end && at.test(one.trimEnd()) ? [i] : []));
     if (places.length === 0 || (within !== null && places.length > 1)) {
-      return errorResult(within === null ? 'it does not call checkLogs' : `"${within}" is another one`);
+      return errorResult(
+        within === null ? 'it does not call checkLogs' : `"${within}" does not match the expected code`,
+      );
     }
     for (const place of places.reverse()) {
       const [before] = /^\s*/.exec(lines[place]) ?? [''];

@@ -34,14 +34,14 @@ interface Request {
 }
 
 const HELP = `
-Does an experiment on thousands of simulated clusters, and prints what was measured.
+Runs an experiment on thousands of simulated clusters and prints the results.
 
   raftarium lab figure-16 --format csv
 
-  --trials N      how many for each line
-  --seed N        another seed draws other clusters
+  --trials N      the number of trials per series
+  --seed N        the random seed
   --format F      json or csv
-  --jobs N        how many threads
+  --jobs N        the number of threads
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -49,7 +49,7 @@ export async function main(argv: string[]): Promise<number> {
   const read = parseCommandLine(argv, FLAGS);
   if (!read.ok) return printUsageError('lab', read.error);
   const { flags, positionals } = read.value;
-  if (positionals.length > 1) return printUsageError('lab', 'name one experiment');
+  if (positionals.length > 1) return printUsageError('lab', 'specify one experiment');
   const request = readRequest(positionals[0] ?? '', flags);
   return request.ok ? perform(request.value) : printUsageError('lab', request.error);
 }
@@ -84,8 +84,8 @@ async function perform({ experiment, jobs, format }: Request): Promise<number> {
 
 function readRequest(id: string, flags: CliFlags): Result<Request> {
   const found = findExperiment(id);
-  if (id === '') return errorResult(`name one of the experiments: ${EXPERIMENT_IDS.join(', ')}`);
-  if (found === null) return errorResult(`no experiment "${id}"; ${didYouMean(id, EXPERIMENT_IDS)}`);
+  if (id === '') return errorResult(`specify one of the experiments: ${EXPERIMENT_IDS.join(', ')}`);
+  if (found === null) return errorResult(`unknown experiment "${id}"; ${didYouMean(id, EXPERIMENT_IDS)}`);
   const trials = readIntegerFlag(flags, 'trials', 1, 10_000, found.trials);
   if (!trials.ok) return trials;
   const seed = readIntegerFlag(flags, 'seed', 0, 0xffffffff, found.seed);

@@ -39,8 +39,8 @@ function threadPort(): WorkerPort {
       };
       worker.on('message', hear);
       worker.on('error', (error) => end(error instanceof Error ? error.message : String(error)));
-      worker.on('messageerror', () => end('an answer could not be read'));
-      worker.on('exit', (code) => end(`a thread ended with code ${code}`));
+      worker.on('messageerror', () => end('could not read a reply from a worker thread'));
+      worker.on('exit', (code) => end(`a worker thread exited with code ${code}`));
     },
     end() {
       isOpen = false;

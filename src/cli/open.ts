@@ -20,15 +20,15 @@ import { DEFAULT_PORT } from './package-info';
 import { serveSite } from './serve';
 
 const HELP = `
-Opens a recording, the logs of a cluster, a saved run, a scenario or a link in the page. Ctrl+C ends it.
+Opens a recording, cluster logs, a saved run, a scenario, or a link in your browser. Press Ctrl+C to stop.
 
   raftarium open run.jsonl
   raftarium open example.raft
   raftarium open etcd-0.log etcd-1.log etcd-2.log
   kubectl logs etcd-0 | raftarium open -
 
-  --port N      where to serve the page, ${DEFAULT_PORT} by default; if that is in use, the next free port
-  --no-open     opens no browser
+  --port N      the port to listen on (default: ${DEFAULT_PORT}, or the next free port)
+  --no-open     do not open a browser
 
 The files are read in your browser. Nothing is uploaded.
 `;
@@ -40,7 +40,7 @@ export async function main(argv: string[]): Promise<number> {
   const { flags, positionals } = read.value;
   const port = readIntegerFlag(flags, 'port', 0, 65_535, DEFAULT_PORT);
   if (!port.ok) return printUsageError('open', port.error);
-  if (positionals.length === 0) return printUsageError('open', 'name the file to open, or - for standard input');
+  if (positionals.length === 0) return printUsageError('open', 'specify the file to open, or - for standard input');
   const options = { port: port.value, host: '127.0.0.1', opensBrowser: flags['no-open'] !== true };
   const [first] = positionals;
   const fields = /[#=]/.test(first) ? linkFragmentOf(first) : null;
@@ -66,7 +66,7 @@ export async function main(argv: string[]): Promise<number> {
   } catch (error) {
     return printUsageError('open', fileErrorMessage(error));
   }
-  if (files.length === 0) return printUsageError('open', `there is no file in ${positionals.join(', ')}`);
+  if (files.length === 0) return printUsageError('open', `there are no files in ${positionals.join(', ')}`);
   // An unguessable path, because other pages in this browser can send requests too.
   const folder = `opened/${randomUUID()}`;
   return serveSite(options, () => ({ hash: `#play&file=${folder}`, handler: offer(folder, files) }));

@@ -19,20 +19,20 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ main(argv: string[]): Pr
 };
 
 const HELP = `
-Raftarium, an interactive picture of the Raft consensus algorithm
+Raftarium, an interactive visualization of the Raft consensus algorithm
 
   raftarium               serves the page at http://127.0.0.1:${DEFAULT_PORT}/ and opens it (--port, --host, --no-open)
-  raftarium class         serves the page to a room: the phones answer what your lecture asks
-  raftarium open FILE     opens a recording, the logs of a cluster, a saved run or a link in the page
+  raftarium class         serves the page to a class, so students can answer questions on their phones
+  raftarium open FILE     opens a recording, cluster logs, a saved run, or a link in your browser
   raftarium export DIR    writes the page and the embed for your own site
   raftarium trace         prints a run as raft-trace/1
   raftarium show LINK     prints the run in a link as JSON
-  raftarium ask FILE      tells of a table of logs: can it happen, who can win, which entries are safe
+  raftarium ask FILE      checks whether a set of logs is possible, who can win, and which entries are safe
   raftarium draw FILE     draws a scenario as SVG
-  raftarium explain FILE  tells from the logs of a cluster who led when, and why that ended
-  raftarium instrument    puts a tracer into your Raft of MIT's course
+  raftarium explain FILE  reads cluster logs and explains each leader change
+  raftarium instrument    adds a tracer to your Raft lab for MIT's course
   raftarium hunt          looks for a run that breaks a safety property
-  raftarium lab ID        does an experiment on thousands of clusters
+  raftarium lab ID        runs an experiment on thousands of clusters
   raftarium bench         measures how fast the engine is
 
   raftarium COMMAND --help
@@ -44,5 +44,5 @@ export async function main(argv: string[]): Promise<number> {
   if (printHelpIfAsked([name === 'help' ? '--help' : name], HELP)) return 0;
   if (name === '' || name.startsWith('-')) return (await COMMANDS.serve()).main(argv);
   if (Object.hasOwn(COMMANDS, name)) return (await COMMANDS[name]()).main(rest);
-  return printUsageError('raftarium', `there is no command "${name}"; ${didYouMean(name, Object.keys(COMMANDS))}`);
+  return printUsageError('raftarium', `unknown command "${name}"; ${didYouMean(name, Object.keys(COMMANDS))}`);
 }

@@ -11,13 +11,13 @@ import { DEFAULT_PORT, PACKAGE_ROOT } from './package-info';
 import { createStaticFileHandler } from './static-files';
 
 const HELP = `
-Serves the page and opens it in your browser. Ctrl+C ends it.
+Serves the page and opens it in your browser. Press Ctrl+C to stop.
 
   raftarium [--port ${DEFAULT_PORT}] [--host 127.0.0.1] [--no-open]
 
-  --port N      where to serve it; if that is in use, the next free port
-  --host H      127.0.0.1 is for this computer alone, 0.0.0.0 for all that can reach it
-  --no-open     opens no browser
+  --port N      the port to listen on (uses the next free port if it is taken)
+  --host H      127.0.0.1 for this computer only, or 0.0.0.0 to allow other devices
+  --no-open     do not open a browser
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -70,7 +70,8 @@ export async function serveSite(
     return 1;
   }
   const { port: found } = server.address() as AddressInfo;
-  if (port !== 0 && found !== port) process.stderr.write(`Port ${port} is in use, so this is ${found}.\n`);
+  if (port !== 0 && found !== port)
+    process.stderr.write(`Port ${port} is in use, so Raftarium is using port ${found}.\n`);
   const { hash, handler, announcement, exitWarning } = siteAt(found);
   const sendFile = createStaticFileHandler(join(PACKAGE_ROOT, 'dist'));
   server.on('request', (request, response) => {
@@ -79,7 +80,7 @@ export async function serveSite(
   });
   const address = `http://${browserHostName(host)}:${found}/${hash}`;
   const ended = interruption(exitWarning);
-  process.stdout.write(`${announcement ?? `Raftarium is at ${address}`}\nCtrl+C ends it.\n`);
+  process.stdout.write(`${announcement ?? `Raftarium is at ${address}`}\nPress Ctrl+C to stop.\n`);
   if (opensBrowser) openBrowser(address);
   await ended;
   server.close();

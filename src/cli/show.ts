@@ -11,11 +11,11 @@ import { BufferedStdout } from './buffered-stdout';
 import { readLinkOrFile } from './trace';
 
 const HELP = `
-Prints the run in a link as JSON. The page, trace --run and the package read it again.
+Prints the run in a link as JSON. You can load the result in the page, with trace --run, or through the package.
 
   raftarium show "https://…#run=…"
   raftarium show example.raft
-  raftarium show "https://…#write=…&code=…" > their.js    the code that a reader shared, for hunt
+  raftarium show "https://…#write=…&code=…" > their.js    extract shared code to test with hunt
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -24,7 +24,8 @@ export async function main(argv: string[]): Promise<number> {
   const read = parseCommandLine(argv, {});
   if (!read.ok) return printUsageError('show', read.error);
   const { positionals } = read.value;
-  if (positionals.length !== 1) return printUsageError('show', 'name one link, or one file with a link or a run');
+  if (positionals.length !== 1)
+    return printUsageError('show', 'specify one link, or one file that contains a link or a run');
   const input = readLinkOrFile(positionals[0], 'the link');
   if (!input.ok) return printUsageError('show', input.error);
   const { text, name } = input.value;
@@ -41,7 +42,7 @@ export async function main(argv: string[]): Promise<number> {
 
 function showCode(packed: string, name: string): number {
   const source = decompressUserCode(packed);
-  if (source === null) return printUsageError('show', `${name}: its code is damaged or cut off`);
+  if (source === null) return printUsageError('show', `${name}: its code is corrupted or incomplete`);
   process.stdout.write(source);
   return 0;
 }

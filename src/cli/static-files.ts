@@ -55,7 +55,7 @@ export function createStaticFileHandler(folder: string) {
     const file = path === null ? null : load(path);
     if (file === null) {
       response.writeHead(404, { 'Content-Type': TYPES['.html'] });
-      response.end('There is no such page here. <a href="/">Raftarium</a>');
+      response.end('Page not found. <a href="/">Raftarium</a>');
       return;
     }
     const common = {

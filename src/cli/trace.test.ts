@@ -88,7 +88,7 @@ describe('--run accepts', () => {
 
   test('no flags that would create another run', () => {
     const found = chosen(`#run=${code}`, '--seed', '3');
-    expect(found).toEqual({ ok: false, error: '--seed does not go with a run that is given' });
+    expect(found).toEqual({ ok: false, error: '--seed cannot be used with an existing run or scenario' });
   });
 });
 
@@ -102,7 +102,7 @@ test('--group chooses one of several groups', () => {
   const chosen = (group: string) => runFromArguments(['--run', `#run=${encodeAnyRun(both)}`, '--group', group]);
   expect(chosen('2')).toEqual({ ok: true, value: { run: runOfRaftGroup(both, 2), until: 60 * SECOND } });
   expect(chosen('3')).toEqual({ ok: false, error: '--group must be a whole number from 1 to 2, not "3"' });
-  expect(runFromArguments(['--group', '2'])).toEqual({ ok: false, error: '--group: this run has one group' });
+  expect(runFromArguments(['--group', '2'])).toEqual({ ok: false, error: '--group: this run has only one group' });
 });
 
 test('in long runs with crashes, restarts do not apply the whole log again', () => {
@@ -178,7 +178,7 @@ describe('--protocol', () => {
   test.each([
     [['--protocol', 'paxo'], 'no protocol "paxo"; did you mean paxos?'],
     [['--protocol', 'zab', '--scenario', 'first-leadr'], 'no scenario "first-leadr"; did you mean first-leader?'],
-    [['--protocol', 'zab', '--group', '1'], '--group is for runs of Raft'],
+    [['--protocol', 'zab', '--group', '1'], '--group works only with Raft runs'],
     [['--run', '#protocol=own&run=BAZb'], expect.stringContaining('only the page runs that')],
     [['--run', '#protocol=zab&run=BAM'], '--run: This link is damaged: a part of it is missing or was changed.'],
   ])('refuses %j', (argv, error) => {

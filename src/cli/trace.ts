@@ -40,21 +40,21 @@ const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 const DEFAULT_LENGTH_MS = 60_000;
 
 const HELP = `
-Prints a run as raft-trace/1, or as protocol-trace/1 for other protocols, one JSON object a line.
+Prints a run as raft-trace/1 (protocol-trace/1 for other protocols), with one JSON object per line.
 
   raftarium trace [--servers 5] [--seed 7] [--chaos] [--for 60000]
   raftarium trace --scenario figure-8
   raftarium trace --run "https://…#run=…&t=1044"
   raftarium trace --protocol two-phase-commit --chaos
 
-  --servers N     3 to 9 servers
-  --seed N        another seed is another run
-  --chaos         with crashes, cuts and lost messages
-  --scenario ID   a scenario of the page
-  --run LINK      a link to a run, or a file with a link, a run or a scenario (.raft)
-  --for MS        how much of it, in virtual milliseconds
+  --servers N     the number of servers (3 to 9)
+  --seed N        the random seed
+  --chaos         add crashes, partitions, and lost messages
+  --scenario ID   a built-in scenario
+  --run LINK      a link to a run, or a file with a link, a run, or a scenario (.raft)
+  --for MS        how long to run, in simulated milliseconds
   --group N       which group, if the run has several Raft groups on the same servers
-  --protocol ID   ${BUILT_IN_PROTOCOL_IDS.join(', ')}; the first is usual
+  --protocol ID   ${BUILT_IN_PROTOCOL_IDS.join(', ')}; the first is the default
 `;
 
 export async function main(argv: string[]): Promise<number> {
@@ -71,8 +71,7 @@ export async function main(argv: string[]): Promise<number> {
 }
 
 /** User code from a link is untrusted, so it runs only in the browser's sandbox. */
-const USER_CODE_ERROR =
-  'the servers of this run follow code that somebody wrote, and only the page runs that: open the link there';
+const USER_CODE_ERROR = 'this run uses custom code, which runs only in the browser; open the link there';
 
 interface ChosenRun {
   readonly run: AnyRun;
@@ -85,17 +84,18 @@ export function runFromArguments(argv: readonly string[]): Result<ChosenRun> {
   if (!read.ok) return read;
   const flags = read.value;
   if (flags.scenario !== undefined && flags.run !== undefined)
-    return errorResult('--scenario and --run exclude each other');
+    return errorResult('--scenario and --run cannot be used together');
   const fixed = flags.scenario !== undefined || flags.run !== undefined;
   for (const name of ['servers', 'seed', 'chaos']) {
-    if (fixed && flags[name] !== undefined) return errorResult(`--${name} does not go with a run that is given`);
+    if (fixed && flags[name] !== undefined)
+      return errorResult(`--${name} cannot be used with an existing run or scenario`);
   }
   // A link may name a scenario instead of a run.
   const link = new URLSearchParams(linkFragmentOf(String(flags.run ?? '')) ?? '');
   const protocol = String(link.get('protocol') ?? flags.protocol ?? 'raft');
   if (protocol === 'own') return errorResult(USER_CODE_ERROR);
   if (!PROTOCOLS.includes(protocol)) {
-    return errorResult(`no protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
+    return errorResult(`unknown protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
   }
   const length = readIntegerFlag(flags, 'for', 1, 864_000_000, DEFAULT_LENGTH_MS);
   if (!length.ok) return length;
@@ -114,8 +114,8 @@ export function runFromArguments(argv: readonly string[]): Result<ChosenRun> {
 
 function chooseGroup({ run, until }: ChosenRun, flags: CliFlags): Result<ChosenRun> {
   const { groups } = run.config;
-  if (groups === undefined) return errorResult('--group is for runs of Raft');
-  if (groups === 1 && flags.group !== '1') return errorResult('--group: this run has one group');
+  if (groups === undefined) return errorResult('--group works only with Raft runs');
+  if (groups === 1 && flags.group !== '1') return errorResult('--group: this run has only one group');
   const group = readIntegerFlag(flags, 'group', 1, groups, 1);
   return group.ok ? okResult({ run: runOfRaftGroup(run, group.value), until }) : group;
 }
@@ -154,7 +154,7 @@ function withSnapshots(run: AnyRun): AnyRun {
 function chooseScenario(protocol: string, id: string, shown: Microseconds): Result<ChosenRun> {
   const ids = scenarioIdsOf(protocol);
   const found = ids.includes(id) ? resolveScenarioByName(qualifiedScenarioName(protocol, id)) : null;
-  if (found === null) return errorResult(`no scenario "${id}"; ${didYouMean(id, ids)}`);
+  if (found === null) return errorResult(`unknown scenario "${id}"; ${didYouMean(id, ids)}`);
   return okResult({ run: found.run, until: shown || found.until });
 }
 
@@ -165,7 +165,7 @@ function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRu
   const { run, time } = found.value;
   if (run.protocol === 'own') return errorResult(USER_CODE_ERROR);
   if (protocol !== undefined && protocol !== protocolIdOf(run)) {
-    return errorResult(`--run: this is no link to a run of ${protocol}`);
+    return errorResult(`--run: this is not a link to a ${protocol} run`);
   }
   return okResult({ run, until: time || DEFAULT_LENGTH_MS * MILLISECOND });
 }

@@ -58,7 +58,7 @@ const positionsOf = (chapter: Chapter): readonly LocatedStep[] => {
 const BARE_FACT = /\d|\b(two|three|four|five|six|seven|eight|nine|ten)\b|[两三四五六七八九十百](?=[台票份个条封次位])/i;
 /** Words that look like facts but are not. */
 const HARMLESS =
-  /\b(Two leaders|Two-phase|two leaders|two servers|two followers|two logs|Figure 7|Figure 8|in 2015)\b|两个|两位|两份日志|图 [78]|2015 年/g;
+  /\b(Two leaders|[Tt]wo-phase|two leaders|two servers|two followers|two logs|Figure 7|Figure 8|in 2015)\b|两个|两位|两份日志|图 [78]|2015 年/g;
 
 for (const chapter of chapters) {
   describe(chapterTextsId(chapter), async () => {

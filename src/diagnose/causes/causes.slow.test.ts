@@ -129,7 +129,7 @@ test.each<[string, () => Story, string]>([
   [
     'a vote for two',
     () => new Story().stands('S0', 1).stands('S1', 1).votes('S2', 'S0', 1).votes('S2', 'S1', 1),
-    'S2 voted for S0 and for S1 in term 1: it forgot its vote.',
+    'S2 voted for both S0 and S1 in term 1 because it forgot its vote.',
   ],
   [
     'a vote that was not saved',
@@ -139,7 +139,7 @@ test.each<[string, () => Story, string]>([
         .votes('S2', 'S0', 1)
         .line({ node: 'S2', kind: 'crash' })
         .line({ node: 'S2', kind: 'restart', state: { currentTerm: 1, votedFor: null } }),
-    'S2 restarted and had forgotten its vote for S0 in term 1: it was not saved.',
+    'S2 restarted and forgot its vote for S0 in term 1. The vote wasn’t persisted.',
   ],
   [
     'logs compared by their lengths',
@@ -149,7 +149,7 @@ test.each<[string, () => Story, string]>([
         .is('S1', { log: [1, 2] })
         .stands('S0', 3)
         .votes('S1', 'S0', 3, [2, 1]),
-    'S1 voted for S0 in term 3, whose log is behind its own: it ends with entry 2 of term 1, that of S1 with entry 2 of term 2. The last term counts before the length (§5.4.1).',
+    'S1 voted for S0 in term 3 even though the candidate’s log is behind. That log ends with entry 2 of term 1, while S1’s ends with entry 2 of term 2. The last term counts before the length (§5.4.1).',
   ],
   [
     'votes of an older term',
@@ -160,7 +160,7 @@ test.each<[string, () => Story, string]>([
         .stands('S0', 2)
         .refuses('S1', 'S0', 2)
         .is('S0', { role: 'leader' }),
-    'S0 became leader of term 2 with 1 vote of 3: that is not a majority (§5.2).',
+    'S0 became the leader in term 2 with only 1 vote out of 3; that is not a majority (§5.2).',
   ],
   [
     'a leader that takes a newer term',
@@ -170,7 +170,7 @@ test.each<[string, () => Story, string]>([
         .stands('S2', 2)
         .call('S2', 'S0', 'RequestVote', { term: 2, lastLogIndex: 0, lastLogTerm: 0 }, { currentTerm: 2 })
         .appends(['S0', 'S1'], 2, [0, 0], [], []),
-    'S0, the leader of term 1, heard of term 2, adopted it and kept leading: it must become a follower and stop its heartbeats (§5.1).',
+    'S0, the leader in term 1, adopted term 2 but kept acting as the leader. It must become a follower and stop sending heartbeats (§5.1).',
   ],
   [
     'copies of an older term',
@@ -179,7 +179,7 @@ test.each<[string, () => Story, string]>([
         .leads('S0', 'S1', 4, [2, 1])
         .appends(['S0', 'S2'], 4, [0, 0], [1, 1], [1, 1])
         .is('S0', { commitIndex: 2 }),
-    'S0 committed entry 2 of term 1 by counting copies in term 4 (§5.4.2).',
+    'S0 committed entry 2 from term 1 by counting replicas in term 4 (§5.4.2).',
   ],
   [
     'a commit without a majority',
@@ -192,12 +192,12 @@ test.each<[string, () => Story, string]>([
   [
     'a late message that cuts the log',
     () => twoEntries().appends(['S0', 'S1'], 1, [0, 0], [1], [1]),
-    'S1 cut acknowledged entries when a late AppendEntries of S0 arrived: entry 2. Entries may go only where one conflicts (§5.3).',
+    'S1 deleted entry 2, which it had acknowledged, when a delayed AppendEntries from S0 arrived. Truncate the log only on a conflict (§5.3).',
   ],
   [
     'entries after a gap',
     () => twoEntries().appends(['S0', 'S2'], 1, [1, 1], [1], [1]),
-    'S2 accepted what S0 sent to follow entry 1 of term 1, which it does not have: it must refuse (§5.3).',
+    'S2 accepted entries from S0 that come after entry 1 of term 1, which it doesn’t have. It must reject the request (§5.3).',
   ],
   [
     'a conflict that stays',
@@ -207,7 +207,7 @@ test.each<[string, () => Story, string]>([
         .leads('S0', 'S2', 2)
         .is('S0', { log: [2, 2] })
         .appends(['S0', 'S1'], 2, [0, 0], [2, 2], [1, 2]),
-    'S1 confirmed entry 1 of term 2 to S0 and has another one in its place (§5.3).',
+    'S1 acknowledged entry 1 of term 2 to S0 but kept a different entry at that index (§5.3).',
   ],
   [
     'leaderCommit without a limit',
@@ -217,7 +217,7 @@ test.each<[string, () => Story, string]>([
         .leads('S0', 'S2', 2, [1, 1])
         .is('S0', { log: [1, 2] })
         .appends(['S0', 'S1'], 2, [1, 1], [], [1, 1], { commitIndex: 2 }),
-    'S1 treated its own entry 2 of term 1 as committed, where its leader S0 has one of term 2: commitIndex must not pass the last entry that the message checked (§5.3).',
+    'S1 treated its own entry 2 from term 1 as committed, but its leader, S0, has an entry from term 2 there. commitIndex must not go past the last entry that the request verified (§5.3).',
   ],
   [
     'an older leader that is heeded',
@@ -227,22 +227,22 @@ test.each<[string, () => Story, string]>([
         .is('S0', { log: [1] })
         .leads('S1', 'S2', 2)
         .appends(['S0', 'S2'], 1, [0, 0], [1], [1], { currentTerm: 2 }),
-    'S2 stored entries of S0, the leader of term 1, though it was already in term 2 (§5.1).',
+    'S2 stored entries from S0, the leader of term 1, though it was already in term 2 (§5.1).',
   ],
   [
     'entries that are passed over',
     () => twoEntries().line({ node: 'S1', kind: 'apply', index: 1 }).line({ node: 'S1', kind: 'apply', index: 5 }),
-    'S1 applied 1, then 5: entries are applied in order, each once.',
+    'S1 applied entry 1 and then entry 5. Entries must be applied in order, exactly once.',
   ],
   [
     'a term that goes back',
     () => new Story().stands('S0', 3).votes('S1', 'S0', 3).is('S1', { currentTerm: 2 }),
-    'S1 went back from term 3 to term 2: terms only grow (§5.1).',
+    'S1 went back from term 3 to term 2. A server’s term must never decrease (§5.1).',
   ],
   [
     'a leader with an election timer',
     () => new Story().leads('S0', 'S1', 1).stands('S0', 2).votes('S1', 'S0', 2),
-    'S0 led term 1 and started an election all the same: a leader has no election timer (§5.2).',
+    'S0 started an election while it was the leader in term 1. A leader shouldn’t run an election timer (§5.2).',
   ],
   [
     'a follower that commits by itself',
@@ -251,7 +251,7 @@ test.each<[string, () => Story, string]>([
       story.call('S0', 'S1', 'AppendEntries', { ...HEARTBEAT, leaderCommit: 1 }, {}, { success: true });
       return story.is('S1', { commitIndex: 2 });
     },
-    'S1 committed entry 2 as a follower, though no leader had told it of more than entry 1: commitIndex must not pass leaderCommit (§5.3).',
+    'S1 committed entry 2 as a follower, though no leader had told it of more than entry 1. commitIndex must not exceed leaderCommit (§5.3).',
   ],
   [
     'a snapshot that reaches too far',
@@ -272,7 +272,7 @@ test.each<[string, () => Story, string]>([
       for (const server of ['S1', 'S2']) story.after(30).stands(server, 2).lose(server, 'S0', 'RequestVote', request);
       return story;
     },
-    'S1 started an election 37 ms after it had heard from its leader, which sends heartbeats every 102 ms: each heartbeat must restart the election timer, and the election timeout must be longer than the heartbeat interval (§5.2).',
+    'S1 started an election 37 ms after it had heard from its leader, which sends heartbeats every 102 ms. Each heartbeat must reset the election timer, and the election timeout must be longer than the heartbeat interval (§5.2).',
   ],
   [
     'refusals that are counted',
@@ -283,7 +283,7 @@ test.each<[string, () => Story, string]>([
         .votes('S2', 'S1', 1)
         .refuses('S1', 'S0', 1)
         .is('S0', { role: 'leader' }),
-    'S0 became leader of term 1 with 1 vote of 3: it also counted a refusal (§5.2).',
+    'S0 became the leader in term 1 with only 1 vote out of 3; it also counted a refusal (§5.2).',
   ],
   [
     'a vote that outlives its term',
@@ -293,7 +293,7 @@ test.each<[string, () => Story, string]>([
       const story = new Story().stands('S0', 1).votes('S2', 'S0', 1).stands('S1', 2);
       return story.call('S1', 'S2', 'RequestVote', request, state, { voteGranted: false });
     },
-    'S2 refused S1 its vote in term 2, because votedFor was still S0 from an older term: each new term clears it (§5.1).',
+    'S2 denied S1’s vote request in term 2 because votedFor was still set to S0 from an older term. Clear votedFor whenever the term increases (§5.1).',
   ],
   [
     'entries that are renamed',
@@ -309,7 +309,7 @@ test.each<[string, () => Story, string]>([
           { currentTerm: 3, log: [3], cmds: ['x=1'] },
           { success: true, matchIndex: 1 },
         ),
-    'S1 stored entry 1 of term 1 from S0 as one of term 3: entries keep the term in which a leader received them (§5.3).',
+    'S1 received entry 1 of term 1, sent by S0, but stored it with term 3. An entry always keeps the term in which it was created (§5.3).',
   ],
   [
     'entries that are confirmed and not stored',
@@ -318,7 +318,7 @@ test.each<[string, () => Story, string]>([
         .leads('S0', 'S2', 1)
         .is('S0', { log: [1] })
         .appends(['S0', 'S1'], 1, [0, 0], [1], []),
-    'S1 confirmed entry 1 of term 1 to S0 and did not store it (§5.3).',
+    'S1 acknowledged entry 1 of term 1 to S0 but didn’t store it (§5.3).',
   ],
   [
     'an answer that confirms the whole log',
@@ -333,7 +333,7 @@ test.each<[string, () => Story, string]>([
         { success: true, matchIndex: 2 },
       );
     },
-    'S1 confirmed entry 2 to S0, whose message checked only up to entry 1: what follows in its log may differ (§5.3).',
+    'S1 acknowledged entry 2 to S0, but the request verified only up to entry 1. The rest of its log may differ from the leader’s (§5.3).',
   ],
   [
     'a leader that deletes its entries',
@@ -342,7 +342,7 @@ test.each<[string, () => Story, string]>([
         .stands('S1', 2)
         .votes('S2', 'S1', 2, [2, 1])
         .is('S1', { role: 'leader', log: [1] }),
-    'S1 deleted entry 2, which it had acknowledged or sent, though no leader had sent others: entries may go only where one conflicts, and a leader never deletes any (§5.3).',
+    'S1 deleted entry 2, which it had acknowledged or sent, though no leader had sent conflicting entries. A follower truncates its log only on a conflict, and a leader never does (§5.3).',
   ],
   [
     'a candidate that boasts',
@@ -359,7 +359,7 @@ test.each<[string, () => Story, string]>([
       twoEntries()
         .is('S2', { currentTerm: 1, log: [1] })
         .lose('S0', 'S2', 'AppendEntries', HEARTBEAT),
-    'S2 stored entry 1 of term 1, which no leader had sent, and did not lead itself: only leaders take commands from clients (§5.3).',
+    'S2 stored entry 1 of term 1 even though it wasn’t the leader and no leader had sent it. Only leaders accept commands from clients (§5.3).',
   ],
   [
     'a candidate that ignores its leader',
@@ -371,7 +371,7 @@ test.each<[string, () => Story, string]>([
       });
       return story.stands('S1', 2).lose('S1', 'S2', 'RequestVote', { term: 2, lastLogIndex: 0, lastLogTerm: 0 });
     },
-    'S1 heard from S0, the leader of its own term 1, and started another election instead of following it (§5.2).',
+    'S1 heard from S0, the leader of its own term 1, but started another election instead of following it (§5.2).',
   ],
   [
     'a log that was not saved',
@@ -379,7 +379,7 @@ test.each<[string, () => Story, string]>([
       twoEntries()
         .line({ node: 'S1', kind: 'crash' })
         .line({ node: 'S1', kind: 'restart', state: { currentTerm: 1, votedFor: 'S0', log: [] } }),
-    'S1 restarted without entries 1 to 2, which it had acknowledged or sent: its log was not saved.',
+    'S1 restarted without entries 1 to 2, which it had acknowledged or sent. Its log wasn’t persisted.',
   ],
 ])('%s', async (_, story, sentence) => {
   const { mistakes, lines } = await told(story());
@@ -394,7 +394,7 @@ test.each<[string, () => Story, string]>([
       const story = new Story().is('S1', { log: [1, 1] });
       return again(story, 12, 400, (i) => story.stands('S0', i + 2).refuses('S1', 'S0', i + 2));
     },
-    'No leader for 5 s, because hopeless candidacies of S0 keep resetting the election timer of S1, which refused them for their last log term or index: only granting a vote, or a message of the current leader, may reset it (§5.2).',
+    'There was no leader for 5 s because vote requests from S0 kept resetting S1’s election timer, even though it denied them for having outdated logs. Reset the timer only when granting a vote or hearing from the current leader (§5.2).',
   ],
   [
     'a Start that appends nothing',
@@ -404,7 +404,7 @@ test.each<[string, () => Story, string]>([
   [
     'a command that is not appended',
     () => idle(new Story().leads('S0', 'S1', 1).line({ node: 'S0', kind: 'clientRequest', state: { log: [] } }), 40),
-    'S0 has led term 1 for 4 s, and no entry is in any log, though it received a command: it must append it (§5.3).',
+    'S0 has been the leader in term 1 for 4 s, but every log is still empty, though it received a command: it must append it (§5.3).',
   ],
   [
     'leaders that never get to their second heartbeat',
@@ -416,7 +416,7 @@ test.each<[string, () => Story, string]>([
         story.leads(leader, follower, i + 1).call(leader, follower, 'AppendEntries', heartbeat, {}, { success: true });
       });
     },
-    'S1 started an election 63 ms after it had heard from its leader, before the next heartbeat was sent: each heartbeat must restart the election timer, and the election timeout must be longer than the heartbeat interval (§5.2).',
+    'S1 started an election 63 ms after it had heard from its leader, before the next heartbeat was sent. Each heartbeat must reset the election timer, and the election timeout must be longer than the heartbeat interval (§5.2).',
   ],
   [
     'split votes',
@@ -437,7 +437,7 @@ test.each<[string, () => Story, string]>([
           ),
       );
     },
-    'No leader for 5 s: S0 and S1 split the votes in 12 terms, because their election timeouts are too similar.',
+    'There was no leader for 5 s. S0 and S1 split the vote in 12 terms because their election timeouts are too similar.',
   ],
   [
     'servers that wait for a lock',
@@ -448,7 +448,7 @@ test.each<[string, () => Story, string]>([
         story.lose('S0', 'S2', 'AppendEntries', HEARTBEAT);
       });
     },
-    'S2 has not replied for 4 s, as if a lock were held over a call.',
+    'S2 has not replied for 4 s. A lock may be held during an RPC.',
   ],
   [
     'a commitIndex that stays',
@@ -456,7 +456,7 @@ test.each<[string, () => Story, string]>([
       const story = twoEntries().is('S0', { commitIndex: 0 });
       return again(story, 40, 100, () => story.appends(['S0', 'S1'], 1, [2, 1], [], [1, 1]));
     },
-    'S0 leads and has not committed entry 1 for 4 s, though a majority has confirmed it.',
+    'The leader, S0, has not committed entry 1 for 4 s, though a majority has acknowledged it.',
   ],
   [
     'entries that are not applied',
@@ -467,7 +467,7 @@ test.each<[string, () => Story, string]>([
         .is('S1', { commitIndex: 2 });
       return again(story, 40, 100, () => story.call('S0', 'S1', 'AppendEntries', HEARTBEAT, {}));
     },
-    'S1 has not applied entry 2 for 4 s, though it knows that it is committed.',
+    'S1 has not applied entry 2 for 4 s, though it knows that the entry is committed.',
   ],
   [
     'timers that never run out',
@@ -476,7 +476,7 @@ test.each<[string, () => Story, string]>([
       for (const server of ['S0', 'S1', 'S2']) story.is(server, { role: 'follower' });
       return again(story, 40, 100, (i) => story.is('S1', { electionDeadline: i }));
     },
-    'No leader for 4 s, and nobody starts an election: no election timer runs out.',
+    'There was no leader for 4 s, and no server started an election. The election timers aren’t firing.',
   ],
   [
     'a victory that nobody notices',
@@ -484,7 +484,7 @@ test.each<[string, () => Story, string]>([
       const story = new Story().stands('S0', 1).votes('S1', 'S0', 1);
       return again(story, 20, 100, () => story.is('S0', { votesGranted: ['S0', 'S1'] }));
     },
-    'S0 has had the votes of a majority in term 1 for 2 s and does not lead.',
+    'S0 has had a majority of the votes in term 1 for 2 s but hasn’t become the leader.',
   ],
   [
     'a nextIndex that stays',
@@ -493,7 +493,7 @@ test.each<[string, () => Story, string]>([
       const request = { ...HEARTBEAT, prevLogIndex: 2, prevLogTerm: 1 };
       return again(story, 40, 100, () => story.call('S0', 'S1', 'AppendEntries', request, {}, { success: false }));
     },
-    'S1 has refused entries of S0 40 times in 4 s, because it is missing entry 2: nextIndex does not go back.',
+    'S1 has rejected S0’s entries 40 times in 4 s because it’s missing entry 2. The leader isn’t decreasing nextIndex.',
   ],
 ])('no rule is broken, but progress stops: %s', async (_, story, sentence) => {
   expect((await told(story())).mistakes).toEqual([sentence]);

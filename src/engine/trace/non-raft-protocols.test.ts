@@ -206,9 +206,9 @@ test('a duel goes back to the request with which it began, and tells once what h
   const latest = narrator.headline(trace, climax);
   expect(latest === null ? [] : narrator.explain(trace, latest).steps.map(({ text }) => text)).toEqual([
     'A client asks S5 to store x=7.',
-    'S5 picks the number 25 and asks: will you ignore all lower ones?',
-    'Somebody came with a higher number. S1 has to start over.',
-    'Somebody came with a higher number. S5 has to start over.',
+    'S5 picks ballot 25 and asks the others to promise to ignore lower ones.',
+    'Another proposer has used a higher ballot, so S1 has to start over.',
+    'Another proposer has used a higher ballot, so S5 has to start over.',
   ]);
 });
 
@@ -231,6 +231,6 @@ test('a new leader goes back to the crash of the old one', async () => {
   const narrator = await loadNarrator(trace, 'en');
   const latest = narrator.headline(trace, climax);
   const steps = latest === null ? [] : narrator.explain(trace, latest).steps.map(({ text }) => text);
-  expect(steps.at(-1)).toBe('A majority has confirmed the history of S4. It leads now, and takes requests.');
-  expect(steps).toContain('S5 crashes, and forgets what was only in its memory.');
+  expect(steps.at(-1)).toBe('A majority has acknowledged S4’s history. It’s now the leader and can accept requests.');
+  expect(steps).toContain('S5 crashes and loses everything that was only in memory.');
 });

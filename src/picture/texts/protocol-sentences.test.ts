@@ -75,7 +75,7 @@ test('a client that asks a server that is down is not left without a word', () =
   };
   const last = transitionsOf(run, SECOND / 10).findLast((step) => isNotableTransition(en, step));
   expect(last === undefined ? null : notableTransitionSentence(en, 'two-phase-commit', last)).toBe(
-    'S1 is down, so nobody hears the client. It will ask again.',
+    'S1 is down, so the client gets no reply. It will retry.',
   );
 });
 
@@ -98,7 +98,7 @@ test('whoever says no says why', () => {
   };
   const refuse = { at: 0, action: { type: 'refuse', server: 2, refuses: true } } as const;
   expect(told([refuse, writeAt(1, '5')])).toEqual([
-    'S2 takes no writes for now. It says no to x=5, and that is final.',
+    'S2 isn’t accepting writes right now. It votes no on x=5, and that vote is final.',
   ]);
   expect(told([writeAt(1, '5'), writeAt(20, '8')])[0]).toMatch(
     /^S\d says no to x=8. It has promised an earlier write to the same key, and still waits.$/,
@@ -120,10 +120,10 @@ test('in Paxos, whoever asks for the chosen value again does not come too late',
       .map((step) => notableTransitionSentence(en, 'paxos', step));
   };
   expect(answers('8')).toContain(
-    'The client hears that x=8 comes too late: only one request is chosen here, and that was another, with the value 8.',
+    'The client learns that x=8 came too late. This cluster chooses only one request, and it already chose another one with the value 8.',
   );
   expect(answers('5')).toContain(
-    'The client hears that x=5 comes too late: only one request is chosen here, and that was another, with the value 8.',
+    'The client learns that x=5 came too late. This cluster chooses only one request, and it already chose another one with the value 8.',
   );
 });
 

@@ -32,7 +32,7 @@ test('the lecture of a scenario stops at what it is about, and at what comes of 
   expect(await captionsOf('zab/cut-history', 'zab/cut-history')).toEqual(
     expect.arrayContaining([
       expect.stringContaining('S5 is back.'),
-      'S5 drops what its leader does not have.',
+      'S5 discards the writes that its leader doesn’t have.',
       expect.stringContaining('sends x=5 to S5 again'),
     ]),
   );

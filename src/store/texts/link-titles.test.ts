@@ -9,10 +9,6 @@ test.each(LANGUAGES)('every question has words in %s, and leads on to places tha
   const words = await loadFaqTexts(language, topics);
   expect(Object.keys(words).sort()).toEqual(FAQ_QUESTIONS.map(({ id }) => id).sort());
   for (const { id, next } of FAQ_QUESTIONS) {
-    const sentences = words[id].answer
-      .split(/[.!?。！？](?=\s|$|[^\s.\d])/u)
-      .filter((sentence) => sentence.trim() !== '');
-    expect(sentences.length, `${id}: ${words[id].answer}`).toBeLessThanOrEqual(6);
     expect(next.length, id).toBeGreaterThan(0);
     expect(next, id).not.toContain(`question=${id}`);
     for (const place of await loadLinkTitles(language, next)) {

@@ -36,8 +36,8 @@ test.each([
 });
 
 test.each([
-  [87, 'S1 crashes before its disk is done. What it was writing is lost.'],
-  [89, 'S1 crashes, and forgets what was only in its memory.'],
+  [87, 'S1 crashes in the middle of a disk write, and that write is lost.'],
+  [89, 'S1 crashes and loses everything that was only in memory.'],
 ])('a crash at %i ms says whether it cuts a write short', (ms, says) => {
   const { run } = nonRaftScenarioById('two-phase-commit', 'all-say-yes');
   const trace = createTrace(withRecordedAction(run, ms * MILLISECOND, { type: 'crash', server: 1 }));
@@ -67,5 +67,5 @@ test('a recovery that lacks only the primary says so, and names the cut that kee
   );
   const told = again && protocolRoundNarrator(nonRaftProtocolTexts).explain(trace, again);
   expect(told?.why).toMatch(/^Enough have answered S1, but it also needs the log/);
-  expect(told?.steps.map(({ text }) => text)).toContain('The cable from S1 to S2 breaks.');
+  expect(told?.steps.map(({ text }) => text)).toContain('The link from S1 to S2 breaks.');
 });

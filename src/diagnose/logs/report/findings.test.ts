@@ -126,7 +126,7 @@ describe('a server without a leader', () => {
       [`${asking} from ${following}`, `${following} from ${asking}`].map(
         (change) => `[RaftManager id=1] Completed transition to ${change}`,
       );
-    expect(sentences(every(0, 8, round))).toContain('As far as the lines show, 1 found no leader for at least 8 s.');
+    expect(sentences(every(0, 8, round))).toContain('As far as the logs show, 1 found no leader for at least 8 s.');
   });
 
   test('was not refused where hashicorp/raft counts failed requests as refusals', () => {
@@ -155,7 +155,7 @@ describe('a server without a leader', () => {
   test('has not searched while it followed a leader that no line names', () => {
     const stands = (second: number): Line => [second, enters('a:1', 'Candidate', 5 + second)];
     const lines: Line[] = [stands(0), stands(2), [3, enters('a:1', 'Follower')], stands(40)];
-    expect(sentences(lines)[0]).toBe('As far as the lines show, a:1 found no leader for at least 2 s.');
+    expect(sentences(lines)[0]).toBe('As far as the logs show, a:1 found no leader for at least 2 s.');
   });
 
   test('has searched for an exact time only if its own log shows the end', () => {
@@ -428,8 +428,8 @@ test('a removal under an id and an address is reported once, beside that of anot
 
 test.each([
   ['our last term is greater', 'the candidate’s log is behind'],
-  ['node is not a voter', 'the candidate is no voter there'],
-  ['node is not in configuration', 'the candidate is not in the configuration there'],
+  ['node is not a voter', 'the candidate is not a voter in that server’s configuration'],
+  ['node is not in configuration', 'the candidate is not in that server’s configuration'],
 ])('a refusal since %s blames the candidate, not the voter', (since, reason) => {
   const all = sentences([
     [0, enters('a:1', 'Follower')],
@@ -638,7 +638,10 @@ describe('hosts in two time zones', () => {
   const clocksOf = (...files: Line[][]) => sentences(...files).filter((one) => one.startsWith('The times'));
 
   test.each([
-    [4 * HOUR, 'The times of b seem to be 4 h ahead of those of a, as in another time zone. They are corrected here.'],
+    [
+      4 * HOUR,
+      'Timestamps from b seem to be 4 h ahead of those from a, which suggests a different time zone. This report corrects for that.',
+    ],
     [
       -5.5 * HOUR,
       'The times of a seem to be 5.5 h ahead of those of b, as in another time zone. They are corrected here.',
@@ -679,7 +682,7 @@ describe('a line that states the cause', () => {
       'rafthttp: request cluster ID mismatch (got 1a want 2b)',
       '0 and a peer have different cluster IDs, as 1 line says.',
     ],
-    ['raft: no known peers, aborting election', '0 held no election, because it knew no peers.'],
+    ['raft: no known peers, aborting election', '0 didn’t start an election because it had no known peers.'],
     ['agent.server: New leader elected: payload=oak', 'oak was announced as leader; its term is not known.'],
     ['etcdserver: the member has been permanently removed from the cluster', '0 was removed from the cluster.'],
   ])('is a finding even alone: %s', (line, sentence) => {

@@ -214,7 +214,7 @@ function factsIn(id: string, topic: ExplanationTopic) {
 test('a hint is either a conflicting term or a log that is too short', () => {
   const why = topicTextsOf(loadAllTextsSync('en'), 'jumpBack').why;
   const sentences = factsIn('figure-7-hint', 'jumpBack').map(why);
-  expect(sentences).toContain('The log of S2 ends with entry 9, so S1 goes straight back to there: nextIndex is 10.');
+  expect(sentences).toContain('S2’s log ends with entry 9, so S1 skips straight back and sets nextIndex to 10.');
   expect(sentences.some((sentence) => /^S7 named the term that conflicts, 3,/.test(sentence))).toBe(true);
 });
 
@@ -235,7 +235,7 @@ test('a client that a server has sent on was not told to ask only the next one',
   expect(
     factsIn('two-leaders', 'clientRetries').map(topicTextsOf(loadAllTextsSync('en'), 'clientRetries').why),
   ).toContain(
-    'Client 1 got no reply in time and asks S1 again. It was told whom to ask, so it looks for no other server by itself: y←0 has to wait for S1.',
+    'Client 1 timed out and tries S1 again. It was told to use that server, so it doesn’t look for another one, and y←0 has to wait for S1.',
   );
 });
 

@@ -41,7 +41,7 @@ const EXPECTED = {
   json: 'one JSON object',
   header: 'the header, {"v":"raft-trace/1","kind":"header",…}',
   version: '"raft-trace/1"',
-  newId: 'an id that no other message has',
+  newId: 'a unique message ID',
   something: 'at least one event',
 };
 
@@ -52,17 +52,17 @@ function expected(one: ExpectedValueTextParams): string {
     case 'oneOf':
       return `one of ${one.values.join(', ')}`;
     case 'node':
-      return `a node of the header: ${one.values.join(', ')}`;
+      return `a node listed in the header (${one.values.join(', ')})`;
     case 'names':
-      return `${one.low} to ${one.high} names, each once`;
+      return `${one.low} to ${one.high} unique names`;
     case 'asMany':
-      return `${one.count} items, as many as ${one.as} has`;
+      return `${one.count} items long, the same as ${one.as}`;
     case 'within':
       return `an index from ${one.low} to ${one.high}`;
     case 'days':
       return `a time at most ${one.days} days after the first line`;
     case 'own':
-      return `the node of the line, ${one.node}`;
+      return `this line’s node, ${one.node}`;
     case 'smaller':
       return `at most ${one.megabytes} MB`;
     case 'shorter':
@@ -73,21 +73,21 @@ function expected(one: ExpectedValueTextParams): string {
 }
 
 const times = ({ count }: RecordingCaveatTextParams): string => (count === 1 ? 'once' : `${count} times`);
-const since = ({ line }: RecordingCaveatTextParams): string => (line === 0 ? '' : `, first in line ${line}`);
+const since = ({ line }: RecordingCaveatTextParams): string => (line === 0 ? '' : `, first on line ${line}`);
 
 export const recordingImportTexts = {
   title: 'Recording',
   badge: (name: string | null): string => `Recording: ${name ?? 'pasted text'}`,
   intro: (format: 'trace' | 'logs', name: string | null, lines: number): string =>
     format === 'logs'
-      ? `Drawn from ${name ?? 'the pasted text'}, as far as logs tell. You can watch, but not interfere.`
-      : `${name ?? 'The pasted text'} is a recording in the format raft-trace/1, ${lines} lines. You can watch, but not interfere.`,
+      ? `This view is reconstructed from ${name ?? 'the pasted text'} and shows only what the logs reveal. You can watch it but not change it.`
+      : `${name ?? 'The pasted text'} is a ${lines}-line recording in the raft-trace/1 format. You can watch it but not change it.`,
   /** The names of the nodes; the first is S1. */
   nodes: (nodes: readonly string[]): string => nodes.map((node, i) => `${server(i + 1)} = ${node}`).join(', '),
   back: 'Back to the previous run',
   report: 'Back to the report',
   ends: 'The recording ends here.',
-  noLink: 'A link cannot hold a recording. To share it, send the file.',
+  noLink: 'A recording doesn’t fit in a link. To share it, send the file.',
   reading: (name: string | null): string => `Reading ${name ?? 'the text'}`,
   mistakesTitle: 'What went wrong',
   mistake: mistakeSentence,
@@ -96,39 +96,43 @@ export const recordingImportTexts = {
   realBug: logReportTexts.page.realBug,
   protocol: logReportTexts.page.protocol,
   nobodyLed: logReportTexts.open({ type: 'noLeader' }),
-  remarksTitle: 'What it leaves out',
+  remarksTitle: 'Limitations of this recording',
   remarks: {
     receivedUnsent: (f: RecordingCaveatTextParams): string =>
-      `A message was received or lost, but never sent before: ${times(f)}${since(f)}.`,
+      `A message was received or lost without being sent first (${times(f)}${since(f)}).`,
     receivedTwice: (f: RecordingCaveatTextParams): string =>
-      `A message was received more often than it was sent: ${times(f)}${since(f)}.`,
+      `A message was received more times than it was sent (${times(f)}${since(f)}).`,
     fateUnknown: (f: RecordingCaveatTextParams): string =>
-      `The fate of a message, ${times(f)}: it is shown as lost on the way.`,
+      `A message has no recorded outcome (${times(f)}), so it’s shown as lost in transit.`,
     timeGoesBack: (f: RecordingCaveatTextParams): string =>
-      `Time goes back, ${times(f)}${since(f)}: the lines keep their order.`,
+      `Time goes backward (${times(f)}${since(f)}). The lines are kept in file order.`,
     kindUnknown: (f: RecordingCaveatTextParams): string =>
-      `Lines of an unknown kind were skipped: ${times(f)}${since(f)}.`,
-    actsCrashed: (f: RecordingCaveatTextParams): string => `A server acts after it crashed: ${times(f)}${since(f)}.`,
-    noCommands: (_: RecordingCaveatTextParams): string => 'What entries contain: logs are compared by term only.',
-    noDisk: (_: RecordingCaveatTextParams): string => 'What is on disk: everything is assumed to survive a crash.',
-    noMessages: (_: RecordingCaveatTextParams): string => 'Messages: none are shown.',
-    noApplied: (_: RecordingCaveatTextParams): string => 'What is applied: State Machine Safety cannot be checked.',
-    noTimers: (_: RecordingCaveatTextParams): string => 'Election timers: none are shown.',
+      `A line of an unknown kind was skipped (${times(f)}${since(f)}).`,
+    actsCrashed: (f: RecordingCaveatTextParams): string =>
+      `A server acts after it has crashed (${times(f)}${since(f)}).`,
+    noCommands: (_: RecordingCaveatTextParams): string =>
+      'Commands weren’t recorded, so logs are compared by term only.',
+    noDisk: (_: RecordingCaveatTextParams): string =>
+      'Disk writes weren’t recorded, so everything is assumed to survive a crash.',
+    noMessages: (_: RecordingCaveatTextParams): string => 'Messages weren’t recorded, so none are shown.',
+    noApplied: (_: RecordingCaveatTextParams): string =>
+      'Applied entries weren’t recorded, so State Machine Safety can’t be checked.',
+    noTimers: (_: RecordingCaveatTextParams): string => 'Election timers weren’t recorded, so none are shown.',
     entriesGuessed: (_: RecordingCaveatTextParams): string =>
-      'Logs: only the last entry is mentioned, now and then; those before it are unknown.',
+      'The logs only occasionally mention the last entry, so earlier entries are unknown.',
   },
   /** The error in one sentence. */
   problem: ({ line, field, expected: what, found }: ProblemFacts): string => {
     const where = line === 0 ? 'the file' : `line ${line}${field === null ? '' : `, field ${field}`}`;
-    return `${where} should be ${expected(what)}; ${found === '' ? 'it is missing' : found === '""' ? 'it is empty' : `it is ${found}`}`;
+    return `${where} should be ${expected(what)}, but ${found === '' ? 'it is missing' : found === '""' ? 'it is empty' : `it is ${found}`}`;
   },
   noLog: (name: string, what: UnreadableFileCause): string => logReportTexts.refusal(name, what),
   notOpened: (name: string | null, problem: ProblemFacts | 'tooLong' | 'unreadable'): string => {
-    const what = name ?? 'The text';
-    if (problem === 'tooLong') return `${what} was not opened: recordings can have at most 64 MB.`;
-    if (problem === 'unreadable') return `${what} was not opened: it cannot be read.`;
+    const what = name ?? 'the pasted text';
+    if (problem === 'tooLong') return `Couldn’t open ${what}: recordings are limited to 64 MB.`;
+    if (problem === 'unreadable') return `Couldn’t read ${what}.`;
     if (problem.found.startsWith('"protocol-trace/'))
-      return `${what} was not opened: it records another protocol than Raft, and not in Raftarium.`;
-    return `${what} was not opened: ${recordingImportTexts.problem(problem)}.`;
+      return `Couldn’t open ${what}: recordings of protocols other than Raft must come from Raftarium.`;
+    return `Couldn’t open ${what}: ${recordingImportTexts.problem(problem)}.`;
   },
 };

@@ -11,6 +11,7 @@ import type {
   VoteRefusalReason,
 } from '../../../diagnose/logs';
 import { formatMeasuredDuration, formatNumber, ROUNDING_FUNCTION_BY_BOUND_KIND } from '../../format-numbers';
+import { commonPhrases } from '../core/common-phrases';
 import { propertyNames } from '../core/property-names';
 import { mistakeSentence } from './mistakes';
 
@@ -25,8 +26,7 @@ export type UnreadableFileCause =
   | Exclude<UnsupportedFileKind, { type: 'recording' }>
   | { readonly type: 'recording'; readonly text: string };
 
-const list = (names: readonly string[]): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+const { list } = commonPhrases;
 
 const count = (number: number, one: string, more: string): string =>
   `${formatNumber(number)} ${number === 1 ? one : more}`;
@@ -46,31 +46,31 @@ function span(ms: number, round = Math.round): string {
 const before = (trouble: Trouble, server: string, worst: number): string => {
   switch (trouble) {
     case 'slowDisk':
-      return `the disk of ${server} had taken ${span(worst)} for one write`;
+      return `${server}’s disk had taken ${span(worst)} for one write`;
     case 'lateHeartbeat':
       return `${server} had sent its heartbeats ${worst === 0 ? '' : `${span(worst)} `}late`;
     case 'slowApply':
       return `${server} had taken ${span(worst)} to apply a request`;
     case 'slowWork':
-      return `${server} had been busy with one thing for ${span(worst)}`;
+      return `${server} had been busy with a single task for ${span(worst)}`;
     case 'lostPeer':
       return `another server had lost its connection to ${server}`;
   }
 };
 
 const ADVICE: Readonly<Record<Trouble, (server: string) => string>> = {
-  slowDisk: (server) => ` Check the disk of ${server} first.`,
-  lateHeartbeat: (server) => ` Check the disk and the load of ${server} first.`,
-  slowApply: (server) => ` Check the load and the disk of ${server} first.`,
-  slowWork: (server) => ` Check the load of ${server} first.`,
-  lostPeer: (server) => ` Check the network of ${server} first.`,
+  slowDisk: (server) => ` Check the disk on ${server} first.`,
+  lateHeartbeat: (server) => ` Check the disk and load on ${server} first.`,
+  slowApply: (server) => ` Check the load and disk on ${server} first.`,
+  slowWork: (server) => ` Check the load on ${server} first.`,
+  lostPeer: (server) => ` Check ${server}’s network connection first.`,
 };
 
 const EACH: Readonly<Record<Trouble, (server: string, least: string) => string>> = {
   slowDisk: (_, least) => `its disk had taken ${least} or longer for one write`,
   lateHeartbeat: (_, least) => `its heartbeats had been late${least === span(0) ? '' : ` by ${least} or more`}`,
   slowApply: (_, least) => `it had taken ${least} or longer to apply a request`,
-  slowWork: (_, least) => `it had been busy with one thing for ${least} or longer`,
+  slowWork: (_, least) => `it had been busy with a single task for ${least} or longer`,
   lostPeer: () => 'another server had lost its connection to it',
 };
 
@@ -86,7 +86,7 @@ function ended({ end, next, server, isEndDirect, leftAfter, hasLaterLines }: Lea
   const when = isEndDirect ? 'then' : leftAfter === null ? 'later' : `${span(leftAfter)} after that election`;
   switch (end) {
     case 'stopped':
-      return `${when} it was stopped${next === null ? '' : `, and handed over to ${next}`}`;
+      return `${when} it was stopped${next === null ? '' : ` and handed over to ${next}`}`;
     case 'crashed':
       return `${when} it crashed`;
     case 'shared':
@@ -94,7 +94,7 @@ function ended({ end, next, server, isEndDirect, leftAfter, hasLaterLines }: Lea
     case 'deposed':
       return `${when} it logged that it had lost its leadership, but not why`;
     case 'restarted':
-      return 'later it was started again';
+      return 'later it was restarted';
     case 'removed':
       return `${when} it was removed from the cluster`;
     case 'lostQuorum':
@@ -104,7 +104,7 @@ function ended({ end, next, server, isEndDirect, leftAfter, hasLaterLines }: Lea
     case 'handedOver':
       return `${when} it handed over to ${next}`;
     case 'madeWay':
-      return `${when} it began a transfer to ${next} and stepped down for it; who won is not known`;
+      return `${when} it began a transfer to ${next} and stepped down for it; the winner is unknown`;
     case 'outvoted':
       return `${when} ${next} started an election`;
     case 'replaced':
@@ -116,11 +116,11 @@ function ended({ end, next, server, isEndDirect, leftAfter, hasLaterLines }: Lea
     case 'anew':
       return 'then a new run began';
     case 'open':
-      return hasLaterLines ? 'no later leader is known' : 'the logs tell of no later leader';
+      return hasLaterLines ? 'no later leader is known' : 'the logs show no later leader';
     case 'unsure':
       return `other lines show ${next} leading, at a time that may be earlier or later`;
     case 'unknown':
-      return 'why it ended is not known';
+      return 'it’s unclear why that ended';
   }
 }
 
@@ -132,7 +132,7 @@ function leadership(f: Leadership): string {
     `${led}${f.lasted === null ? '' : ` for ${bounded(f.lasted)}`}; ${ended(f)}.`,
     ...(f.lostBy === null ? [] : [`${f.lostBy.server} lost ${f.server} as its leader after ${span(f.lostBy.after)}.`]),
     ...(f.cause === null ? [] : [`Around that time, ${before(f.cause, f.server, f.worst)}.`]),
-    ...(f.isRestartedLater ? [`The log of ${f.server} shows a later restart.`] : []),
+    ...(f.isRestartedLater ? [`${f.server}’s log shows a later restart.`] : []),
     ...(f.comparesClocks ? ['This assumes that the clocks agree.'] : []),
   ].join(' ');
 }
@@ -142,10 +142,13 @@ const REASONS: Readonly<Record<VoteRefusalReason, readonly [one: string, several
   lease: ['that server still had a leader', 'they still had a leader'],
   hasLeader: ['that server still had a leader', 'they still had a leader'],
   logBehind: ['the candidate’s log is behind', 'the candidate’s log is behind theirs'],
-  votedOther: ['that vote was already given', 'they had already voted'],
+  votedOther: ['that server had already voted', 'they had already voted'],
   newerTerm: ['that server was in a newer term', 'they were in a newer term'],
-  notMember: ['the candidate is not in the configuration there', 'the candidate is not in their configuration'],
-  notVoter: ['the candidate is no voter there', 'the candidate is no voter in their configuration'],
+  notMember: ['the candidate is not in that server’s configuration', 'the candidate is not in their configuration'],
+  notVoter: [
+    'the candidate is not a voter in that server’s configuration',
+    'the candidate is not a voter in their configuration',
+  ],
   priority: ['the candidate’s priority is too low', 'the candidate’s priority is too low'],
 };
 
@@ -167,19 +170,19 @@ function outcomes({
       const who = isMajority ? 'A majority' : list(servers) || 'Another server';
       const why = reason === null ? '' : `, because ${REASONS[reason][isMajority || servers.length > 1 ? 1 : 0]}`;
       const unless = mayHaveFailed ? ', unless lines about failed requests are missing' : '';
-      return `${who} ${reason === 'lease' ? 'ignored' : 'refused'} a request for a vote${why}${unless}.`;
+      return `${who} ${reason === 'lease' ? 'ignored' : 'denied'} a vote request${why}${unless}.`;
     }),
     ...(unreachable.length > 0 ? [`${list(unreachable)} could not be reached at least once.`] : []),
-    ...(late.length > 0 ? [`${list(late)} answered after the next election had begun.`] : []),
-    ...(silent.length > 0 ? [`In that time no answer is logged from ${list(silent)}.`] : []),
+    ...(late.length > 0 ? [`${list(late)} replied after the next election had begun.`] : []),
+    ...(silent.length > 0 ? [`No reply from ${list(silent)} was logged during that time.`] : []),
     ...(isAlone
       ? [
           `They may have been down, cut off, or following a leader. If the cluster has ${voters} voters, it had no majority without them.`,
         ]
       : []),
-    ...(returned.length > 0 ? [`Answers of ${list(returned)} are logged only at the end.`] : []),
+    ...(returned.length > 0 ? [`Replies from ${list(returned)} appear only at the end.`] : []),
     ...(learners.length > 0
-      ? [`${list(learners)} joined as ${learners.length > 1 ? 'learners' : 'a learner'}, without a vote.`]
+      ? [`${list(learners)} joined as ${learners.length > 1 ? 'non-voting learners' : 'a non-voting learner'}.`]
       : []),
   ];
 }
@@ -194,9 +197,9 @@ function notice(f: Extract<ReportFinding, { type: 'notice' }>): string {
   const server = f.server || 'A server';
   switch (f.notice) {
     case 'otherCluster':
-      return `${server} and a peer have different cluster IDs, as ${count(f.times, 'line says', 'lines say')}. They belong to two clusters and ignore each other. Check how each was first started, and on which data directory.`;
+      return `${server} and a peer have different cluster IDs, according to ${count(f.times, 'line', 'lines')}. They belong to different clusters and ignore each other. Check how each was first started and which data directory it uses.`;
     case 'noPeers':
-      return `${server} held no election, because it knew no peers.`;
+      return `${server} didn’t start an election because it had no known peers.`;
     case 'announced':
       return `${f.other} was announced as leader; its term is not known.`;
   }
@@ -207,13 +210,11 @@ function finding(f: ReportFinding): string {
     case 'mistake':
       return `${mistakeSentence(f.mistake)}${handling(f.message)}`;
     case 'broken':
-      return `${propertyNames[f.property]} is broken: ${f.text ?? `${list(f.servers)} both led in term ${f.term}`}.${
-        f.twice.length === 0 ? '' : ` ${list(f.twice)} voted for both.`
-      }${handling(f.message)}`;
+      return `${propertyNames[f.property]} was violated: ${f.text ?? `${list(f.servers)} both led in term ${f.term}`}.${f.twice.length === 0 ? '' : ` ${list(f.twice)} voted for both.`}${handling(f.message)}`;
     case 'unsteady': {
-      const lost = `In ${span(f.over)} ${f.server} lost its leadership at least ${times(f.times)}`;
+      const lost = `In ${span(f.over)}, ${f.server} lost its leadership at least ${times(f.times)}`;
       if (f.trouble === null) return `${lost}.`;
-      const cases = f.withTrouble === f.times ? 'each time' : `in ${f.withTrouble} of them`;
+      const cases = f.withTrouble === f.times ? 'each time,' : `in ${f.withTrouble} of those cases,`;
       return `${lost}; ${cases} ${EACH[f.trouble](f.server, span(f.least))}.${ADVICE[f.trouble](f.server)}`;
     }
     case 'leaderless': {
@@ -228,7 +229,7 @@ function finding(f: ReportFinding): string {
       const search =
         f.lasted === null
           ? `${f.server} started an election${f.isOpen ? ', and no leader is known after that' : ''}.`
-          : `As far as the lines show, ${f.server} found no leader for ${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}${f.isOpen ? ', until its log ends' : ''}.`;
+          : `As far as the logs show, ${f.server} found no leader for ${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}${f.isOpen ? ', until its log ends' : ''}.`;
       return [search, ...outcomes(f)].join(' ');
     }
     case 'failed': {
@@ -241,21 +242,21 @@ function finding(f: ReportFinding): string {
     case 'transfer':
       return `${f.server} began to transfer its leadership to ${f.target}; whether that succeeded is not known.`;
     case 'removed':
-      return `${f.server} was removed from the cluster${f.isAddedAgain ? ', and later added again' : ''}.`;
+      return `${f.server} was removed from the cluster${f.isAddedAgain ? ' and later added again' : ''}.`;
     case 'notice':
       return notice(f);
     case 'lostData':
-      return `${f.server || 'A server'} has lost data that it had stored, or runs on the wrong data directory. It crashed on that at least ${times(f.times)}. A restart does not help. If the data is gone and the others have a leader, remove it from the cluster, empty its data directory and add it as a new member.`;
+      return `${f.server || 'A server'} has lost stored data or is using the wrong data directory, and it crashed at least ${times(f.times)} as a result. Restarting won’t help. If the data is gone and the other servers have a leader, remove it from the cluster, empty its data directory, and add it as a new member.`;
     case 'warning':
       return `${SEVERITIES[f.severity]}${f.times === 1 ? '' : `, ${times(f.times)}`}: ${f.text}`;
     case 'slow':
-      return `${SLOW[f.trouble](f.server || 'a server').replace(/^a server/, 'A server')}${f.worst === 0 ? '' : `, up to ${span(f.worst)}`}, as ${count(f.times, 'line says', 'lines say')}.`;
+      return `${SLOW[f.trouble](f.server || 'a server').replace(/^a server/, 'A server')}${f.worst === 0 ? '' : `, up to ${span(f.worst)}`}, according to ${count(f.times, 'line', 'lines')}.`;
     case 'clock':
       if (f.isZone)
-        return `The times of ${f.server} seem to be ${Math.abs(f.by) / HOUR_MS} h ${f.by > 0 ? 'ahead of' : 'behind'} those of ${f.other}, as in another time zone. They are corrected here.`;
-      return `The times of ${f.server} are at least ${span(Math.abs(f.by), Math.floor)} ${f.by > 0 ? 'ahead of' : 'behind'} those of ${f.other}: their clocks or time zones differ. They are corrected here.`;
+        return `Timestamps from ${f.server} seem to be ${Math.abs(f.by) / HOUR_MS} h ${f.by > 0 ? 'ahead of' : 'behind'} those from ${f.other}, which suggests a different time zone. This report corrects for that.`;
+      return `Timestamps from ${f.server} are at least ${span(Math.abs(f.by), Math.floor)} ${f.by > 0 ? 'ahead of' : 'behind'} those from ${f.other}, so their clocks or time zones differ. This report corrects for that.`;
     case 'drift':
-      return `${count(f.times, 'line says', 'lines say')} that the clocks of ${f.server} and ${f.other} differ, by up to ${span(f.worst)}. Elections do not depend on it.`;
+      return `${count(f.times, 'line says', 'lines say')} that the clocks on ${f.server} and ${f.other} differ by up to ${span(f.worst)}. This doesn’t affect elections.`;
   }
 }
 
@@ -264,25 +265,25 @@ const HOUR_MS = 3_600_000;
 const SEVERITIES = { fatal: 'Fatal error', error: 'Error', warning: 'Warning' } as const;
 
 const SLOW: Readonly<Record<Trouble, (server: string) => string>> = {
-  slowDisk: (server) => `The disk of ${server} was slow`,
+  slowDisk: (server) => `${server}’s disk was slow`,
   lateHeartbeat: (server) => `${server} sent heartbeats late`,
   slowApply: (server) => `${server} was slow to apply requests`,
-  slowWork: (server) => `${server} was busy with one thing for too long`,
-  lostPeer: (server) => `Others lost ${server}`,
+  slowWork: (server) => `${server} was busy with a single task for too long`,
+  lostPeer: (server) => `Other servers lost contact with ${server}`,
 };
 
 const READABLE =
-  'logs of etcd, Consul, Nomad, Vault, rqlite, CockroachDB, TiKV, Hyperledger Fabric, Kafka (KRaft), RabbitMQ and ClickHouse Keeper, and recordings in the format raft-trace/1';
+  'logs from etcd, Consul, Nomad, Vault, rqlite, CockroachDB, TiKV, Hyperledger Fabric, Kafka (KRaft), RabbitMQ, and ClickHouse Keeper, as well as raft-trace/1 recordings';
 
 function aboutProgram({ name, protocol, ask, flag }: OtherProgram): string {
-  if (flag !== undefined) return `It tells nothing of elections unless ${name} runs with ${flag}.`;
+  if (flag !== undefined) return `It doesn’t record elections unless ${name} runs with ${flag}.`;
   const why =
     protocol === undefined
-      ? `It cannot be read; what can: ${READABLE}.`
+      ? `That format isn’t supported. Raftarium can read ${READABLE}.`
       : protocol === null
-        ? 'Its protocol resembles Raft but is another one, so Raft would explain it wrongly.'
+        ? 'Its protocol is similar to Raft but not the same, so a Raft analysis would be misleading.'
         : `Its protocol is ${protocol}, not Raft; Raftarium has a page on it (#protocol=${protocol.toLowerCase()}).`;
-  return ask === undefined ? why : `${why} There, ${ask} tells who leads.`;
+  return ask === undefined ? why : `${why} To find its leader, use ${ask}.`;
 }
 
 function refusal(file: string, f: UnreadableFileCause): string {
@@ -290,21 +291,21 @@ function refusal(file: string, f: UnreadableFileCause): string {
   const name = file === '' ? 'The text' : file;
   switch (f.type) {
     case 'program':
-      return `${name} is a log of ${f.program.name}. ${aboutProgram(f.program)}`;
+      return `${name} is a log from ${f.program.name}. ${aboutProgram(f.program)}`;
     case 'noElection':
-      return `${name} seems to be a log of ${f.program}, but no leader and no candidate was recognised in it. Save more lines, from before the trouble on.`;
+      return `${name} seems to be a log from ${f.program}, but no leader or candidate was found in it. Include more lines, starting before the problem began.`;
     case 'quiet':
-      return `${name} is about Raft, but no leader and no candidate was recognised in it. Save more lines, from before the trouble on.`;
+      return `${name} mentions Raft, but no leader or candidate was found in it. Include more lines, starting before the problem began.`;
     case 'ownWords':
-      return `${name} speaks of leaders or elections in words that cannot be read. What can be read: ${READABLE}. A few lines of code make your own program write such recordings: see docs/guides/trace.md.`;
+      return `${name} mentions leaders or elections, but its format isn’t supported. Raftarium can read ${READABLE}. Your own program can write a recording with a few lines of code (see docs/guides/trace.md).`;
     case 'noRaft':
-      return `No line about Raft was recognised in ${name}. What can be read: ${READABLE}.`;
+      return `No Raft log lines were recognized in ${name}. Raftarium can read ${READABLE}.`;
     case 'packed':
-      return `${name} is compressed in a way that cannot be read here. Unpack it first; gzip, zip and tar need no unpacking.`;
+      return `${name} uses an unsupported compression format. Extract it first, or use gzip, zip, or tar.`;
     case 'binary':
-      return `${name} is not a text file. What can be read: ${READABLE}.`;
+      return `${name} is not a text file. Raftarium can read ${READABLE}.`;
     case 'broken':
-      return `${name} is compressed, and its end is missing or damaged.`;
+      return `${name} is a compressed file that’s truncated or corrupted.`;
     case 'empty':
       return `${name} is empty.`;
     case 'recording':
@@ -316,49 +317,49 @@ function open(f: ReportCaveat): string {
   switch (f.type) {
     case 'runs':
       return f.isRecording
-        ? `The file has ${f.count} runs, one after the other, each with its own terms.`
-        : `Terms start over, as if the cluster was created again or restored: the files are read as ${f.count} runs, each with its own terms.`;
+        ? `The file contains ${f.count} consecutive runs, each with its own terms.`
+        : `Terms start over, as if the cluster had been recreated or restored. The files are treated as ${f.count} runs, each with its own terms.`;
     case 'mixed':
-      return `Term ${f.term} was led by ${list(f.servers)}. A server may have lost its state or been restored from an older copy, or lines of several Raft groups are mixed here, so this proves nothing.`;
+      return `Term ${f.term} was led by ${list(f.servers)}. A server may have lost its state or been restored from an older copy, or lines from several Raft groups may be mixed together, so this doesn’t prove that there’s a bug.`;
     case 'groups':
-      return `The lines are read as ${f.names.length} Raft groups, each with its own terms and leaders: ${f.names.join(', ')}.`;
+      return `The lines are treated as ${f.names.length} Raft groups, each with its own terms and leaders: ${f.names.join(', ')}.`;
     case 'silent':
       return `There is no log from ${list(f.servers)}, so anything seen only there is missing.`;
     case 'unnamed':
-      return `It is not known which server wrote ${list(f.servers)}, so the name of the log stands for it. Other lines may call it by its id or address.`;
+      return `It’s unclear which server wrote ${list(f.servers)}, so the log’s name is used instead. Other lines may refer to that server by its ID or address.`;
     case 'ledAlone':
-      return `${list(f.servers)} led a metadata store without other members and deleted it, as a node does before it joins a cluster. That is left out.`;
+      return `${list(f.servers)} led a single-member metadata store and deleted it, as a node does before it joins a cluster. This report leaves that out.`;
     case 'clocks':
       return 'The clocks or time zones differ, so times from different logs are only roughly comparable.';
     case 'mixedLines':
-      return 'Lines of several servers seem to be mixed here, and not all tell which server wrote them. Open the log of each server as its own file to learn more.';
+      return 'Lines from several servers seem to be mixed together, and some don’t say which server wrote them. For better results, open each server’s log as a separate file.';
     case 'oneWriter':
-      return 'All lines are read as the log of one server. If they come from several, open each part as its own file.';
+      return 'All lines are treated as one server’s log. If they come from several servers, open each part as a separate file.';
     case 'noYear':
-      return 'The times have no year.';
+      return 'The timestamps don’t include a year.';
     case 'noDate':
-      return 'The times have no date.';
+      return 'The timestamps don’t include a date.';
     case 'noTerms':
-      return 'The terms of the elections are not known, so they are told apart by their order.';
+      return 'The election terms are unknown, so elections are identified by their order.';
     case 'noTimes':
-      return 'No times were recognised, so the lines are read in order.';
+      return 'No timestamps were recognized, so the lines are read in file order.';
     case 'electionsOnly':
-      return 'Such logs record elections but not entries, so only Election Safety can be checked.';
+      return 'These logs record elections but not entries, so only Election Safety can be checked.';
     case 'noEntries':
-      return `No log ever has an entry, so only elections were judged.${f.isLab ? ' If the test called Start, the command was not appended.' : ''}`;
+      return `Every log stays empty, so only elections were checked.${f.isLab ? ' If the test called Start, the command was not appended.' : ''}`;
     case 'noLeader':
-      return 'No server leads in the recording.';
+      return 'No server becomes the leader in this recording.';
     case 'lacksLines':
-      return 'Lines are missing, so nobody is blamed for what is not there.';
+      return 'Some lines are missing, so an absent event isn’t treated as a bug.';
     case 'passedOver':
       return `${count(f.lines, 'line is', 'lines are')} not part of the recording.`;
     case 'noRaft':
       return f.files.length > 3
-        ? `${formatNumber(f.files.length)} other files have no line that was recognised as Raft’s.`
-        : `${list(f.files)}: no line about Raft was recognised.`;
+        ? `${formatNumber(f.files.length)} other files contain no recognizable Raft log lines.`
+        : `No Raft log lines were recognized in ${list(f.files)}.`;
     case 'unread':
       return f.why.type === 'recording'
-        ? `${f.file} is a recording that cannot be read. Open it alone to learn why.`
+        ? `${f.file} is a recording that cannot be read. Open it by itself to see why.`
         : refusal(f.file, f.why);
   }
 }
@@ -374,9 +375,9 @@ const page = {
   copy: 'Copy as Markdown',
   copied: 'Copied',
   findings: 'What stands out',
-  warnings: 'Warnings and errors near changes of leader and at the ends of the logs',
-  leaders: 'Who led, and why it ended',
-  open: 'What the files leave open',
+  warnings: 'Warnings and errors near leader changes and at the end of each log',
+  leaders: 'Leadership history',
+  open: 'What the files don’t tell us',
   line: (file: string, line: number): string => `${file === '' ? 'Line' : `${file}, line`} ${formatNumber(line)}`,
   /** Unfolds the lines that a sentence rests on. */
   proof: (lines: number): string => (lines === 1 ? 'Show the line' : `Show the ${lines} lines`),
@@ -384,11 +385,11 @@ const page = {
   /** Opens the page on another protocol. */
   protocol: (name: string): string => `About ${name}`,
   /** Opens a scenario in which the same happens. */
-  example: 'See how this comes about',
+  example: 'See how this happens',
   realBug: 'See a real bug of this kind',
   /** Opens a scenario that explains terms. */
-  clocks: 'Why Raft needs no clocks',
-  more: (rest: number): string => `Show more of ${formatNumber(rest)}`,
+  clocks: 'Why Raft doesn’t need synchronized clocks',
+  more: (rest: number): string => `Show more (${formatNumber(rest)} left)`,
 };
 
 export const logReportTexts = {

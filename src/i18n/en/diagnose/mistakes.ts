@@ -1,13 +1,13 @@
 /** What the servers of a recording did wrong, and what is stuck. */
 import type { ImplementationMistake } from '../../../diagnose/causes';
 import { formatMeasuredDuration } from '../../format-numbers';
+import { commonPhrases } from '../core/common-phrases';
 
-const list = (names: readonly string[]): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+const { list } = commonPhrases;
 
 const entries = (from: number, to: number): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
 
-const entry = (index: number, term: number): string => (index === 0 ? 'no entry' : `entry ${index} of term ${term}`);
+const entry = (index: number, term: number): string => (index === 0 ? 'no entry' : `entry ${index} from term ${term}`);
 
 /** What the voter seems to have compared instead. */
 function comparison({
@@ -16,8 +16,8 @@ function comparison({
   ownIndex,
   ownTerm,
 }: Extract<ImplementationMistake, { type: 'votedBehind' }>): string {
-  if (entryTerm === ownTerm) return ' With equal last terms, the longer log counts';
-  return index >= ownIndex ? ' The last term counts before the length' : ' Such a candidate must not get a vote';
+  if (entryTerm === ownTerm) return ' When the last terms are equal, the longer log is more up-to-date';
+  return index >= ownIndex ? ' Compare last terms before comparing lengths' : ' Such a candidate must not get a vote';
 }
 
 export function mistakeSentence(f: ImplementationMistake): string {
@@ -26,84 +26,84 @@ export function mistakeSentence(f: ImplementationMistake): string {
       const when = f.isRestarted ? ' when it restarted' : '';
       const first = f.first === f.server ? 'itself' : f.first;
       const second = f.second === f.server ? 'itself' : f.second;
-      return `${f.server} voted for ${first} and for ${second} in term ${f.term}: it forgot its vote${when}.`;
+      return `${f.server} voted for both ${first} and ${second} in term ${f.term} because it forgot its vote${when}.`;
     }
     case 'votedBehind':
-      return `${f.server} voted for ${f.candidate} in term ${f.term}, whose log is behind its own: it ends with ${entry(f.index, f.entryTerm)}, that of ${f.server} with ${entry(f.ownIndex, f.ownTerm)}.${comparison(f)} (§5.4.1).`;
+      return `${f.server} voted for ${f.candidate} in term ${f.term} even though the candidate’s log is behind. That log ends with ${entry(f.index, f.entryTerm)}, while ${f.server}’s ends with ${entry(f.ownIndex, f.ownTerm)}.${comparison(f)} (§5.4.1).`;
     case 'votedLate':
       return `${f.server} voted for ${f.other} in term ${f.term}, though it was already in term ${f.ownTerm} (§5.1).`;
     case 'keptVote':
-      return `${f.server} refused ${f.candidate} its vote in term ${f.term}, because votedFor was still ${f.votedFor === f.server ? 'itself' : f.votedFor} from an older term: each new term clears it (§5.1).`;
+      return `${f.server} denied ${f.candidate}’s vote request in term ${f.term} because votedFor was still set to ${f.votedFor === f.server ? 'itself' : f.votedFor} from an older term. Clear votedFor whenever the term increases (§5.1).`;
     case 'acceptedLate':
-      return `${f.server} stored entries of ${f.other}, the leader of term ${f.term}, though it was already in term ${f.ownTerm} (§5.1).`;
+      return `${f.server} stored entries from ${f.other}, the leader of term ${f.term}, though it was already in term ${f.ownTerm} (§5.1).`;
     case 'tooFewVotes': {
       const votes = `${f.votes} ${f.votes === 1 ? 'vote' : 'votes'}`;
       const counted =
-        f.refusals > 0 ? `it also counted ${f.refusals === 1 ? 'a refusal' : `${f.refusals} refusals`}` : null;
+        f.refusals > 0 ? `it also counted ${f.refusals === 1 ? 'a denied vote' : `${f.refusals} denied votes`}` : null;
       const why =
-        f.oldTerm === null ? (counted ?? 'that is not a majority') : `it also counted a vote of term ${f.oldTerm}`;
-      return `${f.server} became leader of term ${f.term} with ${votes} of ${f.voters}: ${why} (§5.2).`;
+        f.oldTerm === null ? (counted ?? 'that is not a majority') : `it also counted a vote from term ${f.oldTerm}`;
+      return `${f.server} became the leader in term ${f.term} with only ${votes} out of ${f.voters}; ${why} (§5.2).`;
     }
     case 'keptLeading': {
-      const how = f.leader === null ? '' : `, with AppendEntries in the term of ${f.leader}`;
-      return `${f.server}, the leader of term ${f.term}, heard of term ${f.newer}, adopted it and kept leading${how}: it must become a follower and stop its heartbeats (§5.1).`;
+      const how = f.leader === null ? '' : `, sending AppendEntries in ${f.leader}’s term`;
+      return `${f.server}, the leader in term ${f.term}, adopted term ${f.newer} but kept acting as the leader${how}. It must become a follower and stop sending heartbeats (§5.1).`;
     }
     case 'ignoredTerm':
-      return `${f.server} heard of term ${f.newer} and kept leading term ${f.term}: it must become a follower (§5.1).`;
+      return `${f.server} saw term ${f.newer} but kept acting as the leader in term ${f.term}. It must become a follower (§5.1).`;
     case 'committedOldTerm':
-      return `${f.server} committed entry ${f.index} of term ${f.entryTerm} by counting copies in term ${f.term} (§5.4.2).`;
+      return `${f.server} committed entry ${f.index} from term ${f.entryTerm} by counting replicas in term ${f.term} (§5.4.2).`;
     case 'committedTooEarly': {
       const last = f.confirmed === 0 ? 'nothing' : `only up to entry ${f.confirmed}`;
       const why =
         f.follower === null
           ? ''
-          : `: ${f.follower}, for example, had confirmed ${last}. matchIndex is prevLogIndex plus the number of entries in the message that was answered`;
-      return `${f.server} committed entry ${f.index} in term ${f.term}, when ${f.copies} of ${f.voters} servers had it${why} (§5.3).`;
+          : `. For example, ${f.follower} had acknowledged ${last}. Set matchIndex to prevLogIndex plus the number of entries in the acknowledged request`;
+      return `${f.server} committed entry ${f.index} in term ${f.term}, when only ${f.copies} of ${f.voters} servers had it${why} (§5.3).`;
     }
     case 'committedOther':
-      return `${f.server} treated its own entry ${f.index} of term ${f.entryTerm} as committed, where its leader ${f.leader} has one of term ${f.leaderTerm}: commitIndex must not pass the last entry that the message checked (§5.3).`;
+      return `${f.server} treated its own entry ${f.index} from term ${f.entryTerm} as committed, but its leader, ${f.leader}, has an entry from term ${f.leaderTerm} there. commitIndex must not go past the last entry that the request verified (§5.3).`;
     case 'committedUntold':
-      return `${f.server} committed entry ${f.index} as a follower, though ${f.told === 0 ? 'no leader had committed anything' : `no leader had told it of more than entry ${f.told}`}: commitIndex must not pass leaderCommit (§5.3).`;
+      return `${f.server} committed entry ${f.index} as a follower, though ${f.told === 0 ? 'no leader had committed anything' : `no leader had reported a commit past entry ${f.told}`}. commitIndex must not exceed leaderCommit (§5.3).`;
     case 'cutAcknowledged':
-      return `${f.server} cut acknowledged entries when a late AppendEntries of ${f.leader} arrived: ${entries(f.from, f.to)}. Entries may go only where one conflicts (§5.3).`;
+      return `${f.server} deleted ${entries(f.from, f.to)}, which it had acknowledged, when a delayed AppendEntries from ${f.leader} arrived. Truncate the log only on a conflict (§5.3).`;
     case 'cutOwn':
-      return `${f.server} deleted ${entries(f.from, f.to)}, which it had acknowledged or sent, though no leader had sent others: entries may go only where one conflicts, and a leader never deletes any (§5.3).`;
+      return `${f.server} deleted ${entries(f.from, f.to)}, which it had acknowledged or sent, though no leader had sent conflicting entries. A follower truncates its log only on a conflict, and a leader never does (§5.3).`;
     case 'acceptedGap':
       if (f.isHeartbeat)
-        return `${f.server} accepted a heartbeat of ${f.leader} unchecked: it does not have ${entry(f.index, f.entryTerm)}, which prevLogIndex and prevLogTerm name. A heartbeat needs the same consistency check as any AppendEntries (§5.3).`;
-      return `${f.server} accepted what ${f.leader} sent to follow ${entry(f.index, f.entryTerm)}, which it does not have: it must refuse (§5.3).`;
+        return `${f.server} accepted a heartbeat from ${f.leader} even though it doesn’t have ${entry(f.index, f.entryTerm)}, which prevLogIndex and prevLogTerm refer to. A heartbeat needs the same consistency check as any AppendEntries (§5.3).`;
+      return `${f.server} accepted entries from ${f.leader} that come after ${entry(f.index, f.entryTerm)}, which it doesn’t have. It must reject the request (§5.3).`;
     case 'keptOther':
-      return `${f.server} confirmed ${entry(f.index, f.entryTerm)} to ${f.leader} and has another one in its place (§5.3).`;
+      return `${f.server} acknowledged ${entry(f.index, f.entryTerm)} to ${f.leader} but kept a different entry at that index (§5.3).`;
     case 'neverStored':
-      return `${f.server} confirmed ${entry(f.index, f.entryTerm)} to ${f.leader} and did not store it (§5.3).`;
+      return `${f.server} acknowledged ${entry(f.index, f.entryTerm)} to ${f.leader} but didn’t store it (§5.3).`;
     case 'namedOther':
       return `${f.server} sent ${f.message} with ${f.message === 'RequestVote' ? 'lastLogTerm' : 'prevLogTerm'} ${f.entryTerm} for entry ${f.index}, which has term ${f.ownTerm} in its log (${f.message === 'RequestVote' ? '§5.4.1' : '§5.3'}).`;
     case 'ignoredLeader':
-      return `${f.server} heard from ${f.leader}, the leader of its own term ${f.term}, and started another election instead of following it (§5.2).`;
+      return `${f.server} heard from ${f.leader}, the leader of its own term ${f.term}, but started another election instead of following it (§5.2).`;
     case 'appendedAlone':
-      return `${f.server} stored ${entry(f.index, f.entryTerm)}, which no leader had sent, and did not lead itself: only leaders take commands from clients (§5.3).`;
+      return `${f.server} stored ${entry(f.index, f.entryTerm)} even though it wasn’t the leader and no leader had sent it. Only leaders accept commands from clients (§5.3).`;
     case 'changedTerm':
-      return `${f.server} stored ${entry(f.index, f.entryTerm)} from ${f.leader} as one of term ${f.ownTerm}: entries keep the term in which a leader received them (§5.3).`;
+      return `${f.server} received ${entry(f.index, f.entryTerm)}, sent by ${f.leader}, but stored it with term ${f.ownTerm}. An entry always keeps the term in which it was created (§5.3).`;
     case 'confirmedMore':
-      return `${f.server} confirmed entry ${f.index} to ${f.leader}, whose message checked only ${f.checked === 0 ? 'that the log begins alike' : `up to entry ${f.checked}`}: what follows in its log may differ (§5.3).`;
+      return `${f.server} acknowledged entry ${f.index} to ${f.leader}, but the request verified only ${f.checked === 0 ? 'the start of the log' : `up to entry ${f.checked}`}. The rest of its log may differ from the leader’s (§5.3).`;
     case 'stoodAgainstItself':
-      return `${f.server} led term ${f.term} and started an election all the same: a leader has no election timer (§5.2).`;
+      return `${f.server} started an election while it was the leader in term ${f.term}. A leader shouldn’t run an election timer (§5.2).`;
     case 'impatient':
-      return `${f.server} started an election ${Math.round(f.waited)} ms after it had heard from its leader, ${f.interval === null ? 'before the next heartbeat was sent' : `which sends heartbeats every ${Math.round(f.interval)} ms`}: each heartbeat must restart the election timer, and the election timeout must be longer than the heartbeat interval (§5.2).`;
+      return `${f.server} started an election ${Math.round(f.waited)} ms after it had heard from its leader, ${f.interval === null ? 'before the next heartbeat was sent' : `which sends heartbeats every ${Math.round(f.interval)} ms`}. Each heartbeat must reset the election timer, and the election timeout must be longer than the heartbeat interval (§5.2).`;
     case 'clearedVote':
-      return `${f.server} cleared votedFor ${f.message === null ? '' : `on ${f.message} `}in the same term ${f.term} in which it had voted for ${f.candidate}: only a newer term clears a vote (§5.2).`;
+      return `${f.server} cleared votedFor ${f.message === null ? '' : `on ${f.message} `}in term ${f.term} after voting for ${f.candidate} in that same term. Only a higher term clears a vote (§5.2).`;
     case 'snapshotAhead':
       return `${f.server} put ${entries(f.applied + 1, f.index)} into its snapshot, though it had applied only up to entry ${f.applied} (§7).`;
     case 'appliedOutOfOrder':
-      return `${f.server} applied ${f.before}, then ${f.index}: entries are applied in order, each once.`;
+      return `${f.server} applied entry ${f.before} and then entry ${f.index}. Entries must be applied in order, exactly once.`;
     case 'forgotTerm':
       return f.isRestarted
-        ? `${f.server} restarted in term ${f.now}, though it had been in term ${f.term}: its term was not saved.`
-        : `${f.server} went back from term ${f.term} to term ${f.now}: terms only grow (§5.1).`;
+        ? `${f.server} restarted in term ${f.now}, though it had been in term ${f.term}. Its term wasn’t persisted.`
+        : `${f.server} went back from term ${f.term} to term ${f.now}. A server’s term must never decrease (§5.1).`;
     case 'forgotVote':
-      return `${f.server} restarted and had forgotten its vote for ${f.candidate === f.server ? 'itself' : f.candidate} in term ${f.term}: it was not saved.`;
+      return `${f.server} restarted and forgot its vote for ${f.candidate === f.server ? 'itself' : f.candidate} in term ${f.term}. The vote wasn’t persisted.`;
     case 'forgotEntries':
-      return `${f.server} restarted without ${entries(f.from, f.to)}, which it had acknowledged or sent: its log was not saved.`;
+      return `${f.server} restarted without ${entries(f.from, f.to)}, which it had acknowledged or sent. Its log wasn’t persisted.`;
     default:
       return stall(f);
   }
@@ -117,28 +117,28 @@ function stall(f: Extract<ImplementationMistake, { readonly lasted: number }>): 
   );
   switch (f.type) {
     case 'timerReset':
-      return `No leader for ${lasted}, because hopeless candidacies of ${list(f.candidates)} keep resetting the election timer of ${f.server}, which refused them for their last log term or index: only granting a vote, or a message of the current leader, may reset it (§5.2).`;
+      return `There was no leader for ${lasted} because vote requests from ${list(f.candidates)} kept resetting ${f.server}’s election timer, even though it denied them for having outdated logs. Reset the timer only when granting a vote or hearing from the current leader (§5.2).`;
     case 'splitVotes':
-      return `No leader for ${lasted}: ${list(f.candidates)} split the votes in ${f.terms} terms, because their election timeouts are too similar.`;
+      return `There was no leader for ${lasted}. ${list(f.candidates)} split the vote in ${f.terms} terms because their election timeouts are too similar.`;
     case 'refusedVotes':
-      return `No leader for ${lasted}: ${list(f.candidates)} asked for votes, and ${list(f.servers)} refused, though they had not voted in that term and no log was behind: equal logs are good enough (§5.4.1).`;
+      return `There was no leader for ${lasted}. ${list(f.candidates)} asked for votes, but ${list(f.servers)} voted no despite having no earlier vote in that term and no newer log. An equally up-to-date log is enough (§5.4.1).`;
     case 'neverAppends':
-      return `${f.server} has led term ${f.term} for ${lasted}, and no entry is in any log${
+      return `${f.server} has been the leader in term ${f.term} for ${lasted}, but every log is still empty${
         f.isAsked
-          ? ', though it received a command: it must append it'
-          : '. If the test called Start, Start does not append the command'
+          ? '. It received a command and should have appended it'
+          : '. If the test called Start, then Start isn’t appending the command'
       } (§5.3).`;
     case 'nobodyStands':
-      return `No leader for ${lasted}, and nobody starts an election: no election timer runs out.`;
+      return `There was no leader for ${lasted}, and no server started an election. The election timers aren’t firing.`;
     case 'unawareOfVictory':
-      return `${f.server} has had the votes of a majority in term ${f.term} for ${lasted} and does not lead.`;
+      return `${f.server} has had a majority of the votes in term ${f.term} for ${lasted} but hasn’t become the leader.`;
     case 'silent':
-      return `${list(f.servers)} ${f.servers.length === 1 ? 'has' : 'have'} not replied for ${lasted}, as if a lock were held over a call.`;
+      return `${list(f.servers)} ${f.servers.length === 1 ? 'has' : 'have'} not replied for ${lasted}. A lock may be held during an RPC.`;
     case 'neverCommits':
-      return `${f.server} leads and has not committed entry ${f.index} for ${lasted}, though a majority has confirmed it.`;
+      return `The leader, ${f.server}, has not committed entry ${f.index} for ${lasted}, though a majority has acknowledged it.`;
     case 'neverApplies':
-      return `${f.server} has not applied entry ${f.index} for ${lasted}, though it knows that it is committed.`;
+      return `${f.server} has not applied entry ${f.index} for ${lasted}, though it knows that the entry is committed.`;
     case 'neverGoesBack':
-      return `${f.follower} has refused entries of ${f.server} ${f.times} times in ${lasted}, because it is missing entry ${f.index}: nextIndex does not go back.`;
+      return `${f.follower} has rejected ${f.server}’s entries ${f.times} times in ${lasted} because it’s missing entry ${f.index}. The leader isn’t decreasing nextIndex.`;
   }
 }

@@ -23,10 +23,10 @@ export const explanationTexts = {
     quietQuestion: 'What is happening?',
     /** While clients keep asking. */
     stream: ({ server, hasDecisions }: { readonly server: number; readonly hasDecisions: boolean }) =>
-      `${serverName(server)} leads and copies each request to the others.${hasDecisions ? '' : ' Once a request is committed, it cannot get lost.'}`,
-    led: (server: number) => `${serverName(server)} leads. Its heartbeats refill the others’ timers.`,
+      `${serverName(server)} is the leader and replicates each request to the followers.${hasDecisions ? '' : ' Once a request is committed, it can’t be lost.'}`,
+    led: (server: number) => `${serverName(server)} is the leader. Its heartbeats reset the followers’ timers.`,
     sentence: (words: string): string => `${words}.`,
-    causes: 'How this came about',
+    causes: 'What led to this',
     /** A title that a sentence follows in the same line. */
     before: (title: string): string => `${title}${title.endsWith('?') ? '' : '.'} `,
   },

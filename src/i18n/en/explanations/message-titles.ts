@@ -7,18 +7,20 @@ const { entries } = commonPhrases;
 
 export const messageTitles: Readonly<Record<MessageType, (facts: RaftMessageTextParams) => string>> = {
   RequestVote: ({ from, to, term }) => `${from} asks ${to} for its vote in term ${term}`,
-  RequestVoteResponse: ({ from, to, yes }) => (yes ? `${from} gives ${to} its vote` : `${from} refuses ${to} its vote`),
+  RequestVoteResponse: ({ from, to, yes }) => (yes ? `${from} votes for ${to}` : `${from} denies ${to}’s vote request`),
   AppendEntries: ({ from, to, count, index }) =>
-    count === 0 ? `${from} reminds ${to} that it leads` : `${from} sends ${to} ${entries(index - count + 1, index)}`,
+    count === 0 ? `${from} sends ${to} a heartbeat` : `${from} sends ${to} ${entries(index - count + 1, index)}`,
   AppendEntriesResponse: ({ from, to, yes, index }) => {
-    if (!yes) return `${from} rejects what ${to} sent`;
-    return index === 0 ? `${from} answers ${to}` : `${from} tells ${to}: our logs match up to entry ${index}`;
+    if (!yes) return `${from} rejects ${to}’s request`;
+    return index === 0
+      ? `${from} replies to ${to}`
+      : `${from} tells ${to} that their logs match through entry ${index}`;
   },
-  InstallSnapshot: ({ from, to, index }) => `${from} sends ${to} its snapshot, up to entry ${index}`,
-  InstallSnapshotResponse: ({ from, to, index }) => `${from} tells ${to}: I have everything up to entry ${index}`,
-  PreVote: ({ from, to }) => `${from} asks ${to}: would you vote for me?`,
-  PreVoteResponse: ({ from, to, yes }) => `${from} tells ${to}: ${yes ? 'yes, I would' : 'no, I would not'}`,
+  InstallSnapshot: ({ from, to, index }) => `${from} sends ${to} a snapshot through entry ${index}`,
+  InstallSnapshotResponse: ({ from, to, index }) => `${from} tells ${to} that it has everything through entry ${index}`,
+  PreVote: ({ from, to }) => `${from} asks ${to} for a pre-vote`,
+  PreVoteResponse: ({ from, to, yes }) => `${from} ${yes ? 'grants' : 'denies'} ${to}’s pre-vote request`,
   TimeoutNow: ({ from, to }) => `${from} asks ${to} to take over`,
-  ReadIndex: ({ from, to }) => `${from} asks ${to} how far the log is committed`,
-  ReadIndexResponse: ({ from, to, index }) => `${from} tells ${to}: committed up to entry ${index}`,
+  ReadIndex: ({ from, to }) => `${from} asks ${to} for its commit index`,
+  ReadIndexResponse: ({ from, to, index }) => `${from} tells ${to} that the log is committed through entry ${index}`,
 };

@@ -13,10 +13,10 @@ export const optionChangesSentence = (changes: readonly OptionChange[]): string 
       return [`“${change.type === 'rule' ? ruleNames[change.rule] : booleanOptionNames[change.flag]}”`];
     });
   const groups: [string, readonly string[]][] = [
-    ['Rules switched off', named(false, 'rule')],
-    ['Rules switched on again', named(true, 'rule')],
-    ['Options switched on', named(true, 'flag')],
-    ['Options switched off', named(false, 'flag')],
+    ['Rules turned off', named(false, 'rule')],
+    ['Rules turned back on', named(true, 'rule')],
+    ['Options turned on', named(true, 'flag')],
+    ['Options turned off', named(false, 'flag')],
   ];
   const sentences = [
     ...groups.filter(([, names]) => names.length > 0).map(([title, names]) => `${title}: ${list(names)}.`),
@@ -37,7 +37,7 @@ const valueChanged = (change: OptionChange): string[] => {
 
 const snapshotIntervalPhrase = (every: number): string =>
   every === 0
-    ? 'Snapshots are taken only by hand'
+    ? 'Automatic snapshots are off'
     : `A snapshot is taken after every ${every === 1 ? 'applied entry' : `${every} applied entries`}`;
 
 const prioritiesPhrase = (values: readonly number[]): string =>

@@ -6,9 +6,9 @@ import { actingServerName, defineExplanation, otherServerName } from './rule-phr
 const { server, entries } = commonPhrases;
 
 function kept(f: TransitionFacts): string {
-  if (f.count === 0) return `kept entry ${f.index} of ${actingServerName(f)}, which contradicts the leader’s`;
+  if (f.count === 0) return `kept ${actingServerName(f)}’s entry ${f.index}, which conflicts with the leader’s`;
   const last = f.from + f.count - 1;
-  return `deleted ${f.count === 2 ? `entries ${f.from} and ${last}` : entries(f.from, last)} of ${actingServerName(f)}`;
+  return `deleted ${f.count === 2 ? `entries ${f.from} and ${last}` : entries(f.from, last)} from ${actingServerName(f)}’s log`;
 }
 
 /** A sentence without its subject. */
@@ -16,35 +16,35 @@ function deed(f: TransitionFacts): string {
   const { decision } = f;
   switch (decision?.type) {
     case 'grantVote':
-      return `${decision.answer ? 'gave' : 'refused'} ${otherServerName(f)} the vote of ${actingServerName(f)}`;
+      return `made ${actingServerName(f)} ${decision.answer ? 'grant' : 'deny'} ${otherServerName(f)}’s vote request`;
     case 'standForElection':
       return decision.answer
         ? `made ${actingServerName(f)} a candidate`
-        : `let ${actingServerName(f)} wait, although its timer ran out`;
+        : `made ${actingServerName(f)} keep waiting after its timer ran out`;
     case 'electionTerm':
       return `made ${actingServerName(f)} a candidate in term ${decision.answer}`;
     case 'candidateVote':
       return `made ${actingServerName(f)} a candidate that votes for ${decision.answer === null ? 'nobody' : server(decision.answer)}`;
     case 'countVotes':
       return decision.answer
-        ? `made ${actingServerName(f)} leader without a majority`
-        : `let ${actingServerName(f)} wait, although it has a majority`;
+        ? `made ${actingServerName(f)} the leader without a majority`
+        : `made ${actingServerName(f)} keep waiting even though it has a majority`;
     case 'acceptEntries':
-      return `let ${actingServerName(f)} ${decision.answer ? 'accept' : 'refuse'} what ${otherServerName(f)} sent`;
+      return `made ${actingServerName(f)} ${decision.answer ? 'accept' : 'reject'} ${otherServerName(f)}’s request`;
     case 'keepEntries':
       return kept(f);
     case 'commitEntries':
-      return `counted ${decision.answer === 0 ? 'nothing' : `the log up to entry ${decision.answer}`} as committed on ${actingServerName(f)}`;
+      return `marked ${decision.answer === 0 ? 'nothing' : `the log up to entry ${decision.answer}`} as committed on ${actingServerName(f)}`;
     case 'storeTerm':
-      return `did not store the term of ${actingServerName(f)}`;
+      return `didn’t persist ${actingServerName(f)}’s term`;
     case 'storeVote':
-      return `did not store the vote of ${actingServerName(f)}`;
+      return `didn’t persist ${actingServerName(f)}’s vote`;
     case 'storeLog':
-      return `did not store the log of ${actingServerName(f)}`;
+      return `didn’t persist ${actingServerName(f)}’s log`;
     case 'takeSnapshot':
       return decision.answer === 0
-        ? `took no snapshot on ${actingServerName(f)}`
-        : `let a snapshot replace the log of ${actingServerName(f)} up to entry ${decision.answer}`;
+        ? `didn’t take a snapshot on ${actingServerName(f)}`
+        : `replaced ${actingServerName(f)}’s log through entry ${decision.answer} with a snapshot`;
     case undefined:
       return `decided for ${actingServerName(f)}`;
   }
@@ -53,7 +53,7 @@ function deed(f: TransitionFacts): string {
 export const overriddenDecisionExplanations = (who: string) =>
   defineExplanation(
     (f) => `Why did ${actingServerName(f)} do that?`,
-    (f) => `${who} ${deed(f)}. Raft decides otherwise.`,
+    (f) => `${who} ${deed(f)}. That isn’t what Raft would do.`,
     (f) => `${who} ${deed(f)}`,
-    'A server follows the rules, unless somebody else decides in its place.',
+    'A server follows the rules unless someone overrides its decision.',
   );

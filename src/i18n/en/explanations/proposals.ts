@@ -2,31 +2,37 @@
 import type { ProposalTexts } from '../../situation-text-params';
 
 export const proposalTexts: ProposalTexts = {
-  cutLeader: ['Try cutting off the leader', (s) => `The majority elected a new leader. ${s} could not hear of it.`],
+  cutLeader: [
+    'Try cutting off the leader',
+    (s) => `The majority elected a new leader, and ${s} had no way to find out.`,
+  ],
   fallBehind: [
     'Try letting a follower fall behind',
-    (s) => `${s} missed two writes, and got both from the leader afterwards.`,
+    (s) => `${s} missed two writes, and the leader sent it both afterward.`,
   ],
   readOld: [
     'Try reading from the old leader',
-    (s) => `${s} asked nobody, and answered with an old value. So leaders must check.`,
+    (s) => `${s} returned a stale value. That’s why a leader has to check with a majority first.`,
   ],
   slowDown: [
     'Try making messages slower than timeouts',
     () => 'While messages were slower than timeouts, no election could finish.',
   ],
-  cutLink: ['Try cutting one link only', (s) => `One broken link was enough: ${s} timed out, and forced an election.`],
+  cutLink: [
+    'Try cutting just one link',
+    (s) => `One broken link was enough to make ${s} time out and force an election.`,
+  ],
   crashMajority: [
     'Try crashing a majority',
-    () => 'Without a majority, the write had to wait. It committed once they were back.',
+    () => 'Without a majority, the write had to wait. It committed once the servers were back.',
   ],
   cutFollower: [
     'Try cutting off a follower for a while',
-    (s) => `${s} raised its term alone, and its return forced a needless election.`,
+    (s) => `${s} kept increasing its term, then forced an unnecessary election when it came back.`,
   ],
   crashAll: [
     'Try crashing all servers at once',
-    () => 'Every server crashed, and the committed write survived on their disks.',
+    () => 'Every server crashed, but the committed write survived on disk.',
   ],
-  puzzles: 'Try to break Raft yourself, in the puzzles',
+  puzzles: 'Try breaking Raft yourself in the puzzles',
 };

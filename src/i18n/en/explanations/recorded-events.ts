@@ -25,32 +25,32 @@ export const recordedEventExplanations = {
     (f) => `How did ${me(f)} become leader?`,
     (f) =>
       f.members.length === 0
-        ? `${me(f)} became leader of term ${f.term}.`
-        : `${me(f)} became leader of term ${f.term}, with the ${f.members.length === 1 ? 'vote' : 'votes'} of ${servers(f.members)}.`,
-    (f) => `${me(f)} became leader of term ${f.term}`,
+        ? `${me(f)} became the leader in term ${f.term}.`
+        : `${me(f)} became the leader in term ${f.term} with ${f.members.length === 1 ? 'a vote' : 'votes'} from ${servers(f.members)}.`,
+    (f) => `${me(f)} became the leader in term ${f.term}`,
   ),
   sawCandidate: words(
-    (f) => `What does ${me(f)} do?`,
+    (f) => `What is ${me(f)} doing?`,
     (f) => `${me(f)} starts an election in term ${f.term}.`,
     (f) => `${me(f)} started an election in term ${f.term}`,
   ),
   sawPreCandidate: words(
-    (f) => `What does ${me(f)} do?`,
+    (f) => `What is ${me(f)} doing?`,
     (f) => `${me(f)} asks whether it would win term ${f.term + 1}.`,
     (f) => `${me(f)} asked for pre-votes`,
   ),
   sawStepDown: words(
-    (f) => `Does ${me(f)} still lead?`,
-    (f) => `${me(f)} is no longer the leader. It is in term ${f.term} now.`,
+    (f) => `Is ${me(f)} still the leader?`,
+    (f) => `${me(f)} is no longer the leader. It’s now in term ${f.term}.`,
     (f) => `${me(f)} stepped down`,
   ),
   sawTruncate: words(
-    (f) => `What happened to the log of ${me(f)}?`,
-    (f) => `${me(f)} deleted ${f.count === 1 ? `entry ${f.from}` : `${f.count} entries, from ${f.from} on`}.`,
-    (f) => `${me(f)} deleted entries from ${f.from} on`,
+    (f) => `What happened to ${me(f)}’s log?`,
+    (f) => `${me(f)} deleted ${f.count === 1 ? `entry ${f.from}` : `${f.count} entries, starting at index ${f.from}`}.`,
+    (f) => `${me(f)} truncated its log starting at entry ${f.from}`,
   ),
   sawCommit: words(
-    (f) => `What does ${me(f)} know to be committed?`,
+    (f) => `Which entries does ${me(f)} know are committed?`,
     (f) => `${me(f)} knows that ${entries(f)} ${f.from === f.index ? 'is' : 'are'} committed.`,
     (f) => `${me(f)} learned that ${entries(f)} ${f.from === f.index ? 'is' : 'are'} committed`,
   ),
@@ -60,33 +60,33 @@ export const recordedEventExplanations = {
     (f) => `${me(f)} voted for ${server(f.votedFor)} in term ${f.term}`,
   ),
   sawAppend: words(
-    (f) => `What is new in the log of ${me(f)}?`,
-    (f) => `${me(f)} has ${entries(f)} now.`,
+    (f) => `What is new in ${me(f)}’s log?`,
+    (f) => `${me(f)} now has ${entries(f)}.`,
     (f) => `${me(f)} appended ${entries(f)}`,
   ),
   sawTerm: words(
     (f) => `Which term is ${me(f)} in?`,
     (f) => `${me(f)} went from term ${f.oldTerm} to term ${f.term}.`,
-    (f) => `${me(f)} went to term ${f.term}`,
+    (f) => `${me(f)} moved to term ${f.term}`,
   ),
   sawSnapshot: words(
-    (f) => `What happened to the log of ${me(f)}?`,
-    (f) => `A snapshot replaces the entries of ${me(f)} up to ${f.base}.`,
+    (f) => `What happened to ${me(f)}’s log?`,
+    (f) => `A snapshot replaces ${me(f)}’s log through entry ${f.base}.`,
     (f) => `${me(f)} has a snapshot up to entry ${f.base}`,
   ),
   sawRestart: words(
-    (f) => `What does ${me(f)} still know?`,
-    (f) => `${me(f)} is back, in term ${f.term}.`,
+    (f) => `What does ${me(f)} remember?`,
+    (f) => `${me(f)} has restarted in term ${f.term}.`,
     (f) => `${me(f)} restarted`,
   ),
   sawTick: words(
-    (f) => `What does ${me(f)} do?`,
-    (f) => `The heartbeat timer of ${me(f)} ran out.`,
-    (f) => `The heartbeat timer of ${me(f)} ran out`,
+    (f) => `What is ${me(f)} doing?`,
+    (f) => `${me(f)}’s heartbeat timer ran out.`,
+    (f) => `${me(f)}’s heartbeat timer ran out`,
   ),
   sawReceive: words(
     (f) => `What did ${me(f)} receive?`,
-    (f) => `${me(f)} received the ${message(f)} of ${server(f.other)}.`,
-    (f) => `${me(f)} received the ${message(f)} of ${server(f.other)}`,
+    (f) => `${me(f)} received ${server(f.other)}’s ${message(f)}.`,
+    (f) => `${me(f)} received ${server(f.other)}’s ${message(f)}`,
   ),
 };

@@ -30,15 +30,15 @@ export const majoritySentence = (facts: TransitionFacts): string => {
   const shares = isJoint(facts)
     ? `${share(count, all)} in the old configuration and ${share(nextCount, nextVoters.length)} in the new one`
     : share(count, all);
-  if (isHalf) return `${capital(shares)} is not more than half, but half is enough in this run.`;
-  return isJoint(facts) ? `${capital(shares)}: a majority of both.` : `${capital(shares)} is a majority.`;
+  if (isHalf) return `${capital(shares)} isn’t a majority, but half is enough in this run.`;
+  return isJoint(facts) ? `${capital(shares)} make a majority of both.` : `${capital(shares)} is a majority.`;
 };
 
 /** "three of five". In a joint configuration, this covers both halves and the votes so far. */
 export const votesNeededPhrase = (facts: TransitionFacts): string => {
   const { majority, servers: all, count, nextMajority, nextVoters, nextCount } = facts;
   if (!isJoint(facts)) return `${number(majority)} of ${number(all)}`;
-  const half = (most: number, of: number, has: number) => `${number(most)} of ${number(of)} (has ${number(has)})`;
+  const half = (most: number, of: number, has: number) => `${number(most)} of ${number(of)} (it has ${number(has)})`;
   return `${half(majority, all, count)} in the old configuration and ${half(nextMajority, nextVoters.length, nextCount)} in the new one`;
 };
 
@@ -48,20 +48,20 @@ export const voteCountPhrase = (count: number, kind = 'vote'): string =>
 
 /** The servers that a candidate asks: "the other four". */
 export const otherServersPhrase = ({ others, voters, nextVoters, server: id }: TransitionFacts): string => {
-  if (others.length === 0) return 'nobody else';
+  if (others.length === 0) return 'no other servers';
   if (others.length === 1 || !(voters.includes(id) || nextVoters.includes(id))) return servers(others);
-  return `the other ${number(others.length)}`;
+  return `the other ${number(others.length)} servers`;
 };
 
 /** The end of a log, as the up-to-date check compares it. */
 export const lastEntryPhrase = (index: number, term: number): string =>
-  index === 0 ? 'is empty' : `ends with term ${term}, index ${index}`;
+  index === 0 ? 'is empty' : `ends at index ${index} in term ${term}`;
 
 /** "S1, S2 and S3 vote". In a joint configuration, this covers both halves. */
 export const votersPhrase = ({ voters, nextVoters }: TransitionFacts): string =>
   nextVoters.length === 0
-    ? `${servers(voters)} ${voters.length === 1 ? 'votes' : 'vote'}`
-    : `${servers(voters)} vote as the old configuration and ${servers(nextVoters)} as the new one`;
+    ? `the ${voters.length === 1 ? 'only voter is' : 'voters are'} ${servers(voters)}`
+    : `the old voters are ${servers(voters)}, and the new ones are ${servers(nextVoters)}`;
 
 export const singularOrPlural = (ids: readonly number[], one: string, several: string): string =>
   ids.length === 1 ? one : several;
@@ -70,4 +70,4 @@ export const singularOrPlural = (ids: readonly number[], one: string, several: s
 export const timeoutReasonSentence = (f: TransitionFacts): string =>
   f.because === 'forced'
     ? `${actingServerName(f)} was forced to time out early.`
-    : `${actingServerName(f)} heard from no leader before its election timer ran out.`;
+    : `${actingServerName(f)} didn’t hear from a leader before its election timer ran out.`;

@@ -19,136 +19,137 @@ const target = (facts: TransitionFacts): string => (facts.target === 0 ? 'the ot
 /** How a server knows that there is a leader. */
 const hears = (f: TransitionFacts): string => {
   if (f.role === 'leader')
-    return `${actingServerName(f)} leads term ${f.oldTerm} itself, elected or confirmed by a majority less than an election timeout ago`;
+    return `${actingServerName(f)} is itself the leader in term ${f.oldTerm}, and it heard from a majority less than an election timeout ago`;
   return f.leader === 0
     ? `${actingServerName(f)} heard from a leader, or restarted, less than an election timeout ago`
     : `${actingServerName(f)} heard from ${server(f.leader)}, its leader, less than an election timeout ago`;
 };
 
 const REFUSALS = {
-  leader: (f: TransitionFacts): string => `${hears(f)}. While there is a leader, nobody needs to win an election.`,
+  leader: (f: TransitionFacts): string => `${hears(f)}. There’s no need for an election while a leader is active.`,
   log: (f: TransitionFacts): string =>
-    `The log of ${otherServerName(f)} ${lastEntryPhrase(f.lastIndex, f.lastTerm)}; the log of ${actingServerName(f)} ${lastEntryPhrase(f.ownIndex, f.ownTerm)} and is ${f.lastTerm > f.ownTerm ? 'only longer. By Raft’s rules, the later last term would get the vote' : `more up to date. It would not vote for ${otherServerName(f)}`}.`,
+    `${otherServerName(f)}’s log ${lastEntryPhrase(f.lastIndex, f.lastTerm)}. ${actingServerName(f)}’s log ${lastEntryPhrase(f.ownIndex, f.ownTerm)}, so it’s ${f.lastTerm > f.ownTerm ? 'longer but less up-to-date. Real Raft would grant the vote to the log with the later last term' : `more up-to-date, and ${otherServerName(f)} wouldn’t get the vote`}.`,
   term: (f: TransitionFacts): string =>
-    `${otherServerName(f)} asks for term ${f.nextTerm}, but ${actingServerName(f)} is already in term ${f.term}.`,
+    `${otherServerName(f)} wants to start term ${f.nextTerm}, but ${actingServerName(f)} is already in term ${f.term}.`,
 };
 
 export const leadershipRuleExplanations = {
   stayQuiet: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} not start an election?`,
+    (f) => `Why doesn’t ${actingServerName(f)} start an election?`,
     (f) => {
       if (f.because === 'priority') {
-        return `The election timer of ${actingServerName(f)} ran out, but its priority is 0: it votes but never starts elections.`;
+        return `${actingServerName(f)}’s election timer ran out, but its priority is 0, so it votes but never starts elections.`;
       }
-      const voters = f.members.length === 0 ? 'it belongs to no configuration yet' : `only ${servers(f.members)} may`;
-      return `The election timer of ${actingServerName(f)} ran out, but ${voters}. Servers that are not voters leave elections to others.`;
+      const voters =
+        f.members.length === 0 ? 'it isn’t in any configuration yet' : `only ${servers(f.members)} can vote`;
+      return `${actingServerName(f)}’s election timer ran out, but ${voters}. A server that isn’t a voter doesn’t start elections.`;
     },
     (f) => `${actingServerName(f)} did not start an election`,
-    'A server that is not a voter, or has priority 0, starts no elections.',
+    'A server doesn’t start elections if it isn’t a voter or has priority 0.',
   ),
   askPreVote: defineExplanation(
     (f) => `Why does ${actingServerName(f)} ask first?`,
     (f) =>
-      `${timeoutReasonSentence(f)} Before it starts term ${f.oldTerm + 1}, it asks ${otherServersPhrase(f)} for pre-votes: if it cannot win, it keeps its term and disturbs nobody.`,
+      `${timeoutReasonSentence(f)} Before starting term ${f.oldTerm + 1}, it asks ${otherServersPhrase(f)} for pre-votes. If it can’t win, it stays in its current term and doesn’t disrupt the cluster.`,
     (f) => `${actingServerName(f)} asked for pre-votes for term ${f.oldTerm + 1}`,
-    'Before an election, a server asks whether it could win, and keeps its term meanwhile.',
+    'Before starting an election, a server asks whether it could win, without changing its term.',
   ),
   grantPreVote: defineExplanation(
     (f) => `Why would ${actingServerName(f)} vote for ${otherServerName(f)}?`,
     (f) => {
-      const heard = f.role === 'leader' ? 'no majority' : 'no leader';
+      const heard = f.role === 'leader' ? 'a majority' : 'a leader';
       const log =
         f.broken === ''
-          ? `the log of ${otherServerName(f)} is at least as up to date as its own`
+          ? `${otherServerName(f)}’s log is at least as up-to-date as its own`
           : 'this run does not compare logs properly';
-      return `${actingServerName(f)} has heard from ${heard} for the shortest election timeout, and ${log}. A pre-vote promises nothing: ${actingServerName(f)} keeps its term and vote.`;
+      return `${actingServerName(f)} hasn’t heard from ${heard} within the minimum election timeout, and ${log}. A pre-vote isn’t binding, so ${actingServerName(f)}’s term and vote don’t change.`;
     },
     (f) => `${actingServerName(f)} would vote for ${otherServerName(f)}`,
-    'A pre-vote tells how a vote would go, and changes nothing.',
+    'A pre-vote says how a server would vote, without changing any state.',
   ),
   refusePreVote: defineExplanation(
-    (f) => `Why would ${actingServerName(f)} not vote for ${otherServerName(f)}?`,
+    (f) => `Why wouldn’t ${actingServerName(f)} vote for ${otherServerName(f)}?`,
     (f) => REFUSALS[f.because === 'leader' || f.because === 'log' ? f.because : 'term'](f),
     (f) =>
       f.because === 'leader'
-        ? `${actingServerName(f)} refused its pre-vote: there is a leader`
+        ? `${actingServerName(f)} denied the pre-vote because there’s a leader`
         : `${actingServerName(f)} would not vote for ${otherServerName(f)}`,
-    'No pre-vote for a stale log or term, or while there is a leader.',
+    'A server denies a pre-vote if the candidate’s log or term is behind, or if there’s an active leader.',
   ),
   countPreVote: defineExplanation(
     (f) =>
       f.newRole === 'precandidate'
-        ? `Why does ${actingServerName(f)} still wait?`
+        ? `Why is ${actingServerName(f)} still waiting?`
         : `Why can ${actingServerName(f)} start an election now?`,
     (f) =>
       f.newRole === 'precandidate'
         ? `${actingServerName(f)} has ${voteCountPhrase(f.members.length, 'pre-vote')} for term ${f.nextTerm}, from ${servers(f.members)}. It needs ${votesNeededPhrase(f)}.`
-        : `With the pre-vote of ${otherServerName(f)}, a majority would vote for ${actingServerName(f)}. Now it really starts term ${f.nextTerm}.`,
-    (f) => `The pre-vote of ${otherServerName(f)} arrived at ${actingServerName(f)}`,
+        : `With ${otherServerName(f)}’s pre-vote, a majority would vote for ${actingServerName(f)}. Now it starts the real election for term ${f.nextTerm}.`,
+    (f) => `${otherServerName(f)}’s pre-vote arrived at ${actingServerName(f)}`,
     'With pre-votes from a majority, a server starts an election.',
   ),
   ignoreWhileLed: defineExplanation(
-    (f) => `Why did ${actingServerName(f)} ignore the vote request of ${otherServerName(f)}?`,
+    (f) => `Why did ${actingServerName(f)} ignore ${otherServerName(f)}’s vote request?`,
     (f) =>
-      `${hears(f)}. It ${f.role === 'leader' ? 'stays leader' : 'sticks to its leader'}: the request of ${otherServerName(f)} for term ${f.otherTerm} gets no reply, and ${actingServerName(f)} stays in term ${f.term}.`,
-    (f) => `${actingServerName(f)} ignored the vote request of ${otherServerName(f)}`,
-    'After hearing a leader, a server ignores vote requests for the shortest election timeout.',
+      `${hears(f)}. It ${f.role === 'leader' ? 'is still in charge' : 'assumes the leader is alive'}, so it ignores ${otherServerName(f)}’s request for term ${f.otherTerm} and stays in term ${f.term}.`,
+    (f) => `${actingServerName(f)} ignored ${otherServerName(f)}’s vote request`,
+    'After hearing from a leader, a server ignores vote requests for the minimum election timeout.',
   ),
 
   quorumLost: defineExplanation(
     (f) => `Why did ${actingServerName(f)} step down?`,
     (f) => {
       const answered = f.members.filter((id) => id !== f.server);
-      const who = answered.length === 0 ? 'nobody' : `only ${servers(answered)}`;
+      const who = answered.length === 0 ? 'no server' : `only ${servers(answered)}`;
       const heard =
         f.members.length === 0
-          ? `${actingServerName(f)} has had no replies from a majority for the shortest election timeout.`
-          : `To what ${actingServerName(f)} sent within the shortest election timeout, ${who} replied: no majority.`;
-      return `${heard} A leader that reaches no majority can commit nothing, so it steps down and its clients look for another.`;
+          ? `${actingServerName(f)} hasn’t heard from a majority within the minimum election timeout.`
+          : `Within the minimum election timeout, ${who} replied to ${actingServerName(f)}, which leaves it short of a majority.`;
+      return `${heard} A leader can’t commit anything without a majority, so it steps down and lets its clients find a new one.`;
     },
-    (f) => `${actingServerName(f)} lost the majority and stepped down`,
-    'A leader that has not heard from a majority for the shortest election timeout steps down.',
+    (f) => `${actingServerName(f)} lost contact with a majority and stepped down`,
+    'A leader steps down if it doesn’t hear from a majority within the minimum election timeout.',
   ),
   beginTransfer: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} hand over to ${target(f)}?`,
+    (f) => `Why is ${actingServerName(f)} transferring leadership to ${target(f)}?`,
     (f) =>
-      `${f.because === 'priority' ? `${target(f)} has a higher priority` : `${actingServerName(f)} was asked to hand over to ${target(f)}`}. ${actingServerName(f)} makes sure that ${target(f)} has every entry, and takes no commands until ${target(f)} leads or an election timeout has passed.`,
-    (f) => `${actingServerName(f)} began to hand over to ${target(f)}`,
-    'Before it hands over, a leader brings the other server up to date.',
+      `${f.because === 'priority' ? `${target(f)} has a higher priority` : `${actingServerName(f)} was asked to transfer leadership to ${target(f)}`}. ${actingServerName(f)} makes sure that ${target(f)} has every entry, and it stops accepting commands until ${target(f)} takes over or an election timeout passes.`,
+    (f) => `${actingServerName(f)} started transferring leadership to ${target(f)}`,
+    'Before transferring leadership, a leader brings the target server up to date.',
   ),
   sendTimeoutNow: defineExplanation(
     (f) => `Why does ${actingServerName(f)} tell ${target(f)} to take over?`,
     (f) =>
-      `${target(f)} stores ${f.index === 0 ? 'all that' : `everything up to entry ${f.index}, all that`} ${actingServerName(f)} has, so it can win. With TimeoutNow, ${actingServerName(f)} tells it to start an election at once.`,
+      `${target(f)} has all of ${actingServerName(f)}’s log${f.index === 0 ? '' : ` (through entry ${f.index})`}, so it can win. ${actingServerName(f)} sends it TimeoutNow, which tells it to start an election immediately.`,
     (f) => `${actingServerName(f)} told ${target(f)} to start an election`,
-    'A server that has all entries is told to start an election at once.',
+    'Once the target has every entry, the leader tells it to start an election immediately.',
   ),
   electAtOnce: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} not wait for its timer?`,
+    (f) => `Why doesn’t ${actingServerName(f)} wait for its timer?`,
     (f) =>
-      `${otherServerName(f)}, the leader of term ${f.otherTerm}, hands over to ${actingServerName(f)}. So ${actingServerName(f)} started term ${f.term}, voted for itself and asks ${otherServersPhrase(f)}; the request says that the leader wants this, so voters need not stick to ${otherServerName(f)}.`,
+      `${otherServerName(f)}, the leader in term ${f.otherTerm}, is transferring leadership to ${actingServerName(f)}. ${actingServerName(f)} started term ${f.term}, voted for itself, and asked ${otherServersPhrase(f)} to vote for it. The request is marked as a transfer, so voters consider it even though they can still hear ${otherServerName(f)}.`,
     (f) => `${actingServerName(f)} started term ${f.term} at its leader’s request`,
-    'A server that gets TimeoutNow starts an election at once, and voters accept its request.',
+    'A server that gets TimeoutNow starts an election immediately, and voters don’t ignore its request.',
   ),
   holdForTransfer: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} take no commands?`,
+    (f) => `Why isn’t ${actingServerName(f)} accepting commands?`,
     (f) =>
-      `${actingServerName(f)} is handing over to ${target(f)}, which needs every entry first. A new one would delay that, so client ${f.client} has to retry later.`,
-    (f) => `${actingServerName(f)} took no command from client ${f.client}`,
-    'While it hands over, a leader takes no commands.',
+      `${actingServerName(f)} is transferring leadership to ${target(f)}, which needs every entry first. A new entry would delay that, so client ${f.client} has to retry later.`,
+    (f) => `${actingServerName(f)} rejected a command from client ${f.client}`,
+    'A leader doesn’t accept commands during a leadership transfer.',
   ),
   abandonTransfer: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} keep leading?`,
+    (f) => `Why is ${actingServerName(f)} still the leader?`,
     (f) =>
-      `${actingServerName(f)} began to hand over to ${target(f)} an election timeout ago and still leads term ${f.term}. It gives up the transfer and takes commands again.`,
-    (f) => `${actingServerName(f)} gave up the transfer to ${target(f)}`,
-    'A transfer that takes longer than the shortest election timeout is abandoned.',
+      `${actingServerName(f)} started a transfer to ${target(f)} an election timeout ago, but it’s still the leader in term ${f.term}. It abandons the transfer and accepts commands again.`,
+    (f) => `${actingServerName(f)} abandoned the transfer to ${target(f)}`,
+    'A transfer that takes longer than the minimum election timeout is abandoned.',
   ),
   yieldToPriority: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} hand over to ${target(f)}?`,
+    (f) => `Why is ${actingServerName(f)} transferring leadership to ${target(f)}?`,
     (f) =>
-      `${target(f)} has priority ${f.priority}, ${actingServerName(f)} only ${f.ownPriority}. ${target(f)} replies and has every entry, so ${actingServerName(f)} hands over to it.`,
-    (f) => `${actingServerName(f)} began to hand over to ${target(f)}, which has a higher priority`,
-    'A leader hands over to a server with a higher priority that replies and has all entries.',
+      `${target(f)} has priority ${f.priority}, while ${actingServerName(f)} has only ${f.ownPriority}. ${target(f)} is responding and has every entry, so ${actingServerName(f)} transfers leadership to it.`,
+    (f) => `${actingServerName(f)} started transferring leadership to ${target(f)}, which has a higher priority`,
+    'A leader transfers leadership to a higher-priority server that’s responding and fully caught up.',
   ),
 };

@@ -19,127 +19,127 @@ const applied = ({ index }: TransitionFacts): string => (index === 0 ? 'nothing'
 /** Who confirmed the leader. */
 const confirmed = (f: TransitionFacts): string => {
   const others = f.members.filter((id) => id !== f.server);
-  if (others.length === 0) return `${actingServerName(f)} is a majority by itself, so it leads for certain.`;
-  return `${servers(others)} ${singularOrPlural(others, 'has', 'have')} replied to what ${actingServerName(f)} sent after the read arrived, so ${actingServerName(f)} was still leader. With ${actingServerName(f)} itself: ${majoritySentence(f).replace(/^./, (first) => first.toLowerCase())}`;
+  if (others.length === 0) return `${actingServerName(f)} is a majority by itself, so it knows it’s still the leader.`;
+  return `${servers(others)} ${singularOrPlural(others, 'has', 'have')} replied to messages that ${actingServerName(f)} sent after the read arrived, so ${actingServerName(f)} was still the leader then. Counting ${actingServerName(f)} itself, ${majoritySentence(f).replace(/^./, (first) => first.toLowerCase())}`;
 };
 
 /** Who renews the lease. */
 const lease = (f: TransitionFacts): string => {
   const others = f.members.filter((id) => id !== f.server);
   if (others.length === 0) return `${actingServerName(f)} is a majority by itself.`;
-  return `${servers(others)} ${singularOrPlural(others, 'has', 'have')} replied to what ${actingServerName(f)} sent in the last nine tenths of the shortest election timeout.`;
+  return `${servers(others)} ${singularOrPlural(others, 'has', 'have')} replied to messages that ${actingServerName(f)} sent recently, within 90% of the minimum election timeout.`;
 };
 
 export const snapshotAndReadRuleExplanations = {
   takeSnapshot: defineExplanation(
-    (f) => `Why does the log of ${actingServerName(f)} start later?`,
+    (f) => `What happened to the start of ${actingServerName(f)}’s log?`,
     (f) =>
       `${actingServerName(f)} has applied ${entries(1, f.index)}, so a snapshot of its state machine can replace ${f.from === 1 ? (f.index === 1 ? 'it' : 'them') : `${entries(f.from, f.index)} too`}. Its log continues after entry ${f.index}.`,
     (f) => `${actingServerName(f)} took a snapshot up to entry ${f.index}`,
-    'A snapshot of the state machine replaces the applied entries, and no others.',
+    'A snapshot of the state machine replaces only entries that have been applied.',
   ),
   sendSnapshot: defineExplanation(
     (f) => `Why does ${actingServerName(f)} send a snapshot?`,
     (f) =>
-      `${servers(f.others)} may be missing entries that are no longer in the log of ${actingServerName(f)}: up to entry ${f.index} there is only its snapshot. So ${actingServerName(f)} sends that.`,
+      `${servers(f.others)} may need entries that are no longer in ${actingServerName(f)}’s log. Everything through entry ${f.index} has been replaced by a snapshot, so ${actingServerName(f)} sends that instead.`,
     (f) => `${actingServerName(f)} sent its snapshot up to entry ${f.index}`,
-    'A server whose next entry is no longer in the log gets the snapshot.',
+    'If the leader has discarded the next entry a follower needs, it sends its snapshot.',
   ),
   installSnapshot: defineExplanation(
-    (f) => `Why did ${actingServerName(f)} take a snapshot from ${otherServerName(f)}?`,
+    (f) => `Why did ${actingServerName(f)} install ${otherServerName(f)}’s snapshot?`,
     (f) =>
       f.broken === 'snapshotRules'
-        ? `${actingServerName(f)} knew of commits up to entry ${f.from}, and the snapshot reaches only to entry ${f.index}. In this run ${actingServerName(f)} takes it anyway, and its state machine goes back.`
-        : `The snapshot covers all entries up to ${f.index}, while ${actingServerName(f)} knew of ${f.from === 0 ? 'no commit' : `commits up to entry ${f.from}`}. It takes over the state machine of ${otherServerName(f)} as it was then.`,
+        ? `${actingServerName(f)} had committed through entry ${f.from}, but the snapshot ends at entry ${f.index}. In this run, ${actingServerName(f)} installs it anyway, and its state machine rolls back.`
+        : `The snapshot covers everything through entry ${f.index}, while ${actingServerName(f)} ${f.from === 0 ? 'hadn’t committed anything' : `had committed only through entry ${f.from}`}. It replaces its own state with the state in ${otherServerName(f)}’s snapshot.`,
     (f) => `${actingServerName(f)} installed the snapshot up to entry ${f.index}`,
-    'A snapshot that reaches further replaces what the server has.',
+    'A server installs a snapshot that goes beyond what it has committed.',
   ),
   keepAfterSnapshot: defineExplanation(
     (f) => `Why did ${actingServerName(f)} keep its log?`,
     (f) =>
       f.broken === 'snapshotRules'
-        ? `The log of ${actingServerName(f)} does not match at entry ${f.index}, where the snapshot ends. In this run, what follows stays anyway.`
-        : `The log of ${actingServerName(f)} holds entry ${f.index} of term ${f.otherTerm}, the last one of the snapshot. So both match up to there, and what follows stays.`,
-    (f) => `${actingServerName(f)} kept what follows entry ${f.index}`,
-    'Entries after the snapshot stay if the log held its last entry.',
+        ? `${actingServerName(f)}’s log does not match at entry ${f.index}, where the snapshot ends. In this run, it keeps the later entries anyway.`
+        : `${actingServerName(f)}’s log contains the snapshot’s last entry (index ${f.index}, term ${f.otherTerm}). That means they match up to that point, so it keeps the later entries.`,
+    (f) => `${actingServerName(f)} kept everything after entry ${f.index}`,
+    'A server keeps the entries after a snapshot if its log contains the snapshot’s last entry.',
   ),
   ignoreOldSnapshot: defineExplanation(
-    () => 'Why does this snapshot change nothing?',
+    () => 'Why does this snapshot have no effect?',
     (f) =>
-      `${actingServerName(f)} knows of commits up to entry ${f.from}; the snapshot of ${otherServerName(f)} ends with entry ${f.index}. ${f.from === f.index ? 'It has nothing new.' : 'Taking it would set the state machine back.'}`,
+      `${actingServerName(f)} has committed through entry ${f.from}, and ${otherServerName(f)}’s snapshot ends at entry ${f.index}. ${f.from === f.index ? 'It contains nothing new.' : 'Installing it would roll back the state machine.'}`,
     (f) => `${actingServerName(f)} ignored an old snapshot`,
-    'A snapshot of entries that are already committed here changes nothing.',
+    'A server ignores a snapshot that covers only entries it has already committed.',
   ),
 
   beginRead: defineExplanation(
     (f) => `Why does client ${f.client} have to wait for its read?`,
     (f) =>
-      `Client ${f.client} asks ${actingServerName(f)} for ${what(f)}. There may be a newer leader that ${actingServerName(f)} does not know of, so it notes commitIndex ${f.index}, sends heartbeats, and answers once a majority has replied.`,
-    (f) => `${actingServerName(f)} noted commitIndex ${f.index} and sent heartbeats`,
-    'A read notes the commitIndex and waits for a majority to confirm the leader.',
+      `Client ${f.client} asks ${actingServerName(f)} for ${what(f)}. There may be a newer leader that ${actingServerName(f)} doesn’t know about, so it records commitIndex ${f.index}, sends heartbeats, and answers once a majority has replied.`,
+    (f) => `${actingServerName(f)} recorded commitIndex ${f.index} and sent heartbeats`,
+    'To serve a read, the leader records its commitIndex and waits for a majority to confirm its leadership.',
   ),
   awaitRead: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} not answer?`,
+    (f) => `Why doesn’t ${actingServerName(f)} answer?`,
     (f) =>
-      `Client ${f.client} asks again for ${what(f)}. ${actingServerName(f)} still waits for a majority to reply and answers nothing: there may be a newer leader.`,
-    (f) => `${actingServerName(f)} still waited for a majority`,
-    'A leader that is asked for a read again still waits for a majority.',
+      `Client ${f.client} asks again for ${what(f)}. ${actingServerName(f)} can’t answer until a majority replies, because there may be a newer leader.`,
+    (f) => `${actingServerName(f)} kept waiting for a majority`,
+    'A retried read still has to wait for a majority.',
   ),
   readAwaitsOwnTerm: defineExplanation(
     (f) => `Why does client ${f.client} have to wait for its read?`,
     (f) =>
-      `${actingServerName(f)} leads term ${f.term}, but no entry of that term is committed yet. Its log has everything that is committed, but it does not know how far that reaches; client ${f.client} waits until it does.`,
-    (f) => `${actingServerName(f)} did not know yet how far commits reach`,
-    'A new leader answers no read before an entry of its term is committed.',
+      `${actingServerName(f)} hasn’t committed an entry in term ${f.term} yet. It has every committed entry but doesn’t know which ones they are, so client ${f.client} has to wait until it does.`,
+    (f) => `${actingServerName(f)} didn’t know yet which entries were committed`,
+    'A new leader doesn’t answer reads until it has committed an entry from its own term.',
   ),
   serveRead: defineExplanation(
     (f) => `Why can ${actingServerName(f)} answer the read now?`,
     (f) => `${confirmed(f)} It has applied ${applied(f)}, so it can tell client ${f.client} ${what(f)}.`,
-    (f) => `${actingServerName(f)} answered the read of client ${f.client}`,
-    'A leader answers a read once a majority has confirmed it and it has applied enough.',
+    (f) => `${actingServerName(f)} answered client ${f.client}’s read`,
+    'A leader answers a read once a majority confirms its leadership and it has applied the log up to the read index.',
   ),
   readByLease: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} answer the read at once?`,
+    (f) => `Why does ${actingServerName(f)} answer the read immediately?`,
     (f) =>
       f.broken === 'leaseDrift'
-        ? `${actingServerName(f)} relies on its lease to the very end of an election timeout, even while it hands over. Drifting clocks can make that wrong: this run leaves no margin.`
-        : `${lease(f)} Voters stick to a leader for longer, so ${actingServerName(f)} trusts that it still leads, and answers client ${f.client} without asking.`,
-    (f) => `${actingServerName(f)} answered by its lease`,
-    'During its lease a leader answers at once: nobody else can lead yet.',
+        ? `${actingServerName(f)} trusts its lease for a full election timeout, even during a leadership transfer. That’s unsafe, because it leaves no margin for clock drift.`
+        : `${lease(f)} Voters ignore candidates for a full timeout, so ${actingServerName(f)} assumes it’s still the leader and answers client ${f.client} without checking.`,
+    (f) => `${actingServerName(f)} answered using its lease`,
+    'A leader with a valid lease answers immediately, because no other server can have been elected yet.',
   ),
   askReadIndex: defineExplanation(
     (f) => `Why does ${actingServerName(f)} ask ${server(f.leader)} first?`,
     (f) =>
-      `Client ${f.client} wants ${what(f)}, and ${actingServerName(f)} may lag behind. It asks the leader, ${server(f.leader)}, up to which entry it must have applied the log.`,
+      `Client ${f.client} wants ${what(f)}, but ${actingServerName(f)} may be behind. It asks the leader, ${server(f.leader)}, how much of the log it has to apply before answering.`,
     (f) => `${actingServerName(f)} asked ${server(f.leader)} for its ReadIndex`,
-    'A follower that answers a read itself first asks the leader how far it must be.',
+    'Before answering a read, a follower asks the leader for a read index.',
   ),
   noteReadIndex: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} not reply at once?`,
+    (f) => `Why doesn’t ${actingServerName(f)} reply right away?`,
     (f) =>
-      `There may be a newer leader that ${actingServerName(f)} does not know of. It notes commitIndex ${f.index} for ${otherServerName(f)}, sends heartbeats, and replies once a majority has confirmed it.`,
-    (f) => `${actingServerName(f)} noted commitIndex ${f.index} for ${otherServerName(f)}`,
-    "A leader notes the commitIndex for a follower's read and waits for a majority.",
+      `There may be a newer leader that ${actingServerName(f)} doesn’t know about. It records commitIndex ${f.index} for ${otherServerName(f)}, sends heartbeats, and replies once a majority confirms its leadership.`,
+    (f) => `${actingServerName(f)} recorded commitIndex ${f.index} for ${otherServerName(f)}`,
+    'For a follower’s read, the leader records its commitIndex and waits for a majority.',
   ),
   sendReadIndex: defineExplanation(
-    (f) => `Why may ${servers(f.others)} read now?`,
+    (f) => `Why can ${servers(f.others)} serve the read now?`,
     (f) =>
-      `A majority has replied to heartbeats that ${actingServerName(f)} sent after the read arrived, so it still led then. Whoever has applied everything up to entry ${f.index} has all that was committed at that time.`,
+      `A majority has replied to heartbeats that ${actingServerName(f)} sent after the read arrived, so it was still the leader then. A server that has applied through entry ${f.index} has everything that was committed at that time.`,
     (f) => `${actingServerName(f)} sent ReadIndex ${f.index} to ${servers(f.others)}`,
-    'A confirmed leader tells the follower up to which entry it must have applied the log.',
+    'After confirming its leadership, the leader tells the follower how much of the log to apply first.',
   ),
   followerRead: defineExplanation(
-    (f) => `Why may ${actingServerName(f)} answer, although it does not lead?`,
+    (f) => `Why can ${actingServerName(f)} answer when it isn’t the leader?`,
     (f) =>
-      `${actingServerName(f)} has applied ${applied(f)}, and the leader asked for no more. So client ${f.client} gets ${what(f)} as fresh as from the leader.`,
-    (f) => `${actingServerName(f)} answered the read of client ${f.client} itself`,
-    "A follower answers a read once it has applied the leader's ReadIndex.",
+      `${actingServerName(f)} has applied ${applied(f)}, which is all the leader required. Client ${f.client} gets ${what(f)}, and it’s just as fresh as a read from the leader.`,
+    (f) => `${actingServerName(f)} answered client ${f.client}’s read itself`,
+    'A follower answers a read once it has applied the log up to the leader’s read index.',
   ),
   readStale: defineExplanation(
     (f) => `How fresh is this answer from ${actingServerName(f)}?`,
     (f) =>
-      `Client ${f.client} accepts an old value, so ${actingServerName(f)} asks nobody: it returns ${what(f)} after applying ${applied(f)}. Others may be further ahead.`,
+      `Client ${f.client} allows stale reads, so ${actingServerName(f)} doesn’t check with any other server. It has applied ${applied(f)}, and it returns ${what(f)} as of that point. Other servers may be further ahead.`,
     (f) => `${actingServerName(f)} answered from what it has applied`,
-    'Any server answers a stale read from what it has applied.',
+    'Any server can answer a stale read from its own state machine.',
   ),
 };

@@ -36,28 +36,28 @@ const held = ({ base, ownIndex }: TransitionFacts): string => {
 const GROUNDS = {
   timer: timeoutReasonSentence,
   preVotes: (f: TransitionFacts): string =>
-    `With the pre-vote of ${otherServerName(f)}, a majority would vote for ${actingServerName(f)}.`,
+    `With ${otherServerName(f)}’s pre-vote, a majority would vote for ${actingServerName(f)}.`,
   leader: (f: TransitionFacts): string =>
-    `${otherServerName(f)}, the leader of term ${f.otherTerm}, hands over to ${actingServerName(f)}.`,
+    `${otherServerName(f)}, the leader in term ${f.otherTerm}, is transferring leadership to ${actingServerName(f)}.`,
 };
 
 /** Why another election may not help. */
 const ODDS: Readonly<Record<string, string | undefined>> = {
-  minority: ', but cannot win: it cannot reach a majority.',
-  log: ', but cannot win: too many servers have newer logs.',
-  tie: ', but timeouts differ by less than a message takes: others stand before they hear of it, and ties can last.',
+  minority: ', but it can’t win because it can’t reach a majority.',
+  log: ', but it can’t win because too many servers have more up-to-date logs.',
+  tie: ', but ties may continue. The timeouts are so close together that other servers become candidates before its request arrives.',
 };
 
 const stores = ({ members, broken }: TransitionFacts): string => {
   if (broken === '') return `${servers(members)} ${singularOrPlural(members, 'stores', 'store')}`;
-  const enough = broken === 'countSentAsAcked' ? 'sending' : 'a confirmation';
-  return `${servers(members)} ${singularOrPlural(members, 'counts', 'count')} as storing (in this run, ${enough} is enough)`;
+  const enough = broken === 'countSentAsAcked' ? 'sending' : 'an acknowledgment';
+  return `In this run, ${enough} is enough, so ${servers(members)} ${singularOrPlural(members, 'counts', 'count')} as storing`;
 };
 
 /** What makes it safe to take entries from the leader. */
 const before = ({ from, broken }: TransitionFacts): string => {
-  if (broken === 'noConsistencyCheck') return '. The logs do not match before that, but this run does not check';
-  return from === 1 ? ', its leader' : `: the logs already matched up to entry ${from - 1}`;
+  if (broken === 'noConsistencyCheck') return '. The logs don’t match before that point, but this run skips the check';
+  return from === 1 ? ', its leader' : `, since the logs already matched through entry ${from - 1}`;
 };
 
 const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth'];
@@ -70,28 +70,28 @@ export const ruleExplanations = {
   adoptNewerTerm: defineExplanation(
     (f) => `Why is ${actingServerName(f)} in term ${f.term} now?`,
     (f) =>
-      `${actingServerName(f)} was in term ${f.oldTerm} and heard of term ${f.term} from ${otherServerName(f)}. The newer term always wins.`,
+      `${actingServerName(f)} was in term ${f.oldTerm} and saw term ${f.term} in a message from ${otherServerName(f)}. A server always adopts a higher term.`,
     (f) => `${actingServerName(f)} moved to term ${f.term}`,
-    'A server that hears of a newer term adopts it and follows.',
+    'A server that sees a higher term adopts it and becomes a follower.',
   ),
   leaderStepsDown: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} follow again?`,
+    (f) => `Why is ${actingServerName(f)} a follower again?`,
     (f) =>
-      `${actingServerName(f)} was ${f.role} of term ${f.oldTerm} and heard of term ${f.term} from ${otherServerName(f)}. An outdated ${f.role} steps down at once.`,
+      `${actingServerName(f)} was a ${f.role} in term ${f.oldTerm} and saw term ${f.term} in a message from ${otherServerName(f)}. An outdated ${f.role} steps down immediately.`,
     (f) => `${actingServerName(f)} stepped down`,
-    'A leader or candidate that hears of a newer term becomes a follower.',
+    'A leader or candidate that sees a higher term becomes a follower.',
   ),
   refuseOlderTerm: defineExplanation(
-    (f) => `Why did ${actingServerName(f)} refuse?`,
+    (f) => `Why did ${actingServerName(f)} reject the request?`,
     (f) =>
-      `${otherServerName(f)} asked in term ${f.otherTerm}, but ${actingServerName(f)} is already in term ${f.term}. Requests from the past are refused.`,
-    (f) => `${actingServerName(f)} refused: term ${f.otherTerm} is over`,
-    'A request from an older term is refused; the reply names the newer term.',
+      `${otherServerName(f)}’s request is from term ${f.otherTerm}, but ${actingServerName(f)} is already in term ${f.term}. Requests from older terms are rejected.`,
+    (f) => `${actingServerName(f)} rejected a request from the outdated term ${f.otherTerm}`,
+    'A server rejects a request from an older term and includes its own term in the reply.',
   ),
   ignoreOlderResponse: defineExplanation(
     (f) => `Why did ${actingServerName(f)} ignore the reply?`,
     (f) =>
-      `The reply from ${otherServerName(f)} is from term ${f.otherTerm}, but ${actingServerName(f)} is already in term ${f.term}.`,
+      `${otherServerName(f)}’s reply is from term ${f.otherTerm}, but ${actingServerName(f)} is already in term ${f.term}.`,
     (f) => `${actingServerName(f)} ignored a reply from term ${f.otherTerm}`,
     'A reply from an older term is ignored.',
   ),
@@ -100,287 +100,289 @@ export const ruleExplanations = {
     (f) =>
       `${actingServerName(f)} knows that ${entries(f.from, f.index)} ${f.from === f.index ? 'is' : 'are'} committed, so its state machine can execute ${f.from === f.index ? 'it' : 'them'}.`,
     (f) => `${actingServerName(f)} applied ${entries(f.from, f.index)}`,
-    'Committed entries are applied to the state machine, in the order of the log.',
+    'Committed entries are applied to the state machine in log order.',
   ),
   persistBeforeSend: defineExplanation(
     (f) => `What is ${actingServerName(f)} waiting for?`,
     (f) =>
-      `${actingServerName(f)} writes its term, vote and log to disk before it sends anything that depends on them, so a crash cannot break its word.`,
-    (f) => `${actingServerName(f)} began to write to disk`,
-    'Term, vote and log are on disk before any message that depends on them is sent.',
+      `${actingServerName(f)} writes its term, vote, and log to disk before it sends anything that depends on them, so a crash can’t make it go back on its word.`,
+    (f) => `${actingServerName(f)} started writing to disk`,
+    'A server persists its term, vote, and log before sending any message that depends on them.',
   ),
   restartFromDisk: defineExplanation(
     (f) => `What does ${actingServerName(f)} remember?`,
     (f) =>
-      `${actingServerName(f)} is back with what was on its disk: term ${f.term}, ${vote(f)} and ${held(f)}. Everything else is lost, so it is a follower.`,
+      `${actingServerName(f)} is back with what was on its disk: term ${f.term}, ${vote(f)}, and ${held(f)}. Everything else is lost, and it starts as a follower.`,
     (f) => `${actingServerName(f)} restarted from its disk`,
-    'A restarted server has its term, vote, log and snapshot, and nothing else.',
+    'A server keeps only its term, vote, log, and snapshot across a restart.',
   ),
 
-  overruled: overriddenDecisionExplanations('Somebody'),
+  overruled: overriddenDecisionExplanations('Someone'),
 
   beginElection: defineExplanation(
     (f) => `Why does ${actingServerName(f)} start an election?`,
     (f) =>
-      `${GROUNDS[f.because === 'preVotes' || f.because === 'leader' ? f.because : 'timer'](f)} It started term ${f.term}, voted for itself${f.others.length === 0 ? ' and needs no other vote' : ` and asks ${otherServersPhrase(f)} for ${singularOrPlural(f.others, 'its vote', 'their votes')}`}.`,
-    (f) => `${actingServerName(f)} started term ${f.term}, voted for itself`,
-    'A follower that hears from no leader starts an election in a new term, and votes for itself.',
+      `${GROUNDS[f.because === 'preVotes' || f.because === 'leader' ? f.because : 'timer'](f)} It started term ${f.term} and voted for itself${f.others.length === 0 ? ', which is the only vote it needs' : `, and now it’s asking ${otherServersPhrase(f)} for ${singularOrPlural(f.others, 'its vote', 'their votes')}`}.`,
+    (f) => `${actingServerName(f)} started term ${f.term} and voted for itself`,
+    'A follower that doesn’t hear from a leader starts an election in a new term and votes for itself.',
   ),
   electAgain: defineExplanation(
     (f) => `Why does ${actingServerName(f)} try again?`,
     (f) =>
-      `${actingServerName(f)} neither won term ${f.oldTerm} nor heard of a winner before its election timer ran out again. It starts term ${f.term}${f.hasDecisions ? '.' : (ODDS[f.because] ?? '; timeouts are random, so ties do not last.')}`,
-    (f) => `${actingServerName(f)} started term ${f.term}, voted for itself`,
-    'An election that nobody wins is followed by one in a newer term.',
+      `${actingServerName(f)} timed out again without winning term ${f.oldTerm} or hearing from a winner. It starts term ${f.term}${f.hasDecisions ? '.' : (ODDS[f.because] ?? '. Timeouts are random, so repeated ties are unlikely.')}`,
+    (f) => `${actingServerName(f)} started term ${f.term} and voted for itself`,
+    'If an election has no winner, a new one starts in a higher term.',
   ),
   grantVote: defineExplanation(
     (f) => `Why did ${actingServerName(f)} vote for ${otherServerName(f)}?`,
     (f) => {
       if (f.broken === 'voteTwice') {
-        return `${actingServerName(f)} had already voted in term ${f.term}, for another candidate. In this run it votes again anyway.`;
+        return `${actingServerName(f)} had already voted for another candidate in term ${f.term}. In this run, it votes again anyway.`;
       }
       if (f.broken !== '') {
-        return `${actingServerName(f)} had not voted in term ${f.term}. Its own log is more up to date than that of ${otherServerName(f)}, but this run does not compare them properly.`;
+        return `${actingServerName(f)} hadn’t voted in term ${f.term}. Its own log is more up-to-date than ${otherServerName(f)}’s, but this run doesn’t compare them properly.`;
       }
-      return `${actingServerName(f)} had not voted in term ${f.term}, and the log of ${otherServerName(f)} is at least as up to date as its own. First come, first served.`;
+      return `${actingServerName(f)} hadn’t voted in term ${f.term}, and ${otherServerName(f)}’s log is at least as up-to-date as its own. Votes are first come, first served.`;
     },
     (f) => `${actingServerName(f)} granted its vote`,
-    'A server votes once per term, for the first candidate whose log is up to date.',
+    'A server votes once per term, for the first candidate whose log is at least as up-to-date as its own.',
   ),
   grantVoteAgain: defineExplanation(
     (f) => `Why did ${actingServerName(f)} vote for ${otherServerName(f)} again?`,
     (f) =>
-      `${otherServerName(f)} already has the vote of ${actingServerName(f)} for term ${f.term} and asked again. It is the same vote, repeated.`,
+      `${otherServerName(f)} already has ${actingServerName(f)}’s vote for term ${f.term} and asked again, so it gets the same answer.`,
     (f) => `${actingServerName(f)} repeated its vote`,
-    'A candidate that asks again is granted the same vote again.',
+    'A candidate that repeats its request gets the same vote again.',
   ),
   refuseSecondVote: defineExplanation(
-    (f) => `Why did ${actingServerName(f)} refuse ${otherServerName(f)}?`,
+    (f) => `Why didn’t ${actingServerName(f)} vote for ${otherServerName(f)}?`,
     (f) =>
       `${actingServerName(f)} already voted for ${f.votedFor === f.server ? 'itself' : server(f.votedFor)} in term ${f.term}. Each server has one vote per term.`,
-    (f) => `${actingServerName(f)} refused: it has already voted`,
-    'A server that has voted in this term refuses every other candidate.',
+    (f) => `${actingServerName(f)} denied the request because it had already voted`,
+    'Once a server has voted in a term, it turns down every other candidate.',
   ),
   refuseStaleLog: defineExplanation(
-    (f) => `Why did ${actingServerName(f)} refuse ${otherServerName(f)}?`,
+    (f) => `Why didn’t ${actingServerName(f)} vote for ${otherServerName(f)}?`,
     (f) =>
-      `The log of ${otherServerName(f)} ${lastEntryPhrase(f.lastIndex, f.lastTerm)}; the log of ${actingServerName(f)} ${lastEntryPhrase(f.ownIndex, f.ownTerm)} and is ${f.lastTerm > f.ownTerm ? 'only longer. By Raft’s rules, the later last term would get the vote' : `more up to date. ${otherServerName(f)} might be missing committed entries`}.`,
-    (f) => `${actingServerName(f)} refused: its log is ${f.lastTerm > f.ownTerm ? 'longer' : 'more up to date'}`,
-    'No vote goes to a candidate whose log is less up to date.',
+      `${otherServerName(f)}’s log ${lastEntryPhrase(f.lastIndex, f.lastTerm)}. ${actingServerName(f)}’s log ${lastEntryPhrase(f.ownIndex, f.ownTerm)}, so it’s ${f.lastTerm > f.ownTerm ? 'longer but less up-to-date. Real Raft would grant the vote to the log with the later last term' : `more up-to-date. ${otherServerName(f)} might be missing committed entries`}.`,
+    (f) =>
+      `${actingServerName(f)} voted no because its own log is ${f.lastTerm > f.ownTerm ? 'longer' : 'more up-to-date'}`,
+    'A server won’t vote for a candidate whose log is less up-to-date than its own.',
   ),
   countVote: defineExplanation(
     (f) => `Why is ${actingServerName(f)} still a candidate?`,
     (f) =>
       `${actingServerName(f)} has ${voteCountPhrase(f.members.length)} in term ${f.term}, from ${servers(f.members)}. It needs ${votesNeededPhrase(f)}.`,
-    (f) => `The vote of ${otherServerName(f)} arrived at ${actingServerName(f)}`,
+    (f) => `${otherServerName(f)}’s vote arrived at ${actingServerName(f)}`,
     'Each granted vote counts once for the candidate.',
   ),
   countRefusal: defineExplanation(
     (f) => `Why is ${actingServerName(f)} still waiting?`,
     (f) =>
-      `${otherServerName(f)} ${f.message === 'PreVoteResponse' ? 'would not vote for it' : 'refused its vote'}. ${actingServerName(f)} has ${voteCountPhrase(f.members.length, f.message === 'PreVoteResponse' ? 'pre-vote' : 'vote')} and needs ${votesNeededPhrase(f)}${f.because === 'lost' && !f.hasDecisions ? ', which it can no longer get: it waits for a leader, or for its election timer' : ', so it waits for others'}.`,
-    (f) => `The refusal of ${otherServerName(f)} arrived at ${actingServerName(f)}`,
-    'A refused vote leaves the candidate waiting for others.',
+      `${otherServerName(f)} ${f.message === 'PreVoteResponse' ? 'would not vote for it' : 'voted no'}. ${actingServerName(f)} has ${voteCountPhrase(f.members.length, f.message === 'PreVoteResponse' ? 'pre-vote' : 'vote')} and needs ${votesNeededPhrase(f)}${f.because === 'lost' && !f.hasDecisions ? ', which it can no longer get. It waits until it hears from a leader or times out again' : ', so it waits for more replies'}.`,
+    (f) => `${otherServerName(f)}’s “no” arrived at ${actingServerName(f)}`,
+    'A candidate that’s denied a vote keeps waiting for the other replies.',
   ),
   ignoreLateVote: defineExplanation(
-    () => 'Why does this vote change nothing?',
+    () => 'Why does this vote have no effect?',
     (f) =>
       f.message === 'PreVoteResponse'
-        ? `${actingServerName(f)} no longer asks for pre-votes for term ${f.nextTerm}, so the reply from ${otherServerName(f)} comes too late.`
-        : `The election is over for ${actingServerName(f)}: it is no longer a candidate in term ${f.term}, so the reply from ${otherServerName(f)} comes too late.`,
+        ? `${actingServerName(f)} is no longer asking for pre-votes for term ${f.nextTerm}, so the reply from ${otherServerName(f)} comes too late.`
+        : `${actingServerName(f)} is no longer a candidate in term ${f.term}, so the reply from ${otherServerName(f)} comes too late.`,
     (f) => `A late reply from ${otherServerName(f)} arrived at ${actingServerName(f)}`,
-    'A reply that comes after the election is decided changes nothing.',
+    'A reply that arrives after the election is decided has no effect.',
   ),
   winElection: defineExplanation(
-    (f) => `Why is ${actingServerName(f)} leader?`,
+    (f) => `Why is ${actingServerName(f)} the leader?`,
     (f) => `${actingServerName(f)} has votes from ${servers(f.members)} in term ${f.term}. ${majoritySentence(f)}`,
     (f) =>
-      `${f.count === f.majority && f.count > 1 && f.nextVoters.length === 0 ? `${capital(ORDINALS[f.count] ?? 'last')} vote arrived` : 'Majority reached'}: leader`,
-    'A candidate with votes from a majority of all voters, crashed ones included, becomes leader.',
+      `${f.count === f.majority && f.count > 1 && f.nextVoters.length === 0 ? `${capital(ORDINALS[f.count] ?? 'last')} vote arrived` : 'Majority reached'}, winning the election`,
+    'A candidate becomes the leader when it has votes from a majority of all voters. The total includes crashed servers.',
   ),
   yieldToLeader: defineExplanation(
     (f) => `Why did ${actingServerName(f)} give up its candidacy?`,
     (f) =>
       f.role === 'precandidate'
-        ? `${actingServerName(f)} was asking whether it could win, and heard from ${otherServerName(f)}, the leader of term ${f.term}. There is a leader, so it follows.`
-        : `${actingServerName(f)} heard from ${otherServerName(f)}, which has won term ${f.term}. A candidate follows the leader of its term.`,
+        ? `${actingServerName(f)} was asking whether it could win when it heard from ${otherServerName(f)}, the leader in term ${f.term}. Since there’s already a leader, it goes back to being a follower.`
+        : `${actingServerName(f)} heard from ${otherServerName(f)}, which has won term ${f.term}. The election is over, so it becomes a follower.`,
     (f) => `${actingServerName(f)} yielded to ${otherServerName(f)}`,
-    'A candidate that hears from the leader of its term follows it.',
+    'A candidate that hears from the leader of its term becomes a follower.',
   ),
   resetTimerByLeader: defineExplanation(
-    (f) => `Why did the timer of ${actingServerName(f)} restart?`,
+    (f) => `Why did ${actingServerName(f)} reset its timer?`,
     (f) =>
-      `${actingServerName(f)} heard from ${otherServerName(f)}, the leader of term ${f.term}. While it hears from a leader, it starts no election.`,
+      `${actingServerName(f)} heard from ${otherServerName(f)}, the leader in term ${f.term}. It won’t start an election as long as it keeps hearing from a leader.`,
     (f) => `${actingServerName(f)} heard from its leader`,
-    'Hearing from the current leader restarts the election timer.',
+    'Hearing from the current leader resets the election timer.',
   ),
   resetTimerByVote: defineExplanation(
-    (f) => `Why did the timer of ${actingServerName(f)} restart?`,
-    (f) => `${actingServerName(f)} granted its vote to ${otherServerName(f)} and gives that election time to succeed.`,
-    (f) => `${actingServerName(f)} restarted its election timer`,
-    'Granting a vote restarts the election timer.',
+    (f) => `Why did ${actingServerName(f)} reset its timer?`,
+    (f) => `${actingServerName(f)} voted for ${otherServerName(f)}, so it gives that election time to finish.`,
+    (f) => `${actingServerName(f)} reset its election timer`,
+    'Granting a vote resets the election timer.',
   ),
 
   initLeader: defineExplanation(
     (f) => `What does ${actingServerName(f)} know about the others?`,
     (f) =>
-      `${actingServerName(f)} has just become leader and knows nothing yet: it assumes that all logs ${f.index === 1 ? 'are as empty as its own' : `match its own up to entry ${f.index - 1}`} and will step back where they do not.`,
+      `${actingServerName(f)} has just become the leader and doesn’t know what the followers have. It assumes that their logs ${f.index === 1 ? 'are empty like its own' : `match its own up to entry ${f.index - 1}`}, and it will back up if that turns out to be wrong.`,
     (f) => `${actingServerName(f)} set nextIndex to ${f.index}`,
     'A new leader sets nextIndex to its last index plus one and matchIndex to 0.',
   ),
   appendNoop: defineExplanation(
     (f) => `Why is entry ${f.index} empty?`,
     (f) =>
-      `${actingServerName(f)} starts term ${f.term} with an empty entry. Once that is committed, so is everything before it.`,
-    (f) => `${actingServerName(f)} appended empty entry ${f.index}`,
-    'A new leader appends an empty entry of its own term.',
+      `${actingServerName(f)} starts term ${f.term} with an empty no-op entry. Once that is committed, so is everything before it.`,
+    (f) => `${actingServerName(f)} appended a no-op as entry ${f.index}`,
+    'A new leader appends a no-op entry in its own term.',
   ),
   heartbeatsWait: defineExplanation(
-    (f) => `Why do the heartbeats of ${actingServerName(f)} wait?`,
+    (f) => `Why are ${actingServerName(f)}’s heartbeats delayed?`,
     (f) =>
-      `In this run they wait for the disk, as in etcd: one loop writes entries and sends messages. The write takes ${f.count} ms, and until then nobody hears from ${actingServerName(f)}.`,
-    (f) => `${actingServerName(f)} wrote to disk for ${f.count} ms before its heartbeats left`,
-    'Heartbeats leave after a disk write, as in a busy etcd.',
+      `In this run, as in etcd, the same loop writes entries and sends messages, so heartbeats wait for the disk. The write takes ${f.count} ms, and ${actingServerName(f)} is silent until it finishes.`,
+    (f) => `${actingServerName(f)} wrote to disk for ${f.count} ms before sending heartbeats`,
+    'Heartbeats go out only after a disk write, as in a busy etcd cluster.',
   ),
   heartbeat: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} send to everyone?`,
+    (f) => `Why is ${actingServerName(f)} contacting every follower?`,
     (f) =>
-      `${actingServerName(f)} leads term ${f.term} and reminds everyone at each heartbeat interval, so that nobody starts an election.`,
-    (f) => `${actingServerName(f)} sent ${f.heartbeat ? 'heartbeats' : 'AppendEntries to everyone'}`,
-    'A leader sends AppendEntries to all at each heartbeat interval.',
+      `${actingServerName(f)} is the leader in term ${f.term}. It contacts every follower at each heartbeat interval so that none of them starts an election.`,
+    (f) => `${actingServerName(f)} sent ${f.heartbeat ? 'heartbeats' : 'AppendEntries to every follower'}`,
+    'A leader sends AppendEntries to every follower at each heartbeat interval.',
   ),
   acceptCommand: defineExplanation(
-    (f) => `Why did the log of ${actingServerName(f)} grow?`,
+    (f) => `Why did ${actingServerName(f)}’s log grow?`,
     (f) =>
-      `Client ${f.client} sent ${f.command} to ${actingServerName(f)}, the leader, which appended it as entry ${f.index}. It is committed only once a majority has it.`,
+      `Client ${f.client} sent ${f.command} to ${actingServerName(f)}, the leader, which appended it as entry ${f.index}. The entry can’t commit until a majority stores it.`,
     (f) => `${actingServerName(f)} appended entry ${f.index}: ${f.command}`,
     'A leader appends each client command to its log.',
   ),
   awaitCommand: defineExplanation(
-    (f) => `Why does the log of ${actingServerName(f)} stay as it is?`,
+    (f) => `Why doesn’t ${actingServerName(f)}’s log change?`,
     (f) =>
-      `Client ${f.client} asks ${actingServerName(f)} for ${f.command} again. The command is already in the log of ${actingServerName(f)}, waiting to be committed, so it is not appended twice.`,
-    (f) => `${actingServerName(f)} was asked for ${f.command} again`,
-    'A leader does not append a command again while it waits in the log.',
+      `Client ${f.client} resends ${f.command} to ${actingServerName(f)}. The command is already in ${actingServerName(f)}’s log, waiting to be committed, so it isn’t appended twice.`,
+    (f) => `${actingServerName(f)} received a retry of ${f.command}`,
+    'A leader doesn’t append a command that’s already pending in its log.',
   ),
   sendEntries: defineExplanation(
     (f) => `Why does ${actingServerName(f)} send entries?`,
     (f) =>
-      `${servers(f.others)} may be missing ${entries(f.from, f.index)}, so ${actingServerName(f)} sends from nextIndex on.`,
+      `${servers(f.others)} may be missing ${entries(f.from, f.index)}, so ${actingServerName(f)} sends entries starting at nextIndex.`,
     (f) => `${actingServerName(f)} sent ${entries(f.from, f.index)}`,
-    'A server that is missing entries gets those from its nextIndex on.',
+    'The leader sends each follower the entries starting at that follower’s nextIndex.',
   ),
   advanceMatch: defineExplanation(
     (f) => `What does ${actingServerName(f)} know about ${otherServerName(f)} now?`,
     (f) =>
-      `${otherServerName(f)} has confirmed everything up to entry ${f.index}, so ${actingServerName(f)} raises its matchIndex to ${f.index}.`,
+      `${otherServerName(f)} has acknowledged everything through entry ${f.index}, so ${actingServerName(f)} advances that follower’s matchIndex to ${f.index}.`,
     (f) => `${otherServerName(f)} acknowledged entry ${f.index}`,
-    'Success moves matchIndex and nextIndex past what was stored.',
+    'A successful reply advances the follower’s matchIndex and nextIndex.',
   ),
   stepBack: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} go back for ${otherServerName(f)}?`,
+    (f) => `Why does ${actingServerName(f)} back up for ${otherServerName(f)}?`,
     (f) =>
-      `The log of ${otherServerName(f)} does not match at entry ${f.index}. ${actingServerName(f)} tries one entry earlier: nextIndex is ${f.index} now.`,
-    (f) => `${actingServerName(f)} stepped back to entry ${f.index} for ${otherServerName(f)}`,
-    'After a refusal the leader tries one entry earlier.',
+      `${otherServerName(f)}’s log doesn’t match at entry ${f.index}. ${actingServerName(f)} lowers nextIndex to ${f.index} to try one entry earlier.`,
+    (f) => `${actingServerName(f)} backed up to entry ${f.index} for ${otherServerName(f)}`,
+    'After a rejection, the leader tries one entry earlier.',
   ),
   jumpBack: defineExplanation(
-    (f) => `Why does ${actingServerName(f)} go back so far for ${otherServerName(f)}?`,
+    (f) => `Why does ${actingServerName(f)} back up so far for ${otherServerName(f)}?`,
     (f) =>
       f.otherTerm === 0
-        ? `The log of ${otherServerName(f)} ${f.lastIndex === 0 ? 'is empty' : `ends with entry ${f.lastIndex}`}, so ${actingServerName(f)} goes straight back to there: nextIndex is ${f.index}.`
-        : `${otherServerName(f)} named the term that conflicts, ${f.otherTerm}, so ${actingServerName(f)} need not go back entry by entry: nextIndex is ${f.index}.`,
+        ? `${otherServerName(f)}’s log ${f.lastIndex === 0 ? 'is empty' : `ends at entry ${f.lastIndex}`}, so ${actingServerName(f)} skips straight back and sets nextIndex to ${f.index}.`
+        : `${otherServerName(f)} reported that the conflict is in term ${f.otherTerm}, so ${actingServerName(f)} doesn’t have to back up one entry at a time. It sets nextIndex to ${f.index}.`,
     (f) => `${actingServerName(f)} jumped back to entry ${f.index} for ${otherServerName(f)}`,
     'With a hint, the leader skips a whole conflicting term at once.',
   ),
   ignoreStaleResponse: defineExplanation(
-    () => 'Why does this reply change nothing?',
+    () => 'Why does this reply have no effect?',
     (f) => `The reply from ${otherServerName(f)} tells ${actingServerName(f)} nothing new.`,
-    (f) => `${actingServerName(f)} learnt nothing new from ${otherServerName(f)}`,
-    'A reply with nothing new changes nothing.',
+    (f) => `${actingServerName(f)} learned nothing new from ${otherServerName(f)}`,
+    'A reply that contains no new information is ignored.',
   ),
   commitByCounting: defineExplanation(
     (f) => `Why is ${entries(f.from, f.index)} committed?`.replace('is entries', 'are entries'),
     (f) =>
-      `${stores(f)} entry ${f.index} of term ${f.otherTerm}, ${f.otherTerm === f.term ? 'the leader’s own term' : `although ${actingServerName(f)} leads term ${f.term}: this run counts copies of older entries`}. ${majoritySentence(f)}`,
+      `${stores(f)} entry ${f.index} from term ${f.otherTerm}, ${f.otherTerm === f.term ? 'the leader’s own term' : `which is earlier than ${actingServerName(f)}’s current term, ${f.term}. This run counts replicas of older entries anyway`}. ${majoritySentence(f)}`,
     (f) => `${actingServerName(f)} committed ${entries(f.from, f.index)}`,
-    'An entry of the leader’s own term is committed once a majority stores it.',
+    'An entry from the leader’s own term is committed once a majority stores it.',
   ),
   holdBackOldTerm: defineExplanation(
-    (f) => `Why is entry ${f.index} not committed?`,
+    (f) => `Why isn’t entry ${f.index} committed?`,
     (f) =>
-      `A majority has confirmed entry ${f.index}, but it is of term ${f.otherTerm} and ${actingServerName(f)} leads term ${f.term}. Copies of older entries do not count: a later leader might still overwrite them.`,
-    (f) => `${actingServerName(f)} held back entry ${f.index} of term ${f.otherTerm}`,
-    'An entry of an older term is not committed by counting copies.',
+      `A majority has acknowledged entry ${f.index}, but it’s from term ${f.otherTerm}, and ${actingServerName(f)} is the leader in term ${f.term}. Counting replicas isn’t enough for an older entry, because a later leader could still overwrite it.`,
+    (f) => `${actingServerName(f)} held back entry ${f.index} from term ${f.otherTerm}`,
+    'A leader never commits an entry from an earlier term by counting replicas.',
   ),
   commitEarlier: defineExplanation(
     () => 'Why are earlier entries committed too?',
-    (f) => `Entry ${f.index} is committed, and with it everything before it: ${entries(f.from, f.index - 1)}.`,
+    (f) => `Committing entry ${f.index} also commits everything before it, including ${entries(f.from, f.index - 1)}.`,
     (f) => `${capital(entries(f.from, f.index))} were committed together`,
     'When an entry is committed, so are all entries before it.',
   ),
   respondAfterApply: defineExplanation(
-    () => 'Why is the client answered now?',
+    () => 'Why does the client get its reply now?',
     (f) =>
-      `${actingServerName(f)} has applied entry ${f.index}, so the client gets its reply${f.hasDecisions ? '' : f.broken === '' ? ': its command can no longer be lost' : '. Its command may still be lost: this run breaks a rule'}.`,
+      `${actingServerName(f)} has applied entry ${f.index}, so the client gets its reply${f.hasDecisions ? '' : f.broken === '' ? '. Its command can no longer be lost' : '. Its command may still be lost, because this run breaks a rule'}.`,
     (f) => `${actingServerName(f)} answered client ${f.client}`,
-    'A client is answered after its entry has been applied.',
+    'The leader replies to a client after applying its entry.',
   ),
 
   acceptHeartbeat: defineExplanation(
     (f) => `What did this message tell ${actingServerName(f)}?`,
-    (f) => `A heartbeat has no entries: it only says that ${otherServerName(f)} still leads term ${f.term}.`,
+    (f) =>
+      `A heartbeat carries no entries. It tells the follower that ${otherServerName(f)} is still the leader in term ${f.term}.`,
     (f) => `${actingServerName(f)} accepted a heartbeat`,
-    'An AppendEntries without entries changes no log.',
+    'An AppendEntries with no entries leaves the log unchanged.',
   ),
   failConsistencyCheck: defineExplanation(
-    (f) => `Why did ${actingServerName(f)} refuse the entries?`,
+    (f) => `Why did ${actingServerName(f)} reject the entries?`,
     (f) =>
       f.ownTerm < 0
-        ? `${otherServerName(f)} assumes ${actingServerName(f)} has entry ${f.index}, but ${actingServerName(f)}’s log ${f.ownIndex === 0 ? 'is empty' : `ends at entry ${f.ownIndex}`}. Entries are accepted only where the log before them matches.`
-        : `${otherServerName(f)} has term ${f.otherTerm} at entry ${f.index}, ${actingServerName(f)} has term ${f.ownTerm} there. Entries are accepted only where the log before them matches.`,
-    (f) => `${actingServerName(f)} refused: no match at entry ${f.index}`,
-    'Entries are refused where the log before them does not match.',
+        ? `${otherServerName(f)} assumes ${actingServerName(f)} has entry ${f.index}, but ${actingServerName(f)}’s log ${f.ownIndex === 0 ? 'is empty' : `ends at entry ${f.ownIndex}`}. A follower accepts new entries only if the previous entry matches.`
+        : `${otherServerName(f)}’s entry ${f.index} is from term ${f.otherTerm}, but ${actingServerName(f)}’s is from term ${f.ownTerm}. A follower accepts new entries only if the previous entry matches.`,
+    (f) => `${actingServerName(f)} rejected the request because entry ${f.index} didn’t match`,
+    'A follower rejects new entries if the previous entry doesn’t match.',
   ),
   truncateConflict: defineExplanation(
     (f) => `Why did ${actingServerName(f)} delete entries?`,
     (f) =>
       f.broken === 'overTruncate'
-        ? `${otherServerName(f)} sent a message that reaches only as far as entry ${f.from - 1}. In this run ${actingServerName(f)} deletes whatever follows, conflicting or not.`
-        : `${entriesOf(f)} of ${actingServerName(f)} conflicted with the log of ${otherServerName(f)}, the leader of term ${f.term}. The leader’s log wins.`,
+        ? `${otherServerName(f)}’s request ends at entry ${f.from - 1}. In this run, ${actingServerName(f)} deletes everything after that, whether it conflicts or not.`
+        : `${entriesOf(f)} on ${actingServerName(f)} conflicted with ${otherServerName(f)}’s log. ${otherServerName(f)} is the leader in term ${f.term}, so its log wins.`,
     (f) => `${actingServerName(f)} deleted ${entries(f.from, f.from + f.count - 1)}`,
     'An entry that conflicts with the leader’s is deleted, along with everything after it.',
   ),
   appendEntries: defineExplanation(
-    (f) => `Why did the log of ${actingServerName(f)} grow?`,
+    (f) => `Why did ${actingServerName(f)}’s log grow?`,
     (f) =>
-      `${actingServerName(f)} was missing ${entries(f.from, f.index)} and took ${f.from === f.index ? 'it' : 'them'} from ${otherServerName(f)}${before(f)}.`,
+      `${actingServerName(f)} was missing ${entries(f.from, f.index)} and accepted ${f.from === f.index ? 'it' : 'them'} from ${otherServerName(f)}${before(f)}.`,
     (f) => `${actingServerName(f)} stored ${entries(f.from, f.index)}`,
-    'Entries that are not in the log yet are appended.',
+    'A follower appends any entries that aren’t already in its log.',
   ),
   keepEntries: defineExplanation(
     (f) => `Why did ${actingServerName(f)} keep its entries?`,
     (f) =>
-      `${otherServerName(f)} sent entries that ${actingServerName(f)} already has. What does not conflict is never deleted.`,
+      `${otherServerName(f)} sent entries that ${actingServerName(f)} already has. A follower deletes entries only when there’s a conflict.`,
     (f) => `${actingServerName(f)} already had these entries`,
     'Entries that are already in the log stay as they are.',
   ),
   followCommit: defineExplanation(
     (f) => `How does ${actingServerName(f)} know that entry ${f.index} is committed?`,
     (f) =>
-      `${otherServerName(f)} leads and says so in each message. ${actingServerName(f)} follows, but only up to what it knows to match.`,
+      `The leader, ${otherServerName(f)}, includes its commitIndex in every AppendEntries. ${actingServerName(f)} adopts it, but only as far as it knows their logs match.`,
     (f) => `${actingServerName(f)} raised its commitIndex to ${f.index}`,
-    'commitIndex follows the leader’s, up to the entries that the message checked.',
+    'A follower adopts the leader’s commitIndex, up to the last entry that the request verified.',
   ),
 
   redirectClient: defineExplanation(
     (f) => `Why did ${actingServerName(f)} turn the client away?`,
     (f) =>
       f.leader === 0
-        ? `${actingServerName(f)} does not lead and knows of no leader. ${f.key === '' ? 'Only a leader takes commands.' : 'Only a leader can be sure that such a read is up to date.'}`
-        : `${actingServerName(f)} does not lead. It sends client ${f.client} to ${server(f.leader)}, the leader of term ${f.term}.`,
+        ? `${actingServerName(f)} isn’t the leader and doesn’t know who is. ${f.key === '' ? 'Only the leader accepts commands.' : 'Only the leader can guarantee that this read is up to date.'}`
+        : `${actingServerName(f)} isn’t the leader. It redirects client ${f.client} to ${server(f.leader)}, the leader in term ${f.term}.`,
     (f) => `${actingServerName(f)} turned client ${f.client} away`,
-    'A server that does not lead sends the client to the leader.',
+    'A server that isn’t the leader redirects clients to the leader.',
   ),
 
   ...leadershipRuleExplanations,

@@ -1,72 +1,73 @@
 export const faqTexts = {
   'two-leaders': {
-    ask: 'Can Raft end up with two leaders, a split brain?',
+    ask: 'Can Raft end up with two leaders (a split brain)?',
     answer:
-      'For a while, two servers may both believe that they lead, but never in the same term. But a majority has moved on to the newer term and takes no more entries from the old leader, so the data cannot split. When the network is whole again, the old leader hears of the newer term and steps down.',
+      'For a while, two servers can both think they’re the leader, but never in the same term. A majority has moved on to the newer term and rejects entries from the old leader, so the committed data can’t diverge. When the network heals, the old leader sees the newer term and steps down.',
     tryIt: 'Write to both leaders, then heal the network. Which write survives?',
     also: 'two leaders, split brain, two masters, dual leader, network partition, multiple leaders at the same time, brain split, both think they are leader, two primaries',
   },
   'odd-number': {
     ask: 'Does Raft need an odd number of servers?',
     answer:
-      'No, it works with any number. But an even number buys nothing: four servers need three for a majority, so they survive one failure, just like three servers. The fourth is only one more machine that can break.',
-    tryIt: 'Heal the network and crash servers one by one. How many can fail until nothing is committed any more?',
+      'No, it works with any number. But an even number doesn’t improve fault tolerance. Four servers need three for a majority, so they survive one failure, just like three servers. The fourth is just one more machine that can break.',
+    tryIt: 'Heal the network and crash servers one by one. How many can fail before writes stop committing?',
     also: 'even number of nodes, odd cluster, why odd, 3 or 4 nodes, four servers, even cluster size, split in half, equal halves, 2 and 2, 3 and 3, 50/50, six servers, 4 or 6 nodes, tie in a partition',
   },
   'one-of-five-down': {
-    ask: 'One of my five servers failed. Must I remove another to keep the number odd?',
+    ask: 'One of my five servers failed. Should I remove another to keep the number odd?',
     answer:
-      'No, leave it as it is. The failed server is still a member, so a majority is still three of five, and you can lose one more. If it never comes back, remove it and add a new one.',
-    tryIt: 'Crash a second server. Does the cluster still accept writes? And with a third?',
+      'No, leave the cluster as it is. The failed server is still a member, so a majority is still three of five, and you can lose one more. If the failed server never comes back, remove it and add a new one.',
+    tryIt: 'Crash a second server. Does the cluster still accept writes? What if you crash a third?',
     also: 'five nodes four left, even number after failure, one node down, drop one more',
   },
   'majority-of-all': {
-    ask: 'Is a majority counted over all servers, or only over those that run?',
+    ask: 'Does a majority count all servers, or only the ones that are running?',
     answer:
-      'Over all members, dead or alive. Nobody can tell a crashed server from one behind a cut, and if each side counted only itself, both sides would have a majority. So three of five stays three, even when two are down.',
+      'It counts all members, dead or alive. There’s no way to tell a crashed server from one on the other side of a partition, and if each side counted only the servers it could reach, both would have a majority. A five-server cluster always needs three, even when two are down.',
     tryIt: 'Crash one more server. Can the remaining three still elect a leader?',
     also: 'quorum of living nodes, quorum size when nodes are down, majority of alive, dead servers count, n/2+1, how is quorum calculated, quorum formula',
   },
   'half-down': {
-    ask: 'What happens if half of the servers or more are down?',
+    ask: 'What happens if half or more of the servers are down?',
     answer:
-      'The cluster stops: without a majority, nothing is committed and no leader is elected. No data is lost, because everything that was committed is on the disks. When enough servers are back, the cluster carries on by itself.',
-    tryIt: 'Restart the server that is down, and watch the waiting write finish.',
+      'The cluster stops, because it can’t commit entries or elect a leader without a majority. No data is lost, since everything that was committed is still on disk. Once enough servers come back, the cluster recovers on its own.',
+    tryIt: 'Restart the crashed server and watch the pending write finish.',
     also: 'no quorum, majority lost, cluster unavailable, most nodes down, minority cannot write, no leader, how many failures can be tolerated, fault tolerance, 3 of 5 down, read only',
   },
   'minority-writes': {
-    ask: 'Are writes on the smaller side of a network cut lost?',
+    ask: 'Are writes on the minority side of a partition lost?',
     answer:
-      'They were never committed, and no client was told that they were done. If the other side has committed entries of its own, those replace them when the cut heals; otherwise they may yet be committed. A client that got no answer asks again, and then its write goes through.',
-    tryIt: 'Play on. The client sends its write again, and this time it is committed.',
+      'They can be, but they were never committed, and no client was told that they succeeded. If the other side has committed its own entries, those replace them when the partition heals. Otherwise, they may still be committed. A client that got no reply retries, and then its write goes through.',
+    tryIt: 'Keep playing. The client retries its write, and this time it commits.',
     also: 'minority partition requests, lost writes, data loss partition, uncommitted entries discarded, rollback, after the partition heals, merge, write to the old leader during a partition',
   },
   'old-leader-stops': {
     ask: 'How does the old leader know that it must stop committing?',
     answer:
-      'It does not have to know. It can only commit what a majority has stored, and on the smaller side of a cut it never hears from a majority. So it waits, until it hears of a newer term and steps down.',
+      'It doesn’t have to know. It can commit only what a majority has stored, and it can’t reach a majority from the smaller side of a partition. It just keeps waiting until it sees a higher term and steps down.',
     tryIt: 'Send this leader more writes. How many of them does it commit?',
     also: 'deposed leader commits, stale leader, isolated leader, old leader keeps writing, fencing, zombie leader',
   },
   'two-sites': {
-    ask: 'Does Raft make sense with only two data centres?',
+    ask: 'Does Raft make sense with only two data centers?',
     answer:
-      'At best, it protects you from one of the two failing. If the site with the majority is lost, the smaller one cannot go on alone; of two equal sites, neither can. With equal sites and one more server in a third place, any one site may fail.',
+      'At best, you can survive the loss of the smaller site. If the site with the majority goes down, the other can’t continue alone, and if the sites are the same size, neither can. With two equal sites plus one server in a third location, you can lose any one site.',
     tryIt: 'Crash all servers on one side, then try it again with the other side.',
     also: 'two datacenters, 2 dc, two regions, active active, third site, two availability zones, two racks, two zones, two rooms, site failure, stretched cluster, dr site',
   },
   witness: {
     ask: 'Can the third server be a cheap arbiter or witness?',
     answer:
-      'A witness can: it stores the log and votes, but never leads. The price is a pause whenever it alone has the last write. An arbiter, as in MongoDB, votes and stores nothing, so it must not count as a copy: with one of the two others down, no write reaches a majority. The Raft paper has neither.',
-    tryIt: 'Restart S1. Is the write still there? A vote without a look at the log would have lost it.',
+      'A witness works. It stores the log and votes but never becomes the leader, so the cluster stalls if it’s the only running server with the latest write. An arbiter, as in MongoDB, votes but stores no data, so it can’t count as a replica. If either of the other two servers is down, no write can reach a majority. The Raft paper doesn’t cover either one.',
+    tryIt:
+      'Restart S1. Is the write still there? It would have been lost if the witness had voted without comparing logs.',
     also: 'arbiter, witness, tiebreaker, tie breaker, voting only node, vote without data, primary secondary arbiter, priority 0, quorum device, raspberry pi, small third node, two nodes plus one',
   },
   'send-only': {
     ask: 'What if a server can send but not receive?',
     answer:
-      'No data is lost, but Raft as published can get stuck. Such a leader commits nothing, while its heartbeats keep the others from replacing it; with CheckQuorum it steps down. Such a follower hears no heartbeats, starts one election after the other, and topples the leader each time; PreVote prevents that.',
-    tryIt: 'Open Protocol options in the menu and switch CheckQuorum on. Who leads next?',
+      'No data is lost, but basic Raft can get stuck. If that server is the leader, it can’t commit anything, yet its heartbeats keep the others from replacing it. CheckQuorum fixes this by making it step down. If it’s a follower, it gets no heartbeats and keeps starting elections, forcing the leader to step down each time. PreVote prevents that.',
+    tryIt: 'Open Protocol options in the menu and turn on CheckQuorum. Who becomes the next leader?',
     also: 'asymmetric partition, one-way link, one way network failure, cannot receive, deaf leader, inbound traffic blocked, half open, partial network failure, firewall, iptables, unidirectional, can send but not receive, outgoing only, no new leader',
   },
 };

@@ -31,8 +31,8 @@ interface AnnouncementFacts {
 
 const members = ({ voters, next }: ConfigurationVoters): string =>
   next.length === 0
-    ? `${servers(voters)} ${voters.length === 1 ? 'votes' : 'vote'}`
-    : `Joint configuration: decisions need a majority of ${servers(voters)} and one of ${servers(next)}`;
+    ? `The ${voters.length === 1 ? 'only voter is now' : 'voters are now'} ${servers(voters)}`
+    : `Joint configuration: decisions need a majority of ${servers(voters)} and a majority of ${servers(next)}`;
 
 export const announcementSentence = (facts: AnnouncementFacts): string => {
   const sentences: string[] = [];
@@ -44,18 +44,23 @@ export const announcementSentence = (facts: AnnouncementFacts): string => {
   say(facts.paused, 'paused');
   say(facts.resumed, 'resumed');
   if (facts.network !== null)
-    sentences.push(facts.network === 'cut' ? 'The network is cut.' : 'The network is healed.');
-  say(facts.lostQuorum, 'lost the majority and stepped down');
+    sentences.push(facts.network === 'cut' ? 'The network is partitioned.' : 'The network has healed.');
+  say(facts.lostQuorum, 'lost contact with a majority and stepped down');
   say(facts.left, 'left the cluster');
   say(facts.steppedDown, 'stepped down');
   if (facts.handover !== null) {
     const { from, to, failed } = facts.handover;
-    sentences.push(failed ? `${server(from)} gave up handing over.` : `${server(from)} hands over to ${server(to)}.`);
+    sentences.push(
+      failed
+        ? `${server(from)} abandoned the leadership transfer.`
+        : `${server(from)} is transferring leadership to ${server(to)}.`,
+    );
   }
   say(facts.preCandidates, facts.preCandidates.length === 1 ? 'asks for pre-votes' : 'ask for pre-votes');
   say(facts.candidates, facts.candidates.length === 1 ? 'starts an election' : 'start elections');
-  if (facts.leader !== null) sentences.push(`${server(facts.leader.server)} is leader of term ${facts.leader.term}.`);
-  say(facts.learners, facts.learners.length === 1 ? 'catches up without a vote' : 'catch up without a vote');
+  if (facts.leader !== null)
+    sentences.push(`${server(facts.leader.server)} is the leader in term ${facts.leader.term}.`);
+  say(facts.learners, facts.learners.length === 1 ? 'is catching up as a learner' : 'are catching up as learners');
   if (facts.gaveUp) sentences.push('The new servers were too slow and were not added.');
   if (facts.configuration !== null) sentences.push(`${members(facts.configuration)}.`);
   say(facts.rolledBack, 'went back to the previous configuration');

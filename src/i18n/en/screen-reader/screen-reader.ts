@@ -12,10 +12,10 @@ export const screenReaderTexts = {
     name: 'What each server stores',
     states: {
       open: 'not committed',
-      unaware: 'committed, but it does not know',
+      unaware: 'committed, but this server doesn’t know yet',
       committed: 'committed',
       snapshot: 'snapshot',
-      aborted: 'called off',
+      aborted: 'aborted',
     },
     cell: (parts: readonly string[]): string => parts.filter(Boolean).join(', '),
   },

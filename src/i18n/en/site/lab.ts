@@ -18,31 +18,32 @@ const four = { twoPhaseCommit: 'two-phase commit', paxos: 'Paxos', zab: 'Zab', r
 const experiments: Readonly<Record<string, ExperimentTexts>> = {
   'figure-16': {
     title: 'How much randomness does an election need?',
-    about: 'Crash the leader, time how long the cluster has none, repeat. As in Figure 16 of the Raft paper.',
+    about:
+      'Crash the leader over and over, and measure how long it takes to elect a new one, as in Figure 16 of the Raft paper.',
     finding:
-      'Without randomness, votes split forever; five milliseconds are enough for most elections. Shorter timeouts shorten the outage, until they get close to the time a vote takes.',
+      'Without randomness, votes split forever. Just 5 ms of randomness is enough for most elections. Shorter timeouts shorten the outage, until they get close to the time it takes to collect votes.',
     variants: {},
   },
   'split-votes': {
-    title: 'How wide must timeouts spread to avoid split votes?',
+    title: 'How wide should the timeout range be to avoid split votes?',
     about: 'Crash the leader and count the elections in which at least one term ended without a winner.',
     finding:
-      'Votes split when servers start elections within one message delay of each other. With three servers, doubling the spread about halves that chance; with more servers, which have votes to spare, it falls faster.',
+      'Votes split when servers start elections within one message delay of each other. With three servers, doubling the range roughly halves that chance. It drops faster in larger clusters, which have votes to spare.',
     variants: { servers3: '3 servers', servers5: '5 servers', servers9: '9 servers' },
   },
   availability: {
     title: 'How many servers does it take to stay available?',
     about: 'Servers crash and recover independently. How much of the time is there a leader that a majority follows?',
     finding:
-      'Four servers are worse than three. Both survive one crash and no second one, and with four there is one more server that can crash.',
+      'Four servers are worse than three. Both clusters tolerate only one crash, and the fourth server is one more machine that can crash.',
     variants: { all: 'all' },
   },
   throughput: {
-    title: 'How much do batches and pipelines help?',
+    title: 'How much do batching and pipelining help?',
     about:
-      'Nine clients write as fast as they get replies, while three of four followers move farther away. How many replies a second?',
+      'Nine clients write as fast as they get replies, while three of the four followers move farther away. How many writes complete per second?',
     finding:
-      'Sent one at a time, each entry costs a round trip. Batches share a round trip, and pipelines don’t wait for it. The farther away the followers, the more this helps.',
+      'If entries are sent one at a time, each costs a round trip. Batching lets them share a round trip, and pipelining avoids waiting for it. The farther away the followers are, the more this helps.',
     variants: {
       single: 'one entry at a time',
       batch: 'batches of 8',
@@ -52,55 +53,56 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
   },
   'write-latency': {
     title: 'Does a slow follower slow down writes?',
-    about: 'One, two or three of four followers are farther away than the others. How long does a write take?',
+    about: 'One, two, or three of the four followers are farther away than the others. How long does a write take?',
     finding:
-      'A majority is enough: with two near followers the leader never waits for the slow ones. As soon as a majority needs one of them, each write waits for it.',
+      'The leader needs only a majority, so with two nearby followers, it never waits for the slow ones. Once the majority has to include a slow follower, every write waits for it.',
     variants: { slow1: '1 slow', slow2: '2 slow', slow3: '3 slow' },
   },
   'churn-loss': {
-    title: 'How much message loss can a leader take?',
-    about: 'Only messages get lost. How often does the leader change with PreVote, with CheckQuorum, with both?',
+    title: 'How much message loss can a leader survive?',
+    about:
+      'No servers crash, but messages get lost. How often does the leader change with PreVote, CheckQuorum, or both?',
     finding:
-      'PreVote keeps followers that only missed some heartbeats from deposing a leader that the others still hear. CheckQuorum makes a leader step down early when replies are missing: safer for reads, but less stable.',
+      'PreVote keeps followers that only missed some heartbeats from deposing a leader that the others still hear. CheckQuorum makes a leader step down early when replies are missing, which is safer for reads but less stable.',
     variants: churn,
   },
   'churn-latency': {
     title: 'How slow can the network be?',
-    about: 'Messages take longer and longer, timeouts stay at 150 to 300 ms. How often does the leader change?',
+    about: 'Messages take longer and longer while timeouts stay at 150 to 300 ms. How often does the leader change?',
     finding:
-      'The paper wants a broadcast to take much less time than an election timeout. When a round trip gets close to it, candidates start over before their votes arrive.',
+      'The paper says that the broadcast time should be much shorter than the election timeout. When a round trip gets close to the timeout, candidates start over before their votes arrive.',
     variants: churn,
   },
   recovery: {
     title: 'How fast does a follower catch up?',
     about:
-      'A server comes back. It lacks some entries, and has as many that nobody else has. How long until it has committed everything?',
+      'A server comes back with some entries missing and the same number of conflicting ones. How long until it has committed everything?',
     finding:
-      'The plain rule steps back one entry per refusal. The hint of §5.3 skips a whole term at once, and a snapshot replaces everything in one go.',
+      'The basic algorithm backs up one entry per rejection. The conflict hint from §5.3 skips a whole term at once, and a snapshot replaces everything in one step.',
     variants: { plain: 'one entry at a time', hint: 'conflict hint', snapshot: 'snapshot' },
   },
   'read-rate': {
     title: 'What does a read cost?',
     about:
-      'A client reads again as soon as it gets a reply: through the log, by ReadIndex, by lease, or from any server.',
+      'A client sends reads back to back in one of four modes: through the log, with ReadIndex, with a lease, or from any server.',
     finding:
-      'Through the log, a read waits for disks and a majority; with ReadIndex, only for a majority. Lease and stale reads wait for nobody: a lease relies on clocks, a stale read guarantees nothing.',
+      'A read through the log waits for disk writes and a majority, while ReadIndex waits only for a majority. Lease reads and stale reads don’t wait at all, but leases depend on clocks, and stale reads can return old data.',
     variants: modes,
   },
   staleness: {
     title: 'How old are the values that reads return?',
     about:
-      'One client keeps adding to a key, another reads it while messages get lost. How long ago had the value been overwritten?',
+      'One client keeps incrementing a key while another reads it over a lossy network. How far out of date are the results?',
     finding:
-      'Only stale reads are ever out of date: the more messages their server has missed, the older the value. The other three cost more but never return an overwritten value.',
+      'Only stale reads are ever out of date. The more messages their server has missed, the older the value. The other three modes cost more but never return an overwritten value.',
     variants: modes,
   },
   continents: {
     title: 'Five continents: where should the leader be?',
     about:
-      'A server in each of five regions. A client writes from one of them, the leader is in another. How long does a write take?',
+      'There’s one server in each of five regions. How long does a write take, depending on where the client and the leader are?',
     finding:
-      'A write goes to the leader and from there to the nearest majority. Virginia is the best place on average, Sydney the worst, though the best for its own clients.',
+      'A write goes to the leader and from there to the nearest majority. Virginia is the best location on average. Sydney is the worst, except for clients in Sydney.',
     variants: {
       leader1: 'leader in Virginia',
       leader2: 'leader in São Paulo',
@@ -112,36 +114,41 @@ const experiments: Readonly<Record<string, ExperimentTexts>> = {
   'slow-disk': {
     title: 'What does a slow disk cost?',
     about:
-      'The timeouts are those of etcd, and so is the loop: heartbeats wait until the leader has written to its disk. How many elections are there in an hour?',
+      'This cluster uses etcd’s timeouts, and as in etcd, heartbeats wait for the leader’s disk writes. How many elections happen per hour?',
     finding:
-      'A healthy cluster holds no elections at all. They begin when a single write takes as long as the shortest election timeout. A longer timeout hides the slow disk, and also delays the election after a real crash.',
-    variants: { free: 'heartbeats do not wait', waiting: 'heartbeats wait', patient: 'they wait, timeout from 3 s' },
+      'A healthy cluster holds no elections at all. They begin when a single write takes as long as the minimum election timeout. A longer timeout hides the slow disk, but it also delays the election after a real crash.',
+    variants: {
+      free: 'heartbeats do not wait',
+      waiting: 'heartbeats wait',
+      patient: 'heartbeats wait, 3 s minimum timeout',
+    },
   },
   'decision-messages': {
     title: 'How many messages does a decision take?',
-    about: 'One write, four protocols. Count what the servers send each other until it is settled.',
+    about: 'Send one write through each of four protocols, and count the messages between servers.',
     finding:
-      'Raft tells its followers about a commit along with the next entry or heartbeat, so it needs two messages for each follower. Paxos and Zab spend a third on saying “chosen”, and two-phase commit a fourth on “understood”.',
+      'Raft piggybacks commit notifications on the next entry or heartbeat, so it needs two messages per follower. Paxos and Zab use a third to announce the decision, and two-phase commit uses a fourth to acknowledge it.',
     variants: four,
   },
   'decision-writes': {
-    title: 'How many disks have to write for a decision?',
-    about: 'One write, four protocols. Count how often any server has to write to its disk.',
+    title: 'How many disk writes does a decision take?',
+    about: 'Send one write through each of four protocols, and count the disk writes across all servers.',
     finding:
-      'With Paxos, Zab and Raft, each server writes the value once. With two-phase commit, each writes twice: first its promise, then the decision.',
+      'With Paxos, Zab, and Raft, each server writes the value once. With two-phase commit, each writes twice: first its vote, then the decision.',
     variants: four,
   },
   'without-service': {
     title: 'The leader dies. How long until the next write?',
-    about: 'The one in charge crashes, and stays down for a while. A client keeps asking until its write is done.',
+    about:
+      'The leader or coordinator crashes and stays down for a while. A client keeps retrying until its write succeeds.',
     finding:
-      'Paxos, Zab and Raft choose another leader and go on, however long the old one is away. Two-phase commit has only one coordinator, so everybody waits for it.',
+      'Paxos, Zab, and Raft elect a new leader and keep going, no matter how long the old one is down. Two-phase commit has a fixed coordinator, so every server has to wait for it.',
     variants: four,
   },
   own: {
     title: 'Your own experiment',
-    about: 'Choose what to run, what changes from line to line, and what to measure. The address links to it.',
-    finding: 'The address of this page opens this very experiment. The same seed gives the same numbers.',
+    about: 'Choose what to run, what to vary, and what to measure. Your setup is saved in the URL.',
+    finding: 'This page’s URL reopens this exact experiment. The same seed always gives the same results.',
     variants: { all: 'all' },
   },
 };
@@ -157,22 +164,22 @@ const inSentence = (text: string): string =>
 export const labTexts = {
   heading: 'Experiments with real numbers',
   intro:
-    'Change a parameter and see what it does to a thousand clusters. Every trial runs the same Raft as Play, and you can open every point there.',
+    'Change a parameter and see what it does to a thousand clusters. Every trial runs the same Raft code as the sandbox, and you can open any data point there.',
   all: 'All experiments',
   experiments,
-  unknown: 'This link names an experiment that does not exist. Here are all of them.',
+  unknown: 'This link points to an experiment that doesn’t exist. Here’s the full list.',
   badLink: (error: string) => `This link has an invalid setting (${error}), so the defaults are shown.`,
 
   parameters: {
     servers: 'Servers',
-    electionMin: 'Shortest timeout',
-    electionMax: 'Longest timeout',
-    heartbeat: 'Heartbeat every',
+    electionMin: 'Minimum timeout',
+    electionMax: 'Maximum timeout',
+    heartbeat: 'Heartbeat interval',
     latency: 'One-way delay',
-    jitter: 'Delay varies by',
+    jitter: 'Jitter',
     diskMin: 'Fastest disk write',
     diskMax: 'Slowest disk write',
-    loss: 'Messages lost',
+    loss: 'Message loss',
     skew: 'Timers start within',
     unequal: 'Logs differ',
     preVote: 'PreVote',
@@ -185,9 +192,9 @@ export const labTexts = {
     slow: 'Delay of slow followers',
     slowFollowers: 'Slow followers',
     lag: 'Entries behind',
-    uptime: 'Runs for',
-    downtime: 'Down for',
-    length: 'Watched for',
+    uptime: 'Uptime',
+    downtime: 'Downtime',
+    length: 'Trial length',
     reads: 'Read mode',
     leader: 'Leader in',
     client: 'Client in',
@@ -209,19 +216,19 @@ export const labTexts = {
   faults: {
     number: 'Enter a number.',
     whole: 'Enter a whole number.',
-    range: (min: number, max: number) => `From ${formatNumber(min)} to ${formatNumber(max)}.`,
-    electionMax: 'Not below the shortest timeout.',
-    diskMax: 'Not below the fastest write.',
-    slowFollowers: 'Fewer than the servers.',
-    list: (most: number) => `One to ${most} numbers, separated by commas.`,
-    pair: 'Two numbers, the second not below the first.',
-    twice: 'This range is already there.',
+    range: (min: number, max: number) => `Enter a value from ${formatNumber(min)} to ${formatNumber(max)}.`,
+    electionMax: 'This can’t be less than the minimum timeout.',
+    diskMax: 'This can’t be less than the fastest write.',
+    slowFollowers: 'This must be less than the number of servers.',
+    list: (most: number) => `Enter 1 to ${most} numbers, separated by commas.`,
+    pair: 'Enter two numbers, with the smaller one first.',
+    twice: 'You’ve already added this range.',
   },
   cluster: 'Cluster',
-  fewer: (name: string) => `${name}: less`,
-  more: (name: string) => `${name}: more`,
+  fewer: (name: string) => `${name}: decrease`,
+  more: (name: string) => `${name}: increase`,
   trials: 'trials',
-  trialsEach: 'Trials for each line',
+  trialsEach: 'Trials per series',
   seed: 'Seed',
   usual: 'Defaults',
   ranges: 'Election timeout',
@@ -240,11 +247,11 @@ export const labTexts = {
       lagging: 'A follower comes back',
       reads: 'Clients read and write',
       continents: 'Five continents',
-      protocols: 'Two-phase commit, Paxos, Zab or Raft',
+      protocols: 'Two-phase commit, Paxos, Zab, or Raft',
     },
     measure: 'What to measure',
-    sweep: 'What changes',
-    values: 'Its values',
+    sweep: 'What to vary',
+    values: 'Values',
   },
 
   run: 'Run',
@@ -264,7 +271,7 @@ export const labTexts = {
   paused: (count: string) => `Paused: ${count}`,
   finished: (count: string) => `Done: ${count}`,
   kept: (done: number, total: number) =>
-    `Kept from last time: ${formatNumber(done)} of ${formatNumber(total)} trials. Continue, or start over.`,
+    `${formatNumber(done)} of ${formatNumber(total)} trials were saved from last time. You can continue or start over.`,
   broke: (error: string) => `The experiment stopped: ${error}`,
   idle: 'The clusters are ready when you are.',
 
@@ -276,18 +283,18 @@ export const labTexts = {
     leaderless: 'time without a leader',
     lostTerms: 'elections with a split vote',
     available: 'time with a leader that a majority follows',
-    leaderChanges: 'changes of leader per minute',
+    leaderChanges: 'leader changes per minute',
     elections: 'elections per hour',
     operationRate: 'operations per second',
     writeLatency: 'time per write',
     readRate: 'reads per second, one client',
-    staleness: 'age of what was read',
+    staleness: 'staleness of reads',
     recovery: 'time to catch up',
-    decisionMessages: 'messages for a decision',
-    decisionWrites: 'disk writes for a decision',
+    decisionMessages: 'messages per decision',
+    decisionWrites: 'disk writes per decision',
     withoutService: 'time until the next write',
   },
-  shareAxis: 'share of trials with a leader again',
+  shareAxis: 'share of trials with a new leader',
   shareOf: 'share of trials',
   logScale: 'log scale',
   /** A measured value with its unit. */
@@ -311,17 +318,17 @@ export const labTexts = {
   },
   neverWithin: (line: string, limit: string) => `${line}: never within ${limit}`,
   plot: (name: string) => `Plot: ${name}`,
-  plotHelp: 'Arrow keys move between points and lines, Enter opens the run.',
+  plotHelp: 'Use the arrow keys to move between points and series. Press Enter to open the run.',
   point: (line: string, value: string, trial: number, seed: number) =>
     `${line}: ${value}, trial ${trial}, seed ${seed}`,
   within: (percent: number, value: string) => `${Math.round(percent)}% end within ${value}`,
   /** A note beside the median of 150–155 ms, in short lines. */
   fiveOfRandomness: (value: string) => ['5 ms of randomness:', 'half of all elections', `end within ${value}`],
   open: 'Click to open this run',
-  paperBehind: 'Pale: the paper’s curves, read off at nine points.',
-  table: 'Results in numbers',
+  paperBehind: 'The faint lines are the paper’s curves, sampled at nine points.',
+  table: 'Results table',
   columns: {
-    line: 'Line',
+    line: 'Series',
     trials: 'Trials',
     median: 'Median',
     mean: 'Mean',
@@ -340,22 +347,23 @@ export const labTexts = {
   differences: {
     title: 'Where we differ from the paper by more than 15%',
     none: 'No number differs from the paper by more than 15%.',
-    notPapers: 'This is not the paper’s setup, so the numbers need not agree.',
+    notPapers: 'This setup differs from the paper’s, so the numbers may not match.',
     clocks:
-      '150–150 ms: never here, 10 s to minutes in the paper. Simulated timers stay exactly in step forever; those of real computers slowly drift apart, and that is the only randomness such a cluster has.',
+      '150–150 ms: elections never finish here, while in the paper they take from 10 s to several minutes. Simulated timers stay in sync forever. Real ones slowly drift apart, and that drift is the only randomness such a cluster has.',
     rough:
-      '150–151 ms: slower here. With only a millisecond of spread, small irregularities of a real computer (when a thread wakes, when the disk responds) also break ties; a simulated server has none beyond its disk.',
+      '150–151 ms: elections are slower here. With a range of only a millisecond, a real computer’s timing noise (from thread scheduling and disk latency) also helps break ties. A simulated server’s only noise comes from its disk.',
     maximum: (names: string) =>
-      `Maxima (${names}): the largest of a thousand is one unlucky election; another seed can change it by a third.`,
+      `Maximums (${names}): the slowest of a thousand trials is a single unlucky election, so a different seed can change it by a third.`,
     tail: (names: string) =>
-      `99th percentiles (${names}): they lie where first elections end and second ones begin, so a few more second elections in a thousand move them a lot.`,
-    sparse: 'Percentiles and maxima are compared once a line has 500 trials.',
-    few: (names: string) => `Medians (${names}): too few trials so far, or another seed; a thousand trials come close.`,
+      `99th percentiles (${names}): these fall on the boundary between trials that need one election and trials that need two, so a few extra split votes can move them a lot.`,
+    sparse: 'Percentiles and maximums are compared once a series has 500 trials.',
+    few: (names: string) =>
+      `Medians (${names}): there are too few trials so far, or the seed is different. With a thousand trials, the results come close.`,
   },
   latencySource:
-    'Round trips between Amazon’s regions as measured in 2017, from the table “Latency Between AWS Global Regions” at acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html.',
+    'Round-trip times between AWS regions were measured in 2017 and come from the table “Latency Between AWS Global Regions” at acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html.',
   paperSource:
-    'The paper’s curves were read off its published vector graphics; they agree with the numbers in its text.',
+    'The paper’s curves were extracted from its published vector graphics and match the numbers in its text.',
   leaderFor: (region: string, value: string) =>
-    `Best for clients everywhere: a leader in ${region}, ${value} on average.`,
+    `The best overall location for the leader is ${region}, with an average of ${value}.`,
 };

@@ -1,42 +1,42 @@
 export const chapterCaptions = {
-  tryIt: 'Crash seven servers one by one. How many may go? Then try it with nine, under “New cluster”.',
+  tryIt: 'Crash the seven servers one by one. How many can you lose? Then try it with nine, under “New cluster”.',
   parts: {
-    few: 'A pair',
-    many: 'A crowd',
-    lies: 'Lies',
+    few: 'Two servers',
+    many: 'Many servers',
+    lies: 'A server that lies',
     disk: 'A disk that forgets',
   },
   steps: {
     pair: {
-      say: 'A second server, in case one fails? {dead} has crashed, and {left} is left.',
-      ask: 'Ask whether a second server makes things safer. It holds a copy, but it also has to be there.',
+      say: 'Does it help to add a second server in case one fails? Here, {dead} has crashed, and only {left} is left.',
+      ask: 'Ask whether a second server makes things safer. It holds a copy, but it also has to be up for every write.',
     },
     worse: {
-      say: '{actor} asks for votes again and again, but a majority of {all} is {majority}. The second server only made a failure more likely.',
+      say: '{actor} keeps asking for votes, but a majority of {all} is {majority}. The second server only made an outage more likely.',
     },
     many: {
-      say: 'With {all} servers, {leader} sends each write to {others} others, and waits until {majority} have it. More servers don’t make it faster.',
-      ask: 'Ask what a larger cluster costs: messages, disks, and a slower majority.',
+      say: 'With {all} servers, {leader} sends each write to {others} followers and waits until {majority} have it. Adding servers doesn’t make it faster.',
+      ask: 'Ask what a larger cluster costs. It needs more messages and disks, and a majority takes longer to reach.',
     },
     withstands: {
-      say: 'In return, {dead} may crash: x is {value}. Most people choose {few} or {some} servers, also for Kafka’s controllers.',
+      say: 'In return, {dead} can all crash and writes still commit: x is {value}. Most clusters, including Kafka’s controllers, use {few} or {some} servers.',
     },
     first: {
-      say: 'Raft is made for crashes, not for lies. With a rule off, {liar} lies: it wants to lead itself, and still votes for {leader}.',
-      ask: 'Ask who could lie in your own cluster: a bug, a wrong clock, somebody with the keys.',
+      say: 'Raft tolerates crashes, but not lies. With a rule off, {liar} cheats by voting for itself and also for {leader}.',
+      ask: 'Ask what could make a server lie in a real cluster, such as a bug, a bad clock, or an attacker with the keys.',
     },
     liar: {
-      say: 'Now {both} lead term {term}. Keep liars out, with TLS. To live with {liars}, you need PBFT and {need} servers.',
+      say: 'Now {both} are both leaders in term {term}. TLS helps keep attackers out. Tolerating {liars} liar takes a protocol like PBFT and {need} servers.',
     },
     promised: {
-      say: 'Disks can lie, too. {other} says that it has stored the entry, and {leader} commits it. But {other}’s disk is still writing.',
+      say: 'Disks can lie too. {other} says that it has stored the entry, and {leader} commits it. But {other}’s disk hasn’t finished the write.',
     },
     forgotten: {
-      say: '{dead} crashes, and the entry is gone from its disk. An emptied disk is just as bad, so Kafka won’t start on one.',
+      say: '{dead} crashes, and the entry is gone from its disk. A wiped disk is just as dangerous, which is why Kafka won’t start on one.',
       ask: 'Ask what to do with a server that comes back with an empty disk.',
     },
     gone: {
-      say: '{leader} wins with {other}’s vote, and a committed write is lost. Is Raft the only way to agree?',
+      say: '{leader} wins with {other}’s vote, and a committed write is lost. Raft is only as reliable as its disks.',
     },
   },
 };

@@ -1,56 +1,56 @@
 export const chapterCaptions = {
   tryIt:
-    'Write a few entries and crash the leader. Once there is a new one, restart the server that was down all along: how many refusals until the logs meet?',
+    'Write a few entries and crash the leader. After the election, restart the server that was down all along. How many requests does it reject before the logs match?',
   parts: {
     missing: 'Missed entries',
-    back: 'Back, one by one',
-    forward: 'Forward, all at once',
+    back: 'Backing up',
+    forward: 'Catching up',
   },
   steps: {
     crash: {
-      say: '{dead} crashes. Its log, safe on disk, ends at entry {last}. How will it ever get what it misses now?',
+      say: '{dead} crashes. Its log is safe on disk and ends at entry {last}. How will it get the entries it’s about to miss?',
     },
     without: {
-      say: 'The others don’t wait for {away}: a majority is enough. By now they have committed entry {commit}.',
-      ask: 'Ask: how can the leader find out what is missing, if nobody tells it?',
+      say: 'The others don’t wait for {away}, because a majority is enough. They’ve now committed entry {commit}.',
+      ask: 'Ask how the leader can find out which entries are missing.',
     },
     leader: {
-      say: '{dead} is down now, and {leader} leads. It can’t know what {away} has, so it hopes for the best: that only entry {next} is missing.',
+      say: 'Now {dead} is down, and {leader} is the leader. It doesn’t know what {away} has, so it optimistically assumes that only entry {next} is missing.',
     },
     restart: {
-      say: '{actor} is back. Its log ends at entry {own}, {leader}’s at entry {last}.',
+      say: '{actor} is back. Its log ends at entry {own}, while {leader}’s ends at entry {last}.',
     },
     probe: {
-      say: '{leader} offers {to} entry {entry}, and says what has to come right before it: entry {prev}, of term {prevTerm}. The paper calls these prevLogIndex and prevLogTerm.',
+      say: '{leader} sends {to} entry {entry} and identifies the one before it: entry {prev}, from term {prevTerm}. The paper calls these prevLogIndex and prevLogTerm.',
       predict: {
         question: '{to} has no entry {prev}. What does it do with entry {entry}?',
-        options: ['It refuses it', 'It stores it'],
+        options: ['It rejects it', 'It stores it'],
         right: 0,
       },
-      tryIt: 'Click the message to S5 and duplicate it. Does that do any harm?',
-      ask: 'Let the audience say “refused” each time. Then ask for a faster way: §5.3 suggests skipping a whole term.',
+      tryIt: 'Select the message to S5 and duplicate it. Does that do any harm?',
+      ask: 'Have the class call out “rejected” each time, then ask for a faster way. §5.3 suggests skipping a whole term.',
     },
     refuse: {
-      say: '{actor} has no entry {prev}, so it refuses. A log must never have a hole.',
+      say: '{actor} has no entry {prev}, so it rejects the request. A log must never have a gap.',
     },
     step: {
-      say: 'So {leader} steps back: it will send {to} the log from entry {next} on, not from {was}. That starting point is called nextIndex.',
+      say: '{leader} backs up, so its next request to {to} will start at entry {next} instead of {was}. That starting point is called nextIndex.',
     },
     again: {
-      say: '{actor} has no entry {prev} either. Refused again.',
+      say: '{actor} doesn’t have entry {prev} either, so it rejects this request too.',
     },
     down: {
-      say: '{count} steps back, and {leader} has arrived at this question: do you have entry {prev}?',
+      say: 'After backing up {count} times, {leader} asks whether the follower has entry {prev}.',
     },
     meet: {
-      say: 'Yes, and of the same term! The logs meet at entry {prev}. {actor} adds the {count} entries after it in one go.',
+      say: 'It does, and the terms agree, so the logs match at entry {prev}. {actor} appends the next {count} entries all at once.',
     },
     match: {
-      say: 'That one yes tells {leader} everything: {to}’s log equals its own up to entry {match}. It notes that as matchIndex.',
-      ask: 'Ask: why is one matching entry enough to know that all before it match? Each of them was checked in the same way.',
+      say: 'That one reply tells {leader} that {to}’s log matches its own through entry {match}. It records this as matchIndex.',
+      ask: 'Ask why one matching entry proves that all the earlier ones match. Each of them passed the same check.',
     },
     matching: {
-      say: 'So if two logs have an entry with the same index and term, they agree on all before it. You can explain how gaps get filled. And wrong entries?',
+      say: 'As a result, if two logs have an entry with the same index and term, they also agree on every entry before it.',
     },
   },
 };

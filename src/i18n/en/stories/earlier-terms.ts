@@ -1,6 +1,6 @@
 export const chapterCaptions = {
   tryIt:
-    'Back in (c), let the old entry reach a majority. Find a way to lose it all the same, and then one that makes it safe.',
+    'Back in (c), let the old entry reach a majority. Find a way to lose it anyway, and then a way to make it safe.',
   parts: {
     a: '(a) Term 2',
     b: '(b) Term 3',
@@ -11,74 +11,74 @@ export const chapterCaptions = {
   },
   steps: {
     a: {
-      say: '(a) Can an entry reach a majority and still get lost? Watch entry {entry} of {leader}, which leads term {leaderTerm}. After a cut, only {holders} have it.',
-      ask: 'Say that you are going to lose an entry that is on a majority. Ask who believes it.',
+      say: '(a) Can an entry reach a majority and still be lost? {leader}, the leader in term {leaderTerm}, appends entry {entry}. Because of a partition, only {holders} have it.',
+      ask: 'Tell the class that you’re going to lose an entry that’s on a majority, and ask who believes you.',
     },
     'a-crash': { say: '{dead} crashes. Of the servers still running, only {holder} has the entry.' },
     b: {
-      say: '(b) {leader} wins term {leaderTerm}. {voters} vote for it, because its log is as good as theirs. As in the paper’s figure, new leaders append no empty entry here.',
+      say: '(b) {leader} wins term {leaderTerm}. {voters} vote for it because its log is as up-to-date as theirs. As in the paper’s figure, new leaders don’t append a no-op.',
     },
     'b-entry': {
-      say: '{leader} takes a write, also as entry {entry}. Now entry {entry} is of term {leaderTerm} here, but of term {other} elsewhere.',
-      ask: 'Ask: the same place holds different entries now. Is Raft broken? No, neither of them is committed.',
+      say: '{leader} appends a write at index {entry} too. Its entry {entry} is from term {leaderTerm}, while the other one is from term {other}.',
+      ask: 'Two different entries now have the same index. Ask whether Raft is broken. It isn’t, because neither one is committed.',
     },
-    'b-crash': { say: '{dead} crashes too, before anybody has a copy of its entry.' },
+    'b-crash': { say: '{dead} crashes too, before it can replicate its entry.' },
     c: {
-      say: '(c) {leader} is back and wins term {leaderTerm}. It still has its old entry {entry}, of term {old}.',
+      say: '(c) {leader} is back and wins term {leaderTerm}. It still has its old entry {entry}, from term {old}.',
     },
     'c-copy': {
-      say: 'It carries on copying. {actor} stores entry {entry} as well: that makes {copies} of {all} servers, a majority.',
+      say: 'It resumes replicating that entry. Once {actor} stores entry {entry}, it’s on {copies} of the {all} servers, which is a majority.',
       predict: { question: 'Is entry {entry} committed once the leader knows that?', options: ['Yes', 'No'], right: 1 },
     },
     'c-held': {
-      say: '{leader} knows of {copies} copies. Committed? No! It may only count copies of entries from its own term, {leaderTerm}. This one is of term {old}.',
+      say: '{leader} knows about {copies} replicas, but it can’t commit the entry. It counts replicas only for entries from its current term, {leaderTerm}, and this one is from term {old}.',
     },
     'c-own': {
-      say: '{leader} appends an entry of its own term, entry {entry}. But it has just been cut off, and nobody gets it.',
+      say: '{leader} appends entry {entry} in its own term. But it has just been cut off, so no other server receives it.',
     },
     'd-crash': {
-      say: '{dead} crashes again. Entry {entry} is on {holders}, and on {dead}’s disk: a majority of all servers. Surely it is safe?',
+      say: '{dead} crashes again. Entry {entry} is on {holders} and on {dead}’s disk, so a majority still stores it. Is it safe?',
       predict: { question: 'Can a server without this entry still win?', options: ['Yes', 'No'], right: 0 },
-      ask: 'Let everybody settle on an answer here: is the entry safe? Only then go on.',
+      ask: 'Before you continue, have everyone decide whether the entry is safe.',
     },
     d: {
-      say: '(d) And yet {leader} wins term {leaderTerm}! {voters} vote for it: its last entry is of term {own}, theirs are only of term {theirs}.',
-      ask: 'Ask which vote made this possible. It was a correct one: the later last term is newer.',
+      say: '(d) {leader} wins term {leaderTerm} anyway. {voters} vote for it because its last entry is from term {own}, and theirs are from term {theirs}.',
+      ask: 'Ask which vote made this possible. That vote was correct, because a log with a later last term is more up-to-date.',
     },
     'd-gone': {
-      say: '{actor} has to follow {leader}’s log. Entry {entry} of term {old} is deleted, and that of term {fresh} takes its place.',
+      say: '{actor} has to match {leader}’s log. It deletes its entry {entry} from term {old} and replaces it with the one from term {fresh}.',
     },
     'd-all': {
-      say: '{actor} loses it, too. It was on a majority, and it is gone! No harm done, though: nobody had ever called it committed.',
+      say: '{actor} deletes it too. The entry was on a majority, and now it’s gone. That’s still safe, because it was never committed.',
     },
     again: {
-      say: 'Back to (c): entry {entry}, of term {old}, is on {holders}, but not committed. What would make it safe?',
+      say: 'Let’s go back to (c). Entry {entry}, from term {old}, is on {holders} but isn’t committed. What would make it safe?',
     },
     'e-own': {
-      say: '(e) This time, an entry of {leader}’s own term {leaderTerm} gets through: {holders} store entry {entry}.',
+      say: '(e) This time, {leader} manages to replicate an entry from its current term, {leaderTerm}. {holders} store entry {entry}.',
     },
     e: {
-      say: 'Entry {own} is of the leader’s own term, so its copies count: committed. And entry {old} with it, because it comes before.',
+      say: 'Entry {own} is from the leader’s own term, so reaching a majority commits it. Entry {old} comes before it, so it’s committed too.',
     },
     'e-refuse': {
-      say: '{dead} crashes, and {candidate} becomes a candidate, just as in (d). But {actor}’s log now ends in term {own}, {candidate}’s only in term {theirs}. No vote!',
-      ask: 'Ask what is different from (d). Only the term of the last entry, and that is enough.',
+      say: '{dead} crashes, and {candidate} becomes a candidate, just as in (d). But {actor}’s log now ends in term {own} and {candidate}’s in term {theirs}, so {actor} votes no.',
+      ask: 'Ask what’s different from (d). Only the term of the last entry has changed, and that’s enough.',
     },
     'e-safe': {
-      say: '{candidate} gets {votes} of {all} votes and can’t win. Nobody can overwrite entry {entry} any more. That is what the rule waits for.',
+      say: '{candidate} gets {votes} of {all} votes and can’t win. No leader can overwrite entry {entry} now, which is exactly what the commit rule waits for.',
     },
     off: {
-      say: 'And without the rule? Back to (c), but here a leader counts copies of any term. {holders} have entry {entry}.',
+      say: 'What happens without the rule? We’re back at (c), but now a leader counts replicas for entries from any term. {holders} have entry {entry}.',
     },
     'off-commit': {
-      say: 'With the rule off, {leader} counts {copies} copies of entry {entry}, takes it for committed and applies it: x is {value}.',
+      say: 'With the rule off, {leader} counts {copies} replicas of entry {entry}, treats it as committed, and applies it. Now x is {value}.',
     },
     'off-gone': {
-      say: 'Then, as in (d), {dead} crashes, {leader} wins, and {actor} deletes entry {entry}. But this time it had been called committed!',
-      ask: 'Ask what this means for a client that was told “done”.',
+      say: 'Then, as in (d), {dead} crashes, {leader} wins, and {actor} deletes entry {entry}. But this time the entry had been committed.',
+      ask: 'Ask what this means for a client that was told that its write succeeded.',
     },
     'off-broken': {
-      say: 'On {leader}, entry {entry} sets x to {value}. On {old}, it had set x to {before}! You can explain Figure 8 now.',
+      say: 'Entry {entry} sets x to {value} on {leader}, but it set x to {before} on {old}. The state machines have diverged, which is what the commit rule prevents.',
     },
   },
 };

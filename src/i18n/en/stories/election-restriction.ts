@@ -1,59 +1,59 @@
 export const chapterCaptions = {
   tryIt:
-    'Isolate a follower, write something, and wait until it times out. Let it rejoin: can it win? And what does it cost the others?',
+    'Isolate a follower, send a write, and wait for the follower to time out. Then reconnect it. Can it win? How does it affect the others?',
   parts: {
     short: 'A short log',
-    refused: 'Refused',
+    refused: 'Votes denied',
     elected: 'Elected',
-    compare: 'Which is newer?',
+    compare: 'Comparing logs',
   },
   steps: {
     away: {
       say: '{dead} crashes. Its log ends at entry {last}, and it will miss what comes next.',
     },
     commit: {
-      say: '{holders} store entry {commit}: it is committed. {away} has never heard of it.',
+      say: '{holders} store entry {commit}, so it’s committed. {away} has never seen it.',
     },
     crash: {
-      say: 'Now the leader {dead} crashes, and {back} is up again. {back}’s log ends at entry {own}, the others’ at entry {others}.',
-      ask: 'Ask: who in this cluster must not become leader, and why?',
+      say: 'Now the leader, {dead}, crashes, and {back} restarts. {back}’s log ends at entry {own}, while the others end at entry {others}.',
+      ask: 'Ask which server must not become the leader, and why.',
     },
     stands: {
-      say: 'And of all servers, {actor} is the first candidate! If it won, everybody would copy its log, and the committed entry {committed} would be lost.',
+      say: 'Unluckily, {actor} times out first. If it won, every follower would copy its log, and committed entry {committed} would be lost.',
     },
     asks: {
-      say: 'That is why a request for votes says how the candidate’s log ends, in lastLogIndex and lastLogTerm. {candidate}’s ends with entry {last}, of term {lastTerm}.',
-      ask: 'Let the audience vote as one of the other servers before you show what it does.',
+      say: 'That’s why a vote request describes the candidate’s last entry, using lastLogIndex and lastLogTerm. {candidate}’s log ends with entry {last}, from term {lastTerm}.',
+      ask: 'Have the class vote as one of the other servers before you show what it does.',
     },
     refuse: {
-      say: '{actor} compares. Both logs end in term {both}, but its own reaches entry {own}, and {candidate}’s only entry {theirs}. No vote.',
-      tryIt: 'Under “Rules”, switch this rule off. Who loses what?',
+      say: '{actor} compares the logs. Both end in term {both}, but its own goes to entry {own} and {candidate}’s stops at entry {theirs}, so it votes no.',
+      tryIt: 'Under “Rules”, turn this rule off. What gets lost?',
     },
     alone: {
-      say: 'They have all refused. {candidate} is left with {votes} vote, its own. It may try as often as it likes: it can’t win.',
+      say: 'They all vote no, leaving {candidate} with just {votes} vote, its own. No matter how often it tries, it can’t win.',
     },
     other: {
-      say: 'Now {actor} becomes a candidate, in term {actorTerm}. Its log ends at entry {last}: nothing that was committed is missing.',
+      say: 'Now {actor} becomes a candidate in term {actorTerm}. Its log ends at entry {last}, so it has every committed entry.',
     },
     even: {
-      say: 'Even {actor} votes for {candidate}: its log is at least as up to date as {actor}’s own.',
+      say: 'Even {actor} votes for {candidate}, whose log is at least as up-to-date as its own.',
     },
     wins: {
-      say: 'Entry {index} reached a majority in its own term. Every winner needs a vote from that majority, and gets none without the entry. {leader} has it.',
-      ask: 'Draw two overlapping circles: who stores the entry, and who votes. Induction does the rest: a log that ends in a later term came from a leader that had the entry.',
+      say: 'Entry {index} reached a majority in its own term. A winner needs a vote from that majority and can’t get one without the entry. {leader} has it.',
+      ask: 'Draw two overlapping circles, one for the servers that store the entry and one for the voters. Induction does the rest: a log that ends in a later term came from a leader that had the entry.',
     },
     filled: {
-      say: '{leader} gives {actor} what it missed. Entries only ever travel one way: from the leader to the others.',
+      say: '{leader} sends {actor} the entries it missed. Entries only ever flow from the leader to the followers.',
     },
     compare: {
-      say: 'Which log is newer? Take those of Figure 7. {candidate} asks for votes; its log ends with entry {last}, of term {lastTerm}.',
-      ask: 'Quick votes for the audience: newer or older? Most get the last one wrong, because there the longer log loses.',
+      say: 'Let’s compare the logs from Figure 7 to see which are more up-to-date. {candidate} asks for votes. Its log ends with entry {last}, from term {lastTerm}.',
+      ask: 'For each voter, poll the class on which log is more up-to-date. Most people miss the last one, where the longer log loses.',
     },
     longer: {
-      say: '{actor}’s log ends in the same term, {lastTerm}, but at entry {own}, not {theirs}. Same term: the longer log is newer. No vote.',
+      say: '{actor}’s log also ends in term {lastTerm}, but at entry {own} instead of {theirs}. When the terms are equal, the longer log is more up-to-date, so it votes no.',
     },
     newer: {
-      say: '{actor}’s log ends in term {own}, {candidate}’s in term {theirs}. The later term is newer, whatever the length. No vote.',
+      say: '{actor}’s log ends in term {own} and {candidate}’s in term {theirs}. The later term wins regardless of length, so {actor} votes no.',
       predict: {
         question:
           'The next voter’s log is longer than {candidate}’s, but ends in an earlier term. Does it vote for {candidate}?',
@@ -62,10 +62,10 @@ export const chapterCaptions = {
       },
     },
     older: {
-      say: '{actor}’s log is longer: {own} entries against {theirs}. But it ends in term {ownTerm}, and {theirTerm} is newer. {actor} votes yes.',
+      say: '{actor} has {own} entries, and the candidate has only {theirs}. But {actor}’s log ends in term {ownTerm} and the candidate’s in term {theirTerm}, so {actor} votes yes.',
     },
     result: {
-      say: '{leader} wins with {votes} of {all} votes. You can explain why no leader lacks a committed entry.',
+      say: '{leader} wins with {votes} of {all} votes. Because voters compare logs, a new leader is never missing a committed entry.',
     },
   },
 };

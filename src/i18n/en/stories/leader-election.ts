@@ -1,48 +1,48 @@
 export const chapterCaptions = {
-  tryIt: 'Crash the leader and watch the rims. Who will be the next candidate? Guess before one is empty.',
+  tryIt: 'Crash the leader and watch the rings. Can you guess the next candidate before its timer runs out?',
   parts: { timeout: 'A timer runs out', votes: 'Asking for votes', leader: 'A leader', crash: 'The leader fails' },
   steps: {
     timers: {
-      say: 'Nobody leads. Who will try first? Each rim is a timer set to a random time, and {first} has the least left: {left}\u00a0ms.',
-      tryIt: 'Pause {first}, or let another timer run out first.',
-      ask: 'Ask which timer will run out first. Everybody can see it, and that is the point.',
+      say: 'There’s no leader yet. Each ring is a timer set to a random timeout, and {first}’s will run out first, in {left}\u00a0ms.',
+      tryIt: 'Pause {first}, or make another timer run out first.',
+      ask: 'Ask which timer will run out first. The class can read the answer from the rings.',
     },
     timeout: {
-      say: '{actor}’s timer ran out, and it had not heard from a leader. So {actor} becomes a candidate in term {actorTerm} and votes for itself.',
+      say: '{actor}’s timer ran out before it heard from a leader, so it becomes a candidate in term {actorTerm} and votes for itself.',
     },
     requests: {
-      say: '{candidate} asks the other {count} for their votes, with a message called RequestVote. It has {votes}, its own, and needs {majority} of {all}.',
-      tryIt: 'Drop some of these requests. How many may go missing before {candidate} cannot win?',
-      ask: 'Let the audience count the votes aloud. Stop at the majority.',
+      say: '{candidate} sends a RequestVote RPC to the other {count} servers. It has {votes} vote, its own, and needs {majority} of {all}.',
+      tryIt: 'Drop some of these requests. How many can {candidate} lose and still win?',
+      ask: 'Have the class count the votes aloud, and stop at a majority.',
     },
     vote: {
-      say: '{actor} still has its vote for term {actorTerm}, and {candidate} is the first to ask. First come, first served.',
+      say: '{actor} hasn’t voted in term {actorTerm}, and {candidate} is the first to ask. Votes are first come, first served.',
     },
     disk: {
-      say: '{actor} writes its vote to disk, as votedFor, before it answers. Even if it crashes now, it will not vote twice in this term.',
+      say: '{actor} writes its vote to disk, as votedFor, before it replies. Even if it crashes now, it won’t vote twice in this term.',
       tryIt: 'Crash {actor} and restart it. What does it still know about its vote?',
     },
-    counted: { say: '{actor} has {votes} votes and needs {majority}. {flying} more answers are on their way.' },
+    counted: { say: '{actor} has {votes} votes and needs {majority}. There are {flying} more replies in flight.' },
     wins: {
-      say: '{votes} of {all} is a majority: {leader} leads term {leaderTerm}. The other answers no longer matter.',
+      say: 'With {votes} of {all} votes, {leader} has a majority and becomes the leader in term {leaderTerm}. The other replies no longer matter.',
     },
     announce: {
-      say: '{leader} tells everybody at once. Its first message carries an empty entry, which opens term {leaderTerm} in the log.',
+      say: '{leader} tells the other servers right away. Its first message carries a no-op, an empty entry that marks the start of term {leaderTerm} in the log.',
     },
     reset: {
-      say: '{actor} hears from the leader and resets its timer. Nobody who hears a leader in time starts an election.',
+      say: '{actor} hears from the leader and resets its timer. A follower won’t start an election as long as it keeps hearing from the leader.',
       ask: 'Ask what would happen without heartbeats. Every timer would run out again.',
     },
     heartbeat: {
-      say: 'Even when there is nothing new, {leader} sends an empty message every {interval}\u00a0ms. These heartbeats keep the others calm.',
+      say: 'Even when there is nothing new, {leader} sends an empty message every {interval}\u00a0ms. These heartbeats keep the followers from timing out.',
       tryIt: 'Cut {leader} off for a moment. How many heartbeats can a follower miss?',
     },
     crash: {
-      say: '{dead} crashes. Nobody tells the others. All they will ever notice is the silence.',
-      ask: 'Ask how the others find out about the crash. They don’t: they only run out of patience.',
+      say: '{dead} crashes. The others aren’t notified, so all they notice is that the heartbeats stop.',
+      ask: 'Ask how the others find out about the crash. They don’t. They just time out.',
     },
     silence: {
-      say: 'No heartbeat resets the timers now. {first} has {left}\u00a0ms left, {second} only {more}\u00a0ms more.',
+      say: 'Without heartbeats, the timers keep running down. {first} has {left}\u00a0ms left, and {second} has only {more}\u00a0ms more than that.',
       predict: {
         question: '{first} will be a candidate first. What does {second} do?',
         options: ['It votes for {first}', 'It becomes a candidate, too'],
@@ -50,14 +50,16 @@ export const chapterCaptions = {
       },
     },
     both: {
-      say: '{first} became a candidate first, but its request has not reached {actor} yet. So {actor} becomes one, too, in the same term {term}.',
+      say: '{first} became a candidate first, but its request hasn’t reached {actor} yet, so {actor} also becomes a candidate in term {term}.',
     },
-    second: { say: '{late} asks {actor} for its vote. Too late: {chosen} has it. Each server has one vote per term.' },
+    second: {
+      say: '{late} asks {actor} for its vote, but it has already voted for {chosen}. Each server gets one vote per term.',
+    },
     'wins-again': {
-      say: '{leader} has {votes} votes and leads term {leaderTerm}. {other} is left with {own}, its own.',
+      say: '{leader} has {votes} votes and wins term {leaderTerm}. {other} is left with {own}, its own.',
     },
     yields: {
-      say: '{actor} hears from {leader}, gives up and follows. That was close: what if both had got equally many votes?',
+      say: '{actor} hears from {leader} and goes back to being a follower. That was close. What if the election had been a tie?',
     },
   },
 };

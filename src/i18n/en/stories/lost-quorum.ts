@@ -1,36 +1,35 @@
 export const chapterCaptions = {
-  tryIt:
-    'In the first cluster, one server is still down. Restart it, too: what does it have to learn before it is up to date?',
+  tryIt: 'In the first cluster, one server is still down. Restart it too. What does it need in order to catch up?',
   parts: {
-    gone: 'One is left',
+    gone: 'One server left',
     survivor: 'A new cluster',
   },
   steps: {
     stored: {
-      say: '{holders} have stored the write, and that is a majority: x is {value}, and the client knows it. {away} was down at the time.',
-      ask: 'Ask: what should this one server do? Waiting is right, although it helps nobody.',
+      say: '{holders} stored the write, which makes a majority. x is {value}, and the client has been told so. {away} was down at the time.',
+      ask: 'Ask what a lone server should do. Waiting is correct, even though it doesn’t help anyone.',
     },
-    gone: { say: 'Now {dead} crash, too. No server is running.' },
-    back: { say: 'Only {back} starts again, and it lacks the write.' },
+    gone: { say: 'Now {dead} crash too. No server is running.' },
+    back: { say: 'Only {back} restarts, and it doesn’t have the write.' },
     alone: {
-      say: '{actor} asks for votes again and again, and can never win: it needs {majority} votes of {all}. Raft has no way out of this. You have.',
+      say: '{actor} keeps asking for votes but can never win, because it needs {majority} of {all}. Raft can’t recover from this without an operator’s help.',
     },
     repaired: {
-      say: 'First way out: repair one of the others. {leader} still has the write on its disk, and wins. Nothing is lost.',
+      say: 'The first option is to repair one of the other servers. {leader} still has the write on its disk and wins the election, so nothing is lost.',
     },
-    kept: { say: 'x is {value}, as the client was told. So try this first, even if it takes a day.' },
+    kept: { say: 'x is {value}, as the client was told. Always try this first, even if it takes a day.' },
     survivor: {
-      say: 'No disk can be saved? Then start a new cluster from what is left. {leader} is its only member, so its own vote is enough.',
+      say: 'If the other disks can’t be saved, start a new cluster from the survivor. {leader} is its only member, so its own vote is enough.',
     },
     lacks: {
-      say: '{leader} takes writes again, but x is {value}. The newest write to x was confirmed, and is lost: this disk never had it.',
-      ask: 'Ask what the operators must tell their users now. Some writes that were confirmed are gone.',
+      say: '{leader} accepts writes again, but x is {value}. The latest write to x was acknowledged, and now it’s lost because this server never had it.',
+      ask: 'Ask what the operators must tell their users now. Some acknowledged writes are gone.',
     },
     grown: {
-      say: '{fresh}, both new, have joined: {count} members again. A backup works the same way, but lacks everything since it was made.',
+      say: 'With the new servers {fresh}, there are {count} members again. Restoring a backup works the same way, but you lose every write since the backup.',
     },
     never: {
-      say: 'Writes go on: x is {value}. Never start the old servers again. They still know each other, and would be a second cluster.',
+      say: 'Writes work again, and x is {value}. Never restart the old servers. They still have the old configuration and would form a second cluster.',
     },
   },
 };

@@ -1,44 +1,44 @@
 export const chapterCaptions = {
-  tryIt: 'Crash servers one by one. At which crash does the leader stop committing? Try a new cluster of four as well.',
+  tryIt: 'Crash servers one by one. When does the leader stop committing? Try a new cluster of four as well.',
   parts: {
     majority: 'A majority',
-    cut: 'Cut or crash?',
+    cut: 'Partition or crash?',
     sides: 'Two sides',
     stop: 'No majority',
   },
   steps: {
     votes: {
-      say: '{voters} voted for {leader}. That is {majority} of {all}, a majority, so {leader} leads term {leaderTerm}.',
+      say: '{voters} voted for {leader}. That’s {majority} of {all}, a majority, so {leader} is the leader in term {leaderTerm}.',
     },
     stored: {
-      say: '{holders} store {command}: a majority again, so it is committed. In Raft, majorities decide everything.',
+      say: '{holders} store {command}. That’s a majority again, so it’s committed. In Raft, majorities decide everything.',
     },
     cut: {
-      say: 'The network is cut: {few} here, {many} there. {many} hear nothing from {leader} now, as if it had crashed. They cannot tell.',
+      say: 'A partition separates {few} from {many}. {many} stop hearing from {leader} and can’t tell whether it has crashed.',
     },
     two: {
-      say: 'So they elect {leader}, while {old}, alive and well, leads on the other side. Two leaders: is that dangerous?',
+      say: 'They elect {leader}, while {old} is alive and still acting as the leader on the other side. Is it dangerous to have two leaders?',
     },
     shared: {
-      say: '{one} elected {old}; {other} elected {leader}. Majorities always share a server, here {both}: a term has at most one leader.',
+      say: '{one} elected {old}, and {other} elected {leader}. Majorities always share a server (here, {both}), so a term has at most one leader.',
     },
     few: {
-      say: 'A client writes {command} to {old}. {other} stores it, too. But {copies} of {all} is no majority: it cannot be committed.',
-      tryIt: 'Wait as long as you like. Can {old} ever commit this entry while the cut lasts?',
+      say: 'A client writes {command} to {old}, and {other} stores it too. But {copies} out of {all} isn’t a majority, so it can’t be committed.',
+      tryIt: 'Wait as long as you like. Can {old} ever commit this entry while the partition lasts?',
     },
     many: {
-      say: '{leader} has {command} on {copies} of {all} servers: committed. Only one side can ever have a majority.',
+      say: '{leader} has {command} on {copies} of {all} servers, so it’s committed. Only one side can ever have a majority.',
     },
     crash: {
-      say: 'Now {dead} crashes, too. {leader} and {other} are left on their side: {left} of {all}, no majority.',
+      say: 'Now {dead} crashes too. Only {leader} and {other} are left on their side, and {left} out of {all} isn’t a majority.',
     },
     stuck: {
-      say: '{command} is on {copies} servers, and {majority} are needed. The client waits: better no answer than a wrong one.',
+      say: '{command} is on {copies} servers, but it needs {majority}. The client waits, because no answer is better than a wrong one.',
     },
-    restart: { say: '{actor} restarts, with term, vote and log as its disk has them. Its side has a majority again.' },
-    on: { say: '{leader} has reached a majority: {command} is committed. Nothing was forgotten, it only took longer.' },
+    restart: { say: '{actor} restarts and reloads its term, vote, and log from disk. Its side has a majority again.' },
+    on: { say: '{leader} has reached a majority, so {command} is committed. It took longer, but nothing was lost.' },
     odd: {
-      say: 'The client had asked again, so {command} is in the log twice, but counts once. {all} servers survive {down} crashes; {more} need {larger}, and survive no more.',
+      say: 'The client retried, so {command} is in the log twice but applied once. With {all} servers, you can lose {down}. With {more}, you need {larger} and can’t lose any more.',
     },
   },
 };

@@ -1,48 +1,48 @@
 export const chapterCaptions = {
-  tryIt: 'Choose a group above the stage and write to it. Then isolate a server: which groups need an election?',
+  tryIt: 'Choose a group above the cluster and write to it. Then isolate a server. Which groups need an election?',
   parts: {
     split: 'Three groups',
-    spread: 'Leaders spread out',
+    spread: 'Spreading the leaders',
     crash: 'A crash',
-    back: 'Back in all',
+    back: 'Catching up',
   },
   steps: {
     split: {
-      say: 'Every write goes through the leader. Too much for one server? Then split the data into {groups} groups, α, β and γ, on the same {all} servers.',
-      ask: 'Ask what limits a single group. One leader, and one log in one order.',
+      say: 'Every write goes through the leader. If that’s too much for one server, you can split the data into {groups} groups (α, β, and γ) on the same {all} servers.',
+      ask: 'Ask what limits a single group. It has one leader, and every write goes through one log.',
     },
     alpha: {
-      say: 'In α, {leader} leads and commits a write: a/x is {value}. β and γ notice nothing: each group has its own log.',
+      say: '{leader} is the leader of group α and commits a write, so a/x is {value}. β and γ aren’t involved, because each group has its own log.',
     },
     beta: {
-      say: 'In β, {leader} leads, and commits b/x = {value}. Each group keeps its own range of keys, so a/x is still {other}.',
+      say: '{leader} is the leader of β and commits b/x = {value}. Each group owns its own range of keys, so a/x is still {other}.',
     },
     load: {
-      say: '{leader} leads β, and γ as well: twice the work. So it hands γ over to {heir}. That is how the load is spread.',
-      ask: 'Ask who decides where the leaders are. Not Raft: a scheduler above it, such as TiKV’s Placement Driver.',
+      say: '{leader} is the leader of both β and γ, which is twice the work. To spread the load, it transfers leadership of γ to {heir}.',
+      ask: 'Ask what decides where the leaders go. Raft leaves that to a scheduler, such as TiKV’s Placement Driver.',
     },
     spread: {
-      say: '{leader} leads γ in term {leaderTerm}, {beta} leads β in term {betaTerm}, and {alpha} leads α. Every group has its own terms, votes and timers.',
+      say: '{leader} leads γ in term {leaderTerm}, {beta} leads β in term {betaTerm}, and {alpha} leads α. Every group has its own terms, votes, and timers.',
     },
     crash: {
-      say: '{dead} crashes. It is one machine, so every group loses it: β its leader, α and γ just a follower.',
-      tryIt: 'Go to γ here. Does anybody in it notice, and when?',
-      ask: 'Ask for each group whether it needs an election. Only the one that lost its leader.',
+      say: '{dead} crashes, and every group loses it at once. β loses its leader, while α and γ each lose a follower.',
+      tryIt: 'Switch to group γ. Does any server there notice the crash, and when?',
+      ask: 'Ask which groups need an election. Only the one that lost its leader does.',
     },
     on: {
-      say: 'α carries on at once. {leader} leads it, {count} of {all} servers are running, and entry {commit} is committed.',
+      say: 'α keeps working. {leader} is still its leader, {count} of {all} servers are running, and entry {commit} is committed.',
     },
     wait: {
-      say: 'Only β has to wait for a timer: {actor} becomes a candidate in term {actorTerm}. In γ, {gamma} goes on leading term {gammaTerm}, undisturbed.',
+      say: 'Only β has to wait for a timeout, and {actor} becomes a candidate in term {actorTerm}. In γ, {gamma} is still the leader in term {gammaTerm}.',
     },
     won: {
-      say: '{leader} leads β. {alpha} and {gamma} led α and γ all along. Had one server led all of them, everything would have stopped.',
+      say: '{leader} takes over β, while {alpha} and {gamma} led α and γ the whole time. If the crashed server had led every group, they all would have stalled.',
     },
     back: {
-      say: '{back} is back, as a follower in every group. In β its log ends at entry {has}; {leader} brings it the rest, as always.',
+      say: '{back} restarts as a follower in every group. Its log for β ends at entry {has}, and {leader} sends it the rest as usual.',
     },
     same: {
-      say: '{back} has caught up. CockroachDB and TiKV run thousands of such groups. But why do healthy leaders get replaced?',
+      say: '{back} has caught up. CockroachDB and TiKV run thousands of groups like these.',
       ask: 'Ask how many heartbeats a thousand groups send. That is why real systems let idle groups sleep.',
     },
   },

@@ -1,49 +1,51 @@
 export const chapterCaptions = {
-  tryIt: 'Crash the leader and wait. Does anybody still know the last word?',
+  tryIt: 'Crash the leader and wait. Does any server still have the latest word?',
   words: { tea: 'tea', bread: 'bread', plums: 'plums', milk: 'milk' },
-  parts: { one: 'One server', three: 'Three servers', leader: 'One in charge', list: 'One list' },
+  parts: { one: 'One server', three: 'Three servers', leader: 'One leader', list: 'One log' },
   steps: {
     one: {
-      say: 'One server remembers one word: tea.',
+      say: 'This server stores a single word, “tea”.',
       next: 'Crash it',
       ask: 'Ask who keeps something important on a single machine.',
     },
     lost: {
-      say: 'It is down. Until it comes back, if it ever does, nobody can get at the tea.',
-      next: 'Give it company',
+      say: 'Now it’s down. Nobody can read the word until it comes back, if it ever does.',
+      next: 'Add more servers',
     },
     three: {
-      say: 'Now {all} servers remember the tea. Does it matter if one of them crashes?',
+      say: 'Now {all} servers store “tea”. Does it matter if one of them crashes?',
       next: 'Crash one',
       ask: 'Ask how many copies are enough. Do not answer yet.',
     },
-    still: { say: '{dead} is down, and nothing is lost: {rest} still know it.' },
+    still: { say: '{dead} is down, but nothing is lost because {rest} still have the word.' },
     charge: {
-      say: '{dead} is back. But what if people send different words? Somebody has to decide: {leader} is the leader, and the others follow.',
-      ask: 'Ask why one server should decide. Somebody has to say what comes first.',
+      say: '{dead} is back. But what if clients send different words? One server has to pick the order, so {leader} acts as the leader and the others follow.',
+      ask: 'Ask why one server should decide. Something has to determine which write comes first.',
     },
     noted: {
-      say: 'Somebody sends “bread”. {leader} writes it down, but promises nothing yet: if it crashed now, the others would go on without the bread.',
+      say: 'A client sends “bread”. {leader} stores it but doesn’t reply yet, because if it crashed now, the others would continue without that write.',
     },
-    copies: { say: 'So first {leader} sends the bread to {others}.' },
+    copies: { say: 'First, {leader} replicates “bread” to {others}.' },
     promise: {
-      say: 'One has answered: it is written down. Now no single crash can lose the bread, and {leader} says: done.',
+      say: 'One follower has acknowledged it. Now no single crash can lose “bread”, so {leader} tells the client that the write succeeded.',
     },
     list: {
-      say: 'Each server keeps everything in a list, its log: first tea, then bread.',
+      say: 'Each server keeps its writes in an ordered list called the log. So far, it holds “tea” and then “bread”.',
       predict: {
-        question: 'Plums are sent first, but milk reaches the leader first. What comes first in the log?',
-        options: ['The milk', 'The plums'],
+        question: '“plums” is sent first, but “milk” reaches the leader first. Which comes first in the log?',
+        options: ['“milk”', '“plums”'],
         right: 0,
       },
     },
     race: {
-      say: 'Plums were sent first, but the milk reaches {leader} first. Its log decides: milk, then plums.',
-      ask: 'Ask: the plums were sent first, so is the log wrong? No. The log’s order is the only one there is.',
+      say: '“plums” was sent first, but “milk” reaches {leader} first. The leader’s log sets the order, so “milk” comes before “plums”.',
+      ask: 'Ask whether the log is wrong, since “plums” was sent first. It isn’t, because the log defines the order.',
     },
-    plums: { say: 'Every server carries out the same list in the same order, so all end with the same word: plums.' },
+    plums: {
+      say: 'Every server applies the same entries in the same order, so they all end up with the same word, “plums”.',
+    },
     enough: {
-      say: 'But {leader} said “done” when only one other server had answered. Why is that enough? And what if {leader} itself crashes?',
+      say: 'But {leader} reported success after only one follower had replied. Why is that enough? And what if {leader} itself crashes?',
     },
   },
 };

@@ -1,66 +1,67 @@
 export const chapterCaptions = {
-  tryIt: 'Under “Partition”, cut the network into three, so that no side has a majority. What do the clients hear now?',
+  tryIt:
+    'Under “Partition”, split the network three ways so that no side has a majority. What do the clients hear now?',
   parts: {
-    cut: 'A cut',
+    cut: 'A partition',
     leaders: 'Two leaders',
     heal: 'Healed',
-    again: 'Asked again',
+    again: 'A retry',
   },
   steps: {
     cut: {
-      say: 'The network splits: {few} here, {many} there. The leader, {leader}, is on the smaller side and can’t know it. Split brain?',
-      ask: 'Ask: can the leader find out on which side it is? No. It only notices that replies are missing.',
+      say: 'A partition separates {few} from {many}. The leader, {leader}, is on the smaller side and doesn’t know it. Will this cause a split brain?',
+      ask: 'Ask whether the leader can tell which side it’s on. It can’t. It only notices that some replies are missing.',
     },
     asks: {
-      say: 'Client {client} writes {command}. As far as it knows, {leader} leads. So it asks {leader}.',
+      say: 'Client {client} still thinks that {leader} is the leader, so that’s where it sends {command}.',
     },
     few: {
-      say: '{leader} and {actor} store it. That is {copies} of {all}, no majority, so {leader} doesn’t commit it, and doesn’t answer.',
-      tryIt: 'Keep writing to this side. How long does its log get, and what is it good for?',
+      say: '{leader} and {actor} store it. But {copies} out of {all} isn’t a majority, so {leader} doesn’t commit it or reply.',
+      tryIt: 'Keep writing to this side. How long does its log get, and does any of it commit?',
     },
     stands: {
-      say: 'On the other side nobody hears from {old}, so the timers run down. {actor}’s is first. It becomes a candidate in term {actorTerm}.',
+      say: 'On the other side, the heartbeats from {old} have stopped. {actor} times out first and becomes a candidate in term {actorTerm}.',
     },
     two: {
-      say: '{leader} wins term {leaderTerm} with {votes} votes, and {old} still leads term {oldTerm}. Two leaders! But only one of them can commit.',
+      say: '{leader} wins term {leaderTerm} with {votes} votes, while {old} is still the leader in term {oldTerm}. There are two leaders, but only one of them can commit.',
     },
     'asks-too': {
-      say: '{leader} commits the empty entry that opens its term. Then client {client} asks it to write {command}.',
+      say: '{leader} commits the no-op entry that starts its term. Then client {client} asks it to write {command}.',
       ask: 'Ask which client gets an answer, and why it is right to leave the other one waiting.',
     },
     many: {
-      say: '{leader} knows of {copies} copies of {command}, a majority of {all}. Committed, and applied.',
+      say: '{leader} knows that {command} is on {copies} of the {all} servers. That’s a majority, so it commits and applies the entry.',
     },
     told: {
-      say: 'Client {told} hears: done. Client {waiting} asks again, in vain. {old} can’t promise anything, so it keeps quiet.',
+      say: 'Client {told}’s write succeeds. Client {waiting} retries, but {old} can’t commit anything, so it doesn’t reply.',
     },
     heal: {
-      say: 'A little later the network heals. {old} still thinks that it leads, in term {oldTerm}.',
-      ask: 'Ask who has to give way, and who decides that. Nobody does: the newer term wins.',
+      say: 'A little later, the network heals. {old} still thinks it’s the leader in term {oldTerm}.',
+      ask: 'Ask which leader has to step down and who decides. No one has to decide, because the higher term always wins.',
     },
     refuse: {
-      say: '{actor} hears from {old} again, but term {oldTerm} is over. It refuses, and its reply names term {actorTerm}.',
+      say: '{actor} hears from {old} again, but term {oldTerm} is over. It rejects the request and replies with term {actorTerm}.',
     },
     down: {
-      say: 'The new leader’s entries arrive even before the refusals. {actor} sees the newer term {actorTerm}, and steps down. That takes no vote.',
+      say: 'The new leader’s entries arrive even before the rejections. {actor} sees the higher term, {actorTerm}, and steps down without any vote.',
       predict: {
-        question: 'S2 still has x←7, which only the smaller side stored. What becomes of it?',
-        options: ['It is deleted', 'The new leader takes it over'],
+        question: 'S2 still has x←7, which only the smaller side stored. What happens to it?',
+        options: ['It is deleted', 'The new leader adopts it'],
         right: 0,
       },
     },
     gone: {
-      say: '{few} now follow {leader}’s log. Their entry {entry}, {command}, is deleted. Nobody had been told that it was done.',
+      say: '{few} now adopt {leader}’s log. Their entry {entry}, {command}, is deleted. No client was told that it succeeded.',
     },
     retry: {
-      say: 'Client {client} is still waiting for {command}, and asks {old} again. {old} follows now, and points to {leader}.',
+      say: 'Client {client} is still waiting on {command} and tries {old} again. {old} is a follower now, so it redirects the client to {leader}.',
     },
     end: {
-      say: '{command} is committed as entry {index}, and client {client} hears: done.',
-      ask: 'Ask whether x←7 was written. At first it was not; in the end it is, after x←9.',
+      say: '{command} is committed as entry {index}, and client {client} gets its reply.',
+      ask: 'Ask whether x←7 was written. The first attempt was lost, but the retry was committed after x←9.',
     },
     agree: {
-      say: 'All apply {first}, then {command}. One order, one result: x is {value}. You can explain why Raft has no split brain. But what if a leader dies mid-write?',
+      say: 'Every server applies {first} and then {command}, so x is {value} everywhere. Only one side could commit, so there was never a split brain.',
     },
   },
 };

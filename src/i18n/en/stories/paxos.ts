@@ -2,58 +2,58 @@ import type { ChapterCaptions } from '../../chapter-text-loaders';
 
 export const chapterCaptions = {
   tryIt:
-    'Write another value to another server, and crash as many as you like. Can you make them choose two different values?',
+    'Send a different value to another server, and crash as many servers as you like. Can you get two different values chosen?',
   parts: {
     choose: 'One value',
     late: 'Too late for another',
     duel: 'A duel',
-    patience: 'A little patience',
+    patience: 'Random backoff',
     leader: 'One leader',
   },
   steps: {
     'one-value': {
-      say: 'These servers have to agree on one value, for good. Anybody may suggest one, and anybody may crash. How would you begin?',
+      say: 'These servers have to agree permanently on one value. Any of them can propose a value, and any of them can crash. How would you start?',
     },
     prepare: {
-      say: '{asks} wants x=5, but keeps that to itself for now. It picks a number and asks: will you ignore everybody below {number}?',
-      ask: 'Ask why S1 keeps its value to itself at first. The answer comes when S5 has to give up its own.',
+      say: '{asks} wants x=5 but doesn’t propose it yet. First, it picks a ballot number and asks the others to ignore any ballot below {number}.',
+      ask: 'Ask why S1 doesn’t send its value at first. The answer comes when S5 has to give up its own.',
     },
-    promise: { say: 'They promise. Whoever comes with a number below {number} will be turned away.' },
-    propose: { say: 'A majority has promised. Only now does {asks} say what it wants: x=5.' },
+    promise: { say: 'They promise. From now on, they’ll reject any ballot below {number}.' },
+    propose: { say: 'Now that a majority has promised, {asks} proposes x=5.' },
     chosen: {
-      say: 'x=5 has been chosen since the third server accepted it, before S1 could know. Nothing can change that any more.',
+      say: 'x=5 was chosen the moment the third server accepted it, even before S1 knew. Nothing can change it now.',
     },
     crash: {
-      say: 'Is that so? Again {holders} servers accept x=5, but {dead} crashes before it can count them. Nobody alive knows that it’s chosen.',
+      say: 'Let’s test that. Again, {holders} servers accept x=5, but {dead} crashes before it can count them. No running server knows that it’s chosen.',
     },
     late: {
-      say: '{late} has a client who wants x=7. It picks a higher number, {number}, and asks the others.',
-      ask: 'Ask who knows that x=5 is chosen. Nobody alive does. Then ask how S5 is going to find out.',
+      say: 'A client asks {late} for x=7. It picks a higher ballot, {number}, and asks the others for their promises.',
+      ask: 'Ask who knows that x=5 is chosen. No running server does. Then ask how S5 is going to find out.',
     },
-    report: { say: 'They promise, and each tells {late} what it has already accepted: x=5.' },
+    report: { say: 'They promise, and each tells {late} that it has already accepted x=5.' },
     adopt: {
-      say: 'Of the accepted values that it hears of, {late} must propose the one with the highest number: x=5, whatever its client wants.',
+      say: '{late} must propose the accepted value with the highest ballot in those replies. That’s x=5, no matter what its client wants.',
     },
     again: {
-      say: 'x=5 it is. Whoever comes later will find it too, because any two majorities share a server. That’s the heart of Paxos.',
+      say: 'x=5 is chosen again. Every later proposer will find it too, because any two majorities share a server. That’s the heart of Paxos.',
     },
     rivals: {
-      say: 'Now two at once: S1 wants 5, S5 wants 7. Each comes with a higher number and ruins the other’s round.',
-      ask: 'Let it run without a word, until somebody asks when it will end.',
+      say: 'Now there are two proposers. S1 wants 5, and S5 wants 7. Each keeps preempting the other with a higher ballot.',
+      ask: 'Let it run without comment until someone asks when it will end.',
     },
     duel: {
-      say: 'Number {number}, and still nothing is chosen. Nobody does anything wrong. It could go on for ever.',
+      say: 'We’re at ballot {number}, and still nothing is chosen. Every server is following the rules, but this could go on forever.',
     },
     patience: {
-      say: 'The cure: whoever fails waits for a random time. {winner} gets its round through while the other one sleeps.',
-      ask: 'Ask where they have seen this cure: two people who meet in a doorway, or two candidates in Raft.',
+      say: 'The fix is for a preempted proposer to wait a random time. {winner} finishes its round while the other one waits.',
+      ask: 'Ask where they’ve seen this fix before. Think of two people meeting in a doorway, or two candidates in Raft.',
     },
     leader: {
-      say: 'Even better: let one server do all the proposing. {leader} has asked once, for all values to come.',
+      say: 'It’s even better to let one server do all the proposing. {leader} has collected promises once, for all future values.',
     },
     slots: {
-      say: 'Now each value takes a single round. One leader, a numbered list, majorities. Where have you seen that before?',
-      ask: 'Let them name what this has in common with Raft. It is most of it.',
+      say: 'Now each value takes a single round. We have one leader, a numbered log, and majorities. Does that sound familiar?',
+      ask: 'Have the class list what this has in common with Raft, which is almost everything.',
     },
   },
 } satisfies ChapterCaptions;

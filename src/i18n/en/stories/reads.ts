@@ -1,110 +1,110 @@
 export const chapterCaptions = {
   tryIt:
-    'Cut the network, write on the larger side, then ask both sides in three ways: “x?”, “x? ReadIndex” and “x? stale”. Who hears what?',
+    'Split the network and write to the larger side. Then read from both sides with “x?”, “x? ReadIndex”, and “x? stale”. What does each read return?',
   parts: {
     log: 'Through the log',
     index: 'ReadIndex',
     lease: 'Lease',
     stale: 'Stale',
-    cut: 'ReadIndex in a cut',
-    old: 'Stale in a cut',
-    leased: 'A lease in a cut',
+    cut: 'ReadIndex in a partition',
+    old: 'A stale read in a partition',
+    leased: 'A lease in a partition',
     new: 'A new leader',
-    follower: 'At a follower',
-    off: 'Without asking',
+    follower: 'Follower reads',
+    off: 'Without checking',
   },
   steps: {
     'log-ask': {
-      say: 'Client {client} asks {leader}: what is x? Answering is easy; being sure that it isn’t out of date is hard. The plain way: log it like a write.',
-      ask: 'Ask: what can go wrong if the leader simply answers? It may not be the leader any more.',
+      say: 'Client {client} asks {leader} for x. Answering is easy, but making sure the answer isn’t stale is hard. The simplest way is to log the read like a write.',
+      ask: 'Ask what can go wrong if the leader just answers. It may not be the leader anymore.',
     },
     'log-append': {
       say: '{leader} appends the read as entry {last}. Every follower has to store it, although it changes nothing.',
     },
     'log-done': {
-      say: 'Entry {last} is committed: x is {value}. A leader that has been replaced can’t commit, so this is never out of date. But it is expensive.',
+      say: 'Entry {last} commits, and the read returns {value}. A leader that has been replaced can’t commit it, so the answer is never stale. But this is expensive.',
     },
     'index-note': {
-      say: 'ReadIndex needs no entry. {leader} notes its commit index, {commit}, and asks the others: am I still your leader?',
+      say: 'ReadIndex doesn’t need a log entry. {leader} records its commit index, {commit}, and sends heartbeats to check that it’s still the leader.',
     },
     'index-yes': {
-      say: '{other} makes it {count} of {all}: {leader} was still the leader when the question came. Entry {commit} is applied, so it may answer: x is {value}.',
-      ask: 'Ask what ReadIndex saves. The log and the disks, not the round trip.',
+      say: '{other}’s reply makes {count} of {all}, so {leader} was still the leader when the read arrived. It has applied entry {commit}, so it answers that x is {value}.',
+      ask: 'Ask what ReadIndex saves. It avoids the log entry and the disk writes, but not the round trip.',
     },
     lease: {
-      say: 'A lease saves even that round. A majority replied to {leader} so recently that it won’t elect anybody else yet. So, at once: x is {value}.',
+      say: 'A lease skips even that round trip. A majority replied to {leader} so recently that it can’t have elected anyone else, so {leader} answers right away that x is {value}.',
       tryIt:
-        'A lease trusts the clocks. Under “Clock and disk”, halve the speed of {leader}’s clock, then cut it off: how long does it answer “x? lease”?',
-      ask: 'Ask what a lease relies on. On clocks that run at the same speed, not on clocks that show the same time.',
+        'Leases depend on clocks. Under “Clock and disk”, halve the speed of {leader}’s clock, then cut it off. How long does it answer “x? lease”?',
+      ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',
     },
     stale: {
-      say: 'A stale read asks nobody. {actor} has only applied up to entry {own}, and says that x is {value}. On {leader}, x is already {newer}.',
-      ask: 'Ask who has a use for a read that may be old. Almost everybody has: think of a list of servers.',
+      say: 'A stale read doesn’t check with any other server. {actor} has applied only through entry {own}, so it says that x is {value}. On {leader}, x is already {newer}.',
+      ask: 'Ask when a slightly stale read is good enough. It often is, for example when looking up a list of servers.',
     },
     'cut-asks': {
-      say: 'Now cut the network. {leader} leads the larger side, where x is {newer}. Client {client} asks {old}, which still leads term {oldTerm}, by ReadIndex.',
-      ask: 'Ask: S1 knows a value of x. Why doesn’t it tell?',
+      say: 'Now the network splits. {leader} is the leader on the larger side, where x is {newer}. Client {client} sends a ReadIndex read to {old}, the old leader from term {oldTerm}.',
+      ask: 'S1 has a value for x. Ask why it doesn’t return it.',
     },
     'cut-waits': {
-      say: 'Before it answers, {old} asks the others whether it still leads.',
+      say: 'Before it answers, {old} asks the others whether it’s still the leader.',
     },
     'cut-few': {
-      say: 'Only {reached} says yes. That is {few} of {all}, no majority. {old} can’t be sure, so it doesn’t answer.',
+      say: 'Only {reached} replies, and {few} out of {all} isn’t a majority. {old} can’t be sure that it’s the leader, so it doesn’t answer.',
     },
     'cut-down': {
-      say: 'The network is whole again. {actor} hears of term {actorTerm}, steps down and drops the read. Client {client} was told nothing false.',
+      say: 'The network heals. {actor} sees term {actorTerm}, steps down, and drops the read. Client {client} never got a wrong answer.',
     },
     'cut-done': {
-      say: 'Client {client} asked again, and {leader} says: x is {value}. Consul’s “consistent” mode works like this: a majority confirms each read.',
+      say: 'Client {client} retries, and {leader} answers that x is {value}. Consul’s “consistent” mode works this way, with a majority confirming each read.',
     },
     old: {
-      say: 'The same cut, but this read may be stale. {actor} answers at once: x is {value}. On {leader}, it has long been {newer}.',
+      say: 'Here’s the same partition with a stale read. {actor} immediately answers that x is {value}, even though it’s been {newer} on {leader} for a while.',
     },
     'old-told': {
-      say: 'Client {client} hears {value}. That is Consul’s “stale” mode: any server answers, even one that is cut off. Fast, always there, maybe old.',
-      ask: 'Ask what the client should do with this answer. It asked for it.',
+      say: 'Client {client} gets {value}. In Consul’s “stale” mode, any server can answer, even one that’s cut off. It’s fast and always available, but the value may be old.',
+      ask: 'Ask what the client should do with this answer. It chose a stale read, so it has to expect old values.',
     },
     leased: {
-      say: 'Cut off, {actor} answers from its lease: x is {value}. Nobody else is elected before the lease ends, as long as no clock drifts too far.',
-      ask: 'Ask: why may a leader that is cut off answer alone? Because its lease ends before anybody else can be elected, if the clocks’ drift stays within its bound.',
+      say: '{actor} is cut off but still holds a lease, so it answers that x is {value}. No other server can be elected before the lease expires, unless a clock drifts too far.',
+      ask: 'Ask why a leader that’s cut off can answer on its own. Its lease expires before another server can be elected, as long as clock drift is bounded.',
     },
     'lease-over': {
-      say: 'The others have waited long enough: {leader} wins term {leaderTerm}. {old} doesn’t know, but by now its lease has run out.',
+      say: 'The others time out, and {leader} wins term {leaderTerm}. {old} doesn’t know that, but its lease has already expired.',
     },
     'lease-asks': {
-      say: 'Another read reaches {old}. Without a lease it has to ask a majority, and it can’t reach one. Better silent than wrong.',
+      say: 'Another read reaches {old}. Without a lease, it has to check with a majority. It can’t reach one, so it doesn’t answer.',
     },
     'new-waits': {
       say: '{leader} has only just won. It holds entry {entry}, which {old} committed, but its own commit index is still {commit}. The read has to wait.',
-      ask: 'Ask: this leader has every committed entry. What is it waiting for? It doesn’t know yet which ones are committed.',
+      ask: 'This leader has every committed entry, so ask what it’s waiting for. It doesn’t know yet which ones are committed.',
     },
     'new-own': {
-      say: 'Its own empty entry is committed, and all before it too: commit index {commit}. That is what the empty entry is for.',
+      say: 'Its no-op commits, along with everything before it, and its commit index is now {commit}. That’s what the no-op is for.',
     },
     'new-done': {
-      say: 'With {other}’s reply, a majority has confirmed {leader} as well. Now it may answer: x is {value}.',
+      say: 'With {other}’s reply, a majority has also confirmed that {leader} is the leader. Now it can answer that x is {value}.',
     },
     'follower-asks': {
-      say: 'Must the leader answer every read? Client {client} has asked {actor}, a follower. So {actor} asks {leader}: how far is the log committed?',
+      say: 'Does the leader have to answer every read? Client {client} has asked a follower, {actor}, which asks {leader} for its commit index.',
       tryIt: 'Cut off {leader} before it replies. Does {actor} still answer?',
     },
     'follower-index': {
-      say: '{leader} first makes sure that it still leads, as for its own reads.',
+      say: '{leader} first confirms that it’s still the leader, just as it does for its own reads.',
     },
-    'follower-told': { say: 'Then it tells {reader}: the log is committed up to entry {commit}.' },
+    'follower-told': { say: 'Then it tells {reader} that the log is committed up to entry {commit}.' },
     'follower-answers': {
-      say: '{actor} has applied entry {entry}, so it may answer: x is {value}. As fresh as from the leader. etcd and TiKV can read like this.',
-      ask: 'Ask what the leader is spared here. It still answers a short question, but sends no data.',
+      say: '{actor} has applied entry {entry}, so it answers that x is {value}. That’s just as fresh as a read from the leader. etcd and TiKV both support this.',
+      ask: 'Ask how this helps the leader. It still handles a small request, but it doesn’t send any data.',
     },
     off: {
-      say: 'Why ask at all? With the rule off, {old} believes that it leads and answers at once: x is {value}. But {leader} leads term {leaderTerm}.',
+      say: 'Why check at all? With the rule off, {old} assumes it’s the leader and immediately answers that x is {value}. But {leader} is the leader in term {leaderTerm}.',
     },
     'off-broken': {
-      say: 'Client {writer} knew that x is {newer}. Later, client {reader} asks and hears {value}. Time runs backwards: not linearizable.',
-      ask: 'Ask whether anybody would notice this in production. Rarely, and that is the trouble.',
+      say: 'Client {writer} already knew that x is {newer}, yet client {reader} later reads {value}. The value seems to go back in time, which violates linearizability.',
+      ask: 'Ask whether anybody would notice this in production. They rarely would, which is what makes it dangerous.',
     },
     'off-consul': {
-      say: 'Consul’s “default” reads risk this for a moment. Now you can choose.',
+      say: 'Consul’s “default” reads accept this risk for a brief window. The right mode depends on how fresh your reads need to be.',
     },
   },
 };

@@ -1,58 +1,58 @@
 export const chapterCaptions = {
-  tryIt: 'Under “Protocol options”, switch on the conflict hint. How many refusals does each follower need now?',
+  tryIt: 'Under “Protocol options”, turn on the conflict hint. How many requests does each follower reject now?',
   parts: {
-    diverged: 'A mess',
+    diverged: 'Inconsistent logs',
     repair: 'Repaired',
     commit: 'Committed',
   },
   steps: {
     logs: {
-      say: 'Figure 7 of the paper, and what a mess. Next to {first}’s log, {short} lack entries, {long} have extra ones, and {other} have wrong ones.',
-      ask: 'Give the audience a minute with the logs: who lacks entries, who has too many, who has others? Then ask how that can happen.',
+      say: 'These logs come from Figure 7 of the paper. Compared with {first}, {short} are missing entries, {long} have extra ones, and {other} have conflicting ones.',
+      ask: 'Give the class a minute to find the missing, extra, and conflicting entries. Then ask how each could have happened.',
     },
     leader: {
-      say: '{leader} wins term {leaderTerm}. As in the paper’s figure, it appends no empty entry. It assumes that all logs are like its own: entry {next} would come next.',
+      say: '{leader} wins term {leaderTerm}. As in the paper’s figure, it doesn’t append a no-op. It assumes that every log matches its own, so it sets each nextIndex to {next}.',
     },
     probe: {
-      say: 'Its first heartbeats ask everybody the same question: do you have entry {prev}, of term {prevTerm}?',
+      say: 'Its first heartbeats ask each follower whether it has entry {prev} from term {prevTerm}.',
     },
     refused: {
-      say: '{lacking} have no entry {prev}. {actor} does, but of term {own}. All of them refuse.',
+      say: '{lacking} have no entry {prev}. {actor} has one, but it’s from term {own}. They all reject the request.',
       predict: {
-        question: 'The others have entry {prev}, and extra entries after it. What happens to those now?',
+        question: 'The others have entry {prev}, plus extra entries after it. What happens to those now?',
         options: ['They stay', 'They are deleted'],
         right: 0,
       },
     },
     agreed: {
-      say: '{both} have it and say yes. They may keep what comes after entry {prev}: so far, nothing contradicts it.',
+      say: '{both} have it, so they accept. They keep their entries after entry {prev} for now, because nothing conflicts with them yet.',
     },
     a: {
-      say: '{actor} was only missing entry {entry}. One step back, and its log is the leader’s.',
-      ask: 'Ask before each repair where the two logs will meet. S7 is the hardest one.',
+      say: '{actor} was only missing entry {entry}. The leader backs up once, and then their logs match.',
+      ask: 'Before each repair, ask where the two logs will match. S7 is the hardest one.',
     },
     e: {
-      say: '{actor}’s entry {conflict} was of term {mine}, the leader’s is of term {leaders}. The leader wins: from there on, {actor} has replaced its own.',
+      say: '{actor}’s entry {conflict} was from term {mine}, but the leader’s is from term {leaders}. The leader’s log wins, so {actor} replaced everything from that index on.',
       tryIt: 'Crash the leader before the last log is repaired. Does the next one have to start over?',
     },
     b: {
-      say: '{actor} was just behind. The logs met at entry {prev}, of term {term}, and the {count} after it came in one go.',
+      say: '{actor} was just behind. The logs matched at entry {prev}, from term {term}, and the next {count} entries arrived together.',
     },
     f: {
-      say: '{actor} was the furthest off: the logs met only at entry {kept}. Its {lost} entries after that, which nobody else has, are deleted.',
+      say: '{actor} had diverged the most and matched only through entry {kept}. It deletes the {lost} entries after that, which no other server has.',
     },
     met: {
-      say: 'Every log now agrees with {leader}’s up to entry {match}; {longer} still have extra ones. {leader} never changed its own.',
+      say: 'Every log now matches {leader}’s through entry {match}, though {longer} still have extra entries. {leader} never changed its own log.',
     },
     own: {
-      say: 'A client writes {command}. It becomes entry {last}, the first of term {leaderTerm}. But {both} have something else in that place.',
+      say: 'A client writes {command}. It becomes entry {last}, the first in term {leaderTerm}. But {both} have different entries at that index.',
     },
     d: {
-      say: 'Entry {entry} of {both}, of terms {old} and {gone}, contradicts the leader’s. Out it goes, with everything after it.',
-      ask: 'Ask: entries were deleted. Had anybody been promised them? No: none of them was ever committed.',
+      say: 'On {both}, entry {entry} is from terms {old} and {gone}, so it conflicts with the leader’s. They delete it and everything after it.',
+      ask: 'Ask whether deleting these entries broke a promise to any client. It didn’t, because none of them was ever committed.',
     },
     commit: {
-      say: 'All {all} logs are equal, and entry {last} is committed. You can explain Figure 7: the leader always wins.',
+      say: 'All {all} logs are now identical, and entry {last} is committed. Whenever logs conflict, the leader’s log wins.',
     },
   },
 };

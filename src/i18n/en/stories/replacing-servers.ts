@@ -1,39 +1,43 @@
 export const chapterCaptions = {
   tryIt:
-    'One of three is dead. Under “Members”, remove it first, and only then add S4. Does the cluster survive another crash now?',
+    'One of the three servers is dead. Under “Members”, remove it first, and only then add S4. Does the cluster survive another crash now?',
   parts: {
     add: 'Add first',
     remove: 'Remove first',
-    leave: 'Leaving politely',
+    leave: 'Leaving gracefully',
   },
   steps: {
     dead: {
-      say: '{dead} has died for good. {need} of {count} members are enough, so all is well. What now: remove it first, or add a new server first?',
-      ask: 'Ask for a vote: add first, or remove first? Most people want to add.',
+      say: '{dead} has failed permanently. The cluster still works with {need} of its {count} members. Should you remove the dead server first or add a new one first?',
+      ask: 'Take a vote on adding first or removing first. Most people choose to add.',
     },
     added: {
-      say: '{fresh} is added first. Now there are {count} members, the dead {dead} included, and a majority is {need}.',
+      say: '{fresh} is added first. Now there are {count} members, including the dead {dead}, and a majority is {need}.',
     },
-    fails: { say: '{fresh} fails as well; a wrong address is enough. That leaves {left} of {count}.' },
+    fails: { say: '{fresh} fails too, perhaps because of a mistyped address. That leaves {left} of {count}.' },
     stuck: {
-      say: 'Without a majority, {leader} can’t commit anything. That is why etcd, unless told otherwise, adds no server while a member is down.',
+      say: 'Without a majority, {leader} can’t commit anything. That’s why etcd, by default, won’t add a server while a member is down.',
     },
     removed: {
-      say: 'Now the other way round: {dead} is removed first. {count} members are left, and a majority is {need}.',
-      ask: 'Ask what has changed. Only the order.',
+      say: 'Now let’s try the other order and remove {dead} first. That leaves {count} members, and a majority is {need}.',
+      ask: 'Ask what has changed. Only the order has.',
     },
     joined: {
-      say: 'Then {fresh} joins: {count} members, and a majority is still {need}. Dead servers count until you remove them.',
+      say: 'Then {fresh} joins, making {count} members, and a majority is still {need}. Dead servers count until you remove them.',
     },
-    'goes-on': { say: '{fresh} fails again, and this time it does no harm: x is {value}. So remove first, then add.' },
+    'goes-on': {
+      say: '{fresh} fails again, but this time writes still commit, and x is {value}. That’s why you should remove first and then add.',
+    },
     leaves: {
-      say: 'Servers can leave politely, too: “consul leave”, or Kafka’s “remove-controller”. {gone} has left. {count} members need {need}.',
+      say: 'A server can also leave gracefully, with “consul leave” or Kafka’s “remove-controller”. {gone} has left, so a majority is now {need} of {count}.',
     },
-    alone: { say: '{gone} has left as well. {leader} is alone, and commits on a single disk: x is {value}.' },
-    last: { say: 'Now {last} stops. All of them were polite, and nobody is left.' },
+    alone: {
+      say: '{gone} has left too. {leader} is the only member, so it commits using just its own disk. Now x is {value}.',
+    },
+    last: { say: 'Now {last} stops too. Every server shut down gracefully, and none is running.' },
     strangers: {
-      say: 'They come back, and nobody can win: {one} counts {ones}, {other} counts {others}. So leave only for good. For a restart, just stop.',
-      ask: 'Ask who has a majority here. Let the audience count each list.',
+      say: 'After a restart, no server can win. {one}’s configuration is {ones}, but {other}’s is {others}. A server should leave only if it isn’t coming back.',
+      ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },
 };

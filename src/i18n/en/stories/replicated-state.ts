@@ -8,27 +8,27 @@ export const chapterCaptions = {
   },
   steps: {
     alone: {
-      say: 'A value on one server is gone when that server is. Here {all} servers are to hold the same, so that one may crash.',
+      say: 'If a value is on only one server, it’s gone when that server fails. Here, {all} servers keep the same data so that one of them can crash.',
     },
     asks: {
-      say: 'A client writes {command} and asks {leader}, the leader. All changes go through one server, so there is one order.',
+      say: 'A client sends {command} to {leader}, the leader. All changes go through one server, which puts them in a single order.',
     },
-    log: { say: '{leader} does not touch x yet. It first writes the command into its log, as entry {last}.' },
-    send: { say: 'Then it sends the entry to {others}. What is copied between servers is the log, not the values.' },
+    log: { say: '{leader} doesn’t touch x yet. It first appends the command to its log as entry {last}.' },
+    send: { say: 'Then it sends the entry to {others}. Raft replicates the log rather than the values themselves.' },
     safe: {
-      say: '{copies} of {all} servers have confirmed the entry: no single crash can lose it now. {leader} carries it out: x is {value}.',
-      tryIt: 'Crash {leader} now. Who still has the entry, and is it ever carried out?',
+      say: 'The entry is now on {copies} of {all} servers, so no single crash can lose it. {leader} applies it, and x is {value}.',
+      tryIt: 'Crash {leader} now. Who still has the entry, and is it ever applied?',
     },
     follow: {
-      say: 'The others carry out the same entry. Whoever follows the same log does the same: x is {value} everywhere.',
+      say: 'The followers apply the same entry and get the same result, so x is {value} everywhere.',
     },
     order: {
-      say: '{first} has arrived, and right after it {second}. The log puts them in an order that holds for everybody.',
+      say: '{first} arrives, followed right away by {second}. The log puts them in the same order for every server.',
     },
-    same: { say: 'Same log, same order, same state: on all {all} servers x is {x} and y is {y}.' },
+    same: { say: 'The same log produces the same state, so x is {x} and y is {y} on all {all} servers.' },
     crash: { say: '{dead} crashes, and what it had in memory is gone. {rest} still hold every entry and every value.' },
     lead: { say: '{leader} is elected in its place: {majority} of {all} servers voted for it, which is enough.' },
-    read: { say: 'The client asks {target} for x. The server that took its writes is down.' },
-    answer: { say: 'The answer is {value}, what was written last. A server is lost, but no value is.' },
+    read: { say: 'The client asks {target} for x. The server that handled its writes is down.' },
+    answer: { say: 'The answer is {value}, the last value written. The cluster lost a server but no data.' },
   },
 };

@@ -1,87 +1,87 @@
 import type { ChapterCaptions } from '../../chapter-text-loaders';
 
 export const chapterCaptions = {
-  tryIt: 'Take over one of these protocols. Can you find trouble that stops Raft, but not Paxos?',
+  tryIt: 'Take over one of these protocols. Can you find a failure that stops Raft but not Paxos?',
   parts: {
     dies: 'The leader dies',
     splits: 'The network splits',
-    gone: 'Most are gone',
+    gone: 'A majority is down',
     slow: 'One disk is slow',
     beside: 'Side by side',
   },
   steps: {
     dies: {
-      say: 'Everybody has stored x=2. The one in charge dies before it can say so. Who will finish the job?',
+      say: 'Every server has stored x=2, but the leader dies before it can announce the result. Who will finish the job?',
       ask: 'Ask which of the four will still be waiting tomorrow, and for whom.',
     },
     'taken-over': {
-      say: 'Paxos, Zab and Raft have a new leader. With two-phase commit, all have said yes, and only S1 can tell how it ends.',
+      say: 'Paxos, Zab, and Raft each elect a new leader. In two-phase commit, every participant has voted yes, and only S1 can decide the outcome.',
     },
     answered: {
-      say: 'Three clients have their answer, after {wait} ms at the most. The fourth could wait all night.',
+      say: 'Three of the clients get a reply within {wait} ms. The fourth could be waiting all night.',
     },
     back: {
-      say: 'S1 is back. It never wrote down a decision, so it calls the whole thing off. Nothing was lost, except time.',
+      say: 'S1 restarts. It never recorded a decision, so it aborts the write. Nothing was lost except time.',
     },
     splits: {
-      say: 'A cable breaks: {few} servers here, {many} there, the leader on the small side. Now somebody writes x=2. Where will it end up?',
+      say: 'The network splits into groups of {few} and {many}, with the leader on the smaller side. Now a client writes x=2. Where will it end up?',
       next: 'Let’s see',
-      ask: 'Ask to which side they would send their write. Then ask how a client could know.',
+      ask: 'Ask which side they would send their write to. Then ask how a client could know.',
     },
     'both-sides': {
       say: 'The larger sides have new leaders. An old one may not know yet, but without a majority it can’t do a thing.',
     },
     through: {
-      say: 'Three writes are through. Two-phase commit turned its client away: it needs everybody, and can’t reach them.',
+      say: 'Three of the writes succeed. Two-phase commit rejects its write, because it needs every server and can’t reach them all.',
     },
     heals: {
-      say: 'The cable is mended. The old leaders step down and copy what they missed. Nothing that was confirmed is lost.',
+      say: 'The network heals. The old leaders step down and catch up. No acknowledged write is lost.',
     },
     gone: {
-      say: 'It gets worse: {gone} of five servers are gone. Any guess who can still write?',
+      say: 'Now {gone} of the five servers are down. Which protocols can still accept writes?',
       next: 'Let’s see',
-      ask: 'Take bets before you go on. Many trust Paxos to manage with two of five.',
+      ask: 'Take bets before you continue. Many people expect Paxos to manage with two out of five.',
     },
     nobody: {
-      say: 'Nobody. Without a majority, they would rather keep you waiting than lie to you.',
+      say: 'None of them can. Without a majority, they stop rather than risk giving a wrong answer.',
     },
     return: {
-      say: 'The dead come back, and their disks remember. The waiting writes go through, and x=1 was never in danger.',
+      say: 'The crashed servers restart with their disks intact. The pending writes go through, and x=1 was never in danger.',
     },
     slow: {
-      say: 'The last one looks harmless. One server has a slow disk. Who would even notice?',
+      say: 'The last failure looks harmless. One server has a slow disk. Which protocol would even notice?',
       next: 'Let’s see',
     },
     'not-waiting': {
-      say: 'Paxos, Zab and Raft are done already. They need three of five, so two slow followers hold nobody up while the others run.',
+      say: 'Paxos, Zab, and Raft have already finished. They need only three out of five, so even two slow followers don’t matter while the rest are up.',
     },
     last: {
-      say: 'Two-phase commit took {slow} ms, Raft {raft}. If everybody has to say yes, the slowest sets the pace.',
-      ask: 'Ask what the slow disk would do as the leader’s. Then even three of these protocols would feel it.',
+      say: 'Two-phase commit took {slow} ms, while Raft took {raft} ms. When every server has to vote yes, the slowest one sets the pace.',
+      ask: 'Ask what would happen if the leader had the slow disk. Then the other three protocols would slow down too.',
     },
     beside: {
-      say: 'Two-phase commit needs everybody, the others need most. Big databases use both, one inside the other.',
-      ask: 'Ask which of them their own database uses. Often it is two.',
+      say: 'Two-phase commit needs every server, while the others need a majority. Large databases often run two-phase commit on top of consensus.',
+      ask: 'Ask which of them their own database uses. Often it uses two.',
     },
   },
   each: {
     answered: {
-      'two-phase-commit': 'Waits. Only S1 could say how it ends.',
+      'two-phase-commit': 'Waits. Only S1 can decide the outcome.',
       paxos: 'The new leader asked around and found x=2.',
       zab: 'The new leader had x=2. The others copied it.',
-      raft: 'The new leader had x=2, and committed it.',
+      raft: 'The new leader had x=2 and committed it.',
     },
     through: {
-      'two-phase-commit': 'Says no to every write until the cable is mended.',
-      paxos: 'Goes on, on the larger side.',
-      zab: 'Goes on. The old leader has resigned.',
-      raft: 'Goes on. The old leader can’t commit a thing.',
+      'two-phase-commit': 'Aborts every write until the network heals.',
+      paxos: 'Continues on the larger side.',
+      zab: 'Continues. The old leader has stepped down.',
+      raft: 'Continues. The old leader can’t commit.',
     },
     nobody: {
-      'two-phase-commit': 'Says no. One missing server is enough.',
-      paxos: 'Waits. Two of five can choose nothing.',
-      zab: 'Waits. The leader has resigned.',
-      raft: 'Waits. The leader still leads, but can’t commit.',
+      'two-phase-commit': 'Aborts. It needs every server.',
+      paxos: 'Waits. Two out of five can’t choose a value.',
+      zab: 'Waits. The leader has stepped down.',
+      raft: 'Waits. There’s a leader, but it can’t commit.',
     },
     last: {
       'two-phase-commit': 'Waits for the slow disk.',

@@ -1,6 +1,6 @@
 export const chapterCaptions = {
   tryIt:
-    'Under “Clock and disk”, make the disk of S1 slower step by step. From which write time on do the others elect a new leader?',
+    'Under “Clock and disk”, gradually slow down S1’s disk. How slow does a write have to be before the others elect a new leader?',
   parts: {
     leader: 'A slow disk',
     follower: 'On a follower',
@@ -8,40 +8,40 @@ export const chapterCaptions = {
   },
   steps: {
     slow: {
-      say: '{leader} leads, and all is well. But now something else keeps its disk busy, and each write takes {ms} ms.',
+      say: '{leader} is the leader, and all is well. Then another process starts keeping its disk busy, and each write takes {ms} ms.',
     },
     waits: {
-      say: 'A heartbeat is due. In etcd it may have to wait until the leader has written to its disk, so nothing leaves {actor}.',
+      say: 'A heartbeat is due. In etcd, it may have to wait for the leader’s disk write to finish, so {actor} sends nothing.',
     },
     stands: {
-      say: '{actor} has heard nothing for too long. It can’t know why {old} is silent, so it becomes a candidate.',
+      say: '{actor} times out. It can’t tell why {old} is silent, so it becomes a candidate.',
     },
     replaced: {
-      say: '{leader} wins term {leaderTerm}. {old} is alive, but a leader that can’t write can’t commit. It should lose its office.',
-      ask: 'Ask who is at fault here. Nobody has crashed, and every server kept to the rules.',
+      say: '{leader} wins term {leaderTerm}. {old} is alive, but a leader that can’t write can’t commit, so replacing it makes sense.',
+      ask: 'Ask who is at fault here. No server has crashed, and they all followed the rules.',
     },
     late: {
-      say: 'A heartbeat of {old} arrives at last, and {actor} refuses it. etcd has a warning for this: “failed to send out heartbeat on time”.',
+      say: '{old}’s heartbeat finally arrives, and {actor} rejects it. etcd has a warning for this: “failed to send out heartbeat on time”.',
     },
     down: {
-      say: 'At last {actor} reads the request for its vote in term {actorTerm}, and steps down. Its disk is as slow as before: if it wins again, all this repeats.',
+      say: '{actor} finally reads the vote request from term {actorTerm} and steps down. Its disk is still slow, so if it wins again, the same thing will happen.',
     },
     follower: {
-      say: 'The same slow disk, but on the follower {slow}. {known} have stored the write, a majority without it. No client notices.',
-      ask: 'Ask: the same disk, and no harm. What is different?',
+      say: 'Now the slow disk is on a follower, {slow}. {known} have stored the write and form a majority without it, so clients don’t notice.',
+      ask: 'The same disk does no harm this time. Ask what’s different.',
     },
     blame: {
-      say: '{slow} is still writing, and {leader} still leads. So if etcd warns of late heartbeats, check the leader’s disk, not the follower it names.',
+      say: '{slow} is still writing, and {leader} is still the leader. If etcd warns about late heartbeats, check the leader’s disk, not the follower named in the warning.',
     },
     patient: {
-      say: 'Longer timeouts keep {leader} in office, but they make its disk no faster: this write took {ms} ms.',
+      say: 'Longer timeouts let {leader} stay the leader, but they don’t make its disk any faster. This write took {ms} ms.',
     },
     'hand-over': {
-      say: 'Better: hand over. {leader} has a good disk and leads term {leaderTerm}. {old}, with the slow one, only follows.',
-      ask: 'Ask which of the two is a cure, and which only hides the trouble.',
+      say: 'A better fix is to transfer leadership. {leader} has a fast disk and is the leader in term {leaderTerm}, while {old} is now just a follower.',
+      ask: 'Ask which approach fixes the problem and which only hides it.',
     },
     quick: {
-      say: 'Now a write takes {ms} ms. etcd and ZooKeeper both want a fast disk that they share with nobody.',
+      say: 'Now a write takes {ms} ms. etcd and ZooKeeper both recommend a fast, dedicated disk.',
     },
   },
 };

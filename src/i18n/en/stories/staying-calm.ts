@@ -1,90 +1,90 @@
 export const chapterCaptions = {
   tryIt:
-    'Isolate a follower for a while, then let it rejoin. Do it again with PreVote, under “Protocol options”. Who gets disturbed?',
+    'Isolate a follower for a while, then reconnect it. Try again with PreVote on, under “Protocol options”. Is the leader still disrupted?',
   parts: {
-    returns: 'Back from a cut',
+    returns: 'Back from a partition',
     prevote: 'PreVote',
     removed: 'A removed server',
     quorum: 'CheckQuorum',
-    transfer: 'Handing over',
-    fails: 'A handover that fails',
+    transfer: 'Leadership transfer',
+    fails: 'A failed transfer',
     wanted: 'Priorities',
   },
   steps: {
     cut: {
-      say: '{away} is cut off. {leader} still reaches {others} of {all}, itself included, so all is well. What harm can one lost server do?',
+      say: '{away} is cut off. {leader} can still reach {others} of the {all} servers, including itself, so all is well. What harm can one isolated server do?',
     },
     grows: {
-      say: '{actor} hears nobody, so it becomes a candidate again and again. It has got to term {actorTerm}; {leader} still leads term {leaderTerm}.',
+      say: '{actor} gets no heartbeats, so it keeps starting elections. It has reached term {actorTerm}, while {leader} is still the leader in term {leaderTerm}.',
     },
     back: {
-      say: 'The link is back, and {actor} asks for votes in term {actorTerm}. It can’t win: its log ends at entry {own}, the others’ at {theirs}.',
+      say: '{actor} reconnects and asks for votes in term {actorTerm}. It can’t win, because its log ends at entry {own} and the others end at entry {theirs}.',
     },
     deposed: {
-      say: '{actor} hears of term {actorTerm}, newer than its own, and has to step down. It had done nothing wrong, and now nobody leads!',
-      ask: 'Ask who did something wrong here. Nobody did: every server kept to the rules.',
+      say: '{actor} sees term {actorTerm}, which is higher than its own, and has to step down. It was perfectly healthy, and now there’s no leader.',
+      ask: 'Ask which server did something wrong. None did, because they all followed the rules.',
     },
     again: {
-      say: '{leader} wins term {leaderTerm}, and writes go on. All that trouble for a server that could never have won.',
+      say: '{leader} wins term {leaderTerm}, and writes resume. The whole disruption came from a server that could never have won.',
       tryIt:
-        'Switch on PreVote under “Protocol options”, let it run, and heal the network after a while. What is different?',
+        'Turn on PreVote under “Protocol options”, let it run, and heal the network after a while. What is different?',
     },
     ask: {
-      say: 'The same cut, with PreVote: before {actor} starts an election, it asks whether it could win. Asking doesn’t raise its term: still {actorTerm}.',
+      say: 'Here’s the same partition with PreVote. Before {actor} starts an election, it asks whether it could win. Asking doesn’t change its term, which stays at {actorTerm}.',
     },
-    would: { say: 'The link is back, and {actor} asks again: would you vote for me?' },
+    would: { say: '{actor} reconnects and asks again whether the others would vote for it.' },
     refuse: {
-      say: '{actor} hears a leader, and has a longer log than {away}, so it says no. And it stays in term {actorTerm}.',
+      say: '{actor} says no, because it’s hearing from a leader and its log is longer than {away}’s. It stays in term {actorTerm}.',
     },
     calm: {
-      say: '{actor} hears {leader} and follows again. No new term, no lost leader: everybody is still in term {actorTerm}.',
-      ask: 'Ask what PreVote costs: one more round of messages before each election.',
+      say: '{actor} hears from {leader} and becomes a follower again. The leader wasn’t disrupted, and every server is still in term {actorTerm}.',
+      ask: 'Ask what PreVote costs. It adds a round of messages before each election.',
     },
     removed: {
-      say: '{gone} has been removed, and nobody tells it: {leader} only talks to members. So it still thinks that it is one.',
-      ask: 'Ask why nobody tells the removed server. And even if somebody did, the message could get lost.',
+      say: '{gone} has been removed, but {leader} only sends messages to members, so {gone} never finds out.',
+      ask: 'Ask why the leader doesn’t just tell the removed server. Even if it did, the message could get lost.',
     },
-    stray: { say: '{actor} hears nobody, and asks for votes in term {actorTerm}.' },
+    stray: { say: '{actor} stops getting heartbeats, so it asks for votes in term {actorTerm}.' },
     ignore: {
-      say: '{leader} is leading, so it ignores {gone}’s request, term {raised} and all.',
+      say: '{leader} is an active leader, so it ignores {gone}’s request even though it carries term {raised}.',
     },
     deaf: {
-      say: 'A link can break one way only. {others} hear {leader}, but it can’t hear them.',
-      ask: 'Ask whether S1 is still a leader. Everybody hears it, and it can do nothing.',
+      say: 'A link can fail in just one direction. {others} can hear {leader}, but it can’t hear them.',
+      ask: 'Ask whether S1 is still a leader. Every follower hears it, but it can’t commit anything.',
     },
-    unheard: { say: 'Its heartbeats still reach {others}. So nobody starts an election, and nothing gets committed.' },
+    unheard: { say: 'Its heartbeats still reach {others}, so no election starts, but nothing gets committed either.' },
     lost: {
-      say: 'CheckQuorum ends that. For a whole election timeout no majority has replied to {actor}, so it steps down by itself.',
+      say: 'CheckQuorum fixes this. {actor} hasn’t heard from a majority for a full election timeout, so it steps down on its own.',
     },
     heard: {
-      say: 'No more heartbeats, so {leader} becomes a candidate, and wins term {leaderTerm} with {other}’s vote. It can do without {old}.',
+      say: 'Once the heartbeats stop, {leader} becomes a candidate and wins term {leaderTerm} with {other}’s vote. It doesn’t need {old}.',
     },
     begin: {
-      say: 'Need to shut a leader down? Don’t just pull the plug. {leader} hands over to {heir}, which has all its entries: “Your turn.”',
+      say: 'If you need to shut down a leader, transfer leadership first. {heir} has all of {leader}’s entries, so {leader} tells it to take over.',
     },
     hold: {
-      say: 'Meanwhile {leader} takes no new commands: {heir} might miss one. A client that comes now has to ask again.',
+      say: 'Meanwhile, {leader} stops accepting commands so that {heir} doesn’t fall behind. A client that sends one now has to retry.',
     },
     stand: {
-      say: '{actor} gets the message, and becomes a candidate in term {actorTerm} at once. It doesn’t wait for its timer.',
+      say: '{actor} gets the message and immediately becomes a candidate in term {actorTerm}, without waiting for its timer.',
     },
     handed: {
-      say: '{leader} leads term {leaderTerm}, and even {old} voted for it. Nobody had to notice first that a leader was missing.',
-      ask: 'Ask how to upgrade five servers one by one, with this and without.',
+      say: '{leader} is the leader in term {leaderTerm}, and even {old} voted for it. The cluster never had to wait for an election timeout.',
+      ask: 'Ask how to upgrade five servers one by one, with and without leadership transfer.',
     },
     lose: {
-      say: 'And if {heir} can’t be reached? {leader} waits for it, and so does the client.',
+      say: 'What if {heir} can’t be reached? {leader} waits for it, and so does the client.',
     },
     abandon: {
-      say: 'After an election timeout, {leader} gives up on the handover and takes commands again. It never stopped being the leader.',
-      ask: 'Ask why S1 may simply go on. It never gave up its term.',
+      say: 'After an election timeout, {leader} abandons the transfer and accepts commands again. It never stopped being the leader.',
+      ask: 'Ask why S1 can just continue. It never stepped down.',
     },
     wanted: {
-      say: 'Here, {heir} is the preferred leader. {leader} was elected first, but as soon as {heir} has all its entries, it hands over by itself.',
-      ask: 'Ask why one would prefer a certain leader: it is near the clients, or the fastest machine.',
+      say: 'Here, {heir} is the preferred leader. {leader} was elected first, but as soon as {heir} has all its entries, {leader} transfers leadership automatically.',
+      ask: 'Ask why you might prefer a particular leader. It could be closest to the clients or the fastest machine.',
     },
     never: {
-      say: '{actor} is never to lead: its timer runs out, and it starts no election. It still votes. You can keep a cluster calm! But is one leader enough?',
+      say: '{actor} is configured never to be the leader. It still votes, but it doesn’t start an election when its timer runs out.',
     },
   },
 };

@@ -1,52 +1,58 @@
 import type { ChapterCaptions } from '../../chapter-text-loaders';
 
 export const chapterCaptions = {
-  tryIt: 'Let it run, and crash the coordinator whenever you like. Is there a good moment?',
+  tryIt: 'Let it run, and crash the coordinator whenever you like. Is there any moment when that’s harmless?',
   parts: {
-    agree: 'All or none',
-    no: 'One says no',
+    agree: 'All or nothing',
+    no: 'One votes no',
     stuck: 'The coordinator crashes',
     impatient: 'Tired of waiting',
   },
   steps: {
     'all-or-none': {
-      say: 'Money leaves one bank and arrives at another: both, or neither. So all of these servers store x=5, or none does. But how?',
-      ask: 'Ask who knows this from work: an order, a payment and a parcel, and either all three happen or none.',
+      say: 'In a bank transfer, both accounts have to change or neither can. Likewise, either all of these servers must store x=5 or none of them. How?',
+      ask: 'Ask who has seen this at work. For example, an order, a payment, and a shipment must all happen, or none of them.',
     },
-    ask: { say: '{asks} is the coordinator. It asks all the others: can you do it?' },
+    ask: { say: '{asks} is the coordinator. In the first phase, it asks every participant whether it can commit.' },
     promise: {
-      say: '{first} can. It writes its promise to disk, locks x and says yes. From now on it has to wait for the decision.',
+      say: '{first} can, so it locks x, records its vote on disk, and votes yes. Now it has to wait for the decision.',
     },
     decided: {
-      say: 'All {all} have said yes, so S1 writes down: commit. Once that is on disk, it is settled, even if nobody else knows yet.',
+      say: 'All {all} participants voted yes, so S1 logs “commit”. Once that’s on disk, the decision is final, even if no other server knows yet.',
     },
-    tell: { say: 'The second phase: S1 tells everybody to commit.' },
-    done: { say: 'Everybody has stored x=5 and released the lock. It took two rounds, and they all did the same.' },
+    tell: { say: 'In the second phase, S1 tells every participant to commit.' },
+    done: {
+      say: 'Every participant has stored x=5 and released its lock. After two rounds, they all have the same result.',
+    },
     no: {
-      say: 'Once more. This time {says} can’t do it. Perhaps its disk is full.',
+      say: 'Let’s try again. This time {says} can’t commit, perhaps because its disk is full.',
       next: 'And the others?',
-      ask: 'Ask what S2 should do with its promise now, and how it finds out.',
+      ask: 'Ask what S2 should do now that it has voted yes, and how it finds out.',
     },
-    'called-off': { say: 'One no is enough. The others had promised, but now they drop it. Nobody has x=5.' },
+    'called-off': {
+      say: 'A single no is enough to abort. The others voted yes, but now they discard the write, so no server has x=5.',
+    },
     crash: {
-      say: 'Everybody has said yes again. And at this very moment, S1 crashes. What would you do, if you were S2?',
+      say: 'Every participant has voted yes again, but this time S1 crashes. What would you do if you were S2?',
       next: 'What S2 does',
-      ask: 'Give them a minute to free S2. Whatever they propose, ask: and if S1 has told somebody the opposite?',
+      ask: 'Give the class a minute to find a way out for S2. Whatever they propose, ask what happens if S1 told another server the opposite.',
     },
     neither: {
-      say: 'Store x=5? Perhaps S1 called it off. Drop it? Perhaps S1 told somebody to store it. {asks} can ask the others, but they know no more.',
+      say: '{asks} can’t commit, because S1 may have aborted. It can’t abort, because S1 may have committed. It can ask the others, but they don’t know either.',
     },
     locked: {
-      say: 'If one of them knew, it would tell the others. Nobody does, so x stays locked. That’s why this protocol is called blocking.',
+      say: 'If one of them knew, it would tell the others. None of them does, so x stays locked. That’s why this is called a blocking protocol.',
     },
-    recover: { say: 'S1 is back and reads its log. There is no decision in it, so it calls the whole thing off.' },
-    free: { say: 'The locks are released. Nobody did anything wrong, and yet they all had to wait for one.' },
+    recover: { say: 'S1 restarts and finds no decision in its log, so it aborts the write.' },
+    free: {
+      say: 'The locks are released. Every server followed the rules, but they all had to wait for the coordinator.',
+    },
     impatient: {
-      say: 'Again. {knows} hears “commit” before S1 crashes. The other {others} wait. What if they lose patience?',
+      say: 'This time, {knows} receives “commit” before S1 crashes. The other {others} are left waiting. What if they give up?',
     },
     torn: {
-      say: '{gave} drops it, but {has} has stored it. So wait, or let several servers remember the decision, with Paxos.',
-      ask: 'Let them vote: wait, perhaps for hours, or risk this? Then ask what their bank should do.',
+      say: '{gave} aborts, but {has} has already committed. The only safe options are to wait or to replicate the decision with a protocol like Paxos.',
+      ask: 'Have the class vote on whether to wait, possibly for hours, or risk an inconsistency. Then ask what their bank should do.',
     },
   },
 } satisfies ChapterCaptions;

@@ -1,52 +1,58 @@
 export const chapterCaptions = {
-  tryIt: 'Crash servers one by one. After which crash can the leader no longer keep a new word?',
+  tryIt: 'Crash servers one by one. When does the leader stop committing new writes?',
   words: { tea: 'tea', bread: 'bread', plums: 'plums', milk: 'milk' },
-  parts: { majority: 'More than half', cut: 'Cut or crash?', sides: 'Two sides', stop: 'Nobody has enough' },
+  parts: { majority: 'More than half', cut: 'Partition or crash?', sides: 'Two sides', stop: 'No majority' },
   steps: {
     asking: {
-      say: 'Nobody is in charge yet. Who decides? All of them: {actor} asks the others for their votes.',
-      ask: 'Ask for a number: how many of these servers must agree?',
+      say: 'There’s no leader yet, so the servers hold an election. {actor} asks the others for their votes.',
+      ask: 'Ask how many of these servers have to agree.',
     },
-    elected: { say: '{votes} of {all} have said yes. That is more than half, a majority: {leader} is the leader.' },
+    elected: {
+      say: '{leader} has {votes} of the {all} votes. That’s more than half, a majority, so it becomes the leader.',
+    },
     kept: {
-      say: 'A word needs a majority as well: {copies} of {all} servers have confirmed the tea, so it is safe.',
+      say: 'A write needs a majority too. “tea” is on {copies} of the {all} servers, so it’s committed.',
     },
     apart: {
-      say: 'Now a cable breaks. {many} no longer hear {leader}. Has it crashed, or is it only out of reach? They cannot tell.',
-      ask: 'Ask: how could a server find out whether the leader has crashed or is out of reach? It can’t.',
+      say: 'Now the network splits, and {many} stop hearing from {leader}. They can’t tell whether it has crashed or is just unreachable.',
+      ask: 'Ask how a server could tell whether the leader has crashed or is unreachable. It can’t.',
     },
     'both-lead': {
-      say: 'So they elect {leader}, while {old}, alive and well, leads the other side. Two leaders: is that dangerous?',
+      say: 'They elect {leader}, while {old} is alive and still acting as the leader on the other side. Is it dangerous to have two leaders?',
     },
     'one-vote': {
-      say: 'Each election begins a new term. Majorities always share a server, here {both}, and it has one vote per term. So a term has at most one leader.',
+      say: 'Each election starts a new term. Majorities always share a server (here, {both}), and it votes once per term, so a term has at most one leader.',
       predict: {
-        question: 'Somebody sends a word to the old leader. Can it promise to keep it?',
+        question: 'A client sends a write to the old leader. Can the leader commit it?',
         options: ['Yes', 'No'],
         right: 1,
       },
     },
     bread: {
-      say: 'Somebody sends “bread” to {old}. {other} writes it down, too. But {copies} of {all} is no majority: {old} cannot promise it.',
-      ask: 'Let the audience look for two majorities that don’t overlap. There are none.',
+      say: 'A client sends “bread” to {old}, and {other} stores it too. But {copies} out of {all} isn’t a majority, so {old} can’t commit it.',
+      ask: 'Have the class look for two majorities that don’t overlap. There are none.',
     },
     plums: {
-      say: 'Somebody else sends “plums” to {leader}. {copies} of {all} have written that down: safe. Only one side can have a majority.',
+      say: 'Another client sends “plums” to {leader}. It reaches {copies} of the {all} servers, so it commits. Only one side can have a majority.',
     },
     neither: {
       say: '{dead} crashes as well. Now neither side has more than half of the servers.',
-      ask: 'Ask what is worse: no answer, or a wrong one? Raft always chooses to wait.',
+      ask: 'Ask which is worse, no answer or a wrong one. Raft always chooses to wait.',
     },
-    silent: { say: 'Somebody sends “milk” to {leader} and gets no confirmation. Better no answer than a wrong one.' },
+    silent: { say: 'A client sends “milk” to {leader} and gets no reply. No answer is better than a wrong one.' },
     milk: {
-      say: '{back} is back, with everything on its disk. It stores the milk, too: {copies} of {all}. {leader} can promise it.',
-      predict: { question: 'With one more server, could the cluster lose one more?', options: ['Yes', 'No'], right: 1 },
+      say: '{back} restarts with its disk intact and stores “milk” too. That makes {copies} of {all}, so {leader} can commit it.',
+      predict: {
+        question: 'Would one more server let the cluster survive one more crash?',
+        options: ['Yes', 'No'],
+        right: 1,
+      },
     },
     odds: {
-      say: '{all} servers can lose {down}. With {more}, a majority is {larger}, so they can lose no more. That is why odd numbers are usual.',
+      say: 'A cluster of {all} can lose {down} servers. With {more}, a majority is {larger}, so it can’t lose any more. That’s why clusters usually have an odd size.',
     },
     meet: {
-      say: 'Some day the cable is repaired. Then {one} and {other} meet, and both say: I am the leader. Who is right?',
+      say: 'Eventually the network heals, and both {one} and {other} claim to be the leader. Which one is right?',
     },
   },
 };

@@ -1,48 +1,48 @@
 import type { ChapterCaptions } from '../../chapter-text-loaders';
 
 export const chapterCaptions = {
-  tryIt: 'Crash and restart one server after the other. Then crash three at once. What is the difference?',
+  tryIt: 'Crash and restart the servers one at a time. Then crash three at once. What is the difference?',
   parts: {
     write: 'One write',
     view: 'The next view',
     memory: 'An empty memory',
-    power: 'A power cut',
+    power: 'A power outage',
   },
   steps: {
     'next-in-line': {
-      say: '{primary} leads; here that’s called the primary. It puts x=5 next in line and sends it to its backups.',
+      say: '{primary} is the leader, which VR calls the primary. It appends x=5 to its log and sends it to the backups.',
     },
     'in-memory': {
-      say: '{backup} keeps it in memory and confirms at once. Raft would write it to disk first.',
+      say: '{backup} keeps it in memory and acknowledges it right away. Raft would write it to disk first.',
     },
     done: {
-      say: 'A majority has it, so {primary} tells the client: done. {missed} missed it, as a cable is broken.',
-      ask: 'Ask what is on the disks by now. Nothing: all of this happens in memory.',
+      say: 'A majority has it, so {primary} tells the client that the write succeeded. {missed} missed it because of a broken link.',
+      ask: 'Ask what’s on the disks now. Nothing is, because all of this happens in memory.',
     },
     crash: {
-      say: 'Now {dead} crashes. Nobody has to be elected: {next} is next in line. But it doesn’t know x=5.',
-      ask: 'Ask who will lead next, and why S2 is not too far behind for that. It can get the log from the others.',
+      say: 'Now {dead} crashes. There’s no election, because {next} is next in line. But {next} doesn’t have x=5.',
+      ask: 'Ask who the next primary will be, and why it’s okay that S2 is behind. It can get the log from the others.',
     },
-    call: { say: '{caller} has heard nothing for a while. It calls for the next view, in which {next} leads.' },
-    logs: { say: 'A majority wants view {view}. So they send {next} their logs.' },
+    call: { say: '{caller} times out and calls for a change to the next view, in which {next} is the primary.' },
+    logs: { say: 'A majority agrees to move to view {view}, so they send {next} their logs.' },
     best: {
-      say: '{next} takes over the latest log, and x=5 with it. In Raft, it wouldn’t have got a vote without that.',
+      say: '{next} adopts the most recent log, which includes x=5. In Raft, it would have needed that entry before it could win.',
     },
-    kept: { say: 'The others have copied that log, too. {next} goes on where the old primary stopped.' },
+    kept: { say: 'The backups have copied that log too. {next} picks up where the old primary left off.' },
     blank: {
-      say: '{back} is back, and its memory is empty. It may not take part yet: it could break its own promises.',
-      ask: 'Ask what could go wrong if S1 took part at once. It may have promised something that it has forgotten.',
+      say: '{back} restarts with an empty memory. It can’t participate yet, because it might contradict something it said before the crash.',
+      ask: 'Ask what could go wrong if S1 rejoined right away. It may have promised something that it has forgotten.',
     },
-    told: { say: 'The others tell it which view this is. {next}, the primary, adds its log.' },
+    told: { say: 'The others tell it the current view. The primary, {next}, also sends its log.' },
     recovered: {
-      say: 'A majority has answered, {next} among them. {back} has the log again, and is a backup now.',
+      say: 'A majority has replied, including {next}. {back} has the log again and rejoins as a backup.',
     },
     'power-cut': {
-      say: 'Another cluster, after a power cut. All {count} ask each other what they knew, and nobody knows anything.',
-      ask: 'Ask which of the servers still knows x=5. None, and they can’t even agree to start anew.',
+      say: 'Here’s another cluster after a power outage. All {count} servers ask each other for the state, but none of them has it.',
+      ask: 'Ask which server still has x=5. None does, and they can’t even agree to start over.',
     },
     'like-raft': {
-      say: 'Raft’s disks would have saved it. Otherwise they are close: views are terms, and the primary is the leader.',
+      say: 'Raft would have recovered from its disks. Otherwise, the protocols are similar. Views are like terms, and the primary is the leader.',
     },
   },
 } satisfies ChapterCaptions;

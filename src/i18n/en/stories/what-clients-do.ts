@@ -1,41 +1,41 @@
 export const chapterCaptions = {
   tryIt:
-    'The answer to the first “x++” is lost. Write it again, then go back and write “x:0->1” instead. What is x each time?',
+    'The reply to the first “x++” is lost. Write it again, then go back and write “x:0->1” instead. What is x each time?',
   parts: {
     again: 'Paid twice',
-    number: 'Numbers',
-    condition: 'A condition',
+    number: 'Serial numbers',
+    condition: 'A conditional write',
   },
   steps: {
     lost: {
-      say: 'A customer pays: add one to x. That is committed, and x is {value}. But the answer gets lost.',
-      ask: 'Ask: was the payment made? The audience sees it, the customer doesn’t.',
+      say: 'A customer makes a payment, which adds one to x. The write commits and x is {value}, but the reply is lost.',
+      ask: 'Ask whether the payment went through. The class can see that it did, but the customer can’t.',
     },
     each: {
-      say: 'All {all} servers have added one, each to its own copy: x is {value} everywhere. The card is charged once, not {all} times.',
+      say: 'Each of the {all} servers increments its own copy, so x is {value} everywhere. The card is charged once, not {all} times.',
     },
     unknown: {
-      say: 'The client gives up. Has it paid? It can’t know. A timeout in etcd and a lost connection in ZooKeeper both mean: perhaps.',
+      say: 'The client gives up without knowing whether it paid. A timeout in etcd or a lost connection in ZooKeeper means that the outcome is unknown.',
     },
     twice: {
-      say: 'So the customer presses the button again. To Raft this is a new command, and now x is {value}: paid twice!',
+      say: 'The customer presses the button again. Raft sees a new command, so now x is {value} and the customer has paid twice.',
     },
     numbered: {
-      say: 'Better: number the commands. Client {client} crashed, came back, and asked again under the same number. The log now has {times} of them.',
+      say: 'The fix is to number each command. Client {client} crashed, restarted, and retried with the same serial number. The log now has {times} copies.',
       ask: 'Ask who has to remember the numbers, and for how long.',
     },
     once: {
-      say: 'Still, x is {value}: the servers know this number. Kafka’s producers do the same. But once a session has ended, its numbers are forgotten.',
+      say: 'x is still {value}, because the servers recognize the serial number. Kafka’s producers work the same way. But when a session expires, its numbers are forgotten.',
     },
     if: {
-      say: 'Or set a condition: “pay only if nothing has been paid”. Again the answer gets lost, and the client doesn’t know.',
-      ask: 'Ask for commands that are safe to repeat, and for some that are not.',
+      say: 'Another option is a conditional write, such as “pay only if nothing has been paid”. Again, the reply is lost, so the client doesn’t know the outcome.',
+      ask: 'Ask for examples of commands that are safe to repeat and commands that aren’t.',
     },
     refused: {
-      say: 'It asks again, and hears that there is a payment already: x is {value}. etcd has transactions for this, ZooKeeper has versions.',
+      say: 'It retries and learns that there’s already a payment, so x stays {value}. etcd uses transactions for this, and ZooKeeper uses version numbers.',
     },
     outside: {
-      say: '{servers} can cope with a repeated command. A bank can’t: let only one server call it, with a number that the bank recognises.',
+      say: '{servers} can handle a repeated command, but an outside bank can’t. Have just one server call the bank, with an ID that lets it detect duplicates.',
     },
   },
 };

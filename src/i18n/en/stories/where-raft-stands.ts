@@ -1,63 +1,63 @@
 export const chapterCaptions = {
   tryIt:
-    'Take Raft to where the others get stuck: crash the leader, or cut it off alone. How long until somebody leads?',
+    'Try these failures on Raft yourself by crashing or isolating the leader. How long does it take to elect a new one?',
   parts: {
     lost: 'The coordinator crashes',
     'raft-lost': 'Raft',
-    cut: 'The network is cut',
-    'raft-cut': 'Raft in a cut',
+    cut: 'A partition',
+    'raft-cut': 'Raft in a partition',
     beside: 'Side by side',
   },
   steps: {
     asked: {
-      say: 'Client {client} asks {leader} to write. And if the one in charge crashes right now? Every protocol needs an answer to that.',
-      ask: 'Ask what the others may do while the one in charge is away. Here the protocols differ most.',
+      say: 'Client {client} asks {leader} to write. What if the leader crashes right now? Every protocol needs an answer to that.',
+      ask: 'Ask what the others can do while the leader is down. This is where the protocols differ most.',
     },
     'commit-lost': {
-      say: 'Two-phase commit needs everybody. {one} and {other} have said yes, then {coordinator} crashes. They may neither commit nor abort: they wait.',
+      say: 'Two-phase commit needs every server. {one} and {other} vote yes, and then {coordinator} crashes. They can’t commit or abort, so they wait.',
     },
     'paxos-lost': {
-      say: 'Paxos: {dead} crashes, so {fresh} tries with a higher number. {acceptor} tells it what it has accepted, {value}, and {fresh} must propose just that.',
+      say: 'In Paxos, {dead} crashes, so {fresh} tries a higher ballot. {acceptor} reports that it has accepted {value}, and {fresh} must propose that value.',
     },
     'zab-lost': {
-      say: 'Zab, in ZooKeeper: {dead} crashes, {fresh} is elected and opens a new epoch. The others take over its history; only then do writes go on.',
+      say: 'In ZooKeeper’s Zab, {dead} crashes, and {fresh} is elected and starts a new epoch. Writes resume only after the others adopt its history.',
     },
     'raft-lost': {
-      say: 'Raft: {dead} crashes before it hears that {holders} have entry {entry}. So it hasn’t committed the entry, and has told nobody.',
+      say: 'In Raft, {dead} crashes before learning that {holders} have entry {entry}, so it hasn’t committed the entry or replied to the client.',
     },
     'raft-elects': {
-      say: '{leader} wins with {count} votes of {all}. Its log counts as it is, entry {entry} included. It need not ask what the others have.',
-      ask: 'Ask what is missing here: a phase in which the new leader collects entries from the others.',
+      say: '{leader} wins with {count} of {all} votes. It keeps its log as is, including entry {entry}, and doesn’t need to ask what the others have.',
+      ask: 'Ask what is missing here. There’s no phase in which the new leader collects entries from the others.',
     },
     'raft-goes-on': {
-      say: '{leader} commits an entry of its own, and entry {old} with it: x is {value}. No recovery phase, just AppendEntries as ever.',
+      say: '{leader} commits an entry of its own, and entry {old} along with it, so x is {value}. Ordinary AppendEntries requests do all the recovery.',
     },
     parted: {
-      say: 'Now the other disaster: a cut parts the leader {old} from {many}. Again, let’s see first what the others do.',
+      say: 'In the second failure, a partition separates the leader, {old}, from {many}. Again, let’s look at the other protocols first.',
       ask: 'Ask what each side may still do. With two-phase commit, a single participant that is cut off holds everybody up.',
     },
     'commit-cut': {
-      say: 'Two-phase commit: {one} hears the decision, {other} doesn’t. So {other} keeps its locks and waits for the network. Safe, but stuck.',
+      say: 'In two-phase commit, {one} gets the decision but {other} doesn’t. {other} keeps its locks until the network heals. It’s safe, but stuck.',
     },
     'paxos-cut': {
-      say: 'Paxos: {few} gets {promises} promise of {acceptors}, and can choose nothing. {many} has a majority. Later, {few} must adopt what was chosen.',
+      say: 'In Paxos, {few} gets only {promises} of {acceptors} promises, so it can’t get a value chosen. {many} has a majority. Later, {few} must adopt the chosen value.',
     },
     'zab-cut': {
-      say: 'Zab: {old} hears from no majority, and gives up leading. {fresh} leads the others; later, {old} takes over its history.',
+      say: 'In Zab, {old} can’t reach a majority and steps down. The others elect {fresh}, and {old} later adopts its history.',
     },
     'raft-two': {
-      say: 'Raft: {leader} wins term {leaderTerm} with {count} votes. {old} still leads term {oldTerm}, with an entry that it can’t commit.',
-      ask: 'Let the audience tell this part. They know every step by now.',
+      say: 'In Raft, {leader} wins term {leaderTerm} with {count} votes. {old} is still the leader in term {oldTerm}, with an entry that it can’t commit.',
+      ask: 'Have the class narrate this part. They know every step by now.',
     },
     'raft-told': {
-      say: 'Client {told} hears: done, x is {value}. Client {waiting} is still waiting for {old}, which promises nothing.',
+      say: 'Client {told}’s write succeeds, and x is {value}. Client {waiting} is still waiting for a reply from {old}.',
     },
     'raft-heals': {
-      say: 'The network is whole again. {actor} hears of the new term, follows, and replaces its entry {entry}. Nobody had relied on it.',
+      say: 'The network heals. {actor} sees the new term, steps down, and replaces its entry {entry}, which was never committed.',
     },
     'raft-stays': {
-      say: 'While {majority} of {all} can talk, Raft goes on, like Paxos and Zab. That was the last piece: you can explain Raft. Now go and break it!',
-      ask: 'Leave the table on the wall while you take questions.',
+      say: 'Like Paxos and Zab, Raft keeps working as long as {majority} of the {all} servers can communicate. Now try to break it yourself.',
+      ask: 'Leave the table on the screen while you take questions.',
     },
   },
   figures: {
@@ -65,9 +65,9 @@ export const chapterCaptions = {
       'commit-lost': 'Two-phase commit: the coordinator crashes',
       'paxos-lost': 'Paxos: a proposer crashes',
       'zab-lost': 'Zab: the leader crashes',
-      'commit-cut': 'Two-phase commit: the network is cut',
-      'paxos-cut': 'Paxos: the network is cut',
-      'zab-cut': 'Zab: the network is cut',
+      'commit-cut': 'Two-phase commit: the network splits',
+      'paxos-cut': 'Paxos: the network splits',
+      'zab-cut': 'Zab: the network splits',
     },
     words: {
       coordinator: 'coordinator',
@@ -100,35 +100,35 @@ export const chapterCaptions = {
       newEpoch: 'new epoch',
       newLeader: 'history',
       ack: 'ack',
-      synced: 'in step',
-      gaveUp: 'gave up, looks for a leader',
+      synced: 'in sync',
+      gaveUp: 'stepped down, looking for a leader',
       committed: 'committed',
     },
     table: {
-      head: ['Protocol', 'Who decides', 'If the coordinator crashes', 'If the network is cut'],
+      head: ['Protocol', 'Who decides', 'If the coordinator crashes', 'If the network splits'],
       rows: [
         [
           'Two-phase commit',
-          'All participants together: one no is enough to abort.',
-          'Anyone who said yes keeps its locks and waits, unless another participant knows the decision.',
-          'Whoever said yes has to wait. Whoever has not voted may abort alone. Never wrong, but stuck.',
+          'All the participants. A single no aborts the write.',
+          'A participant that voted yes keeps its locks and waits, unless another participant knows the decision.',
+          'A participant that voted yes has to wait. One that hasn’t voted can abort on its own. It’s safe, but it blocks.',
         ],
         [
           'Paxos',
           'A majority of acceptors, value by value.',
-          'Another proposer takes over with a higher number, and asks first what was accepted before.',
+          'Another proposer takes over with a higher ballot and first asks what has already been accepted.',
           'The side with a majority chooses. Rival proposers can hold each other up.',
         ],
         [
           'Zab (ZooKeeper)',
           'An elected leader, with a majority.',
-          'The others elect a new leader and take over its history. Only then do writes go on.',
-          'A leader without a majority gives up, and the majority elects another.',
+          'The others elect a new leader and adopt its history before writes resume.',
+          'A leader without a majority steps down, and the majority elects another.',
         ],
         [
           'Raft',
           'An elected leader, with a majority.',
-          'Only a server with an up-to-date log can win. It carries on, and commits old entries along with one of its own.',
+          'Only a server with an up-to-date log can win. It commits old entries along with one of its own.',
           'The old leader commits nothing, and the majority elects another. A newer term makes the old one step down.',
         ],
       ],

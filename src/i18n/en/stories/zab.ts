@@ -1,7 +1,7 @@
 import type { ChapterCaptions } from '../../chapter-text-loaders';
 
 export const chapterCaptions = {
-  tryIt: 'Cut off the leader and write a value. Which of the two leaders will be believed?',
+  tryIt: 'Cut off the leader and write a value. Which of the two leaders can commit it?',
   parts: {
     write: 'One write',
     elect: 'A new leader',
@@ -9,38 +9,44 @@ export const chapterCaptions = {
   },
   steps: {
     'passed-on': {
-      say: 'ZooKeeper keeps the same data on several servers. Ask any of them to write: {asked} passes it on to {leader}, which leads.',
-      ask: 'Ask who will answer the client: S5, which leads, or S2, which was asked. It is S2.',
+      say: 'ZooKeeper keeps the same data on several servers, and you can write to any of them. {asked} forwards this write to the leader, {leader}.',
+      ask: 'Ask whether the client’s reply comes from the leader, S5, or from the server it contacted, S2. It comes from S2.',
     },
     proposed: {
-      say: '{leader} numbers it {number}, the first write of the epoch, and sends it to everybody. They store it in that order.',
+      say: '{leader} gives it the ID (or zxid) {number}, as the first write of the epoch, and sends it to the followers. They store writes in zxid order.',
     },
-    committed: { say: 'A majority has it on disk. {leader} says commit, and everybody carries it out.' },
+    committed: { say: 'A majority has it on disk, so {leader} commits it and every server applies it.' },
     crash: {
-      say: 'Now {dead}, the leader, crashes. {missed} has been down all the time, missed x=5, and will soon be back. Who should lead?',
-      ask: 'Ask for a show of hands: S4, which has the higher number, or S3, which has stored more?',
+      say: 'Now the leader, {dead}, crashes. {missed} has been down the whole time and missed x=5, but it’s about to restart. Who should be the next leader?',
+      ask: 'Ask for a show of hands: S4, which has the higher ID, or S3, which has stored more?',
     },
-    vote: { say: 'Whoever misses the leader first votes for itself, and tells the others how much it has stored.' },
+    vote: {
+      say: 'A server that loses its leader starts by voting for itself and telling the others how recent its history is.',
+    },
     better: {
-      say: '{changes} has the highest number, but has stored less. It votes for {best}: of those that have x=5, {best} has the highest number.',
+      say: '{changes} has the highest ID, but its history is older. It switches its vote to {best}, which has the highest ID among the servers with x=5.',
     },
     elected: {
-      say: 'Most want {leader}. But it may not take any writes yet: the old leader could still be out there.',
+      say: 'A majority votes for {leader}. It can’t accept writes yet, because the old leader could still be out there.',
     },
     epoch: {
-      say: 'So {leader} opens epoch {epoch}. Whoever joins it will never again listen to a leader of an older epoch.',
+      say: '{leader} starts epoch {epoch}. A server that joins it will never again follow a leader from an older epoch.',
     },
-    share: { say: 'Then {leader} sends each follower what it lacks of its history. For {missed}, that is x=5.' },
-    history: { say: '{missed} has got the x=5 that it had missed. Its history is the leader’s now.' },
+    share: {
+      say: 'Then {leader} sends each follower the part of its history that the follower is missing. For {missed}, that’s x=5.',
+    },
+    history: { say: '{missed} now has x=5, so its history matches the leader’s.' },
     alone: {
-      say: 'Another cluster: {old} leads, but it’s cut off and hasn’t noticed. It writes x=5 on its own. Will that count?',
+      say: 'In this cluster, {old} is the leader, but it’s cut off and hasn’t noticed. It writes x=5 on its own. Will that write survive?',
       next: 'Let’s see',
-      ask: 'Ask what the client of S5 has heard so far. Nothing: there is no answer without a majority.',
+      ask: 'Ask what S5’s client has heard so far. It has heard nothing, because S5 can’t reply without a majority.',
     },
-    meanwhile: { say: 'No. The others have elected {leader}, and have stored x=7 in the same place.' },
-    cut: { say: '{old} is back and compares notes. Nobody else ever had its x=5, so it has to forget it.' },
+    meanwhile: { say: 'It won’t. The others have elected {leader} and stored x=7 at the same position.' },
+    cut: {
+      say: '{old} reconnects and syncs with the new leader. No other server ever had its x=5, so it has to discard that write.',
+    },
     'like-raft': {
-      say: 'Epochs are like terms, and a majority decides. Zab and Raft are cousins: ZooKeeper uses Zab, etcd uses Raft.',
+      say: 'Epochs are like terms, and a majority decides. Zab and Raft are close cousins. ZooKeeper uses Zab, and etcd uses Raft.',
     },
   },
 } satisfies ChapterCaptions;

@@ -26,8 +26,8 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
   const other = about === null ? 'the leader' : server(about);
   switch (type) {
     case 'grantVote':
-      if (!answer) return `refused ${other} its vote`;
-      if (voted === null || voted === about) return `gave ${other} its vote`;
+      if (!answer) return `denied ${other}’s vote request`;
+      if (voted === null || voted === about) return `voted for ${other}`;
       return `voted for ${voted === id ? 'itself' : server(voted)} in term ${term}, then for ${other}`;
     case 'standForElection':
       return answer ? 'became a candidate' : 'did not become a candidate';
@@ -35,24 +35,24 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
       return `became a candidate in term ${answer}`;
     case 'candidateVote':
       return answer === null
-        ? 'became a candidate without voting for itself, so it could still vote for another'
-        : `became a candidate, and gave its own vote to ${server(Number(answer))}`;
+        ? 'became a candidate without voting for itself, so it could still vote for another server'
+        : `became a candidate but voted for ${server(Number(answer))}`;
     case 'countVotes':
-      return answer ? 'took itself for the leader without a majority' : 'had a majority and did not lead';
+      return answer ? 'declared itself the leader without a majority' : 'had a majority but didn’t become the leader';
     case 'acceptEntries':
-      return answer ? `accepted what ${other} sent` : `refused what ${other} sent`;
+      return answer ? `accepted ${other}’s request` : `rejected ${other}’s request`;
     case 'keepEntries':
       return answer === 0 ? 'deleted its whole log' : `kept its log up to entry ${answer}`;
     case 'storeTerm':
-      return 'did not store its term';
+      return 'didn’t persist its term';
     case 'storeVote':
-      return 'did not store its vote';
+      return 'didn’t persist its vote';
     case 'storeLog':
-      return 'did not store its log';
+      return 'didn’t persist its log';
     case 'takeSnapshot':
-      return answer === 0 ? 'kept its whole log' : `replaced its log up to entry ${answer} by a snapshot`;
+      return answer === 0 ? 'kept its whole log' : `replaced its log up to entry ${answer} with a snapshot`;
     default:
-      return answer === 0 ? 'counted nothing as committed' : `took entry ${answer} for the last committed one`;
+      return answer === 0 ? 'treated nothing as committed' : `set its commitIndex to ${answer}`;
   }
 };
 
@@ -60,164 +60,169 @@ export const userFunctionTexts = {
   title: 'Write a rule of Raft',
   pageTitle: 'Write a rule · Raftarium',
   about:
-    'You write one function of a server, and the rest of it is ours. Play it in a cluster. Then let a thousand clusters with failures look for your mistake.',
+    'You write one function, and we supply the rest of the server. Try it in a live cluster, then test it on a thousand clusters with random failures.',
   /** `reasons`: why Raft returns something else, by the rule that decided or the part of it that the call shows. */
   exercises: {
     grantVote: {
       title: 'Grant a vote',
-      ask: 'A candidate asks for your vote. Does it get it?',
-      answer: 'Return true to grant the vote, false to refuse.',
+      ask: 'A candidate asks for your vote. Do you grant it?',
+      answer: 'Return true to grant the vote or false to deny it.',
       paper:
-        'A server gives one vote a term, to the first that asks. It refuses a candidate from an older term, and one whose log is behind its own: the later last term wins, then the longer log.',
+        'A server grants one vote per term, first come, first served. It turns down a candidate whose term is older or whose log is behind its own. To compare logs, it looks at the last terms first and then at the lengths.',
       reasons: {
-        refuseOlderTerm: 'The request is from a term that is over.',
-        refuseSecondVote: 'A server that has voted in this term refuses every other candidate.',
-        earlierLastTerm: 'The candidate’s log ends in an earlier term, so it is behind, however long it is.',
+        refuseOlderTerm: 'The request is from an outdated term.',
+        refuseSecondVote: 'Once a server has voted in a term, it turns down every other candidate.',
+        earlierLastTerm: 'The candidate’s log ends in an earlier term, so it’s behind no matter how long it is.',
         shorterLog: 'Both logs end in the same term, and the candidate’s is shorter, so it is behind.',
-        grantVoteAgain: 'The vote already belongs to this candidate, who may ask again.',
+        grantVoteAgain: 'The server already voted for this candidate, so a repeated request gets the same answer.',
         laterLastTerm:
-          'The vote is free, and the candidate’s log ends in a later term. Then its length does not matter.',
-        longerLog: 'The vote is free, both logs end in the same term, and the candidate’s is longer.',
-        equalLog: 'The term is not over, the vote is free, and the logs end alike. An equal log is enough.',
+          'The server hasn’t voted yet, and the candidate’s log ends in a later term, so its length doesn’t matter.',
+        longerLog: 'The server hasn’t voted yet, both logs end in the same term, and the candidate’s is longer.',
+        equalLog:
+          'The term is current, the server hasn’t voted yet, and both logs end with the same entry. An equally up-to-date log is enough.',
       },
     },
     standForElection: {
       title: 'Start an election',
-      ask: 'You have not heard from a leader for a while. How do you start an election?',
+      ask: 'You haven’t heard from a leader for a while. How do you start an election?',
       answer: 'Return your new term and your own vote as { currentTerm, votedFor }, or null to wait.',
       paper:
-        'A server whose election timer runs out becomes a candidate: it enters the next term and votes for itself. If nobody has won when the timer runs out again, it starts over.',
+        'A server whose election timer runs out becomes a candidate. It increments its term and votes for itself. If nobody has won when the timer runs out again, it starts over.',
       reasons: {
-        beginElection: 'A candidate enters the next term and votes for itself.',
-        electAgain: 'Nobody has won, so the candidate starts over in the next term, with its own vote.',
+        beginElection: 'A candidate increments its term and votes for itself.',
+        electAgain: 'There’s no winner, so the candidate increments its term and votes for itself again.',
       },
     },
     countVotes: {
       title: 'Count the votes',
-      ask: 'You are a candidate, and a vote has come in. Do you lead now?',
-      answer: 'Return true to lead, false to wait.',
-      paper: 'A candidate needs the votes of a majority of all servers, whether they run or not.',
+      ask: 'You’re a candidate, and a vote just arrived. Have you won the election?',
+      answer: 'Return true to become the leader or false to keep waiting.',
+      paper: 'A candidate needs votes from a majority of the whole cluster, no matter how many servers are down.',
       reasons: {
         winElection: 'More than half of all servers have voted for it.',
-        countVote: 'A majority is more than half of all servers, whether they run or not.',
+        countVote: 'A majority is more than half of all servers, whether they’re running or not.',
         exactlyHalf: 'A majority is more than half of all servers. Exactly half is not enough.',
       },
     },
     acceptEntries: {
-      title: 'Check what a leader sends',
-      ask: 'A leader sends entries for your log. Do they fit?',
-      answer: 'Return true to accept them, false to refuse.',
+      title: 'Check an AppendEntries request',
+      ask: 'A leader sends you new entries. Should you accept them?',
+      answer: 'Return true to accept them or false to reject them.',
       paper:
-        'A server refuses a leader of an older term. It also refuses entries if its own log has no entry at prevLogIndex with the term prevLogTerm.',
+        'A server rejects a request from an older term. It also rejects the request if its log has no entry at prevLogIndex whose term is prevLogTerm.',
       reasons: {
-        refuseOlderTerm: 'The request is from a term that is over.',
-        failConsistencyCheck: 'The log has no entry of the term prevLogTerm at prevLogIndex.',
+        refuseOlderTerm: 'The request is from an outdated term.',
+        failConsistencyCheck: 'The log has no entry at prevLogIndex whose term is prevLogTerm.',
         acceptHeartbeat:
-          'The term is not over, and me.log[prevLogIndex] is prevLogTerm. That is enough, also without new entries.',
-        appendEntries: 'The term is not over, and me.log[prevLogIndex] is prevLogTerm.',
+          'The term is current, and me.log[prevLogIndex] equals prevLogTerm. That’s enough, even with no new entries.',
+        appendEntries: 'The term is current, and me.log[prevLogIndex] equals prevLogTerm.',
       },
     },
     keepEntries: {
       title: 'Repair a log',
-      ask: 'The entries fit, but your log may go on differently. How much of it stays?',
+      ask: 'The consistency check passed, but your later entries may differ from the leader’s. How much of your log do you keep?',
       answer: 'Return the index of the last entry that you keep. The leader’s entries follow it.',
       paper:
-        'An entry that has the index of a new one but another term is deleted, with all that follow. What agrees stays, even if it is longer than what the leader sent.',
+        'If an existing entry has the same index as a new one but a different term, delete it and everything after it. Otherwise, keep the whole log, even if it goes past what the leader sent.',
       reasons: {
         truncateConflict:
-          'The first entry whose term differs from that of the new one goes, with all that follow. The rest stays.',
-        appendEntries: 'No entry contradicts a new one, so the whole log stays.',
+          'The first entry whose term conflicts with the request is deleted, along with everything after it. The rest is kept.',
+        appendEntries: 'No entry conflicts with the request, so the whole log is kept.',
         keepEntries:
-          'The log has these entries already. The request may be an old one, so what follows them stays, too.',
+          'The log already has these entries. The request may have been delayed, so the entries after them are kept too.',
       },
     },
     commitEntries: {
       title: 'Commit',
-      ask: 'You lead, and a follower has stored more. How much of your log is committed now?',
-      answer: 'Return the index of the last committed entry. If several qualify, take the highest.',
+      ask: 'You’re the leader, and a follower has acknowledged more entries. How much of your log is committed now?',
+      answer: 'Return the index of the last committed entry. If several qualify, return the highest.',
       paper:
-        'A leader commits an entry of its own term once a majority stores it. Older entries are committed with it, never by counting copies: Figure 8 shows why.',
+        'A leader commits an entry from its own term once a majority stores it. Older entries are committed along with it, never by counting replicas. Figure 8 shows why.',
       reasons: {
         noMajority: 'An entry is committed only once more than half of all servers store it.',
-        staysCommitted: 'What is committed stays committed: never return less than me.commitIndex.',
+        staysCommitted: 'Committed entries stay committed, so never return less than me.commitIndex.',
         takeHighest:
-          'A majority stores a later entry of the leader’s term. To commit less is safe, but clients wait: take the highest.',
+          'A majority stores a later entry from the leader’s term. Committing less is safe but keeps clients waiting, so return the highest index.',
         holdBackOldTerm:
-          'A majority stores this entry, but it is of an older term. Copies of such an entry do not count.',
+          'A majority stores this entry, but it’s from an earlier term, so counting replicas can’t commit it.',
       },
     },
     persist: {
       title: 'Write to disk',
-      ask: 'You are about to answer a message. What has to be on disk first?',
-      answer: "Return a list of some of 'currentTerm', 'votedFor' and 'log'. A crash erases what is not stored.",
+      ask: 'You’re about to reply to a message. What has to be on disk first?',
+      answer:
+        "Return an array containing any of 'currentTerm', 'votedFor', and 'log'. A crash erases anything you leave out.",
       paper:
-        'Term, vote and log are on disk before a server answers. Everything else it can learn again after a restart.',
+        'A server persists its term, vote, and log before it replies. It can reconstruct everything else after a restart.',
       reasons: {
-        persistBeforeSend: 'Term, vote and log are on disk before any message that depends on them is sent.',
+        persistBeforeSend: 'A server persists its term, vote, and log before sending any message that depends on them.',
       },
     },
     takeSnapshot: {
       title: 'Take a snapshot',
-      ask: 'Your log has become long. How much of it can a snapshot replace?',
+      ask: 'Your log is getting long. How much of it can a snapshot replace?',
       answer: 'Return the index of the last entry that it replaces.',
       paper:
-        'A snapshot is the state that the committed entries have led to. It replaces these entries, and the rest of the log stays.',
+        'A snapshot holds the state that the committed entries produced. It replaces those entries, and the rest of the log is kept.',
       reasons: {
-        takeSnapshot: 'A snapshot replaces the committed entries, and no others.',
-        tooFew: 'More is committed. A smaller snapshot is safe, but here it replaces all committed entries.',
+        takeSnapshot: 'A snapshot can replace only committed entries.',
+        tooFew:
+          'More entries are committed. A smaller snapshot is safe, but this exercise expects you to replace all of them.',
       },
     },
   },
   /** What the function gets. */
   given: 'What you know',
   fields: {
-    'me.id': 'your number: 3 for S3',
+    'me.id': 'your server ID, such as 3 for S3',
     'me.role': "'follower', 'candidate' or 'leader'",
-    'me.currentTerm': 'your term; if a message brought a newer one, you are in it already',
-    'me.votedFor': 'whom you gave your vote in this term, or null',
-    'me.lastLogIndex': 'the index of your last entry, 0 if there is none',
-    'me.lastLogTerm': 'its term',
-    'me.log': 'the term of each entry: me.log[1] is that of the first',
-    'me.commitIndex': 'up to where your log is committed',
-    'me.servers': 'all servers, as in [1, 2, 3, 4, 5]',
-    'me.votes': 'who has voted for you, yourself included',
+    'me.currentTerm': 'your current term, already updated if the message carried a higher one',
+    'me.votedFor': 'the server you voted for in this term, or null',
+    'me.lastLogIndex': 'the index of your last entry, or 0 if your log is empty',
+    'me.lastLogTerm': 'the term of your last entry',
+    'me.log': 'the term of each entry, starting at me.log[1]',
+    'me.commitIndex': 'the index of your last committed entry',
+    'me.servers': 'all server IDs, such as [1, 2, 3, 4, 5]',
+    'me.votes': 'the servers that have voted for you, including yourself',
     'me.matchIndex':
-      'how much each server stores: me.matchIndex[2] for S2. Slot 0 is no server and always 0: leave it out of a median',
-    'request.from': 'who asks',
-    'request.term': 'its term',
-    'request.lastLogIndex': 'the index of its last entry',
-    'request.lastLogTerm': 'the term of its last entry',
-    'request.prevLogIndex': 'the entry before the new ones',
+      'the last index each server is known to store, such as me.matchIndex[2] for S2. Slot 0 is unused and always 0, so leave it out of a median',
+    'request.from': 'the sender’s ID',
+    'request.term': 'the sender’s term',
+    'request.lastLogIndex': 'the index of the candidate’s last entry',
+    'request.lastLogTerm': 'the term of the candidate’s last entry',
+    'request.prevLogIndex': 'the index of the entry just before the new ones',
     'request.prevLogTerm': 'the term of that entry',
-    'request.entries': 'the new entries, each with index and term',
-    'request.leaderCommit': 'up to where the leader has committed',
+    'request.entries': 'the new entries, each with an index and a term',
+    'request.leaderCommit': 'the leader’s commitIndex',
   },
   paper: 'What the paper says',
   editor: 'Your function',
   leave: 'Press Esc, then Tab, to leave the editor.',
-  play: 'Play it',
-  playing: 'The servers decide by your function. Click one to crash it.',
-  hunt: 'Find my mistake',
+  play: 'Run it',
+  playing: 'The servers are using your function. Select one to crash it.',
+  hunt: 'Test my code',
   stop: 'Stop',
   reset: 'Start over',
   share: 'Copy link',
   shared: 'Link copied',
-  save: 'Save as file',
+  save: 'Save to a file',
   next: (title: string): string => `Next: ${title}`,
   all: 'All functions',
-  done: 'right',
-  unknown: 'This link names no function that you can write here.',
-  badCode: 'The code in this link could not be read, so you see the usual start.',
-  fromLink: 'Somebody else wrote this code. It runs only when you press a button.',
+  done: 'solved',
+  unknown: 'This link points to an exercise that doesn’t exist.',
+  badCode: 'Couldn’t read the code in this link, so here’s the starter code instead.',
+  fromLink: 'Someone else wrote this code. It won’t run until you press a button.',
   searching: (done: number, all: number): string =>
-    done >= all ? 'Looking into rare corners…' : `${formatNumber(done)} of ${formatNumber(all)} clusters with failures`,
+    done >= all
+      ? 'Checking edge cases…'
+      : `Tested ${formatNumber(done)} of ${formatNumber(all)} clusters with failures`,
   right: (clusters: number, decisions: number): string =>
-    `Right. In ${formatNumber(clusters)} clusters with failures, your function decided ${formatNumber(decisions)} times, always like Raft.`,
+    `Correct! Your function made ${formatNumber(decisions)} decisions in ${formatNumber(clusters)} clusters with failures, and every one matched Raft.`,
   differs: (clusters: number): string =>
-    `This is not Raft’s rule, although nothing broke in ${formatNumber(clusters)} clusters.`,
+    `Nothing broke in ${formatNumber(clusters)} clusters, but your function doesn’t match Raft’s rule.`,
   stuck: {
-    leader: 'A majority works, and still nobody leads after four seconds.',
-    commit: 'A majority works, and still nothing is stored after four seconds.',
+    leader: 'A majority is healthy, but there’s still no leader after four seconds.',
+    commit: 'A majority is healthy, but no write has gone through after four seconds.',
   },
   because: (answered: Answered, reason: string): string =>
     `${server(answered.server)} ${did(answered)}. ${reason}`.trim(),
@@ -231,31 +236,32 @@ export const userFunctionTexts = {
   unknownField: ({ owner, name, line, nearest }: UnknownField): string => {
     const reads = line === null ? 'Your function reads' : `Line ${line} reads`;
     if (owner === null) {
-      const log = name === 'term' ? ' me.log holds only terms: me.log[i] is the term of entry i.' : '';
-      return `${reads} .${name} of a number, which has no fields.${log}`;
+      const log = name === 'term' ? ' me.log holds only terms, so me.log[i] is the term of entry i.' : '';
+      return `${reads} .${name} on a number, which has no fields.${log}`;
     }
     return `${reads} ${owner}.${name}, which does not exist.${nearest === null ? '' : ` Did you mean ${nearest}?`}`;
   },
   slotZero:
-    'Your result depends on me.matchIndex[0], which is no server and always 0. me.servers.map((id) => me.matchIndex[id]) has only the servers.',
+    'Your result depends on me.matchIndex[0], which is unused and always 0. Use me.servers.map((id) => me.matchIndex[id]) to get just the servers.',
   console: 'Console',
   watch: 'Watch it',
   realBug: 'See a real bug of this kind',
-  failed: 'Your code gave no answer. It may be stuck, or this site does not let code run.',
+  failed: 'Your code didn’t respond. It may be stuck, or this site may not allow running code.',
   errors: {
-    syntax: (line: number): string => `Line ${line} is not JavaScript.`,
-    missing: (name: string): string => `There is no function with the name ${name}.`,
-    endless: (line: number): string => `Line ${line} repeats without end.`,
-    memory: (line: number): string => `Line ${line} needs too much memory.`,
-    stuck: (): string => 'One call in your code takes too long and was stopped. Does it make or search something huge?',
+    syntax: (line: number): string => `Line ${line} has a syntax error.`,
+    missing: (name: string): string => `Couldn’t find a function named ${name}.`,
+    endless: (line: number): string => `Line ${line} is stuck in an infinite loop.`,
+    memory: (line: number): string => `Line ${line} uses too much memory.`,
+    stuck: (): string =>
+      'A call in your code took too long and was stopped. Is it building or searching something huge?',
     unloaded: (): string =>
-      'Your code did not start, because own-code.html could not be loaded. You may be offline, or this site blocks it.',
+      'Your code didn’t start because own-code.html couldn’t be loaded. You may be offline, or this site may be blocking it.',
     thrown: (line: number | null, detail: string): string => (line === null ? detail : `Line ${line}: ${detail}`),
     boolean: (found: string): string => `Your function returned ${found}. It must return true or false.`,
-    index: (found: string): string => `Your function returned ${found}. It must return an index of your log, or 0.`,
+    index: (found: string): string => `Your function returned ${found}. It must return an index in your log, or 0.`,
     candidacy: (found: string): string =>
       `Your function returned ${found}. It must return { currentTerm, votedFor } with a term and a server, or null.`,
     durable: (found: string): string =>
-      `Your function returned ${found}. It must return a list of some of 'currentTerm', 'votedFor' and 'log'.`,
+      `Your function returned ${found}. It must return an array containing any of 'currentTerm', 'votedFor', and 'log'.`,
   },
 };

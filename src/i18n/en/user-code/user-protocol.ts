@@ -7,54 +7,54 @@ const { server } = commonPhrases;
 export const userProtocolTexts = {
   title: 'Write your own protocol',
   pageTitle: 'Your own protocol · Raftarium',
-  ask: 'Four functions make a protocol. This one looks fine. What goes wrong?',
+  ask: 'A protocol is just four functions. This one looks fine, but can you spot what goes wrong?',
   /** Above any other code than the first example. */
-  askAny: 'Four functions make a protocol. Does this one keep its promises?',
+  askAny: 'A protocol is just four functions. Does this one keep its promises?',
   console: 'Console',
   examples: 'Start from',
   names: {
-    copying: 'Just copying',
-    register: 'A majority stores it',
-    election: 'The highest number leads',
+    copying: 'Naive replication',
+    register: 'Majority writes',
+    election: 'Highest ID wins',
   },
   /** Comments and promises in the code of the examples. No apostrophes in promises. */
   notes: {
     copying: {
-      about: 'The leader stores a value, answers, and sends copies.',
-      after: 'If it falls silent, the first to notice takes over.',
+      about: 'The leader stores a value, replies to the client, and then replicates it.',
+      after: 'If it goes silent, the first server to notice takes over.',
       disk: 'survives a crash',
-      memory: 'does not',
-      promise: 'The leader has every write that a client was told is done',
+      memory: 'lost in a crash',
+      promise: 'The leader has every acknowledged write',
     },
     register: {
       about: 'A write is done when a majority has it on disk.',
-      disk: 'the latest write of each key',
-      memory: 'too few have confirmed these',
-      promise: 'A majority has every write that is done, or a later one',
+      disk: 'the latest write to each key',
+      memory: 'writes still waiting for a majority',
+      promise: 'A majority has every acknowledged write, or a later one',
     },
     election: {
-      about: 'Everybody says that they are there.',
-      after: 'The highest number that one hears of leads.',
-      promise: 'There is one leader at most',
+      about: 'Every server announces that it is alive.',
+      after: 'Each server treats the highest ID it hears from as the leader.',
+      promise: 'There is at most one leader',
     },
   },
   editor: 'Your protocol',
   leave: 'Press Esc, then Tab, to leave the editor.',
   hunt: 'Find what goes wrong',
   stop: 'Stop',
-  play: 'Play it',
-  sandbox: 'Open in free play',
+  play: 'Run it',
+  sandbox: 'Open in the sandbox',
   share: 'Copy link',
   shared: 'Link copied',
-  save: 'Save as file',
+  save: 'Save to a file',
   open: 'Open a file',
   all: 'All exercises',
-  playing: 'The servers follow your code. Click one to crash it.',
+  playing: 'The servers are running your code. Select one to crash it.',
   searching: (done: number, all: number): string =>
     done >= all
-      ? 'Found. Now for the shortest way there…'
-      : `${formatNumber(done)} of ${formatNumber(all)} clusters with failures`,
-  broken: (promise: string): string => `This promise is broken: ${promise}.`,
+      ? 'Found a failure. Looking for the shortest way to reproduce it…'
+      : `Tested ${formatNumber(done)} of ${formatNumber(all)} clusters with failures`,
+  broken: (promise: string): string => `This promise was broken: ${promise}.`,
   /**
    * @param events what was done to the cluster, each in a sentence
    * @param change what the server changed, as in the code; may be empty
@@ -62,63 +62,64 @@ export const userProtocolTexts = {
   because: (id: number, events: readonly string[], change: string): string => {
     const breaks = `${server(id)} broke it${change === '' ? '' : ` with ${change}`}.`;
     return events.length === 0
-      ? `Nobody failed. ${breaks}`
-      : `It took no more than this: ${events.join(' ')} Then ${breaks}`;
+      ? `No failures were needed. ${breaks}`
+      : `Here’s all it took: ${events.join(' ')} Then ${breaks}`;
   },
-  rough: 'Some messages come late, or never.',
-  silent: 'Nobody fails, and still no client has an answer after four seconds.',
+  rough: 'Some messages are delayed or lost.',
+  silent: 'Even with no failures, no client has received a reply after four seconds.',
   right: (clusters: number, promises: number, answers: number): string =>
     promises === 0
-      ? `Nothing was promised, so nothing could break. Add a promise, and ${formatNumber(clusters)} clusters will test it.`
-      : `All promises held in ${formatNumber(clusters)} clusters with failures.${answers === 0 ? '' : ` Clients got ${formatNumber(answers)} answers.`}`,
+      ? `Your protocol has no promises to check. Add one, and it will be tested on ${formatNumber(clusters)} clusters.`
+      : `All promises held in ${formatNumber(clusters)} clusters with failures.${answers === 0 ? '' : ` Clients got ${formatNumber(answers)} replies.`}`,
   watch: 'Watch it',
-  lost: 'Your code gave no answer and was stopped. Try again with less to do.',
-  unread: 'The code in this link could not be read, so you see the usual start.',
-  fromLink: 'This code came with the link. It runs only when you press a button.',
+  lost: 'Your code didn’t respond and was stopped. Try making it do less work.',
+  unread: 'Couldn’t read the code in this link, so here’s the starter code instead.',
+  fromLink: 'This code came with the link. It won’t run until you press a button.',
   /** In the sandbox, before code from a link runs. */
-  brings: 'This run brings its own code',
-  allow: 'Somebody wrote how its servers act. This code runs shut off from the page.',
+  brings: 'This run includes custom code',
+  allow: 'Someone wrote their own code for these servers. It runs in isolation from the rest of the page.',
   run: 'Run the code',
   read: 'Read it first',
-  edit: 'Change the code',
+  edit: 'Edit the code',
   errors: {
-    syntax: (line: number): string => `Line ${line} is not JavaScript.`,
-    missing: 'There is none of the functions start, request, receive and timeout.',
-    endless: (line: number): string => `Line ${line} repeats without end.`,
-    memory: (line: number): string => `Line ${line} needs too much memory.`,
-    stuck: (): string => 'One call in your code takes too long and was stopped. Does it make or search something huge?',
+    syntax: (line: number): string => `Line ${line} has a syntax error.`,
+    missing: 'Define at least one of the functions start, request, receive, and timeout.',
+    endless: (line: number): string => `Line ${line} is stuck in an infinite loop.`,
+    memory: (line: number): string => `Line ${line} uses too much memory.`,
+    stuck: (): string =>
+      'A call in your code took too long and was stopped. Is it building or searching something huge?',
     unloaded: (): string =>
-      'Your code did not start, because own-code.html could not be loaded. You may be offline, or this site blocks it.',
+      'Your code didn’t start because own-code.html couldn’t be loaded. You may be offline, or this site may be blocking it.',
     thrown: (line: number | null, detail: string): string => (line === null ? detail : `Line ${line}: ${detail}`),
   },
   /** A short manual beside the code. */
   manual: 'How to write a protocol',
   parts: 'The parts of a protocol',
   given: {
-    disk: 'what a server knows at first and still knows after a crash',
-    memory: 'what it knows at first and loses in a crash',
-    'start(me)': 'a server begins, or is back after a crash',
-    'request(me, write)': 'a client asks to store write.value as write.key',
-    'receive(me, message)': 'a message has come from message.from',
-    'timeout(me)': 'the time that you asked for is over',
-    promises: 'what must hold after every step; false means that it is broken',
-    'show(me)': 'what the picture says, such as { leads: true, log: [] }; often not needed',
+    disk: 'the initial values of the state that survives a crash',
+    memory: 'the initial values of the state that’s lost in a crash',
+    'start(me)': 'called when a server starts or restarts',
+    'request(me, write)': 'called when a client asks to store write.value under write.key',
+    'receive(me, message)': 'called when a message arrives from message.from',
+    'timeout(me)': 'called when the timer you set runs out',
+    promises: 'conditions that must hold after every step. Return false to report a violation',
+    'show(me)': 'what to draw, such as { leads: true, log: [] } (optional)',
   },
   calls: 'What your functions can use',
   tools: {
-    'me.id': 'your number: 3 for S3',
-    'me.others': 'the numbers of the others; me.servers has all',
-    'send(to, message)': 'to one server or to a list of them; any fields',
-    'answer(write)': 'tells the client that it is done',
-    'redirect(write, to)': 'tells the client whom to ask instead',
-    'wait(ms)': 'calls timeout after so long; wait(150, 300) after a random time between',
-    'console.log(…)': 'prints below the editor, and beside the picture',
+    'me.id': 'your server ID, such as 3 for S3',
+    'me.others': 'the IDs of the other servers (me.servers includes yours)',
+    'send(to, message)': 'sends an object with any fields to one server or a list of servers',
+    'answer(write)': 'tells the client that its write succeeded',
+    'redirect(write, to)': 'tells the client which server to try instead',
+    'wait(ms)': 'calls timeout after that many milliseconds. wait(150, 300) picks a random time in that range',
+    'console.log(…)': 'prints below the editor and next to the picture',
   },
-  judged: 'What promises get',
+  judged: 'What promises can inspect',
   facts: {
-    servers: 'all that run, each with what it knows',
-    disks: 'what is on each disk, also of those that are down',
-    answered: 'the writes that clients were told are done',
-    'me, was': 'the server that has just acted, after and before',
+    servers: 'the state of every running server',
+    disks: 'the contents of every disk, including those of crashed servers',
+    answered: 'the writes that have been acknowledged to clients',
+    'me, was': 'the server that just acted, after (me) and before (was) the step',
   },
 };
