@@ -23,10 +23,10 @@ async function drag(page: Page, from: number, to: number, words: string): Promis
 
 test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticked', async ({ page }) => {
   await openPage(page, '#puzzle=two-votes');
-  await drag(page, 1, 2, 'S1 starts term 1, and asks S2 for its vote');
+  await drag(page, 1, 2, 'S1 starts term 1 and asks S2 for its vote');
   await expect(sentence(page)).toHaveText('S1 wins term 1 with S2’s vote.');
   await expect(page).toHaveURL(/#puzzle=two-votes&moves=12$/);
-  await drag(page, 3, 2, 'S3 starts term 1, and asks S2 for its vote');
+  await drag(page, 3, 2, 'S3 starts term 1 and asks S2 for its vote');
   await expect(sentence(page)).toHaveText('S1 and S3 have both won term 1.');
   await button(page, 'Replay with the rule on').click();
   await page.getByRole('button', { name: /^2\. S3 wins/ }).click();
@@ -56,7 +56,7 @@ test('the dare ends with her win against Raft, and a search that she can stop @s
   await expect(page.getByRole('link', { name: 'See the proof' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await chooseFromMenu(page, 'Turn a rule off', 'One vote per term');
-  await expect(page.getByText('this harm takes at least two moves')).toBeVisible();
+  await expect(page.getByText('breaking Raft takes at least two moves')).toBeVisible();
 });
 
 test('a sandboxed embed, which can start no worker, gives a hint from her position @slow', async ({ page }) => {
@@ -91,7 +91,7 @@ test('Figure 8 is solved by keys alone @slow', async ({ page }) => {
     await page.keyboard.press('Enter');
   };
   const talk = async (from: number) => {
-    await press(new RegExp(`^Let S${from} `));
+    await press(new RegExp(`^Have S${from} `));
     await press(new RegExp(`^S${from} .* S2`));
   };
   await press('Write to S1');
@@ -134,8 +134,8 @@ test('a game opens in the editor, where a move appends its line, and is a puzzle
     page.getByText('using the moves this board allows. The shortest possible solution takes three'),
   ).toBeVisible();
   await button(page, 'Next').click();
-  await expect(button(page, 'Let S3 ask for a vote')).toBeVisible();
-  await drag(page, 3, 2, 'S3 starts term 2, and asks S2 for its vote');
+  await expect(button(page, 'Have S3 ask for a vote')).toBeVisible();
+  await drag(page, 3, 2, 'S3 starts term 2 and asks S2 for its vote');
   await expect(page.locator('.cm-content')).toContainText('S3 times out, only to S2');
   await button(page, 'Play the puzzle').click();
   await expect(page).toHaveURL(/#puzzle=own&run=/);
@@ -147,7 +147,7 @@ test('a move on a slide answers “what if”, and PageUp leads back @slow', asy
   const caption = page.locator('.slide__caption');
   await expect(page.locator('.board-handles')).toBeAttached();
   const before = await caption.innerText();
-  await drag(page, 3, 2, 'S3 starts term 3, and asks S2 for its vote');
+  await drag(page, 3, 2, 'S3 starts term 3 and asks S2 for its vote');
   await expect(caption).toContainText('S3 wins term 3 with S2’s vote');
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText(before);

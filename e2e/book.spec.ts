@@ -19,10 +19,10 @@ const SOLUTIONS: Readonly<Record<string, string>> = {
 async function solvePuzzle(page: Page, id: string): Promise<void> {
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().press('Enter');
   for (const [i, [kind, server]] of SOLUTIONS[id].split(' ').entries()) {
-    if (kind === 'w') await press(`Write at S${server}`);
+    if (kind === 'w') await press(`Write to S${server}`);
     else if (kind === 'r')
-      for (const name of [new RegExp(`^Let S${server} `), `Read from S${server}`]) await press(name);
-    else for (const name of [`^Let S${kind} `, `^S${kind} .* S${server}`]) await press(new RegExp(name));
+      for (const name of [new RegExp(`^Have S${server} `), `Read from S${server}`]) await press(name);
+    else for (const name of [`^Have S${kind} `, `^S${kind} .* S${server}`]) await press(new RegExp(name));
     await expect(page).toHaveURL(new RegExp(`moves=(\\w+-){${i}}\\w+`));
   }
   await dark(page).click();

@@ -50,14 +50,14 @@ test('going back by mouse and keys and acting there keeps both futures exactly',
   await page.keyboard.press('c');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
   const notice = page.getByRole('status').filter({ hasText: 'The run takes a different path' });
-  await expect(notice).toContainText('The earlier one is saved as branch A.');
+  await expect(notice).toContainText('The original is saved as branch A.');
   await waitForPaint(page);
   const forked = await pageState(page);
   expect(forked).not.toBe(past);
 
   await chooseFromMenu(page, 'Menu', 'Branches…');
   await page.getByRole('dialog', { name: 'Branches' }).getByRole('button', { name: 'Open: Branch A' }).click();
-  await expect(page.getByRole('status').filter({ hasText: 'Now open: Branch A.' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'Switched to Branch A.' })).toBeVisible();
   await page.keyboard.press('Escape');
   await waitForPaint(page);
   expect(await pageState(page)).toBe(past);

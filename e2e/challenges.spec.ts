@@ -48,7 +48,7 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
   await expect(page.getByRole('button', { name: 'Skip' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('status')).toContainText(
-    '1 of 2 right. Remember this one.Does it win that election? You said Yes It was No',
+    '1 of 2 correct. Remember this one.Does it win that election? You said Yes Correct answer No',
   );
   await expect(page.getByRole('button', { name: 'Next challenge' })).toBeFocused();
   await page.getByRole('button', { name: 'Why?' }).press('Enter');
@@ -64,7 +64,7 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
   await page.getByRole('link', { name: /^Challenge 1 of/ }).press('Enter');
   await expect(page.getByText('0 of 1 predictions correct')).toBeVisible();
   await page.reload();
-  await expect(page.getByRole('link', { name: /^The first candidate.*0 of 1 right/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^The first candidate.*0 of 1 correct/ })).toBeVisible();
   await page.getByRole('button', { name: 'Clear' }).press('Enter');
   await page.getByRole('button', { name: 'Yes, clear it' }).press('Enter');
   await expect(page.getByText('Not tried yet')).toBeVisible();
@@ -83,7 +83,7 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   );
   await expect(page.locator('.server.is-leader')).toHaveCount(2);
   await page.getByRole('button', { name: 'Replay with the rule on' }).press('Enter');
-  await page.getByRole('button', { name: 'Refuse' }).press('Enter');
+  await page.getByRole('button', { name: 'Deny the vote' }).press('Enter');
   await expect(page.locator('#narration')).toContainText('Level passed');
   await expect(page.locator('.server.is-leader')).toHaveCount(1);
   await page.getByRole('button', { name: 'Next level' }).press('Enter');
@@ -97,7 +97,7 @@ test('a task is completed in the sandbox, and the user’s run is saved', async 
   await page.locator('.teach__fold > summary').click();
   await page.getByRole('link', { name: /^Two leaders at once/ }).click();
   const task = page.getByRole('region', { name: 'Task' });
-  await expect(task.getByText('two servers lead: not yet')).toBeAttached();
+  await expect(task.getByText('two servers think they’re the leader: not yet')).toBeAttached();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(serversInState(page, 'leader')).toHaveCount(1);
   await serversInState(page, 'leader').click();
@@ -193,6 +193,6 @@ test('logs are judged in place of the cluster, and a possible one is watched', a
   await expect(page.locator('.judged')).toBeVisible();
   await page.goto('./#challenges');
   const score = page.getByRole('link', { name: /^Which logs are possible/ }).locator('.challenges__score');
-  await expect(score).toHaveText('0 of 1 right');
+  await expect(score).toHaveText('0 of 1 correct');
   await expect(score.locator('svg')).toHaveCount(0);
 });

@@ -22,7 +22,7 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
   await expect(active(page)).toHaveAttribute('aria-posinset', '1');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(active(page)).toHaveAccessibleName(/^20\sms\s*S1 started term 1, voted for itself$/);
+  await expect(active(page)).toHaveAccessibleName(/^20\sms\s*S1 started term 1 and voted for itself$/);
   await expect.poll(() => time(page)).toBe(20.001);
 
   const chosen = diagram.getByRole('region', { name: 'Selected event' });
@@ -37,9 +37,9 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
   await expect(list).toBeFocused();
   const causes = chosen.getByRole('list', { name: 'What led to this' });
   await expect(causes).toContainText('S3 last heard from S1');
-  await expect(causes).toContainText('AppendEntries from S1 to S3 lost at a cut link');
-  await causes.getByRole('button', { name: 'lost at a cut link' }).click();
-  await expect(chosen.getByRole('heading', { level: 2 })).toContainText('lost at a cut link');
+  await expect(causes).toContainText('AppendEntries from S1 to S3 lost on a cut link');
+  await causes.getByRole('button', { name: 'lost on a cut link' }).click();
+  await expect(chosen.getByRole('heading', { level: 2 })).toContainText('lost on a cut link');
   expect(await accessibilityViolations(page, { within: '.diagram' })).toEqual([]);
 
   const before = time(page);

@@ -42,7 +42,7 @@ test('after a leader crashes, another leads in a higher term; the old one restar
   expect(await entriesOf(page, first)).toEqual(kept);
   // A restarted server knows what is committed only after the new leader tells it.
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('commitIndex0');
-  for (const entry of await logOf(page, first)) expect(entry).toContain('it does not know');
+  for (const entry of await logOf(page, first)) expect(entry).toContain('this server doesn’t know');
 
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, first)).toHaveAccessibleName(/follower/);

@@ -71,7 +71,7 @@ test('a challenge is predicted, decided and reported to the host, right and wron
   const [predicted] = await heardOf(page, 'challenge:predict');
   expect(predicted).toMatchObject({ challenge: 'first-candidate', variant: 2, confidence: 'certain' });
   expect(predicted).toMatchObject({ xapi: { verb: { id: 'http://adlnet.gov/expapi/verbs/responded' } } });
-  await expect(embed.getByText('1 of 2 right. Remember this one.')).toBeAttached();
+  await expect(embed.getByText('1 of 2 correct. Remember this one.')).toBeAttached();
   await expect
     .poll(() => heardOf(page, 'challenge:answer'))
     .toMatchObject([{ success: false, right: 1, of: 2, xapi: { result: { success: false, score: { raw: 1 } } } }]);
@@ -125,9 +125,9 @@ test('a level of “Be a server” stands still until the reader decides, and le
   expect(await ask(page, 'getState')).toMatchObject({ challenge: 'server-second-candidate', phase: 'predict' });
   await embed.getByRole('button', { name: 'Grant the vote' }).click();
   await embed.getByRole('button', { name: 'Grant the vote' }).click();
-  await expect(embed.locator('#narration')).toContainText(/^S1 and S4 both lead term 1/);
+  await expect(embed.locator('#narration')).toContainText(/^S1 and S4 are both leaders in term 1/);
   await embed.getByRole('button', { name: 'Replay with the rule on' }).click();
-  await embed.getByRole('button', { name: 'Refuse' }).click();
+  await embed.getByRole('button', { name: 'Deny the vote' }).click();
   await embed.getByRole('button', { name: 'Next level' }).click();
   await expect(embed.getByRole('heading', { level: 1 })).toHaveText('A candidate with missing entries');
 });
@@ -155,7 +155,7 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   // Not even the first texts load: the figure for readers without scripts remains.
   await page.route(chunkNamed('en-startup-texts'), (route) => route.abort());
   await open(page, {});
-  await expect(embed.getByRole('img', { name: /S4 leads term 1/ })).toBeVisible();
+  await expect(embed.getByRole('img', { name: /S4 .*leader in term 1/ })).toBeVisible();
   await expect.poll(async () => (await errors()).length).toBe(1);
   await page.unrouteAll();
   // An unexpected exception.

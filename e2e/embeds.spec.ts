@@ -162,7 +162,7 @@ test('without scripts the figure, the caption and the link remain', async ({ bro
     await page.getByRole('img', { name: 'A Raft cluster' }).evaluate((image: HTMLImageElement) => image.naturalWidth),
   ).toBeGreaterThan(100);
   await page.goto(`${sites.build.url}embed.html`);
-  await expect(page.getByRole('img', { name: /S4 leads term 1/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /S4 .*leader in term 1/ })).toBeVisible();
   await expect(page.getByRole('link', { name: 'Open Raftarium' })).toBeVisible();
   await page.close();
 });

@@ -104,7 +104,7 @@ test('a citation leads to its line, which plays with and without its rule; rules
 test('a line leads to the bug that a library had, where the reader decides for a server', async ({ page }) => {
   await page.goto('./#summary=one-vote');
   await page.locator('.summary__bug').getByRole('link').click();
-  await expect(page.getByText('Camunda (Zeebe) had this bug in 2020, and fixed it.')).toBeVisible();
+  await expect(page.getByText('Camunda (Zeebe) had this bug in 2020 and fixed it.')).toBeVisible();
   await page.getByRole('button', { name: 'Yes' }).click();
   await expect(page.locator('.tour__sentence')).toContainText('Term 1 has two leaders.');
   await page.getByRole('button', { name: 'With the bug' }).first().click();

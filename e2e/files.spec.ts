@@ -84,7 +84,7 @@ test('a saved run opens again unchanged; undo restores the previous one', async 
     page.getByRole('button', { name: 'Choose a file…' }).click(),
   ]);
   await chooser.setFiles({ name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(text) });
-  await expect(page.getByRole('status').filter({ hasText: 'saved.json is open.' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'Opened saved.json.' })).toBeVisible();
   await expect(page.getByRole('dialog', { name: 'Open a file' })).toHaveCount(0);
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(5);
   expect(runText(page)).toBe(saved.ok && encodeRun(saved.value));
@@ -144,7 +144,7 @@ test('a long export shows its progress and can be cancelled, and the page stays 
 const good = runToJson(quietRun());
 
 const BROKEN: readonly (readonly [name: string, text: string | number, sentence: string])[] = [
-  ['cut.json', good.slice(0, -9), 'cut.json was not opened: it is not JSON.'],
+  ['cut.json', good.slice(0, -9), 'Couldn’t open cut.json: it isn’t valid JSON.'],
   [
     'notes.txt',
     'milk, bread',
@@ -159,7 +159,7 @@ const BROKEN: readonly (readonly [name: string, text: string | number, sentence:
   [
     'a.trace.jsonl',
     '{"v":"raft-trace/1","kind":"header","nodes":["a","b"]}\n{"t":1,"kind":"recv","node":"c"}',
-    'a.trace.jsonl was not opened: line 2, field node should be a node of the header: a, b; it is "c".',
+    'Couldn’t open a.trace.jsonl: line 2, field node should be a node listed in the header (a, b), but it is "c".',
   ],
   ['huge.json', 24_000_001, 'Couldn’t open huge.json: it’s too long to be a run.'],
 ];
@@ -211,7 +211,9 @@ test('a run opens when dropped, and a link when pasted', async ({ page }) => {
   await field.fill(`https://example.org/#run=${encodeRun(quietRun(2, 4)).slice(0, -3)}&t=300`);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('status').filter({ hasText: 'The text was not opened: it is damaged' })).toBeVisible();
+  await expect(
+    page.getByRole('status').filter({ hasText: 'Couldn’t open the pasted text: it’s incomplete' }),
+  ).toBeVisible();
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(7);
 
   // As a mail breaks it.

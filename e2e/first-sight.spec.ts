@@ -66,7 +66,7 @@ test('the leader can be crashed at once, and everybody can go back', { tag: '@sl
   await openPage(page, '#scenario=two-phase-commit/all-say-yes');
   await page.getByRole('button', { name: 'Crash S1' }).click();
   await expect(page.getByRole('button', { name: 'Restart S1' })).toBeVisible();
-  await expect(page.getByText('Click S4 and let it say no.')).toBeHidden();
+  await expect(page.getByText('Select S4 and make it vote no.')).toBeHidden();
 });
 
 test('choosing a message pauses, so that it can be dropped', async ({ page }) => {
@@ -154,7 +154,7 @@ for (const viewport of [
       const leaders = await Promise.all((await serversInState(page, 'leader').all()).map(serverIdOf));
       await write(old, 'x ← 2');
       await write(leaders.find((id) => id !== old) ?? 0, 'x ← 7');
-      await expect(sentence).toContainText('A majority has x←7');
+      await expect(sentence).toContainText('A majority stores x←7');
       await press('Heal the network');
       await page.locator('#stage').focus();
       await letSecondsPass(page, 4);
@@ -163,11 +163,11 @@ for (const viewport of [
       await expect(page.locator('[data-cell]', { hasText: 'x←7' })).toHaveCount(5);
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(0);
       await press('Send again');
-      await expect(sentence).toContainText('A majority has x←2');
+      await expect(sentence).toContainText('A majority stores x←2');
 
       await page.keyboard.press('Escape');
       await chooseFromMenu(page, 'More', 'Time out all at once');
-      await expect(sentence).toContainText(/split vote|broke the tie/);
+      await expect(sentence).toContainText(/vote is split|split vote|broke the tie/);
       await chooseFromMenu(page, 'More', 'Add a server');
       await letSecondsPass(page, 2);
       await expect(sentence).toContainText('S6 has joined. A majority is now four of six.');
@@ -181,7 +181,7 @@ test('a scenario’s question stays while the run plays again with the rule', { 
   await page.getByRole('button', { name: 'Rules…' }).click({ timeout: 40_000 });
   await page.getByRole('checkbox', { name: 'Propose what others have accepted' }).check();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: 'Why' })).toContainText('S1 picks the number');
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('S1 picks ballot');
   await expect(question).toHaveText(/What does S3 propose now\?$/);
   await expect(question).toBeVisible();
 });

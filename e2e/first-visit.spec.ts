@@ -304,7 +304,7 @@ test('in the sandbox a leader is elected within seconds, with an explanation', a
   // Clients write soon after the election, so a slow machine looks back at it.
   await expect(async () => {
     await page.keyboard.press('Shift+ArrowLeft');
-    await expect(why).toContainText(`S${id} wins term`, { timeout: 500 });
+    await expect(why).toContainText(`S${id} wins the election`, { timeout: 500 });
   }).toPass();
   await expect(page.getByRole('button', { name: `Crash S${id}` })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Inspector' })).toBeHidden();

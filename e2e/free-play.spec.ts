@@ -30,7 +30,7 @@ test('a write that waits for a leader is shown, and goes before the next one', a
   await expect(page.locator('.stage-svg')).toContainText('x←3');
   await expect(page.getByRole('button', { name: 'Crash S2' })).toBeVisible();
   await send(page, 'x←5');
-  await expect(serverLocator(page, 2)).toHaveAccessibleName(/holds x = 5, log: .*x←3 .*x←5/);
+  await expect(serverLocator(page, 2)).toHaveAccessibleName(/stores x = 5, log: .*x←3 .*x←5/);
 });
 
 test('writes that wait for a leader reach it in the order in which they were sent', async ({ page }) => {
@@ -39,7 +39,7 @@ test('writes that wait for a leader reach it in the order in which they were sen
   for (const value of [3, 4, 5]) await send(page, `x←${value}`);
   await expect(page.getByText('Queued: x←4, x←5')).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(serverLocator(page, 2)).toHaveAccessibleName(/holds x = 5, log: .*x←3 .*x←4 .*x←5/);
+  await expect(serverLocator(page, 2)).toHaveAccessibleName(/stores x = 5, log: .*x←3 .*x←4 .*x←5/);
 });
 
 test('the menus have at most 40 items', async ({ page }) => {
@@ -79,7 +79,9 @@ test('one drag narrows the timeouts, and is one action; then the votes split', a
   await expect(longest).toHaveAttribute('aria-valuetext', /^150–300/);
   await drag();
   await page.getByRole('dialog').getByRole('button', { name: 'Crash S1' }).click();
-  await page.waitForFunction(() => /split vote/.test(document.querySelector('.why__sentence')?.textContent ?? ''));
+  await page.waitForFunction(() =>
+    /vote is split|split vote/.test(document.querySelector('.why__sentence')?.textContent ?? ''),
+  );
 });
 
 test('after a crash its button restarts that server, and offers no bystander', async ({ page }) => {
@@ -136,7 +138,7 @@ test('a calm cluster proposes an experiment, and says what it showed', async ({ 
   await expect(page.getByText('The majority elected a new leader, and S1 had no way to find out.')).toBeVisible();
   await letSecondsPass(page, 1);
   await expect(page.getByRole('button', { name: 'Try letting a follower fall behind' })).toBeVisible();
-  await expect(page.getByText('The majority elected a new leader.')).toBeVisible();
+  await expect(page.getByText('The majority elected a new leader')).toBeVisible();
 });
 
 test.describe('on a phone', () => {

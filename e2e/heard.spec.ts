@@ -88,7 +88,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   await heardUntil(page, /^x←1: ok, committed at index \d+ after .*\.$/);
   await serverLocator(page, leader).focus();
   await page.keyboard.press('c');
-  const said = await heardUntil(page, new RegExp(`S[^${leader}] is leader of term \\d+\\.`));
+  const said = await heardUntil(page, new RegExp(`S[^${leader}] is the leader in term \\d+\\.`));
   expect(said.join(' ')).toContain(`S${leader} crashed.`);
   for (const sentence of said) expect(sentence).toMatch(SENTENCES);
 
@@ -105,7 +105,7 @@ test('while a chapter moves on, each of its sentences is said once', async ({ pa
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '3');
   await takeAnnouncements(page);
   await page.keyboard.press('ArrowRight');
-  const said = await heardUntil(page, /^S5 still has its vote/);
+  const said = await heardUntil(page, /^S5 hasn’t voted/);
   expect(new Set(said).size).toBe(said.length);
 });
 
@@ -150,5 +150,5 @@ test('a step is told as it is shown: the words that the servers hold, and nothin
   await expect(words).toContainText('holds tea');
   await expect(words).toContainText('holds milk');
   await expect(words).not.toContainText(/lead|follow|term/);
-  await expect(page.locator('#root [data-server="1"] .hit')).toHaveAccessibleName(/^S1, holds \w+$/);
+  await expect(page.locator('#root [data-server="1"] .hit')).toHaveAccessibleName(/^S1, stores \w+$/);
 });

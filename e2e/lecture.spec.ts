@@ -252,7 +252,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await colleague.goto(`${link.split('#')[0]}#course=nothing`);
   await expect(colleague.getByRole('heading', { name: /^There is no such course/ })).toBeVisible();
   await colleague.goto(`${link.split('#')[0]}#sheet=near-tie.1,nothing`);
-  await expect(colleague.getByRole('alert')).toHaveText(/a question that does not exist/);
+  await expect(colleague.getByRole('alert')).toHaveText(/a question that doesn’t exist/);
   await colleague.context().close();
 
   await page.getByRole('button', { name: 'Download', exact: true }).click();
@@ -271,7 +271,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   const hall = await browser.newContext({ offline: true });
   const deck = await hall.newPage();
   await deck.goto(pathToFileURL(info.outputPath('index.html')).href);
-  await expect(deck.getByRole('heading', { name: /^S5 still has its vote/ })).toBeVisible();
+  await expect(deck.getByRole('heading', { name: /^S5 hasn’t voted/ })).toBeVisible();
   await expect(deck.frameLocator('iframe >> nth=0').getByRole('button', { name: /^S4, candidate/ })).toBeVisible();
   // A live cluster would be printed in pieces.
   await deck.goto(`${pathToFileURL(info.outputPath('index.html')).href}?print-pdf`);

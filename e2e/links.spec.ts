@@ -70,7 +70,7 @@ const encoded = encodeRun(quietRun());
 /** One of each way into the page; `parse-address.test.ts` has the others. */
 const BAD: readonly (readonly [what: string, hash: string, sentence: RegExp])[] = [
   ['foreign', '#run=<img src=x onerror=alert(1)>', /invalid characters/],
-  ['changed', `#run=${encoded.slice(0, 9)}A${encoded.slice(10)}`, /damaged/],
+  ['changed', `#run=${encoded.slice(0, 9)}A${encoded.slice(10)}`, /corrupted/],
   ['a known name that is no scenario', '#scenario=constructor', /scenario in this link doesn’t exist/],
   ['a time alone', '#t=5', /doesn’t contain anything to open/],
 ];
@@ -170,7 +170,7 @@ test('actions in a run return after another run was opened over it', async ({ pa
 test('an address edited in the open page is followed, valid or not', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await goTo(page, '#run=broken');
-  await expectFresh(page, /damaged/);
+  await expectFresh(page, /corrupted/);
   await goTo(page, linkTo(quietRun(5, 7), 300));
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(7);
   await expect.poll(() => displayedTime(page)).toBe(300);

@@ -108,7 +108,7 @@ test('a rule can be switched off and on; the page shows it, and undo reverts it'
   await expect(oneVote).toBeChecked();
   await oneVote.click();
   await expect(warning).toHaveText('1 rule is off');
-  await expect(warning).toHaveAttribute('title', /Off: One vote per term\.$/);
+  await expect(warning).toHaveAttribute('title', /Rules turned off: One vote per term\.$/);
   await rules.getByRole('checkbox', { name: 'Votes are persisted' }).click();
   await expect(warning).toHaveText('2 rules are off');
   await rules.getByRole('button', { name: 'All rules on' }).click();

@@ -46,7 +46,7 @@ test('in the network panel, single directions are cut and held, and links lose m
   await expect(words(page)).not.toContainText('Held');
 
   await panel.getByRole('textbox', { name: 'Lost' }).fill('140');
-  await expect(panel.getByText('From 0 to 100.')).toBeVisible();
+  await expect(panel.getByText('Enter a value from 0 to 100.')).toBeVisible();
   await expect(panel.getByRole('button', { name: 'Apply' }).first()).toBeDisabled();
   await panel.getByRole('textbox', { name: 'Lost' }).fill('100');
   await panel.getByRole('textbox', { name: 'Duplicated' }).fill('0');

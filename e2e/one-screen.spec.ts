@@ -154,8 +154,8 @@ test('what just happened is told to the end, with drawers and without', async ({
   for (const drawers of [[], ['timeline']]) {
     await presetSettings(page, { drawers });
     for (const [address, end] of [
-      ['#scenario=check-quorum&t=350.58', 'look for another.'],
-      ['#scenario=lease-read&t=218.641', 'without asking.'],
+      ['#scenario=check-quorum&t=350.58', 'find a new one.'],
+      ['#scenario=lease-read&t=218.641', 'without checking.'],
       ['#scenario=joint-consensus&t=230.993', 'a majority of both.'],
       ['#scenario=read-index&t=190.442', 'the value of x.'],
     ]) {

@@ -4,16 +4,16 @@ import type { Page } from '@playwright/test';
 import { accessibilityViolations } from './axe.ts';
 import { expect, test } from './helpers.ts';
 
-const leaders = (page: Page) => page.getByRole('button', { name: /^S\d, leads/ });
+const leaders = (page: Page) => page.getByRole('button', { name: /^S\d, leader/ });
 
 test('its mistake is found, and its run opens elsewhere after a click', async ({ page, browser }) => {
   await page.goto('./#write=own');
   await expect(page.getByRole('textbox', { name: 'Your protocol' })).toContainText('function receive');
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'Find what goes wrong' }).click();
-  await expect(page.locator('.write__outcome')).toContainText('This promise is broken', { timeout: 60_000 });
+  await expect(page.locator('.write__outcome')).toContainText('This promise was broken', { timeout: 60_000 });
   await expect(leaders(page)).toHaveCount(2, { timeout: 30_000 });
-  await page.getByRole('button', { name: 'Open in free play' }).click();
+  await page.getByRole('button', { name: 'Open in the sandbox' }).click();
   await expect(page).toHaveURL(/#protocol=own&run=/);
 
   const other = await (await browser.newContext()).newPage();

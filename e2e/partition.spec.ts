@@ -37,11 +37,11 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
   for (const id of [1, 2, 3, 4, 5]) {
     const side = minority.includes(id) ? 'A' : 'B';
     await dialog
-      .getByRole('group', { name: `Side of S${id}` })
+      .getByRole('group', { name: `Side for S${id}` })
       .getByRole('radio', { name: side })
       .check();
   }
-  await expect(dialog).toContainText('Side B has three of five: a majority.');
+  await expect(dialog).toContainText('Side B has three of five, which is a majority.');
   await dialog.getByRole('button', { name: 'Partition', exact: true }).click();
   await expect(dialog).toBeHidden();
   const words = page.getByRole('region', { name: 'Text description of the cluster' });
@@ -59,7 +59,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
   await letSecondsPass(page, 1);
   const operations = page.getByRole('region', { name: 'Client' }).getByRole('listitem');
   await expect(operations.filter({ hasText: 'y←2' })).toContainText('ok, committed at');
-  await expect(operations.filter({ hasText: 'x←1' })).toContainText('cannot commit');
+  await expect(operations.filter({ hasText: 'x←1' })).toContainText('can’t commit');
   const doomed = (await entriesOf(page, old)).at(-1);
   expect(doomed).toContain('x←1');
   for (const id of majority) expect((await entriesOf(page, id)).join()).not.toContain('x←1');

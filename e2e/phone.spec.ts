@@ -42,7 +42,7 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   const playback = page.getByRole('group', { name: 'Playback' });
   await expect(serversInState(page, 'leader')).toHaveCount(1);
   await playback.getByRole('button', { name: 'Pause' }).tap();
-  await expect(page.locator('.why')).toContainText(/S\d (wins|leads)/);
+  await expect(page.locator('.why')).toContainText(/S\d (wins|is the leader)/);
 
   const leader = serversInState(page, 'leader');
   const id = await serverIdOf(leader);
@@ -132,7 +132,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   }
   // Figure 8 is about its logs, so what to see there does not push them out of sight.
   await openPage(page, '#scenario=figure-8');
-  await expect(page.locator('#root .told')).toContainText('why is it not committed?');
+  await expect(page.locator('#root .told')).toContainText('why isn’t it committed?');
   for (const [width, height] of [
     [360, 740],
     [390, 844],

@@ -12,14 +12,14 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await emulateReducedMotion(page);
   await page.goto('./#protocol=two-phase-commit&scenario=coordinator-gone');
-  await expect(page.getByText('Now they are stuck')).toBeVisible();
-  await expect(page.getByRole('button', { name: /^S\d, promised, waits/ })).toHaveCount(4);
+  await expect(page.getByText('now they’re stuck')).toBeVisible();
+  await expect(page.getByRole('button', { name: /^S\d, prepared/ })).toHaveCount(4);
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'S1, down' }).click();
   await page.getByRole('button', { name: 'Restart S1' }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).first().click();
-  await expect(page.getByRole('button', { name: /^S\d, called off/ })).toHaveCount(4, { timeout: 20_000 });
+  await expect(page.getByRole('button', { name: /^S\d, aborted/ })).toHaveCount(4, { timeout: 20_000 });
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
   await expect(page.getByRole('cell', { name: 'x=5, called off' })).toHaveCount(5);
 
@@ -204,7 +204,7 @@ test('a picture says which rule is off, and which promise is broken', async ({ p
   await page.getByRole('button', { name: 'SVG', exact: true }).click();
   const picture = readFileSync(await (await saved).path(), 'utf8').replace(/(<[^>]*>|\s)+/g, ' ');
   expect(picture).toContain('Turned off in this run: “Keep your promise while you wait”');
-  expect(picture).toContain('Agreement is broken');
+  expect(picture).toContain('Agreement was violated');
 });
 
 test('in the lecture of an embed, a bookmark without words says what happened', async ({ page }) => {
@@ -223,9 +223,9 @@ test('in the lecture of an embed, a bookmark without words says what happened', 
 
 test('an embed says which promise is broken, from then on', async ({ page }) => {
   await page.goto('./embed.html?protocol=viewstamped-replication&scenario=forgotten-word&t=236.2');
-  await expect(page.getByText('Durability is broken')).toBeVisible();
+  await expect(page.getByText('Durability was violated')).toBeVisible();
   await page.getByRole('slider').press('Home');
-  await expect(page.getByText('Durability is broken')).toBeHidden();
+  await expect(page.getByText('Durability was violated')).toBeHidden();
 });
 
 test('the button of a task follows the selection while playback rests', async ({ page }) => {
@@ -239,13 +239,15 @@ test('the button of a task follows the selection while playback rests', async ({
 test('the page says that a promise is broken, also in the branch beside it', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#protocol=zab&scenario=nothing-cut&t=5000');
-  await expect(page.locator('.moment__broken')).toHaveText(/^Total order broke at 1,022\sms. The cause: “.+” was off/);
+  await expect(page.locator('.moment__broken')).toHaveText(
+    /^Total order was violated at 1,022\sms. This happened because “.+” was off/,
+  );
   await openPage(page, '#protocol=paxos&scenario=late-proposer&t=400');
   await expect(page.locator('.moment__broken')).toHaveCount(0);
   await page.keyboard.press('Shift+Y');
   await page.getByLabel('Rule', { exact: true }).selectOption('adoptValue');
   await page.getByRole('button', { name: 'Show side by side' }).click();
-  await expect(page.locator('.broken-mark')).toHaveText('Agreement broken at 202 ms');
+  await expect(page.locator('.broken-mark')).toHaveText('Agreement violated at 202 ms');
   await expect(page.getByRole('region', { name: /^Without/ }).locator('.broken-mark')).toBeVisible();
 });
 
@@ -254,7 +256,7 @@ test('the lecture of a run says which rule is off, and what has broken since', a
   await openPage(page, '#protocol=paxos&scenario=broken-promise&t=2000');
   await expect(page.locator('.moment__broken')).toBeVisible();
   await page.keyboard.press('s');
-  await expect(page.locator('.slide__faults')).toContainText(/Refuse lower numbers.*Agreement broken at 124\sms/);
+  await expect(page.locator('.slide__faults')).toContainText(/Reject lower ballots.*Agreement violated at 124\sms/);
 });
 
 test('on a projector, a server that is down can be restarted, and arrows step after a click on a speed', async ({

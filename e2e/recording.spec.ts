@@ -77,14 +77,14 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
   };
 
   await give('mine.jsonl', TWO_LEADERS.replace('"role":"leader"', '"role":"boss"'));
-  await expect(page.getByText('mine.jsonl was not opened: line 6, field state.role should be one of')).toBeVisible();
+  await expect(page.getByText('Couldn’t open mine.jsonl: line 6, field state.role should be one of')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
 
   await give('mine.jsonl', TWO_LEADERS);
   await expect(page.getByText('Recording: mine.jsonl')).toBeVisible();
   await expect(page.getByText('Election Safety was violated: S1 and S3 were both elected in term 1.')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'What went wrong' })).toContainText('S2 voted for S1 and for S3');
+  await expect(page.getByRole('region', { name: 'What went wrong' })).toContainText('S2 voted for both S1 and S3');
   expect(await displayedTime(page)).toBe(100);
   await page.getByRole('button', { name: 'Show the proof' }).click();
   await expect(page.getByRole('button', { name: /^\d 20 ms S2 voted for S1/ })).toBeVisible();
@@ -225,7 +225,7 @@ test('a log of ZooKeeper is refused with a way to the page on its protocol', asy
   const line = '2027-02-03 01:48:28,853 [myid:1] - INFO  [QuorumPeer[myid=1]:FastLeaderElection@885] - New election.';
   await page.getByRole('textbox', { name: /paste a link/ }).fill(`${line}\n${line}`);
   await page.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page.getByRole('status').filter({ hasText: 'is a log of ZooKeeper' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'is a log from ZooKeeper' })).toBeVisible();
   await page.getByRole('button', { name: 'About Zab' }).click();
   await expect(page).toHaveURL(/#protocol=zab/);
 });

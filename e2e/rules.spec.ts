@@ -26,12 +26,14 @@ test('the shortest way to break a rule opens from the list, and stops at the vio
   await openAt(page, quietRun(3, 5), 900);
   await runPaletteCommand(page, 'Rules');
   const rules = page.getByRole('dialog', { name: 'Rules' });
-  await rules.getByRole('link', { name: 'Show the shortest way to break it: More than half' }).click();
+  await rules.getByRole('link', { name: 'Show the shortest way to break it: A majority is more than half' }).click();
   await expect(rules).toBeHidden();
   await expect(page.locator('.head__off')).toHaveText('1 rule is off');
-  await expect(page.getByText('Without “More than half”').first()).toBeVisible();
+  await expect(page.getByText('Without “A majority is more than half”').first()).toBeVisible();
   await playAtRealSpeed(page);
-  await expect(page.locator('.moment__broken')).toContainText('The cause: “More than half” was off.');
+  await expect(page.locator('.moment__broken')).toContainText(
+    'This happened because “A majority is more than half” was off.',
+  );
   await expect.poll(() => timeInAddress(page)).toBe(broken.at / 1000);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
@@ -95,7 +97,7 @@ test('a search that finds nothing can be paused, resumed and cancelled', async (
 
   const tried = async () =>
     Number(
-      /^Tried ([\d,]+) of up to/.exec((await rules.getByText(/ tried, /).textContent()) ?? '')?.[1].replaceAll(',', ''),
+      /^Tried ([\d,]+) of up to/.exec((await rules.getByText(/^Tried /).textContent()) ?? '')?.[1].replaceAll(',', ''),
     );
   await expect.poll(tried).toBeGreaterThan(500);
   await rules.getByRole('button', { name: 'Pause' }).click();
@@ -109,6 +111,6 @@ test('a search that finds nothing can be paused, resumed and cancelled', async (
   await runPaletteCommand(page, 'Break Raft');
   await expect.poll(tried).toBeGreaterThan(held);
   await rules.getByRole('button', { name: 'Cancel' }).click();
-  await expect(rules.getByText(/ tried, /)).toHaveCount(0);
+  await expect(rules.getByText(/^Tried /)).toHaveCount(0);
   await expect(rules.getByRole('button', { name: 'Find what breaks' })).toBeEnabled();
 });

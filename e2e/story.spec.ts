@@ -194,7 +194,7 @@ test.describe('on a screen of 1280 × 720', () => {
     const place = await serverLocator(page, 4).boundingBox();
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(page.getByRole('link', { name: 'Back to the chapter' })).toBeVisible();
-    await expect(page.getByRole('main')).toContainText('How many may go missing before S4 cannot win?');
+    await expect(page.getByRole('main')).toContainText('How many can S4 lose and still win?');
     await expect(page.getByRole('region', { name: 'Caption' })).toHaveText(said[2].caption);
     // The buttons below it take a little more room.
     const now = await serverLocator(page, 4).boundingBox();

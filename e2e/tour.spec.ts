@@ -136,7 +136,7 @@ test('a term in bold opens its line, and a chapter that was opened from a step l
   await page.keyboard.press('Escape');
   await expect(page.getByRole('link', { name: /^More on this/ })).toHaveCount(0);
   await page.goto('./#story=consistency-check&cue=matching&from=tour-2/log-matching');
-  await expect(sentence(page)).toContainText('they agree on all before');
+  await expect(sentence(page)).toContainText('they also agree on every entry before');
   await page.keyboard.press('ArrowLeft');
   await page.reload();
   await page.getByRole('link', { name: 'Back to “Why Raft is safe”' }).click();

@@ -41,16 +41,16 @@ test('once the function is right, the run that the wrong one broke is gone', asy
 }`,
   );
   await find(page);
-  await expect(outcome(page)).toContainText('always like Raft', { timeout: 60_000 });
+  await expect(outcome(page)).toContainText('every one matched Raft', { timeout: 60_000 });
   await expect(serversInState(page, 'leader')).toHaveCount(1, { timeout: 30_000 });
-  await expect(page.getByText('Election safety is broken')).toHaveCount(0);
+  await expect(page.getByText('Election safety was violated')).toHaveCount(0);
 });
 
 test('what does not end is stopped, with its line if that is known, and what was written is kept', async ({ page }) => {
   await page.goto('./#write=countVotes');
   await write(page, 'const countVotes = () => /^(a+)+$/.test("a".repeat(40) + "b");');
   await find(page);
-  await expect(outcome(page)).toContainText('One call in your code takes too long', { timeout: 30_000 });
+  await expect(outcome(page)).toContainText('A call in your code took too long', { timeout: 30_000 });
   await write(page, 'function countVotes(me) {\n  while (true) {}\n}');
   await find(page);
   await expect(outcome(page)).toHaveText('Line 2 is stuck in an infinite loop.', { timeout: 30_000 });
@@ -86,10 +86,10 @@ test('the code reaches neither storage nor network', async ({ page, baseURL, fau
 test('a frame that cannot be loaded is named as the cause', async ({ page, faults }) => {
   await page.route('**/own-code.html', (route) => route.abort());
   await page.goto('./#write=persist');
-  await expect(outcome(page)).toContainText('own-code.html could not be loaded', { timeout: 30_000 });
+  await expect(outcome(page)).toContainText('own-code.html couldn’t be loaded', { timeout: 30_000 });
   await page.unroute('**/own-code.html');
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(outcome(page)).toContainText('The servers decide by your function.', { timeout: 30_000 });
+  await expect(outcome(page)).toContainText('The servers are using your function.', { timeout: 30_000 });
   faults.length = 0;
 });
 
@@ -107,11 +107,11 @@ test('code from a link is shown, and waits for a click', async ({ page }) => {
   await expect(serversInState(page, 'crashed')).toHaveCount(1);
   await page.goto(`./${userFunctionAddress('grantVote', 'const grantVote = () => false; // 投票')}`);
   await expect(page.getByRole('textbox', { name: 'Your function' })).toContainText('投票');
-  await expect(page.getByText('It runs only when you press a button.')).toBeVisible();
+  await expect(page.getByText('It won’t run until you press a button.')).toBeVisible();
   await expect(outcome(page)).toBeEmpty();
   await expect(serversInState(page, 'follower')).toHaveCount(5);
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(outcome(page)).toContainText('The servers decide by your function.', { timeout: 30_000 });
+  await expect(outcome(page)).toContainText('The servers are using your function.', { timeout: 30_000 });
 });
 
 test('an embed begins with the code of its author, and finds the mistake after a click', async ({ page }) => {
@@ -127,7 +127,7 @@ test('an embed begins with the code of its author, and finds the mistake after a
 test('on a small laptop the stage has room for all logs', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('./#write=commitEntries');
-  await expect(outcome(page)).toContainText('The servers decide by your function.', { timeout: 30_000 });
+  await expect(outcome(page)).toContainText('The servers are using your function.', { timeout: 30_000 });
   expect((await page.locator('#stage').boundingBox())?.height).toBeGreaterThan(330);
   await expect(page.locator('#stage [data-server="5"]')).toBeInViewport({ ratio: 1 });
 });

@@ -26,7 +26,7 @@ test('every scenario, chapter and question has a page in every language', () => 
 
 test('a question can be read with its answer, and leads to the same in the other language', () => {
   const page = found('q/two-leaders.html');
-  expect(page).toContain('<h1>Can Raft end up with two leaders, a split brain?</h1>\n<p class="answer">For a while');
+  expect(page).toContain('<h1>Can Raft end up with two leaders (a split brain)?</h1>\n<p class="answer">For a while');
   expect(page).toContain(`<link rel="alternate" hreflang="zh-CN" href="${site}/q/two-leaders.zh.html" />`);
   expect(page).toContain('<a class="button" href="../#question=two-leaders">');
   expect(page).not.toContain('<script');

@@ -25,7 +25,7 @@ test('an unknown argument is named, with the most similar flag', () => {
   expect(said('--choas')).toBe("Unknown option '--choas'; did you mean --chaos?");
   expect(said('--hlep')).toBe("Unknown option '--hlep'; did you mean --help?");
   expect(said('--ch')).toBe("Unknown option '--ch'; did you mean --chaos?");
-  expect(said('--speed')).toBe("Unknown option '--speed'; there are --for, --chaos, --help, --version");
+  expect(said('--speed')).toBe("Unknown option '--speed'; valid choices: --for, --chaos, --help, --version");
   expect(said('-1')).toBe("Unknown option '-1'");
   expect(said('--chaos', '-1')).toBe("Option '--chaos' does not take an argument");
 });

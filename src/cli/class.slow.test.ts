@@ -41,7 +41,7 @@ async function startClass(home: string, ...args: string[]) {
   const until = async (text: string) => {
     while (!output.includes(text)) output += String((await once(command.stdout, 'data'))[0]);
   };
-  await until('Ctrl+C ends it.');
+  await until('Press Ctrl+C to stop.');
   const [address, base, code] = /(?<=phones: )(.*)\/(\w+)/.exec(output) ?? [];
   const desk = `${base}/class/${/key=([\w-]+)/.exec(output)?.[1]}`;
   const vote = async (name: string, place: number) => {
@@ -62,11 +62,11 @@ test('a class that is killed goes on at the same address, with its answers', asy
   expect([second.address, second.desk]).toEqual([first.address, first.desk]);
   expect(await second.vote('two', 0)).toBe(204);
   expect(await second.answers()).toEqual(['healing.2,1,1,2', 'healing.2,1,2,1']);
-  const room = /class in (\S+) goes on/.exec(second.output)?.[1] ?? '';
+  const room = /Resuming the class in (\S+)\. /.exec(second.output)?.[1] ?? '';
   for (const args of [[], ['--room', room, '--port', '0']]) {
     const { status, stderr } = runClass(home, ...args);
     expect(status).toBe(2);
-    expect(stderr).toContain(`is running already at ${/alone: (\S+)/.exec(second.output)?.[1]}\n`);
+    expect(stderr).toContain(`is already running at ${/instructor: (\S+)/.exec(second.output)?.[1]}\n`);
   }
   await second.kill();
   const fresh = await startClass(home, '--new', '--port', new URL(first.desk).port);
@@ -82,9 +82,9 @@ test('a class whose port is taken goes on at another, unless its address is give
   const other = await startClass(newHome(), '--port', new URL(first.desk).port);
   const refused = runClass(home, '--address', 'https://class.test/raft');
   expect([refused.status, refused.stdout]).toEqual([1, '']);
-  expect(refused.stderr).toContain(`port ${new URL(other.desk).port} is in use, and https://class.test/raft/ would`);
+  expect(refused.stderr).toContain(`port ${new URL(other.desk).port} is in use, and https://class.test/raft/ depends`);
   const moved = await startClass(home);
-  expect(moved.output).toContain('phones need the new address');
+  expect(moved.output).toContain('students will need the new URL');
   expect(await moved.answers()).toEqual(['healing.2,1,1,2']);
 });
 
@@ -126,17 +126,17 @@ test.skipIf(process.platform === 'win32')('answers that are not on disk end at t
   await postJson(`${desk}/steer`, { question, look: null });
   await vote('one', 1);
   kill('SIGINT');
-  await until('not saved yet');
+  await until('not been saved yet');
   expect(await answers()).toHaveLength(1);
   expect(await kill('SIGINT')).toEqual([0, null]);
 });
 
 test.each([
   [['none.lecture.json'], 'cannot read none.lecture.json: no such file or directory'],
-  [['package.json'], 'package.json is not a lecture; on the page Teach, "Save as a file" writes one'],
+  [['package.json'], 'package.json is not a lecture file; you can save one from the Teach page'],
   [['--address', 'class.test:7238'], '--address class.test:7238 must begin with http:// or https://'],
   [['--room', 'package.json'], 'package.json is not a class in the format raftarium-class/1'],
-  [['--room', 'package.json', '--new'], 'package.json exists; name another file for a new class'],
+  [['--room', 'package.json', '--new'], 'package.json already exists; choose a different file for a new class'],
 ])('%j is refused in one sentence', async (argv, sentence) => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => write.mockRestore());

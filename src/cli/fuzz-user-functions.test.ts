@@ -25,7 +25,7 @@ test('each function of a file is judged, and a wrong one ends with 1 and a link 
     const countVotes = (me) => me.votes.length > me.servers.length / 2;`);
   expect(code).toBe(1);
   expect(text).toMatch(
-    /^grantVote: S\d and S\d both led term \d+\.\n {2}S\d voted for S\d in term \d+, then for S\d\. A server that has voted .+\n {2}http.+#run=/,
+    /^grantVote: S\d and S\d both led term \d+\.\n {2}S\d voted for S\d in term \d+, then for S\d\. Once a server has voted .+\n {2}http.+#run=/,
   );
   expect(text).toMatch(
     /did not look at:\n {4}me\.votedFor: \d\n(.+\n)+ {2}Your function returned: true\n {2}Raft returns: false\n/,

@@ -24,8 +24,8 @@ test('the exit code says whether a protocol keeps its promises', async () => {
   const [code, text] = await hunt(`${COUNT}const promises = { 'They stop at 3': ({ me }) => me.count <= 3 };`);
   expect(code).toBe(1);
   expect(text).toMatch(
-    /^This promise is broken: They stop at 3\.\n {2}Nobody failed\. S\d broke it with me\.count = 4\.\n {2}http/,
+    /^This promise is broken: They stop at 3\.\n {2}No failures were needed\. S\d broke it with me\.count = 4\.\n {2}http/,
   );
   expect((await hunt(COUNT))[0]).toBe(2);
-  expect(await hunt('function timeout( {')).toEqual([1, 'Line 1 is not JavaScript.\n']);
+  expect(await hunt('function timeout( {')).toEqual([1, 'Line 1 has a syntax error.\n']);
 });

@@ -138,11 +138,11 @@ test('what is not known is refused with a sentence, and stays as it is', () => {
     expect(allFiles()).toEqual(before);
     return done.ok ? '' : done.error;
   };
-  expect(refusal({ 'main.go': 'package main' })).toContain("no checkout of MIT's Raft lab");
+  expect(refusal({ 'main.go': 'package main' })).toContain("not a checkout of MIT's Raft lab");
   expect(refusal({ 'src/labrpc/labrpc.go': RPC })).toContain('neither raft/config.go nor raft1/server.go');
   const other = RPC.replace('rn.enabled[endname] = enabled', 'rn.set(endname, enabled)');
   expect(refusal({ 'src/raft/config.go': TESTER, 'src/labrpc/labrpc.go': other })).toMatch(
-    /labrpc\.go is not as expected: "func \(rn \*Network\) Enable\(" is another one\. Nothing was changed$/,
+    /labrpc\.go has unexpected contents: "func \(rn \*Network\) Enable\(" does not match the expected code\. Nothing was changed$/,
   );
   expect(refusal({ 'src/tester1/group.go': 'runDaemon(' })).toContain('Nothing was changed');
   expect(instrumentMitLab(folder, true)).toMatchObject({ ok: false });

@@ -8,7 +8,7 @@ import { main } from './open';
 afterEach(() => vi.restoreAllMocks());
 
 test.each([
-  [[], 'open: name the file to open, or - for standard input\n'],
+  [[], 'open: specify the file to open, or - for standard input\n'],
   [['--prot', '1', 'run.jsonl'], "open: Unknown option '--prot'; did you mean --port?\n"],
   [['--port', 'x', 'run.jsonl'], 'open: --port must be a whole number from 0 to 65535, not "x"\n'],
   [['no-such-file.log'], 'open: cannot read no-such-file.log: no such file or directory\n'],

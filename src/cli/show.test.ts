@@ -19,7 +19,7 @@ async function show(link: string): Promise<readonly [number, string]> {
 test('a link to a reader’s code gives the code', async () => {
   const source = '// 协议\nfunction start(me) {}\n';
   expect(await show(`https://example.org/#write=own&code=${compressUserCode(source)}`)).toEqual([0, source]);
-  expect(await show('https://example.org/#write=own&code=AAAA')).toEqual([2, expect.stringContaining('damaged')]);
+  expect(await show('https://example.org/#write=own&code=AAAA')).toEqual([2, expect.stringContaining('corrupted')]);
 });
 
 test('so does a file with such a link', async () => {

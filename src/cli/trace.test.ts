@@ -155,7 +155,7 @@ describe('the program', { timeout: 60_000 }, () => {
       ...own,
       version: 3,
     });
-    expect(command('show').stderr).toBe('show: name one link, or one file with a link or a run\n');
+    expect(command('show').stderr).toBe('show: specify one link, or one file that contains a link or a run\n');
   });
 });
 
@@ -176,10 +176,10 @@ describe('--protocol', () => {
   });
 
   test.each([
-    [['--protocol', 'paxo'], 'no protocol "paxo"; did you mean paxos?'],
-    [['--protocol', 'zab', '--scenario', 'first-leadr'], 'no scenario "first-leadr"; did you mean first-leader?'],
+    [['--protocol', 'paxo'], 'unknown protocol "paxo"; did you mean paxos?'],
+    [['--protocol', 'zab', '--scenario', 'first-leadr'], 'unknown scenario "first-leadr"; did you mean first-leader?'],
     [['--protocol', 'zab', '--group', '1'], '--group works only with Raft runs'],
-    [['--run', '#protocol=own&run=BAZb'], expect.stringContaining('only the page runs that')],
+    [['--run', '#protocol=own&run=BAZb'], expect.stringContaining('runs only in the browser')],
     [['--run', '#protocol=zab&run=BAM'], '--run: This link is damaged: a part of it is missing or was changed.'],
   ])('refuses %j', (argv, error) => {
     expect(runFromArguments(argv)).toEqual({ ok: false, error });

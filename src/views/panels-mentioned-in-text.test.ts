@@ -14,7 +14,9 @@ test.each([
   const tasks = Object.values(scenes).map(({ tryIt }) => tryIt);
   const told = tasks.filter((task) => panelsMentionedIn(task, actions).includes('rules'));
   expect(told).toHaveLength(22);
-  expect(tasks.filter((task) => !told.includes(task)).join()).not.toMatch(/rule|put .* back|Leave out|规则|去掉/);
+  expect(tasks.filter((task) => !told.includes(task)).join()).not.toMatch(
+    /rule|[Tt]urn .*back on|[Tt]urn off|规则|去掉/,
+  );
 });
 
 test('the tasks of a chapter have the same buttons in all languages', async () => {

@@ -11,11 +11,11 @@ import { actionRefusalReason } from '../store/action-refusal';
 
 /** What a task asks for first. */
 function firstOf(task: string): AnyAction | null {
-  const [, verb, id] = /^(Crash|Restart|Click|Let|Heal)(?: S(\d))?/.exec(task) ?? [];
+  const [, verb, id] = /^(Crash|Restart|Select(?=.* vote)|Make(?= S\d time out)|Heal)(?: S(\d))?/.exec(task) ?? [];
   const server = Number(id);
   if (verb === 'Heal') return { type: 'heal' };
-  if (verb === 'Click') return { type: 'refuse', server, refuses: !task.includes('yes') };
-  if (verb === 'Let') return { type: 'expireTimer', server };
+  if (verb === 'Select') return { type: 'refuse', server, refuses: !task.includes('yes') };
+  if (verb === 'Make') return { type: 'expireTimer', server };
   return verb === undefined ? null : { type: verb === 'Crash' ? 'crash' : 'restart', server };
 }
 

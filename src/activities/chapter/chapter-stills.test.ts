@@ -52,7 +52,7 @@ test.each([
   ['paxos', 'report', ['', '', 'I promise 25, but have accepted, x=5']],
   ['paxos', 'adopt', toFour('accept?, x=5')],
   ['zab', 'share', ['take my history, x=5']],
-  ['viewstamped-replication', 'logs', ['', 'my log, for view 1, x=5']],
+  ['viewstamped-replication', 'logs', ['', 'my log for view 1, x=5']],
   ['staying-calm', 'would', toFour('would you vote for S5?, pre-vote for term 2')],
   ['staying-calm', 'begin', ['TimeoutNow, start an election']],
 ])('the messages of %s/%s say what they ask or carry', async (chapter, stepId, said) => {

@@ -33,11 +33,15 @@ const captions = (id: UserFunctionId, answer: string, rule: string): readonly st
 };
 
 test.each([
-  ['keepEntries', 'Math.max(0, request.prevLogIndex - 2)', /^Your function deleted entries \d+ and \d+ of S\d\./],
-  ['keepEntries', 'me.lastLogIndex', /^Your function kept entry \d+ of S\d, which contradicts the leader’s\./],
-  ['grantVote', 'false', /^Your function refused S\d the vote of S\d\./],
-  ['persist', "['currentTerm', 'log']", /^Your function did not store the vote of S\d\./],
-  ['countVotes', 'true', /^Your function made S\d leader without a majority\./],
+  [
+    'keepEntries',
+    'Math.max(0, request.prevLogIndex - 2)',
+    /^Your function deleted entries \d+ and \d+ from S\d’s log\./,
+  ],
+  ['keepEntries', 'me.lastLogIndex', /^Your function kept S\d’s entry \d+, which conflicts with the leader’s\./],
+  ['grantVote', 'false', /^Your function made S\d deny S\d’s vote request\./],
+  ['persist', "['currentTerm', 'log']", /^Your function didn’t persist S\d’s vote\./],
+  ['countVotes', 'true', /^Your function made S\d the leader without a majority\./],
 ] as const)('%s returns %s', (id, answer, sentence) => {
   const told = captions(id, answer, 'overruled');
   expect(told).toContainEqual(expect.stringMatching(sentence));

@@ -54,7 +54,7 @@ describe.each(LANGUAGES)('%s', (language) => {
     const level = LEVELS.find(({ id }) => id === 'commit');
     const due = level && nextPendingLevelDecision(level, []);
     const asked = due && decisionPromptContent(due, await LEVEL_TEXTS.load(language), loadAllTextsSync(language));
-    expect(asked?.head?.at(-1)).toMatch(/^Confirmed by$|确认/);
+    expect(asked?.head?.at(-1)).toMatch(/^Acknowledged by$|确认/);
   });
 
   test('whoever waits after a split vote hears why not', async () => {

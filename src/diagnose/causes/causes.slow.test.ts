@@ -389,7 +389,7 @@ test.each<[string, () => Story, string]>([
 
 test.each<[string, () => Story, string]>([
   [
-    'hopeless candidacies',
+    'kept resetting',
     () => {
       const story = new Story().is('S1', { log: [1, 1] });
       return again(story, 12, 400, (i) => story.stands('S0', i + 2).refuses('S1', 'S0', i + 2));
@@ -515,7 +515,7 @@ test('a mistake names the message in which a rule was skipped, and its lines', a
     .is('S1', { log: [] });
   story.appends(['S0', 'S1'], 1, [2, 1], [], []).after(200).is('S1', { role: 'follower' });
   const [finding] = buildLogReport(read(story)).findings;
-  expect((await LOG_REPORT_TEXTS.load('en')).finding(finding)).toMatch(/^S1 accepted a heartbeat of S0 unchecked/);
+  expect((await LOG_REPORT_TEXTS.load('en')).finding(finding)).toMatch(/^S1 accepted a heartbeat from S0 even though/);
   expect(finding).toMatchObject({ message: { type: 'heartbeat', from: 'S0', to: 'S1' } });
   expect(finding.proof.map(({ line }) => JSON.parse(story.lines[line - 1]).kind)).toEqual(['send', 'recv', 'send']);
 });

@@ -46,7 +46,11 @@ const stateOf = ({ hosts }: Position) =>
 
 /** The harm of the known solution, the first move that goes differently with the rule on, and how Raft stops it. */
 const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, instead?: string]>> = {
-  'two-votes': ['S1 and S3 have both won term 1.', 2, 'S3 runs in term 1, but S2 votes no because it already voted for S1.'],
+  'two-votes': [
+    'S1 and S3 have both won term 1.',
+    2,
+    'S3 runs in term 1, but S2 votes no because it already voted for S1.',
+  ],
   'anybody-leads': [
     '“tea” was committed, but now it’s lost.',
     3,
@@ -57,7 +61,11 @@ const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, in
     2,
     'S1 replicates “tea” to S2. This term’s count is two of four, which isn’t a majority.',
   ],
-  'forgotten-vote': ['S1 and S3 have both won term 1.', 2, 'S3 runs in term 1, but S2 votes no because it already voted for S1.'],
+  'forgotten-vote': [
+    'S1 and S3 have both won term 1.',
+    2,
+    'S3 runs in term 1, but S2 votes no because it already voted for S1.',
+  ],
   'old-leader': [
     '“tea” was committed, but now it’s lost.',
     3,
@@ -169,8 +177,8 @@ test('a leader that waits says why, and never of a word that is committed', () =
   expect(told(play(raft, '12-w1-12-23')).at(-1)).toBe(
     'S2 wins term 2 with S3’s vote and replicates “tea” to S3. It doesn’t know yet that “tea” is committed.',
   );
-  expect(told(play(puzzleIn(en.longest), 'w1-21-23-w2-23-12')).at(-1)).not.toContain('does not know');
-  expect(told(play(five, 'w1-12-54-53-w5-13-12-13-12')).at(-1)).toBe('S1 hears that S2 has “tea” and commits it.');
+  expect(told(play(puzzleIn(en.longest), 'w1-21-23-w2-23-12')).at(-1)).not.toContain('doesn’t know');
+  expect(told(play(five, 'w1-12-54-53-w5-13-12-13-12')).at(-1)).toBe('S1 learns that S2 has “tea” and commits it.');
 });
 
 test('a game stops at a win, at a move that cannot be made, and at the limit', () => {

@@ -55,7 +55,9 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
     const asked = transitionsOf(chaosProtocolRun(id, 5, 5, SECOND), SECOND).filter(({ kind }) => kind === 'client');
     expect(asked.length).toBeGreaterThan(0);
     for (const step of asked) {
-      expect(transitionSentence(texts, id, step)).toMatch(step.events.length === 0 ? /still waits/ : /client.* \w=\d/i);
+      expect(transitionSentence(texts, id, step)).toMatch(
+        step.events.length === 0 ? /still waiting/ : /client.* \w=\d/i,
+      );
     }
   });
 
@@ -154,7 +156,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
     expect(await causesOf({ type: 'partition', groups: [[leader, 2]] })).toContain(
       texts.actionsDone.partition({} as never),
     );
-    expect((await causesOf({ type: 'setNetwork', quality })).join()).toMatch(/What S\d sent to S\d is lost/);
+    expect((await causesOf({ type: 'setNetwork', quality })).join()).toMatch(/A message from S\d to S\d is lost/);
   });
 
   test('more patience lets servers wait longer', () => {
@@ -192,7 +194,7 @@ test('playback stops when something is decided, and at messages by their own nam
       ? null
       : noticeTextBundle.stops.stopped(rule, stop.facts, stop.at, names).replace(/^.*?: /, '');
   };
-  expect(said({ type: 'commit' })).toBe('something is decided.');
+  expect(said({ type: 'commit' })).toBe('a decision is reached.');
   expect(said({ type: 'message', server: 1, fate: 'received', message: 'Vote' })).toMatch(
     /^S1 received a Vote from S\d\.$/,
   );
@@ -213,9 +215,17 @@ test('a duel goes back to the request with which it began, and tells once what h
 });
 
 test.each([
-  ['two-phase-commit', 'one-knows', ['Everybody has said yes', 'S2 hears the decision', 'S1 crashes', 'S2 knows']],
-  ['two-phase-commit', 'forgotten-promise', ['S2 says yes', 'S2 crashes', 'S2 starts again', 'Everybody has said yes']],
-  ['zab', 'latest-history', ['S4 crashes', 'S3 carries out x=5', 'S5 crashes', 'voted for S3']],
+  [
+    'two-phase-commit',
+    'one-knows',
+    ['Every participant has voted yes', 'S2 receives the decision', 'S1 crashes', 'S2 knows'],
+  ],
+  [
+    'two-phase-commit',
+    'forgotten-promise',
+    ['S2 votes yes', 'S2 crashes', 'S2 restarts', 'Every participant has voted yes'],
+  ],
+  ['zab', 'latest-history', ['S4 crashes', 'S3 applies x=5', 'S5 crashes', 'voted for S3']],
   ['viewstamped-replication', 'power-cut', ['S1 crashes', 'S5 crashes', 'S1 is back']],
 ] as const)('after a crash, the causes tell who knew what: %s, %s', async (protocol, scenario, parts) => {
   const { run, climax } = nonRaftScenarioById(protocol, scenario);

@@ -100,9 +100,7 @@ test('whoever says no says why', () => {
   expect(told([refuse, writeAt(1, '5')])).toEqual([
     'S2 isn’t accepting writes right now. It votes no on x=5, and that vote is final.',
   ]);
-  expect(told([writeAt(1, '5'), writeAt(20, '8')])[0]).toMatch(
-    /^S\d says no to x=8. It has promised an earlier write to the same key, and still waits.$/,
-  );
+  expect(told([writeAt(1, '5'), writeAt(20, '8')])[0]).toMatch(/^S\d votes no on x=8, because the key is locked/);
 });
 
 test('in Paxos, whoever asks for the chosen value again does not come too late', () => {
@@ -132,8 +130,8 @@ test('in Zab, a follower that has copied the history hears who leads, not that t
   const said = transitionsOf(run, SECOND).flatMap(({ flight }) =>
     flight?.packet.type === 'Commit' ? [messageSentence(en, 'zab', flight.packet)] : [],
   );
-  expect(said[0]).toMatch(/^S\d tells S\d: our histories agree, and I lead epoch 1\.$/);
-  expect(said).toContainEqual(expect.stringMatching(/: the write is committed\. Carry it out\.$/));
+  expect(said[0]).toMatch(/^S\d tells S\d that their histories match and epoch 1 has started\.$/);
+  expect(said).toContainEqual(expect.stringMatching(/the write is committed and can be applied\.$/));
 });
 
 test('where a message is lost, a client is not taken for a server', () => {
@@ -141,7 +139,7 @@ test('where a message is lost, a client is not taken for a server', () => {
     (step) => step.kind === 'lose' && step.flight !== null && !isServerToServerPacket(step.flight.packet),
   );
   expect(lost.length).toBeGreaterThan(0);
-  for (const step of lost) expect(messageReasonSentence(en, 'zab', step)).toContain('a client');
+  for (const step of lost) expect(messageReasonSentence(en, 'zab', step)).toMatch(/a client/i);
 });
 
 test('in Paxos, whoever ignores what was accepted is not said to propose a value that it does not have', () => {

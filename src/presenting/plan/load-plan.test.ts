@@ -5,8 +5,8 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { loadLecturePlan } from './load-plan';
 
 test.each([
-  ['two-phase-commit/giving-up', 'Agreement is broken: two servers have decided differently.'],
-  ['zab/nothing-cut', 'Total order is broken'],
+  ['two-phase-commit/giving-up', 'Agreement was violated: two servers reached different decisions.'],
+  ['zab/nothing-cut', 'Total order was violated'],
   ['figure-8-unsafe', 'Leader Completeness was violated'],
 ])('the lecture of %s stops where a promise breaks, and says so', async (id, says) => {
   const run = resolveScenarioByName(id)?.run;
@@ -33,7 +33,7 @@ test('the lecture of a scenario stops at what it is about, and at what comes of 
     expect.arrayContaining([
       expect.stringContaining('S5 is back.'),
       'S5 discards the writes that its leader doesn’t have.',
-      expect.stringContaining('sends x=5 to S5 again'),
+      expect.stringContaining('resends x=5 to S5'),
     ]),
   );
   // A safety property is violated at the same instant, but the scenario's own caption is used, since it says why.

@@ -16,7 +16,7 @@ test('answers are saved with their words, and whether they are right', async () 
     'Question,Vote,Phone,Part,Answer,Right',
     `${question},1,7,Who becomes a candidate first,S4,no`,
     `${question},1,7,Does it win that election,Yes,yes`,
-    'You are the cluster,1,2,S4,Vote for it,',
+    'You are the cluster,1,2,S4,Grant the vote,',
     '',
   ]);
 });

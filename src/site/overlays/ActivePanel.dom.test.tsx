@@ -63,7 +63,7 @@ test('where one value is chosen once, the load of clients leads to a cluster tha
   store.showPanel('timing');
   await vi.waitFor(() => expect(host.textContent).toContain('rejects every write after that'), 20_000);
   [...host.querySelectorAll('button')].find(({ textContent }) => textContent.includes('multiple values'))?.click();
-  await vi.waitFor(() => expect(host.textContent).not.toContain('refuses'));
+  await vi.waitFor(() => expect(host.textContent).not.toContain('rejects'));
   expect(store.getState().session.run).toMatchObject({
     protocol: 'paxos',
     config: { servers: 3, options: { mode: null } },

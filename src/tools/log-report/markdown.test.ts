@@ -12,7 +12,7 @@ test.each([
   [
     'en',
     [
-      '### Who led, and why it ended',
+      '### Leadership history',
       '- 2027-01-09 03:00:00.200 1 led term 4 for at most 5 minutes; then 2 started an election. (server.log, line 2; server.log, line 3)',
     ],
   ],

@@ -75,7 +75,7 @@ test('a field that does not exist is named, too, if the call of the verdict does
 test('a field of a number is named, and no rule is cited for it', () => {
   const found = hunt('acceptEntries', changed('acceptEntries', 'prevLogIndex]', 'prevLogIndex].term'));
   if (found.type !== 'stuck') throw new Error(found.type);
-  expect(codingHintSentences(found.call, texts)).toEqual([expect.stringMatching(/^Line 2 reads \.term of a number/)]);
+  expect(codingHintSentences(found.call, texts)).toEqual([expect.stringMatching(/^Line 2 reads \.term on a number/)]);
   expect(raftReasonSentence('acceptEntries', found.because, found.call, texts)).toBe('');
   expect(Object.getPrototypeOf(Number.prototype)).toBe(Object.prototype);
 });
@@ -129,7 +129,7 @@ return me.commitIndex;`;
 const VERDICTS = [
   [
     'grantVote',
-    'Then its length does not matter.',
+    'its length doesn’t matter.',
     voteIf('request.lastLogTerm >= me.lastLogTerm && request.lastLogIndex >= me.lastLogIndex'),
   ],
   ['grantVote', 'An equal log is enough.', voteIf('request.lastLogIndex > me.lastLogIndex')],
@@ -137,7 +137,7 @@ const VERDICTS = [
   ['countVotes', 'Exactly half is not enough.', 'return me.votes.length >= me.servers.length / 2;'],
   ['commitEntries', 'take the highest.', commitFirst],
   ['commitEntries', 'more than half of all servers store it.', 'return me.lastLogIndex;'],
-  ['takeSnapshot', 'replaces all committed entries.', 'return me.commitIndex - 1;'],
+  ['takeSnapshot', 'replace all of them.', 'return me.commitIndex - 1;'],
 ] as const;
 
 test.each(sampleUnlessFull(VERDICTS, 2))('the verdict on %s follows from its call: %s', (id, ending, body) => {

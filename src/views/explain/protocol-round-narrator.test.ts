@@ -11,7 +11,7 @@ test('among the causes, a crash is followed by its restart', () => {
   const later = transitionsBetween(trace, climax, climax + 100 * MILLISECOND);
   const answer = later.find(({ rules }) => rules.includes('answerInquiry'));
   const steps = answer && protocolRoundNarrator(nonRaftProtocolTexts).explain(trace, answer).steps;
-  expect(steps?.map(({ text }) => text).join(' ')).toMatch(/S1 crashes.* S1 is back and reads its log.* By now S1/);
+  expect(steps?.map(({ text }) => text).join(' ')).toMatch(/S1 crashes.* S1 restarts and finds.* S1 knows the outcome/);
 });
 
 test('a server that joins an election late is told of only until it follows the winner', () => {
@@ -23,15 +23,15 @@ test('a server that joins an election late is told of only until it follows the 
 });
 
 test.each([
-  [87, 'No “commit” for write #1 had reached the disk, so that write is off.'],
-  [89, '“Commit” for write #1 had reached the disk, so that stands.'],
+  [87, 'no “commit” for write #1 on its disk, so it aborts that write.'],
+  [89, '“commit” for write #1 on its disk, so that decision stands.'],
 ])('a coordinator that crashed at %i ms says what it finds on its disk', (ms, finds) => {
   const { run } = nonRaftScenarioById('two-phase-commit', 'all-say-yes');
   const crashed = withRecordedAction(run, ms * MILLISECOND, { type: 'crash', server: 1 });
   const trace = createTrace(withRecordedAction(crashed, 200 * MILLISECOND, { type: 'restart', server: 1 }));
   const [restart] = transitionsBetween(trace, 200 * MILLISECOND - 1, 200 * MILLISECOND);
   expect(protocolRoundNarrator(nonRaftProtocolTexts).explain(trace, restart).why).toBe(
-    `S1 is back and reads its log. ${finds}`,
+    `S1 restarts and finds ${finds}`,
   );
 });
 
@@ -55,7 +55,7 @@ test('a proposal under load goes back to its client, and to the promises that it
   const steps = proposal && protocolRoundNarrator(nonRaftProtocolTexts).explain(trace, proposal).steps;
   const [office, request, last] = steps?.map(({ text }) => text) ?? [];
   const value = /proposes (.*)\.$/.exec(last)?.[1];
-  expect(office).toContain('A majority has promised. While S4 leads');
+  expect(office).toContain('A majority has promised. As long as S4 is the leader');
   expect(request).toBe(`A client wants to store ${value}.`);
 });
 
@@ -66,6 +66,6 @@ test('a recovery that lacks only the primary says so, and names the cut that kee
     rules.includes('repeatRecovery'),
   );
   const told = again && protocolRoundNarrator(nonRaftProtocolTexts).explain(trace, again);
-  expect(told?.why).toMatch(/^Enough have answered S1, but it also needs the log/);
+  expect(told?.why).toMatch(/^S1 has enough replies, but it also needs the log/);
   expect(told?.steps.map(({ text }) => text)).toContain('The link from S1 to S2 breaks.');
 });

@@ -71,14 +71,14 @@ describe('a server without a leader', () => {
       'b [logterm: 4, index: 9, vote: 0] ignored MsgPreVote from a [logterm: 4, index: 9] at term 4',
     ];
     expect(sentences(every(0, 8, asks), every(0, 8, ignores))).toEqual([
-      'As far as the lines show, a found no leader for at least 8 s, until its log ends. b ignored a request for a vote, because that server still had a leader. In that time no answer is logged from c.',
+      'As far as the logs show, a found no leader for at least 8 s, until its log ends. b ignored a vote request because that server still had a leader. No reply from c was logged during that time.',
     ]);
   });
 
   test('does not call a rival silent', () => {
     const refuses: Line = [1, 'a [logterm: 4, index: 9, vote: a] rejected MsgPreVote from b [logterm: 4, index: 9]'];
     expect(sentences([...every(0, 0, asks), refuses, ...every(2, 8, asks)])[0]).toMatch(
-      /no answer is logged from c\.$/,
+      /No reply from c was logged during that time\.$/,
     );
   });
 
@@ -90,33 +90,33 @@ describe('a server without a leader', () => {
       ],
       every(0, 8, asks),
     );
-    expect(sentence).toContain('no answer is logged from b and c.');
+    expect(sentence).toContain('No reply from b and c was');
     expect(sentence).toContain('If the cluster has 3 voters');
   });
 
   test('names a server that answers only at the end', () => {
     const answer: Line = [8, 'a received MsgPreVoteResp from b at term 4'];
     expect(sentences([...every(0, 8, asks), answer])[0]).toMatch(
-      /logged from c\. Answers of b are logged only at the end\.$/,
+      /No reply from c was logged during that time\. Replies from b appear only at the end\.$/,
     );
   });
 
   test('names the learner that it did not ask', () => {
     const configured: Line = [0, 'a switched to configuration voters=(10 11 12) learners=(13)'];
-    expect(sentences([configured, ...every(0, 8, asks)])[0]).toMatch(/ d joined as a learner, without a vote\.$/);
+    expect(sentences([configured, ...every(0, 8, asks)])[0]).toMatch(/ d joined as a non-voting learner\.$/);
   });
 
   test.each([
-    ['too late', 'a [term: 4] ignored a MsgVoteResp message with lower term from b [term: 3]', /b answered after/],
+    ['too late', 'a [term: 4] ignored a MsgVoteResp message with lower term from b [term: 3]', /b replied after/],
     [
       'with a newer term',
       'a [term: 4] received a MsgPreVoteResp message with higher term from b [term: 9]',
-      /^As far as the lines show, a found/,
+      /^As far as the logs show, a found/,
     ],
   ])('does not call a server silent that answers %s', (_, answer, expected) => {
     const [sentence] = sentences([...every(0, 8, asks), [8, answer]]);
     expect(sentence).toMatch(expected);
-    expect(sentence).toContain('no answer is logged from c.');
+    expect(sentence).toContain('No reply from c was');
   });
 
   test('goes on searching where Kafka returns to the leader that it remembers', () => {
@@ -140,7 +140,7 @@ describe('a server without a leader', () => {
       'raft: pre-vote campaign failed, waiting for election timeout: term=7 tally=1 refused=2',
     ];
     expect(sentences(every(0, 6, round))[0]).toBe(
-      'As far as the lines show, a found no leader for at least 6 s, until its log ends. b and c could not be reached at least once.',
+      'As far as the logs show, a found no leader for at least 6 s, until its log ends. b and c could not be reached at least once.',
     );
   });
 
@@ -161,23 +161,23 @@ describe('a server without a leader', () => {
   test('has searched for an exact time only if its own log shows the end', () => {
     const finds = (server: string): Line => [9, `raft.node: ${server} elected leader c at term 5`];
     expect(sentences([...every(0, 8, asks), finds('a')])[1]).toMatch(
-      /^As far as the lines show, a found no leader for 9 s\./,
+      /^As far as the logs show, a found no leader for 9 s\./,
     );
     expect(sentences(every(0, 8, asks), [finds('b')])[1]).toMatch(
-      /^As far as the lines show, a found no leader for at least 8 s\./,
+      /^As far as the logs show, a found no leader for at least 8 s\./,
     );
   });
 
   test('is said to be refused by several, though it soon finds a leader', () => {
     const refusals = ['b', 'c'].map((peer): Line => [0, `a received MsgPreVoteResp rejection from ${peer} at term 4`]);
     expect(sentences([...every(0, 0, asks), ...refusals, [2, 'raft.node: a elected leader c at term 5']])).toContain(
-      'As far as the lines show, a found no leader for 2 s. b and c refused a request for a vote.',
+      'As far as the logs show, a found no leader for 2 s. b and c denied a vote request.',
     );
   });
 
   test('has not searched between two requests that are far apart', () => {
     expect(sentences([...every(0, 6, asks), ...every(600, 602, asks)])[0]).toMatch(
-      /^As far as the lines show, a found no leader for at least 6 s\. /,
+      /^As far as the logs show, a found no leader for at least 6 s\. /,
     );
   });
 });
@@ -219,7 +219,7 @@ describe('a leadership', () => {
     [
       'is not known to be handed over without that',
       [[...elected(0, 'a', 2), transfers, ...yields]],
-      'a led term 2 for 5 s; then it began a transfer to b and stepped down for it; who won is not known.',
+      'a led term 2 for 5 s; then it began a transfer to b and stepped down for it; the winner is unknown.',
     ],
     [
       'is not handed over if the target wins much later',
@@ -244,12 +244,12 @@ describe('a leadership', () => {
     [
       'does not count the time for which the leader was down',
       [[...elected(0, 'a', 2), ...starts(60, 'a', 2)]],
-      'a led term 2; later it was started again.',
+      'a led term 2; later it was restarted.',
     ],
     [
       'says when a follower lost a leader that restarts later',
       [[...elected(0, 'a', 2), ...starts(60, 'a', 2)], [[7, 'raft.node: b lost leader a at term 3']]],
-      'a led term 2; later it was started again. b lost a as its leader after 7 s. This assumes that the clocks agree.',
+      'a led term 2; later it was restarted. b lost a as its leader after 7 s. This assumes that the clocks agree.',
     ],
     [
       'has no upper bound if it was first heard of without an election',
@@ -259,7 +259,7 @@ describe('a leadership', () => {
     [
       'is not ended by the start of a server without a name',
       [[[0, 'raft.node: b elected leader a at term 2']], [[9, 'etcdmain: etcd Version: 3.4.16']]],
-      'a led term 2; the logs tell of no later leader.',
+      'a led term 2; the logs show no later leader.',
     ],
     [
       'goes on after SIGHUP',
@@ -315,7 +315,7 @@ describe('lines may be missing', () => {
         [0, 'raft.node: c elected leader a at term 2'],
         [60, 'raft.node: c elected leader b at term 9'],
       ],
-      ['a led term 2; the next known leader is b.', 'b led term 9; the logs tell of no later leader.'],
+      ['a led term 2; the next known leader is b.', 'b led term 9; the logs show no later leader.'],
     ],
     [
       'a slow win may be that of the next election',
@@ -323,7 +323,7 @@ describe('lines may be missing', () => {
         [0, enters('a:1', 'Candidate', 2)],
         [3, enters('a:1', 'Leader')],
       ],
-      ['a:1 led term 2 (probably); the logs tell of no later leader.'],
+      ['a:1 led term 2 (probably); the logs show no later leader.'],
     ],
     [
       'a leader that is lost twice may have led throughout',
@@ -338,7 +338,7 @@ describe('lines may be missing', () => {
       ],
       [
         '0 led; no later leader is known.',
-        'c:1 started an election. 0 refused a request for a vote, because that server still had a leader.',
+        'c:1 started an election. 0 denied a vote request because that server still had a leader.',
       ],
     ],
     [
@@ -401,8 +401,8 @@ describe('pasted excerpts', () => {
   });
 
   test.each([
-    ['tocommit(9) is out of range [lastIndex(0)]', /^A server has lost data/],
-    ['sync duration of 2s, expected less than 1s', /^The disk of a server was slow/],
+    ['tocommit(9) is out of range [lastIndex(0)]', /^A server has lost stored data/],
+    ['sync duration of 2s, expected less than 1s', /^A server’s disk was slow/],
   ])('"%s" is reported without a name', (text, sentence) => {
     expect(sentences([...elected(50, 'a', 2), [51, 'b became follower at term 2'], [52, text]])).toContainEqual(
       expect.stringMatching(sentence),
@@ -435,7 +435,7 @@ test.each([
     [0, enters('a:1', 'Follower')],
     [9, `raft: rejecting vote request since ${since}: candidate=b:1`],
   ]);
-  expect(all.join(' ')).toContain(`a:1 refused a request for a vote, because ${reason}.`);
+  expect(all.join(' ')).toContain(`a:1 denied a vote request because ${reason}.`);
 });
 
 test('a vote and its receipt show that two clocks agree', () => {
@@ -468,7 +468,7 @@ describe('a removal', () => {
   test('is told, and so is the return', () => {
     expect(sentences(leads)).toContain('b was removed from the cluster.');
     expect(sentences([...leads, [90, 'raft: added peer, starting replication: peer=b']])).toContain(
-      'b was removed from the cluster, and later added again.',
+      'b was removed from the cluster and later added again.',
     );
   });
 
@@ -533,7 +533,7 @@ test('a crash on lost data is counted once, though two lines tell it', () => {
   const panic = 'tocommit(9) is out of range [lastIndex(0)].';
   const life = (second: number): Line[] => [...starts(second, 'a', 0), [second, panic], [second, `panic: ${panic}`]];
   expect(sentences([...life(0), ...life(10)])).toEqual([
-    expect.stringMatching(/^a has lost data that it had stored, .* crashed on that at least 2 times\. .*remove it/),
+    expect.stringMatching(/^a has lost stored data .* crashed at least 2 times .*remove it/),
   ]);
 });
 
@@ -543,7 +543,7 @@ describe('a peer of TiKV', () => {
 
   test('restarts with a message that has no quotes', () => {
     const start = line(60, '[newRaft] [peers="voters: {5, 6}"] ["last term"=2] ["last index"=9] [term=2]');
-    expect(sentences([leads, start])[0]).toBe('5 led term 2; later it was started again.');
+    expect(sentences([leads, start])[0]).toBe('5 led term 2; later it was restarted.');
   });
 
   test('stays in its region when it panics', () => {
@@ -625,7 +625,7 @@ describe('a term with two leaders', () => {
   ])('has both, and a remark instead of an alarm, if %s', (_, files) => {
     expect(sentences(...files)).toEqual([
       'a led term 8; b led the same term.',
-      'b led term 8; the logs tell of no later leader.',
+      'b led term 8; the logs show no later leader.',
     ]);
     const report = read(...files.map((lines) => logOf(lines)));
     expect(reportCaveats(report)).toContainEqual({ type: 'mixed', term: 8, servers: ['a', 'b'] });
@@ -635,7 +635,7 @@ describe('a term with two leaders', () => {
 describe('hosts in two time zones', () => {
   const HOUR = 3600;
   const hears = (second: number): Line => [second, 'raft.node: b elected leader a at term 3'];
-  const clocksOf = (...files: Line[][]) => sentences(...files).filter((one) => one.startsWith('The times'));
+  const clocksOf = (...files: Line[][]) => sentences(...files).filter((one) => one.startsWith('Timestamps'));
 
   test.each([
     [
@@ -644,7 +644,7 @@ describe('hosts in two time zones', () => {
     ],
     [
       -5.5 * HOUR,
-      'The times of a seem to be 5.5 h ahead of those of b, as in another time zone. They are corrected here.',
+      'Timestamps from a seem to be 5.5 h ahead of those from b, which suggests a different time zone. This report corrects for that.',
     ],
   ])('are told by a common election, %i s apart', (apart, sentence) => {
     const files = [elected(0, 'a', 3), [hears(apart + 1)]];
@@ -680,7 +680,7 @@ describe('a line that states the cause', () => {
   test.each<readonly [string, string]>([
     [
       'rafthttp: request cluster ID mismatch (got 1a want 2b)',
-      '0 and a peer have different cluster IDs, as 1 line says.',
+      '0 and a peer have different cluster IDs, according to 1 line.',
     ],
     ['raft: no known peers, aborting election', '0 didn’t start an election because it had no known peers.'],
     ['agent.server: New leader elected: payload=oak', 'oak was announced as leader; its term is not known.'],
@@ -693,7 +693,7 @@ describe('a line that states the cause', () => {
     const agent = (second: number, what: string): Line => [second, `agent.server: cluster leadership ${what}`];
     expect(sentences([agent(0, 'acquired'), agent(30, 'lost'), agent(60, 'acquired')])).toEqual([
       '0 led for at most 30 s; later it logged that it had lost its leadership, but not why.',
-      '0 led; the logs tell of no later leader.',
+      '0 led; the logs show no later leader.',
     ]);
     expect(
       sentences([

@@ -42,9 +42,7 @@ test('a client that gives up on a read has no answer, but there is no effect tha
   const trace = createTrace({ ...run, actions: [...run.actions, { at: ms(2), action: read }] });
   const givesUp = transitionsBetween(trace, 0, ms(20_000)).find((step) => explanationTopicOf(step) === 'clientGivesUp');
   const { facts } = explainTransition(trace, givesUp ?? expect.fail());
-  expect(topicTextsOf(loadAllTextsSync('en'), 'clientGivesUp').why(facts)).toMatch(
-    /It has no answer, but a read changes nothing/,
-  );
+  expect(topicTextsOf(loadAllTextsSync('en'), 'clientGivesUp').why(facts)).toMatch(/Reads don’t change anything/);
   expect(topicTextsOf(loadAllTextsSync('zh-CN'), 'clientGivesUp').why(facts)).toMatch(
     /没有得到回复，不过读请求什么都不改变/,
   );
@@ -57,7 +55,7 @@ test('a pre-vote that is refused for a shorter log of a later term is explained 
     (step) => explanationTopicOf(step) === 'refusePreVote' && step.server === 1,
   );
   const { facts } = explainTransition(trace, refusal ?? expect.fail());
-  expect(topicTextsOf(loadAllTextsSync('en'), 'refusePreVote').why(facts)).toContain('is only longer');
+  expect(topicTextsOf(loadAllTextsSync('en'), 'refusePreVote').why(facts)).toContain('longer but less up-to-date');
   expect(topicTextsOf(loadAllTextsSync('zh-CN'), 'refusePreVote').why(facts)).toContain('只是更长');
 });
 
@@ -67,7 +65,7 @@ test('a leader that takes a confirmation for a copy is not said to have a majori
   const commit = transitionsBetween(trace, 0, until).find((step) => explanationTopicOf(step) === 'commitByCounting');
   const { facts } = explainTransition(trace, commit ?? expect.fail());
   expect(topicTextsOf(loadAllTextsSync('en'), 'commitByCounting').why(facts)).toContain(
-    'in this run, a confirmation is enough',
+    'In this run, an acknowledgment is enough',
   );
 });
 
@@ -178,7 +176,7 @@ test('a candidate whose log is older than those of a majority: its timeouts are 
     return topicTextsOf(loadAllTextsSync('en'), topic).why(facts);
   };
   expect(why(first)).toMatch(/^S3 was forced to time out early/);
-  expect(why(second)).toMatch(/but cannot win: too many servers have newer logs\.$/);
+  expect(why(second)).toMatch(/can’t win because too many servers have more up-to-date logs\.$/);
 });
 
 test('ties are said to last while no timeout is shorter than another by as long as a message takes', () => {
@@ -214,8 +212,8 @@ function factsIn(id: string, topic: ExplanationTopic) {
 test('a hint is either a conflicting term or a log that is too short', () => {
   const why = topicTextsOf(loadAllTextsSync('en'), 'jumpBack').why;
   const sentences = factsIn('figure-7-hint', 'jumpBack').map(why);
-  expect(sentences).toContain('S2’s log ends with entry 9, so S1 skips straight back and sets nextIndex to 10.');
-  expect(sentences.some((sentence) => /^S7 named the term that conflicts, 3,/.test(sentence))).toBe(true);
+  expect(sentences).toContain('S2’s log ends at entry 9, so S1 skips straight back and sets nextIndex to 10.');
+  expect(sentences.some((sentence) => /^S7 reported that the conflict is in term 3,/.test(sentence))).toBe(true);
 });
 
 test('a candidate waits for other votes only while they could elect it', () => {
@@ -225,9 +223,9 @@ test('a candidate waits for other votes only while they could elect it', () => {
 
 test('without a rule that writes depend on, an answer to a client is not called final', () => {
   const why = topicTextsOf(loadAllTextsSync('en'), 'clientDone').why;
-  expect(factsIn('break-lengthOnly', 'clientDone').map(why).join()).not.toContain('cannot be lost');
-  expect(factsIn('replication', 'clientDone').map(why).join()).toContain('cannot be lost');
-  expect(factsIn('break-readLocal', 'clientDone').map(why).join()).toContain('cannot be lost');
+  expect(factsIn('break-lengthOnly', 'clientDone').map(why).join()).not.toContain('can’t be lost');
+  expect(factsIn('replication', 'clientDone').map(why).join()).toContain('can’t be lost');
+  expect(factsIn('break-readLocal', 'clientDone').map(why).join()).toContain('can’t be lost');
 });
 
 test('a client that a server has sent on was not told to ask only the next one', () => {
@@ -430,7 +428,7 @@ test('only a run without a rule is said to lack it', async () => {
       const { off } = cluster.options;
       const facts = transitionFacts(transition, topic, cluster, run);
       const told = topicTextsOf(why, topic).why(facts);
-      const claims = topic !== 'heartbeatsWait' && /this run/.test(told);
+      const claims = topic !== 'heartbeatsWait' && /this run/i.test(told);
       if (facts.broken === '' ? claims && off.length === 0 : !off.includes(facts.broken)) wrong.add(told);
     }
   }

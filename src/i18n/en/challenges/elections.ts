@@ -3,7 +3,7 @@ export const challengeTexts = {
     ask: { ask: 'The leader, {leader}, has just crashed. The followers’ election timers are counting down.' },
     parts: { first: 'Who becomes a candidate first', wins: 'Does it win that election' },
     why: {
-      wins: '{first} timed out first, and its log is as up-to-date as any other. A majority voted for it before another server timed out.',
+      wins: '{first} timed out first, and its log isn’t missing anything. A majority voted for it before another server timed out.',
       behind:
         '{first} timed out first, but the others voted no because it’s missing an entry that they have. {winner} won term {newTerm}.',
     },

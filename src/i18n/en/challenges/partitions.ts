@@ -33,7 +33,7 @@ export const challengeTexts = {
     parts: { log: 'What will {leader}’s log look like', gone: 'Which writes are lost unless a client retries' },
     why: {
       overwritten:
-        '{leader} sees term {term}, steps down, and replaces its conflicting entries with {next}’s. None of the deleted entries had been committed.',
+        '{leader} sees term {term}, steps down, and replaces its own new entries with {next}’s. None of the deleted entries had been committed.',
     },
     change: { ask: 'Crash {next} instead of healing the network' },
   },

@@ -168,7 +168,7 @@ function outcomes({
     ...(isRemoved ? ['It was removed from the cluster.'] : []),
     ...refusals.map(({ servers, isMajority, reason, mayHaveFailed }) => {
       const who = isMajority ? 'A majority' : list(servers) || 'Another server';
-      const why = reason === null ? '' : `, because ${REASONS[reason][isMajority || servers.length > 1 ? 1 : 0]}`;
+      const why = reason === null ? '' : ` because ${REASONS[reason][isMajority || servers.length > 1 ? 1 : 0]}`;
       const unless = mayHaveFailed ? ', unless lines about failed requests are missing' : '';
       return `${who} ${reason === 'lease' ? 'ignored' : 'denied'} a vote request${why}${unless}.`;
     }),

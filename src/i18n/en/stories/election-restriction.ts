@@ -40,7 +40,7 @@ export const chapterCaptions = {
     },
     wins: {
       say: 'Entry {index} reached a majority in its own term. A winner needs a vote from that majority and can’t get one without the entry. {leader} has it.',
-      ask: 'Draw two overlapping circles, one for the servers that store the entry and one for the voters. Induction does the rest: a log that ends in a later term came from a leader that had the entry.',
+      ask: 'Draw overlapping circles for the entry’s replicas and the voters. Induction does the rest, since a log that ends in a later term came from a leader that had the entry.',
     },
     filled: {
       say: '{leader} sends {actor} the entries it missed. Entries only ever flow from the leader to the followers.',

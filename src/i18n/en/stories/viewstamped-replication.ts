@@ -38,7 +38,7 @@ export const chapterCaptions = {
       say: 'A majority has replied, including {next}. {back} has the log again and rejoins as a backup.',
     },
     'power-cut': {
-      say: 'Here’s another cluster after a power outage. All {count} servers ask each other for the state, but none of them has it.',
+      say: 'Here’s another cluster after a power outage. All {count} servers ask each other for the state, but they’ve all lost it.',
       ask: 'Ask which server still has x=5. None does, and they can’t even agree to start over.',
     },
     'like-raft': {
