@@ -143,6 +143,8 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     snapshot: ({ index }) => `${snapshot} ≤ ${index}`,
     skipped: '✕',
     appliedTwice: '2 ×',
+    running: '✓',
+    confirmed: '✓',
     stillLeader: `${leader}?`,
     insteadOf: (word) => `≠ ${word}`,
     butIs: (value) => `≠ ${value}`,

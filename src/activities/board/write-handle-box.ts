@@ -5,6 +5,7 @@ import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 
 /** Between a + and a word that it gives way to. */
 const MARGIN = 8;
+const MIN_WIDTH = 24;
 
 /**
  * Where a leader's + stands: behind its log, or behind a word that stands there, such as "committed". If that place is
@@ -18,8 +19,11 @@ export function writeHandleBox(
   const { x, y, align } = layout.seats[id - 1].log;
   const height = layout.logs?.cellHeight ?? 0;
   // It covers the blank cell that stands for an empty log.
-  const width = lastIndex === 0 ? Math.max(height, columns.width(1)) : height;
-  const usual = { x: x + (1 - align) * columns.left(lastIndex + 1), y: y - height / 2, width, height };
+  const wanted = lastIndex === 0 ? Math.max(height, columns.width(1)) : height;
+  const left = x + (1 - align) * columns.left(lastIndex + 1);
+  // At the edge of a narrow stage it shrinks, so that it isn't clipped.
+  const width = Math.min(wanted, Math.max(MIN_WIDTH, layout.size.width - left - 1));
+  const usual = { x: Math.min(left, layout.size.width - width - 1), y: y - height / 2, width, height };
   const boxes = marks.flatMap((mark) => {
     const box = mark.type === 'text' || mark.type === 'strip' ? boxOfMark(mark) : null;
     return box !== null && box.y < y && y < box.y + box.height ? box : [];

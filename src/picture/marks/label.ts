@@ -84,6 +84,9 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
   const uncut = statements.map((one) => (one.brief !== undefined && isCut(one) ? inBrief(one) : one));
   const lines = linesOf(uncut.filter((statement) => partsOf(statement).length > 0));
   const top = place.y - (lines.length - 1) * line * { up: 1, both: 0.5, down: 0 }[place.grows];
+  // Larger words need to stand farther from what they label.
+  const largest = Math.max(font, ...lines.flat().map((part) => ('text' in part ? (part.font ?? font) : font)));
+  const clearance = place.grows === 'down' && place.lines === 1 ? (largest - font) / 2 : 0;
   return lines.flatMap((parts, row) => {
     const total = widthOfLine(parts);
     const start = clamp(place.x - total / 2, place.left, place.right - total);
@@ -104,7 +107,7 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     return parts.map(({ isWrapped, ...own }): Mark => {
       const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset}${neighbours}`;
       const part = { ...own, key: own.key + setting };
-      const [width, y] = [widthOf(part), top + row * line];
+      const [width, y] = [widthOf(part), top + row * line + clearance];
       const x = left + width * ('text' in part ? { start: 0, middle: 0.5, end: 1 }[anchor] : 0.5);
       left += width + space;
       return 'text' in part

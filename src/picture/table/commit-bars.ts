@@ -16,7 +16,7 @@ function showsCommitBars(scene: StageScene): boolean {
 export function dropOfBar(scene: StageScene): number {
   const { logs, sizes } = scene.layout;
   const { gap = sizes.line, hasTermsAbove = false } = logs?.table ?? {};
-  return showsCommitBars(scene) ? clamp((gap - (hasTermsAbove ? sizes.note : 0)) * 0.36, 1, sizes.line / 2) : 0;
+  return showsCommitBars(scene) ? clamp((gap - (hasTermsAbove ? sizes.note : 0)) * 0.4 - 0.8, 0, sizes.line / 2) : 0;
 }
 
 export function commitBarsOf(scene: StageScene, server: ServerView): CommitBarMark[] {

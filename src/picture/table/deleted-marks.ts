@@ -19,7 +19,9 @@ import type { StageScene } from '../stage/scene/stage-scene';
 import { commitmentOf, entryMark, wordsOfEntry } from './entry-marks';
 
 /** The size of a deleted entry as a share of its cell, and its tilt in degrees. */
-const FALLEN = { width: 0.82, height: 0.68, degrees: 6 };
+const FALLEN = { width: 0.82, height: 0.6, degrees: 6 };
+/** A wider one tilts less, or its corners would touch the rows. */
+const MAX_WIDTH_AT_FULL_TILT = 70;
 /** A lower one could not be read. */
 const MIN_HEIGHT = MIN_FONT + 4;
 /** Between a deleted entry and its row, or its word. */
@@ -85,7 +87,7 @@ function marksOf(
       ...wordsOfEntry(scene, server, entry, to),
       look: isFault(entry) ? 'lost' : 'deleted',
       layer: LAYER.messages,
-      degrees: -FALLEN.degrees * pushed,
+      degrees: -FALLEN.degrees * Math.min(1, MAX_WIDTH_AT_FULL_TILT / to.width) * pushed,
       opacity: hasRoom ? 1 : 1 - pushed,
     };
   });

@@ -271,6 +271,7 @@ export const decisionCardTexts = {
     logs: 'logs',
     answers: 'replies',
   },
+  running: 'running',
   stillLeader: 'still leader',
   ofAll: (count: number, all: number): string => `${count} of ${all}`,
   majority: (isReached: boolean): string => (isReached ? 'a majority' : 'no majority'),

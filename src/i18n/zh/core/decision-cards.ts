@@ -245,6 +245,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     logs: '日志',
     answers: '答复',
   },
+  running: '在运行',
   stillLeader: '仍是领导者',
   ofAll: (count, all) => `${count}/${all}`,
   majority: (isReached) => (isReached ? '已过半' : '不过半'),

@@ -56,7 +56,11 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
         : count === 'running' && servers[other - 1].status !== 'crashed';
   const members = command?.type === 'configuration' ? command.configuration : configuration;
   const rows = voteTalliesPerVoterSet(members, (other) => (counts(other) ? 'granted' : 'unknown'));
-  const title = count === 'votes' && of.length === 1 ? words.votedFor(id) : words.membersOf(of.length > 1 ? id : null);
+  const counted =
+    typeof count === 'number'
+      ? `${words.entries(count, count)} ${words.confirmed}`
+      : count && { votes: words.votedFor(id), running: words.running }[count];
+  const title = of.length > 1 ? words.membersOf(id) : (counted ?? words.membersOf(null));
   return rows.map((row, half) => ({
     title: rows.length > 1 ? words.halves[half] : title,
     term: scene.hueOf(term),

@@ -61,5 +61,10 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
   const { note: font } = layout.sizes;
   const { x, y, width: across } = scene.viewBox;
   const text = texts.verdicts.clock(Math.floor(scene.time / MILLISECOND));
-  return [...marks, textMark({ key: 'clock', text, look: 'strong' }, x + across - 4, y + font * 0.7, font, 'end')];
+  // On a wide stage, it stays near the ring.
+  const right = Math.min(
+    x + across - font / 2,
+    layout.logs === null && layout.clients.length === 0 ? x + across / 2 + 22 * font : Infinity,
+  );
+  return [...marks, textMark({ key: 'clock', text, look: 'strong' }, right, y + font * 0.7, font, 'end')];
 }

@@ -1,0 +1,83 @@
+/** What the log table must get right in the steps where Raft gets hard. */
+import { describe, expect, test } from 'vitest';
+import type { Mark } from '../../picture/marks/mark-types';
+import { withRules } from '../../steps/parts';
+import { viewOfStep } from '../../steps/step-stage';
+import { LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, stillOfChapter } from '../../testing/pictures/chapter-films';
+
+const matching = (marks: readonly Mark[], pattern: RegExp) => marks.filter(({ key }) => pattern.test(key));
+
+function spanOf(marks: readonly Mark[], pattern: RegExp) {
+  const [mark] = matching(marks, pattern);
+  if (mark === undefined || !('width' in mark)) return expect.fail(`no mark matches ${pattern}`);
+  return { left: mark.x - mark.width / 2, right: mark.x + mark.width / 2, width: mark.width };
+}
+
+describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
+  const marksAt = async (tour: string, step: string) => (await stillOfChapter(tour, step, {}, size)).marks;
+
+  test('a bar ends at its commitIndex, and covers no entry at 0', async () => {
+    const marks = await marksAt('tour-2', 'commit-index');
+    const { left, right } = spanOf(marks, /^cell 1 1 /);
+    const ends = marks.flatMap((mark) => (mark.type === 'commitBar' ? mark.x + mark.width : []));
+    expect(ends).toEqual([right, left, left].map((x) => expect.closeTo(x)));
+  });
+
+  test('a crash does not make a committed entry look uncommitted', async () => {
+    expect(matching(await marksAt('tour-2', 'successor'), /^cell 1 /)).toMatchObject([{ solid: 1 }, { solid: 0 }]);
+  });
+
+  test('a question about committing shows neither the commit nor what other servers know', async () => {
+    const marks = await marksAt('tour-2', 'turn-commit');
+    expect(marks.filter(({ type }) => type === 'commitBar')).toMatchObject([{ server: 1, to: 1 }]);
+    expect(matching(marks, /^cell 1 2 /)).toMatchObject([{ solid: 0 }]);
+  });
+
+  test('each vote is on the row of its voter', async () => {
+    const marks = await marksAt('tour-3', 'old-list');
+    const votes = marks.flatMap((mark) => (mark.type === 'strip' ? mark.seats.map(({ y }) => mark.y + y) : []));
+    expect(votes).toEqual(matching(marks, /^server [123]$/).map(({ y }) => expect.closeTo(y)));
+  });
+
+  test('the row that two majorities share is highlighted', async () => {
+    const marks = await marksAt('tour-2', 'overlap');
+    expect(matching(marks, /^shared row/)).toMatchObject([{ y: matching(marks, /^server 3$/)[0].y }]);
+  });
+
+  test('a vote request outlines the two last entries', async () => {
+    const marks = await marksAt('tour-2', 'request-vote');
+    const outlined = matching(marks, /^check \d+ outline/).map(({ key }) => key.split(' ').slice(3, 5).join('/'));
+    expect(outlined.sort()).toEqual(['1/3', '3/2']);
+  });
+
+  test('a request leaves nextIndex readable, and asks about the entry before it', async () => {
+    const marks = await marksAt('tour-2', 'steps-back');
+    expect(matching(marks, /^progress 1 /)).toMatchObject([{ opacity: 1 }]);
+    expect(matching(marks, /^check \d+$/)[0].x).toBeLessThan(spanOf(marks, /^cell 1 1 /).right);
+  });
+
+  test('a snapshot of three entries is narrower than two', async () => {
+    const marks = await marksAt('tour-3', 'snapshot');
+    expect(spanOf(marks, /^snapshot 2 3$/).width).toBeLessThan(2 * spanOf(marks, /^cell 1 3 /).width);
+  });
+
+  test('only the server with the old word is marked as disagreeing', async () => {
+    expect(matching(await marksAt('tour', 'disagree'), /^harm value/)).toMatchObject([{ key: 'harm value 1' }]);
+    expect(matching(await marksAt('tour', 'misses'), /^harm/)).toEqual([]);
+  });
+});
+
+test('one server becomes three without starting a new example', async () => {
+  const steps = await stepsOfChapter('tour');
+  const noticeAt = (name: string) => viewOfStep(steps.find(({ id }) => id === name) ?? expect.fail(), steps).notice;
+  expect(['copies', 'raft'].map(noticeAt)).toEqual([undefined, 'newExample']);
+});
+
+test('a part closes with the picture of its rule, not with its last quiz', async () => {
+  const steps = withRules(await stepsOfChapter('tour-2'));
+  const [closing, shown] = ['append-closing', 'log-matching'].map(
+    (name) => steps.find(({ id }) => id === name) ?? expect.fail(),
+  );
+  expect(closing.run).toBe(shown.run);
+  expect(closing.time).toBe(shown.time);
+});
