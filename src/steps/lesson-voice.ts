@@ -162,6 +162,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     votedFor: (id) => `${vote}: ${server(id)}`,
     inBoth: (ids) => `∩ ${names(ids)}`,
     mustOverlap: (ids) => `∩ ${names(ids)}?`,
+    commitsHidden: `${committed}: ?`,
     disagree: '≠',
     atLeastInBoth: (ids) => `∩ ${names(ids) || '∅'}`,
     comparison: (id, other, unit, relation) => `${server(id)} – ${server(other)}: ${labels[unit]} ${relation}`,

@@ -60,3 +60,7 @@ test.each(CHALLENGES.map(({ id }) => id))('in %s, entries that are drawn as word
     expect(namesCommands && steps[0].run !== situation.play.run).toBe(false);
   }
 });
+
+test.each(['figure-8', 'safe-to-apply'])('the question of %s does not show what is committed', async (id) => {
+  for (const { without } of await picturesOf(id)) expect(without).toContain('commit');
+});

@@ -95,7 +95,7 @@ const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boo
 
 export function questionStep(posed: PosedChallenge): Step {
   const { run, instant } = posed.situation;
-  const picture = pictureOf(posed);
+  const picture = posed.hidesCommits ? leavingOut(pictureOf(posed), 'commit') : pictureOf(posed);
   const step = { id: 'question', run: drawnRun(run, picture), time: instant, sentence: SILENCE };
   return {
     ...step,

@@ -18,6 +18,8 @@ export interface Challenge {
   /** Panels shown beside the cluster. */
   readonly logs: boolean;
   readonly client: boolean;
+  /** Showing which entries are committed would give away the answer. */
+  readonly hidesCommits?: true;
   /** Creates a situation from random numbers, or returns null if they do not give a fair one. */
   draw(random: SeededRandom): ChallengeInstance | null;
 }

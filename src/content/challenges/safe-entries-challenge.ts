@@ -67,6 +67,7 @@ function elections({ run, instant }: SafetyStart) {
 /** Which entries will be in the log of every future leader? */
 export const safeToApplyChallenge: Challenge = {
   id: 'safe-to-apply',
+  hidesCommits: true,
   logs: true,
   client: false,
   draw: (random) => {

@@ -31,7 +31,7 @@ import {
 import { durableIndex, type LogTableScene, logTableMarks, pathMark } from './log-table-marks';
 import { type LogScrollState, useLogScroll } from './useLogScroll';
 
-export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differingRanges'> {
+export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differingRanges' | 'hidesCommits'> {
   /** The table renders again for each new frame, so pass one per transition, not one per animation frame. */
   frame: Frame;
   /** Needed to find what is committed, even if no server knows it. */
@@ -62,6 +62,7 @@ export function LogTable({
   selected,
   onSelect,
   differingRanges,
+  hidesCommits,
   of,
   together,
   compact = false,
@@ -143,7 +144,11 @@ export function LogTable({
                 base={server.base}
                 firstVoters={frame.firstVoters}
                 commitIndex={server.commitIndex}
-                committedUpTo={Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))}
+                committedUpTo={
+                  hidesCommits
+                    ? server.log.index
+                    : Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))
+                }
                 durable={durableIndex(server)}
                 match={leader?.id === server.id ? undefined : leader?.matchIndex?.[server.id]}
                 next={leader?.nextIndex?.[server.id]}
@@ -154,7 +159,16 @@ export function LogTable({
           </tbody>
         </table>
         <svg className="log-overlay" width="100%" height="100%" aria-hidden="true">
-          {logTableMarks({ frame, layout, columns, leader, committed, decision, differingRanges }).map((mark) => (
+          {logTableMarks({
+            frame,
+            layout,
+            columns,
+            leader,
+            committed,
+            decision,
+            differingRanges,
+            hidesCommits,
+          }).map((mark) => (
             <MarkView key={mark.key} mark={mark} />
           ))}
         </svg>

@@ -21,6 +21,8 @@ export interface LogTableScene {
   readonly leader: ServerView | null;
   /** The last entries of all that is committed. */
   readonly committed: readonly ServerView['log'][];
+  /** All entries look alike, and there are no bars. */
+  readonly hidesCommits?: boolean;
   /** The decision whose evidence is marked; null if there is none. Undefined while it plays. */
   readonly decision?: DecisionView | null;
   /** For each server the first and last index to mark as different from another table. */
@@ -43,7 +45,7 @@ export const logTableMarks = (scene: LogTableScene): Mark[] => [
   ...scene.frame.servers.flatMap((server) => [
     ...cutBelow(scene, server.id),
     ...differences(scene, server),
-    ...commitBars(scene, server),
+    ...(scene.hidesCommits ? [] : commitBars(scene, server)),
     ...unsaved(scene, server),
     ...deleted(scene, server),
     ...pointers(scene, server.id),

@@ -23,7 +23,7 @@ export function ClickServerHint({ layout, server, label, isLeader, term }: Invit
       className={`invitation ${termColorClassName(term)}${isLeader ? ' is-leader' : ''}`}
       transform={`translate(${place.x} ${place.y})`}
     >
-      <path d={circlePath(r + 6)} strokeDasharray="7 6" />
+      <path d={circlePath(r + Math.min(5, r / 7))} strokeDasharray="7 6" />
       {fits ? (
         <text y={r * 0.6} fontSize={font}>
           {label}

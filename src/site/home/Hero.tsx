@@ -3,7 +3,7 @@ import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { minorityPartition } from '../../engine/trace/minority-partition';
-import { ableLeaderOf } from '../../engine/trace/reach';
+import { leadersOf } from '../../engine/trace/reach';
 import { useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
@@ -150,7 +150,7 @@ function nextOf(saying: HomeNarrationEvent, frame: Frame): SuggestedAction | nul
     servers[id - 1].role === 'leader' || (saying.type === 'elected' && saying.server === id);
   const follower = ids(false).find((id) => !leads(id));
   if (isOpen && follower !== undefined) return { type: 'crash', server: follower };
-  const leader = saying.type === 'elected' ? saying.server : ableLeaderOf(frame)?.id;
+  const leader = saying.type === 'elected' ? saying.server : leadersOf(frame).at(0)?.id;
   if (leader !== undefined) return { type: 'crash', server: leader, isSecond: true };
   const [crashed] = ids(true);
   return crashed === undefined ? null : { type: 'restart', server: crashed, isSecond: true };

@@ -75,7 +75,7 @@ export function LmsQuizDownloads({ texts, questions }: LmsQuizDownloadsProps) {
           <WorksheetPictures
             key={shot.question.challenge.id}
             situation={shot.question.posed.a.situation}
-            logs={shot.question.challenge.logs}
+            challenge={shot.question.challenge}
             clients={shot.question.challenge.client ? texts.clients : null}
             name=""
           >

@@ -1,7 +1,7 @@
 /** What an exercise shows of the instant at which it is asked. */
 import { type ReactNode, useMemo } from 'react';
 import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../activities/challenge/server-notes';
-import type { ChallengeInstance } from '../../content/challenges';
+import type { Challenge, ChallengeInstance } from '../../content/challenges';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -39,7 +39,7 @@ function Row({ stage, children }: RowProps) {
 
 interface PicturesProps {
   readonly situation: ChallengeInstance;
-  readonly logs: boolean;
+  readonly challenge: Pick<Challenge, 'logs' | 'hidesCommits'>;
   /** The title of the clients, or null to leave them out. */
   readonly clients: string | null;
   /** The exercise's name, for its tables. */
@@ -58,7 +58,7 @@ export const WorksheetPictures = (props: PicturesProps) => (
   </ProtocolTextsProvider>
 );
 
-function SituationPictures({ situation, logs, clients, name, children }: PicturesProps) {
+function SituationPictures({ situation, challenge: { logs, hidesCommits }, clients, name, children }: PicturesProps) {
   const { stage } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { trace, frame, groups } = useMemo(() => stillOf(situation), [situation]);
@@ -87,11 +87,13 @@ function SituationPictures({ situation, logs, clients, name, children }: Picture
           frame={frame}
           trace={trace}
           of={name}
+          hidesCommits={hidesCommits}
           selected={situation.select ?? null}
           width={WIDTH}
           height={minReadableLogHeight(frame.servers.length)}
         />
       ) : null}
+      {hidesCommits ? <p>{stage.verdicts.commitsHidden}</p> : null}
       {operations.length === 0 ? null : (
         <div className="exercise__clients">
           <strong>{clients}</strong>

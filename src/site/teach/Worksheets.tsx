@@ -105,7 +105,7 @@ function Exercise({ texts, question, sheet, number }: ExerciseProps) {
       </h3>
       <WorksheetPictures
         situation={situation}
-        logs={challenge.logs}
+        challenge={challenge}
         clients={challenge.client ? texts.clients : null}
         name={name}
       >

@@ -184,6 +184,7 @@ function renamed(run: Run, name: (id: number) => number): Run {
 /** An entry of an older term is stored on a majority. */
 export const figureEightChallenge: Challenge = {
   id: 'figure-8',
+  hidesCommits: true,
   logs: true,
   client: false,
   draw: (random) => {

@@ -307,7 +307,7 @@ export const decisionCardTexts = {
   loyal: (left: string): string => `won’t vote for ${left}`,
   slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `writing: ${time}` : `slow disk: ${time}`),
   stuck: (areHeartbeats: boolean, count: number): string =>
-    `${count} ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? '' : 's'} queued`,
+    `${count} late ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? '' : 's'}`,
   /** Follows the result of a stale read, and names the value that it missed. */
   butIs: (value: string): string => `but ${value}`,
   insteadOf: (word: string): string => `not ${word}`,
@@ -334,6 +334,7 @@ export const decisionCardTexts = {
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} in both`,
   mustOverlap: (ids: readonly number[]): string => `The majorities must overlap, for example at ${servers(ids)}`,
+  commitsHidden: 'This picture doesn’t show which entries are committed',
   disagree: 'The servers disagree',
   /** Of two majorities that share as few servers as possible. */
   atLeastInBoth: (ids: readonly number[]): string =>

@@ -297,6 +297,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
   mustOverlap: (ids) => `两个多数派必有交集，比如 ${ids.map(server).join('、')}`,
+  commitsHidden: '这张图不区分条目是否已提交',
   disagree: '节点之间不一致',
   atLeastInBoth: (ids) =>
     ids.length === 0 ? '这两个多数派没有共同的节点' : `两个多数派再怎么错开，也都有 ${ids.map(server).join('、')}`,

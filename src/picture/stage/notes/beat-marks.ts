@@ -113,7 +113,7 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   const hasRoomAfter = after.x + MARGIN + 2 * half <= Math.min(right + half, end.limitOfRow(server));
   if (isLast && hasRoomAfter && seat.log.align === 0) return { x: after.x + MARGIN + half, y: after.y };
   // Only a decisive word may hide the terms of the next row.
-  const lines = logs.table?.hasTermsAbove && !isDecisive({ kind }) ? 2.4 : 1;
+  const lines = logs.table?.hasTermsAbove && !isDecisive({ kind }) ? 2.4 : 1.25;
   const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
   if (
     index === undefined ||
@@ -124,5 +124,12 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   const { x, y } = scene.slotOfIndex(server, index);
   const line = y + (seat.log.free ?? 1) * (logs.cellHeight / 2 + sizes.line * 0.8 + dropOfBar(scene) * 0.8);
   const isOnCut = layout.arrangement === 'rows' && scene.cuts.some(({ a }) => Math.abs(a.y - line) < sizes.line * 0.7);
-  return isOnCut ? null : { x: clamp(x, left, right), y: line };
+  // A word that is wider than its cell grows away from the server.
+  const away =
+    seat.log.align === 1
+      ? Math.min(x, seat.log.x - half - MARGIN)
+      : seat.log.align === 0
+        ? Math.max(x, seat.log.x + half)
+        : x;
+  return isOnCut ? null : { x: clamp(away, left, right), y: line };
 }

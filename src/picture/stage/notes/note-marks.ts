@@ -71,6 +71,8 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
     ...(hasVerdicts ? verdictMarks(scene) : []),
   ];
   if (said.length > 0) return said;
+  if (view.isQuestion && scene.shows('logs') && !scene.shows('commit'))
+    return lineMarks(scene, { key: 'notice', text: texts.verdicts.commitsHidden, look: 'plain' });
   if (!view.notice) return networkNote(scene);
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
 }
