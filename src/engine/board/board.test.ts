@@ -59,7 +59,7 @@ const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, in
   half: [
     '“tea” was committed, but now it’s lost.',
     2,
-    'S1 replicates “tea” to S2. This term’s count is two of four, which isn’t a majority.',
+    'S1 replicates “tea” to S2. It has confirmed only two of four replicas in this term, so it can’t commit.',
   ],
   'forgotten-vote': [
     'S1 and S3 have both won term 1.',

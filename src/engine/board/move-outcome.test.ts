@@ -7,8 +7,8 @@ import { replay } from '.';
 test('the board counts each vote once, and only the copies that were confirmed to this leader', () => {
   const puzzle = puzzleIn(puzzleTexts['figure-8-five']);
   const said = replay(puzzle, puzzle.solution ?? []).map(({ outcome }) => moveTexts.outcome(outcome));
-  const counts = said.flatMap((sentence) => /\d of the .*|This term’s .*/.exec(sentence)?.[0] ?? []);
+  const counts = said.flatMap((sentence) => /\d of the .*|It has confirmed .*/.exec(sentence)?.[0] ?? []);
   expect(new Set(counts)).toEqual(
-    new Set(['2 of the 3 votes it needs.', 'This term’s count is two of five, which isn’t a majority.']),
+    new Set(['2 of the 3 votes it needs.', 'It has confirmed only two of five replicas in this term, so it can’t commit.']),
   );
 });

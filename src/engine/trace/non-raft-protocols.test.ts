@@ -226,7 +226,7 @@ test.each([
     ['S2 votes yes', 'S2 crashes', 'S2 restarts', 'Every participant has voted yes'],
   ],
   ['zab', 'latest-history', ['S4 crashes', 'S3 applies x=5', 'S5 crashes', 'voted for S3']],
-  ['viewstamped-replication', 'power-cut', ['S1 crashes', 'S5 crashes', 'S1 is back']],
+  ['viewstamped-replication', 'power-cut', ['S1 crashes', 'S5 crashes', 'S1 restarts']],
 ] as const)('after a crash, the causes tell who knew what: %s, %s', async (protocol, scenario, parts) => {
   const { run, climax } = nonRaftScenarioById(protocol, scenario);
   const trace = createTrace(run);

@@ -47,7 +47,7 @@ function waitOf({ waits }: Replication): string {
   if (waits === null) return '';
   if (waits.type === 'unaware') return ` It doesn’t know yet that ${quoted(waits.word, 'this entry')} is committed.`;
   if (waits.type === 'oldTerm') return ' It can’t commit an entry from an earlier term by counting replicas.';
-  return ` This term’s count is ${share(waits.copies, waits.of)}, which isn’t a majority.`;
+  return ` It has confirmed only ${share(waits.copies, waits.of)} replicas in this term, so it can’t commit.`;
 }
 
 function outcome(what: MoveOutcome): string {

@@ -454,7 +454,7 @@ export const scenarioClimaxTexts = {
     'Crash S3. Can S2 win again?',
   ),
   election: at(
-    'S4 crashed. S1 and S2 both asked for votes, and S1 has three.',
+    'S4 crashed. S1 and S2 both asked for votes, and S1 got three.',
     'Crash S1 too. Can the other three elect a leader?',
   ),
   'stale-candidate': at(

@@ -118,7 +118,7 @@ function ended({ end, next, server, isEndDirect, leftAfter, hasLaterLines }: Lea
     case 'open':
       return hasLaterLines ? 'no later leader is known' : 'the logs show no later leader';
     case 'unsure':
-      return `other lines show ${next} leading, at a time that may be earlier or later`;
+      return `other lines show ${next} as the leader, either before or after that`;
     case 'unknown':
       return 'it’s unclear why that ended';
   }

@@ -91,7 +91,7 @@ export const leadershipRuleExplanations = {
   ignoreWhileLed: defineExplanation(
     (f) => `Why did ${actingServerName(f)} ignore ${otherServerName(f)}’s vote request?`,
     (f) =>
-      `${hears(f)}. It ${f.role === 'leader' ? 'is still in charge' : 'assumes the leader is alive'}, so it ignores ${otherServerName(f)}’s request for term ${f.otherTerm} and stays in term ${f.term}.`,
+      `${hears(f)}. It ${f.role === 'leader' ? 'remains the leader' : 'assumes the leader is alive'}, so it ignores ${otherServerName(f)}’s request for term ${f.otherTerm} and stays in term ${f.term}.`,
     (f) => `${actingServerName(f)} ignored ${otherServerName(f)}’s vote request`,
     'After hearing from a leader, a server ignores vote requests for the minimum election timeout.',
   ),

@@ -116,7 +116,7 @@ export const membershipRuleExplanations = {
   refuseEarlyChange: defineExplanation(
     (f) => `Why does ${actingServerName(f)} reject the change?`,
     (f) =>
-      `${actingServerName(f)} hasn’t committed an entry from its own term, ${f.term}, yet. An earlier leader’s unfinished change could still take effect, so ${actingServerName(f)} has to wait.`,
+      `${actingServerName(f)} hasn’t committed an entry in term ${f.term} yet. An earlier leader’s unfinished change could still take effect, so ${actingServerName(f)} has to wait.`,
     (f) => `${actingServerName(f)} rejected a change before its first commit`,
     'A leader can’t change the configuration until it has committed an entry from its own term.',
   ),

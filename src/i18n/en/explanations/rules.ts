@@ -232,7 +232,7 @@ export const ruleExplanations = {
   appendNoop: defineExplanation(
     (f) => `Why is entry ${f.index} empty?`,
     (f) =>
-      `${actingServerName(f)} starts term ${f.term} with an empty no-op entry. Once that is committed, so is everything before it.`,
+      `${actingServerName(f)} starts term ${f.term} with an empty no-op entry. Once that entry is committed, so is everything before it.`,
     (f) => `${actingServerName(f)} appended a no-op as entry ${f.index}`,
     'A new leader appends a no-op entry in its own term.',
   ),

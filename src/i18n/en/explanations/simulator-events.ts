@@ -166,12 +166,12 @@ export const simulatorEventExplanations = {
     (f) => `The link ${way(f)} was released`,
   ),
   setNetwork: words(
-    () => 'How good is the network now?',
+    () => 'What are the network conditions now?',
     (f) => `Messages between servers ${travel(f)}`,
     ({ quality: { latency, loss } }) => `Messages now take ${range(latency)}, and ${part(loss)} are lost`,
   ),
   setLink: words(
-    (f) => `How good is the link ${way(f)} now?`,
+    (f) => `What are the conditions on the link ${way(f)} now?`,
     (f) => `Messages ${way(f)} ${travel(f)}`,
     (f) => `The link ${way(f)} was changed`,
   ),

@@ -200,7 +200,7 @@ const app = {
     sent: 'sent',
     arrives: 'arrives',
     arrivesIn: (time: number) => `in ${formatDuration(time)}`,
-    held: 'held at the end of its link',
+    held: 'held until its link is released',
     waiting: 'arrived, not handled yet',
     doomed: 'never (its link is cut)',
     gone: 'This message is no longer in flight.',

@@ -74,7 +74,7 @@ const PARTS = {
   link: 'This link doesn’t contain anything to open',
   run: 'Couldn’t read the run in this link',
   time: 'The time in this link isn’t valid',
-  servers: 'The link asks for fewer than 3 or more than 9 servers',
+  servers: 'The link must specify between 3 and 9 servers',
   seed: 'The seed in the link is not a whole number below 4,294,967,296',
   scenario: 'The scenario in this link doesn’t exist',
 };

@@ -43,7 +43,7 @@ export const chapterCaptions = {
     },
     same: {
       say: '{back} has caught up. CockroachDB and TiKV run thousands of groups like these.',
-      ask: 'Ask how many heartbeats a thousand groups send. That is why real systems let idle groups sleep.',
+      ask: 'Ask how many heartbeats a thousand groups send. That’s why real systems let idle groups sleep.',
     },
   },
 };

@@ -15,7 +15,7 @@ export const chapterCaptions = {
     three: {
       say: 'Now {all} servers store “tea”. Does it matter if one of them crashes?',
       next: 'Crash one',
-      ask: 'Ask how many copies are enough. Do not answer yet.',
+      ask: 'Ask how many copies are enough, but don’t give the answer yet.',
     },
     still: { say: '{dead} is down, but nothing is lost because {rest} still have the word.' },
     charge: {

@@ -34,7 +34,7 @@ export const chapterCaptions = {
     },
     parted: {
       say: 'In the second failure, a partition separates the leader, {old}, from {many}. Again, let’s look at the other protocols first.',
-      ask: 'Ask what each side may still do. With two-phase commit, a single participant that is cut off holds everybody up.',
+      ask: 'Ask what each side can still do. With two-phase commit, a single participant that is cut off holds everybody up.',
     },
     'commit-cut': {
       say: 'In two-phase commit, {one} gets the decision but {other} doesn’t. {other} keeps its locks until the network heals. It’s safe, but stuck.',

@@ -60,7 +60,7 @@ export const userFunctionTexts = {
   title: 'Write a rule of Raft',
   pageTitle: 'Write a rule · Raftarium',
   about:
-    'You write one function, and we supply the rest of the server. Try it in a live cluster, then test it on a thousand clusters with random failures.',
+    'You write one function, and we supply the rest of the server. Try it in a live cluster, then test it on a thousand clusters with random failures. Your code is stored only in this browser, so save it to a file if you want to keep it.',
   /** `reasons`: why Raft returns something else, by the rule that decided or the part of it that the call shows. */
   exercises: {
     grantVote: {
@@ -260,7 +260,7 @@ export const userFunctionTexts = {
     boolean: (found: string): string => `Your function returned ${found}. It must return true or false.`,
     index: (found: string): string => `Your function returned ${found}. It must return an index in your log, or 0.`,
     candidacy: (found: string): string =>
-      `Your function returned ${found}. It must return { currentTerm, votedFor } with a term and a server, or null.`,
+      `Your function returned ${found}. It must return { currentTerm, votedFor } with a term and a server ID, or null.`,
     durable: (found: string): string =>
       `Your function returned ${found}. It must return an array containing any of 'currentTerm', 'votedFor', and 'log'.`,
   },

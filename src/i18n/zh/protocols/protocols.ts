@@ -131,7 +131,7 @@ export const nonRaftProtocolTexts: typeof english = {
     },
     adoptValue: {
       name: '别人已接受的值要接着提',
-      says: '提议者得知已有节点接受过某个值，就只能提它。',
+      says: '提议者得知已有节点接受过值，就只能提其中编号最大的那个。',
       breaks: '已经选定一个值，又选定了另一个。',
     },
     randomWait: {

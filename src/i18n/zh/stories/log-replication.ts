@@ -31,7 +31,7 @@ export const chapterCaptions: typeof en = {
       tryIt: '让任意两个节点宕机，包括 {leader}。这个条目还会丢吗？',
     },
     answer: {
-      say: '客户端收到回复：写入成功，x 是 {value}。虚线没了，条目就已提交；节点知道以后，颜色才填满。',
+      say: '客户端收到回复：写入成功，x 是 {value}。条目已经提交，但目前只有领导者知道。',
       predict: { question: '跟随者怎样得知？', options: ['另发一条消息', '随下一轮心跳'], right: 1 },
     },
     tell: {
