@@ -94,7 +94,7 @@ test('the end of a part shows its rule, and all that it offers leads back to it 
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=turn-late-2-answer');
   await dark(page).click();
-  const rule = 'What is committed is in the log of every leader of a later term.';
+  const rule = 'Once an entry is committed in some term, it’s in the log of every leader of a later term.';
   await expect(sentence(page)).toHaveText(rule);
   await expect(page.getByRole('heading', { name: 'Leader Completeness' })).toBeVisible();
   await expect(dark(page)).toHaveText(['Explain it']);
@@ -103,14 +103,14 @@ test('the end of a part shows its rule, and all that it offers leads back to it 
   await page.getByRole('link', { name: 'Aside: two close calls' }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuemax', '4');
   await page.keyboard.press('End');
-  await page.getByRole('button', { name: 'Back to “Later leaders”' }).click();
+  await page.getByRole('button', { name: 'Back to “Leader completeness”' }).click();
   await expect(sentence(page)).toHaveText(rule);
 
   await chooseFromMenu(page, 'Exercises', /^Challenge/);
   await guess(page);
-  await page.getByRole('button', { name: 'Back to “Later leaders”' }).click();
-  await page.getByRole('link', { name: 'Skip to “On disk”' }).click();
-  await expect(sentence(page)).toContainText('What must survive a crash?');
+  await page.getByRole('button', { name: 'Back to “Leader completeness”' }).click();
+  await page.getByRole('link', { name: 'Skip to “Persistence”' }).click();
+  await expect(sentence(page)).toContainText('what has to be on disk?');
 
   await page.goto('./#story=tour-2&cue=on-majority-closing');
   await page.getByRole('link', { name: /^Go deeper/ }).click();

@@ -63,7 +63,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(phone.getByText(/^ballot \d/).first()).toBeVisible();
   // A prediction of the tour is a poll, below the projector's picture and sentence.
   await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
-  await expect(phone.locator('.class__sentence')).toContainText('S3 lacks “milk”, and wants your vote');
+  await expect(phone.locator('.class__sentence')).toContainText('S3 wants your vote, but it’s missing “milk”');
   await projector.getByRole('button', { name: 'Ask the class' }).click();
   await expect(phone.getByRole('heading', { name: 'Do you vote for it?' })).toBeVisible();
   await projector.goto(forYou);

@@ -21,7 +21,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await emulateReducedMotion(page);
   await haveRead(page, 2);
   await page.goto('./#home');
-  await page.getByRole('link', { name: 'Continue: No answer', exact: true }).click();
+  await page.getByRole('link', { name: 'Continue: Client retries', exact: true }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
 
   await page.goto('./#story=partition&cue=down');
@@ -41,8 +41,8 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(page.getByRole('heading', { level: 2 })).toHaveCount(5);
 
   await page.getByRole('link', { name: 'See why: Raft in 15 minutes' }).first().click();
-  await expect(page.locator('#narration')).toContainText('a majority is enough');
-  await page.getByRole('link', { name: 'Continue: No answer' }).click();
+  await expect(page.locator('#narration')).toContainText('as long as a majority can communicate');
+  await page.getByRole('link', { name: 'Continue: Client retries' }).click();
   await expect(page).toHaveURL(/#story=tour-3&cue=no-answer$/);
 });
 
@@ -90,11 +90,11 @@ test('a citation leads to its line, which plays with and without its rule; rules
 }) => {
   await page.goto('./#story=leader-election&cue=disk');
   await page.getByRole('link', { name: /Raft paper, Figure 2/ }).click();
-  await expect(page.getByRole('button', { name: /^Disk first/ })).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByRole('button', { name: /^Persist first/ })).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: /^One vote per term/ }).click();
   const said = page.locator('.summary__figure figcaption [aria-live]');
   await expect(said).toHaveText('S2 votes for S1 in term 1.');
-  await page.getByRole('button', { name: 'What if not?' }).click();
+  await page.getByRole('button', { name: 'Without the rule' }).click();
   await expect(said).toContainText('Term 1 has two leaders.');
   await expect(page.getByRole('link', { name: 'See it in the tour' })).toHaveAttribute('href', '#story=tour&cue=votes');
   for (const format of ['A4', 'Letter'])
@@ -118,7 +118,7 @@ test('beside the cluster, the rule that has just fired is lit', async ({ page })
   await page.goto(`./${linkTo(run, 2)}`);
   await page.getByRole('button', { name: 'Why?' }).click();
   await page.getByRole('link', { name: /Raft paper, Figure 2/ }).click();
-  await expect(page.locator('.summary-part [aria-current]')).toContainText('Begin an election');
+  await expect(page.locator('.summary-part [aria-current]')).toContainText('Start an election');
   await expect(page).toHaveURL(/#run=/);
 });
 

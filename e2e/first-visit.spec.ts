@@ -338,7 +338,7 @@ test('from page to page nothing is lost', async ({ page }) => {
   await expect(question).toBeVisible();
   await expect(serversInState(page, 'leader')).toHaveCount(2);
   await page.getByRole('main').getByRole('button', { name: 'majority', exact: true }).first().press('Enter');
-  await expect(page.getByRole('dialog', { name: 'Majority' })).toContainText('More than half of all members');
+  await expect(page.getByRole('dialog', { name: 'Majority' })).toContainText('More than half of all the servers');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Take over this cluster' }).click();
   await page.getByRole('link', { name: 'Back to the question' }).click();

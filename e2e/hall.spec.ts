@@ -33,9 +33,9 @@ test('the hall’s wrong choice is named, played once and taken back, and phones
   await expect(projector.locator('.hall__bars .is-right')).toHaveCount(0);
   await bothTell('PageDown', 'wants your vote');
   await expect(projector.getByText('“Yes” is taken back.')).toBeVisible();
-  await bothTell('PageDown', 'refuse your vote');
+  await bothTell('PageDown', 'You vote no');
   await bothTell('PageUp', 'wants your vote');
-  await bothTell('PageDown', 'refuse your vote');
+  await bothTell('PageDown', 'You vote no');
   await phone.close();
   await context.close();
 });

@@ -79,11 +79,11 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
   expect(missesIn(first)).toBeGreaterThan(0);
 
   await beginDay(page, 2, '#learn');
-  await expect(link(page, 'Continue: On a majority?')).toBeInViewport();
+  await expect(link(page, 'Continue: The commit rule')).toBeInViewport();
   const second = await practise(page, longerLogWins);
   expect(missesIn(second)).toBe(2);
   await expect(page.getByRole('heading', { name: 'Done for today.' })).toBeVisible();
-  await expect(link(page, 'Longest wins?')).toHaveAttribute('href', '#story=tour-2&cue=longest');
+  await expect(link(page, 'The election restriction')).toHaveAttribute('href', '#story=tour-2&cue=longest');
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.goto('./#learn');
   await expect(page.getByRole('heading', { name: 'How servers agree' })).toBeVisible();
@@ -102,8 +102,8 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
 
 test('she explains a part, marks her own answer, and takes it to another device', async ({ page }) => {
   await page.goto('./#story=tour&cue=end');
-  await chooseFromMenu(page, 'Exercises', 'Explain it', 'The problem');
-  const field = page.getByRole('textbox', { name: /^Why is it not enough to keep copies/ });
+  await chooseFromMenu(page, 'Exercises', 'Explain it', 'Why consensus?');
+  const field = page.getByRole('textbox', { name: /^Why isn’t it enough to keep copies/ });
   await field.fill('A <b>crashed</b> server misses writes.');
   await expect(page.getByRole('checkbox')).toHaveCount(0);
   await page.reload();
@@ -111,7 +111,7 @@ test('she explains a part, marks her own answer, and takes it to another device'
   await button(page, 'Compare').tap();
   await page.getByRole('checkbox', { name: /misses writes/ }).check();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await button(page, 'Back to “Promises”').tap();
+  await button(page, 'Back to “What Raft guarantees”').tap();
   await expect(page).toHaveURL(/#story=tour&cue=end$/);
 
   await page.goto('./#learn');
@@ -122,7 +122,7 @@ test('she explains a part, marks her own answer, and takes it to another device'
   await page.reload();
   await expect(link(page, 'Start')).toBeVisible();
   await page.locator('input[type="file"]').setInputFiles(file);
-  await expect(link(page, 'Continue: Entries')).toBeVisible();
+  await expect(link(page, 'Continue: Log entries')).toBeVisible();
   await page.goto('./#explain=tour/server');
   await expect(page.getByText('A <b>crashed</b> server misses writes.')).toBeVisible();
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);

@@ -113,7 +113,7 @@ test.describe('on a screen of 1280 × 720', () => {
       if (!(await isAsking(page))) expect(await next.boundingBox()).toEqual(place);
       await pressNext(page, i);
     }
-    expect(await page.getByRole('button', { name: 'Next: A leader' }).boundingBox()).toEqual(place);
+    expect(await page.getByRole('button', { name: 'Next: Leader election' }).boundingBox()).toEqual(place);
     for (const [i, position] of [...said.entries()].reverse().slice(1, 4)) {
       await page.keyboard.press('ArrowLeft');
       await expectStep(page, position, i);
@@ -122,7 +122,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('Space');
     await expect(page).toHaveURL(/#story=tour&cue=raft$/);
     await chooseFromMenu(page, /^Raft in 15 minutes/, 'Contents');
-    await expect(page.getByRole('link', { name: 'Continue: A leader' })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Continue: Leader election' })).toBeVisible();
   });
 
   test('it plays to the next step by itself, and Back returns exactly', async ({ page }) => {

@@ -15,15 +15,15 @@ const chosen = (page: Page, name: string) => page.locator('.parts__chosen').getB
 test('some parts become a lecture with a changed sentence, and a sheet with its solutions', async ({ page }) => {
   await emulateReducedMotion(page);
   await page.goto('./#teach');
-  await tick(page, 'Who may lead');
-  await tick(page, 'On a majority?');
+  await tick(page, 'Who can be leader?');
+  await tick(page, 'The commit rule');
   await expect(page.getByText(/^2 parts, \d+ minutes$/)).toBeVisible();
   await chosen(page, 'Edit').click();
   await page.getByRole('menuitem', { name: 'Change the sentences' }).click();
-  await button(page, 'On a majority?').click();
+  await button(page, 'The commit rule').click();
   await button(page, 'Next').click();
   await expect(page.locator('.cm-activeLine')).toBeInViewport();
-  await expect(page.locator('.cm-activeLine')).toContainText('S1 takes your word');
+  await expect(page.locator('.cm-activeLine')).toContainText('S1 appends “tea” in term 1');
   await button(page, 'Skip this step').click();
   await expect(page.locator('.example__sentence')).toContainText('S3 wins term 2');
   await page.locator('.cm-content').focus();
@@ -38,7 +38,7 @@ test('some parts become a lecture with a changed sentence, and a sheet with its 
   await page.goto('./#teach');
   await page.getByRole('button', { name: /^Present “My lecture of/ }).click();
   await page.keyboard.press('End');
-  await expect(page.getByRole('main')).toContainText('A leader commits by counting copies');
+  await expect(page.getByRole('main')).toContainText('A leader advances commitIndex');
 });
 
 test('no text replaces another, and the last letters survive a reload', async ({ page }) => {
@@ -46,7 +46,7 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await page.evaluate(() => localStorage.setItem('raftarium.example', '# Erster\nservers 3'));
   await openPage(page, '#story=tour-2&cue=index');
   await chooseFromMenu(page, 'More', 'Edit a copy');
-  await expect(page.locator('.cm-activeLine')).toContainText('Your word becomes entry 1');
+  await expect(page.locator('.cm-activeLine')).toContainText('Your write becomes entry 1');
   await page.locator('.cm-content').focus();
   await page.keyboard.type('XY');
   await page.reload();
@@ -66,7 +66,7 @@ test('no text replaces another, and the last letters survive a reload', async ({
 test('one part is embedded in a post that has only the files of the embed', async ({ page, browser }) => {
   await emulateReducedMotion(page);
   await page.goto('./#teach');
-  await tick(page, 'On a majority?');
+  await tick(page, 'The commit rule');
   await chosen(page, 'Embed').click();
   const builder = page.locator('.builder__code');
   await builder.getByLabel('URL of the files on your site').fill('/raftarium');
@@ -85,21 +85,21 @@ test('one part is embedded in a post that has only the files of the embed', asyn
 
   const reader = await browser.newPage({ reducedMotion: 'reduce' });
   await reader.goto(`http://127.0.0.1:${(blog.address() as AddressInfo).port}/`);
-  await expect(reader.locator('iframe')).toHaveAttribute('title', 'Why Raft is safe: On a majority?');
+  await expect(reader.locator('iframe')).toHaveAttribute('title', 'Why Raft is safe: The commit rule');
   const embed = reader.frameLocator('iframe');
   const sentence = embed.locator('.tour__sentence');
-  await expect(sentence).toContainText('When is it safe to tell you');
+  await expect(sentence).toContainText('A leader commits its own entries');
   await embed.locator('.controls__next').focus();
   await reader.keyboard.press('ArrowRight');
-  await expect(sentence).toContainText('Try an obvious rule');
+  await expect(sentence).toContainText('A new leader can inherit');
   await reader.keyboard.press('ArrowRight');
-  await expect(sentence).toContainText('S1 takes your word');
+  await expect(sentence).toContainText('S1 appends “tea” in term 1');
   await expect(embed.locator('.embed__open')).toHaveAttribute('href', /#story=tour-2&cue=uncopied$/);
   await reader.keyboard.press('End');
-  await expect(sentence).toContainText('A leader commits by counting copies');
+  await expect(sentence).toContainText('A leader advances commitIndex');
 
   await reader.locator('figcaption a').click();
-  await expect(reader.locator('.tour__sentence')).toContainText('Try an obvious rule');
+  await expect(reader.locator('.tour__sentence')).toContainText('A new leader can inherit');
   await reader.close();
   blog.close();
 });
@@ -108,7 +108,7 @@ test('a PowerPoint file is well formed, and each slide links to the step that it
   await emulateReducedMotion(page);
   await page.goto('./#teach');
   await page.evaluate(() => localStorage.setItem('raftarium.public-page', 'https://example.org/'));
-  await tick(page, 'On a majority?');
+  await tick(page, 'The commit rule');
   await chosen(page, 'Download').click();
   const download = page.waitForEvent('download');
   await button(page, 'PowerPoint').click();

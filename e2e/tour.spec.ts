@@ -37,7 +37,7 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   expect(await accessibilityViolations(page, { except })).toEqual([]);
   await page.getByRole('textbox', { name: 'Your word' }).fill('owl');
   await page.keyboard.press('Enter');
-  await expect(sentence(page)).toHaveText('The server remembers “owl”.');
+  await expect(sentence(page)).toHaveText('The server stores “owl”.');
   await expect(page.locator('.server-value')).toHaveText(['owl']);
   await expect(page.locator('.controls__next')).toBeFocused();
 
@@ -49,7 +49,7 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await expect(page.locator('.controls__next')).toBeFocused();
   await goOnTo(page, 'lacks');
   await page.getByRole('button', { name: 'No', exact: true }).click();
-  await expect(sentence(page)).toContainText('refuse your vote');
+  await expect(sentence(page)).toContainText('You vote no');
   await expect(page.locator('.step-question .is-right')).toContainText('No');
 
   await goOnTo(page, 'five');
@@ -57,7 +57,7 @@ async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await drawBetween(page, [5, 1], [3, 4]);
   await expect(page.getByText(/^Try again: separate/)).toBeVisible();
   await drawBetween(page, [1, 2], [3, 4]);
-  await expect(sentence(page)).toContainText('In this partition');
+  await expect(sentence(page)).toContainText('This is a network partition');
 
   await goOnTo(page, 'end');
   await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
@@ -72,7 +72,7 @@ for (const width of [680, 358]) {
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
     await page.getByRole('button', { name: 'Back to the lesson' }).click();
-    await expect(sentence(page)).toContainText('That is Raft.');
+    await expect(sentence(page)).toContainText('That’s the core of Raft.');
   });
 }
 
@@ -93,12 +93,12 @@ test('the reader does the tour, and takes over', async ({ page }) => {
 test('it plays by itself, and opens as a text, which can be read @slow', async ({ page }) => {
   await openPage(page, '#story=tour&cue=followers');
   await chooseFromMenu(page, 'More', 'Autoplay');
-  await expect(sentence(page)).toContainText('it becomes a candidate');
+  await expect(sentence(page)).toContainText('becomes a candidate');
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Edit a copy' }).click();
-  await expect(page.locator('.cm-activeLine')).toContainText('it becomes a **candidate**');
+  await expect(page.locator('.cm-activeLine')).toContainText('becomes a **candidate**');
   await page.getByRole('button', { name: 'Read', exact: true }).click();
-  await expect(sentence(page)).toContainText('A service has to remember');
+  await expect(sentence(page)).toContainText('A service has to keep');
   await page.keyboard.press('ArrowRight');
   await expect(sentence(page)).toContainText('This is a server.');
   await page.keyboard.press('End');
@@ -111,19 +111,19 @@ test('a missed turn is played, taken back, followed by another case, and offered
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   await expect(page.getByRole('img', { name: 'S1, unknown' })).toBeVisible();
   await press('No');
-  await expect(sentence(page)).toContainText('Now nobody leads.');
+  await expect(sentence(page)).toContainText('Now there’s no leader.');
   await press('Replay with the rule on');
   await expect(page.getByRole('button', { name: 'No (wrong)' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await press('Yes');
   await expect(page.getByRole('img', { name: /^S2, leader/ })).toBeVisible();
   await press('Next');
-  await expect(sentence(page)).toContainText('You are S1.');
+  await expect(sentence(page)).toContainText('You’re S1');
   await press('Yes');
   await expect(page.getByText('You were right.')).toBeVisible();
 
   await page.goto('./#learn');
-  await expect(page.locator('.button--primary')).toHaveText('Continue: Longest wins?');
+  await expect(page.locator('.button--primary')).toHaveText('Continue: The election restriction');
   await page.getByRole('link', { name: 'Practice for five minutes' }).click();
   await expect(page.locator('#narration')).toContainText('A candidate asks for your vote.');
 });
@@ -132,7 +132,7 @@ test('a term in bold opens its line, and a chapter that was opened from a step l
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=log-matching');
   await page.getByRole('button', { name: 'Log Matching' }).click();
-  await expect(page.getByRole('dialog')).toContainText('they are equal up to there');
+  await expect(page.getByRole('dialog')).toContainText('identical up to that entry');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('link', { name: /^More on this/ })).toHaveCount(0);
   await page.goto('./#story=consistency-check&cue=matching&from=tour-2/log-matching');
@@ -151,11 +151,11 @@ test('a lecture plays the choice of the hall, also in its other window', async (
   await page.getByRole('spinbutton').nth(1).fill('30');
   await page.keyboard.press('Enter');
   const [presenter] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('s')]);
-  await expect(presenter.locator('.slide__caption').first()).toContainText('You are S3.');
-  for (const told of ['Now nobody leads.', 'You are S3.', 'You vote, and follow.', 'You are S1.']) {
+  await expect(presenter.locator('.slide__caption').first()).toContainText('You’re S3');
+  for (const told of ['Now there’s no leader.', 'You’re S3', 'You vote yes', 'You’re S1']) {
     await page.keyboard.press('PageDown');
     for (const window of [page, presenter]) await expect(window.locator('.slide__caption').first()).toContainText(told);
   }
   await page.getByRole('button', { name: 'Play B. No' }).click();
-  await expect(page.locator('.slide__caption')).toContainText('just not behind.');
+  await expect(page.locator('.slide__caption')).toContainText('equally up-to-date is enough.');
 });

@@ -9,6 +9,9 @@ test('the board counts each vote once, and only the copies that were confirmed t
   const said = replay(puzzle, puzzle.solution ?? []).map(({ outcome }) => moveTexts.outcome(outcome));
   const counts = said.flatMap((sentence) => /\d of the .*|It has confirmed .*/.exec(sentence)?.[0] ?? []);
   expect(new Set(counts)).toEqual(
-    new Set(['2 of the 3 votes it needs.', 'It has confirmed only two of five replicas in this term, so it can’t commit.']),
+    new Set([
+      '2 of the 3 votes it needs.',
+      'It has confirmed only two of five replicas in this term, so it can’t commit.',
+    ]),
   );
 });

@@ -4,9 +4,9 @@ export const chapterTitles = {
   tour: tourTitle,
   'tour-2': {
     title: 'Why Raft is safe',
-    about: 'How logs come to differ, how they are repaired, and who may lead.',
+    about: 'How logs diverge, how they’re repaired, and which servers can become the leader.',
   },
-  'tour-3': { title: 'Raft in practice', about: 'Retries, reads, timeouts, snapshots, and swapping servers.' },
+  'tour-3': { title: 'Raft in practice', about: 'Retries, reads, timeouts, snapshots, and membership changes.' },
   'replicated-state': {
     title: 'Replicated state machines',
     about: 'If your only server dies, your data goes with it. Several servers with the same log can survive a crash.',
