@@ -22,6 +22,7 @@ const QUICK = [
   'figure',
   'tour',
   'book',
+  'article',
   'board',
   'own-protocol',
 ].map((name) => `${name}.spec.ts`);

@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
+import { articlePlugin } from './src/build/article-plugin.ts';
 import { BROWSER_TARGETS, SITE_URL_DEFINE, treeshakeOptions } from './src/build/build-options.ts';
 import { SITE_CHUNKS } from './src/build/chunk-groups.ts';
 import { compiledToursPlugin } from './src/build/compiled-tours-plugin.ts';
@@ -21,6 +22,7 @@ export default defineConfig(({ mode }) => ({
     compiledToursPlugin(),
     embedPlugin(),
     figurePlugin(),
+    articlePlugin(),
     userCodeFramePlugin(),
     prerenderPlugin({ deepLinks: mode === 'pages' }),
     linkPagesPlugin({ deepLinks: mode !== 'package', site: process.env.RAFTARIUM_SITE }),

@@ -1,4 +1,4 @@
-/** Builds `figure.js`, and the article that shows it. */
+/** Builds `figure.js`, and the sample blog post that uses it. */
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import type { Plugin } from 'vite';
@@ -10,7 +10,7 @@ import { ARTICLE_CSP, withCspMeta } from './content-security-policy.ts';
  * Without CSS splitting, the styles that components import stay out of the script, which would add them to the host
  * page.
  */
-const ON_PREACT: Plugin = {
+export const ON_PREACT: Plugin = {
   name: 'raftarium:figure-script',
   config: () => ({ resolve: { alias: PREACT_ALIAS }, build: { cssCodeSplit: false } }),
 };

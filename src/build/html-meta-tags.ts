@@ -1,6 +1,6 @@
 /** HTML meta tags shared by the static pages. */
 import { escapeHtml } from '../engine/share/text-encoding';
-import { LANGUAGES, type Language, languageInfo } from '../i18n';
+import { LANGUAGES, type Language, languageInfo, languageSuffix } from '../i18n';
 
 /** A file of the build. */
 export interface BuildOutputFile {
@@ -16,6 +16,12 @@ export const hreflangLinks = (root: string | null, pathIn: (language: Language) 
   LANGUAGES.map(
     (one) => `<link rel="alternate" hreflang="${one}" href="${escapeHtml((root ?? '../') + pathIn(one))}" />`,
   );
+
+/** The first page in a language, from the site's folder. */
+export const homeOf = (language: Language) =>
+  languageSuffix(language) === '' ? '' : `index${languageSuffix(language)}.html`;
+
+export const rootOf = (site: string | null) => (site === null ? null : site.replace(/\/*$/, '/'));
 
 interface Card {
   readonly type: 'article' | 'website';

@@ -23,11 +23,13 @@ import { LINK_PREVIEW_CSP } from './content-security-policy';
 import {
   type BuildOutputFile,
   canonicalLink,
+  homeOf,
   hreflangLinks,
   PREVIEW_IMAGE_SIZE,
+  rootOf,
   socialCardTags,
 } from './html-meta-tags';
-import { homeOf, staticFaqPages } from './static-faq-pages';
+import { staticFaqPages } from './static-faq-pages';
 
 /** A scenario or chapter that gets a preview page. */
 interface Subject {
@@ -61,8 +63,6 @@ export function linkPreviewPages(site: string | null, pictures: ReadonlySet<stri
   const pages = [...previews, ...staticFaqPages(root, pictures)];
   return root === null ? pages : [...pages, sitemapOf(root, pages)];
 }
-
-const rootOf = (site: string | null) => (site === null ? null : site.replace(/\/*$/, '/'));
 
 /**
  * The home page in every language. The pages differ in their meta tags, and link to one another. They have no canonical
@@ -113,7 +113,7 @@ function sitemapOf(root: string, pages: readonly BuildOutputFile[]): BuildOutput
   const names = pages
     .map(({ path }) => path.replace(/\.html$/, ''))
     .filter((name) => /^[cqs]\//.test(name) && !others.some((ending) => name.endsWith(ending)));
-  const entries = ['index', ...names].flatMap((name) => {
+  const entries = ['index', 'book', ...names].flatMap((name) => {
     const addressIn = (language: Language) =>
       `${root}${name}${languageSuffix(language)}.html`.replace(/\/index\.html$/, '/');
     const links = LANGUAGES.map(

@@ -1,8 +1,6 @@
 /** Lets the site show its first picture before any script arrives: inlines the styles and prerendered HTML. */
-import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
 import type { Plugin, Rolldown } from 'vite';
 import { prerenderedFileOf } from '../store/loading/prerendered.ts';
 import { LANGUAGE_FOLDERS } from './build-options.ts';
@@ -10,6 +8,7 @@ import { bundleScript } from './bundle-script.ts';
 import { siteCsp as pagePolicy, withCspMeta } from './content-security-policy.ts';
 import { EMBED_BOOTSTRAP_FILE, inlinePrerenderedEmbeds } from './embed-plugin.ts';
 import type { PrerenderedPages } from './prerender-child-process.ts';
+import { runRenderer } from './run-renderer.ts';
 
 /** @param deepLinks also every listed chapter, question and scenario, which takes minutes */
 export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }): Plugin => ({
@@ -45,18 +44,8 @@ function appChunks(bundle: Rolldown.OutputBundle): string[] {
   return [app.fileName, ...app.imports].filter((file) => file !== entry.fileName && !entry.imports.includes(file));
 }
 
-async function renderIn(languageFolder: string, deepLinks: boolean): Promise<PrerenderedPages> {
-  // React's `act` exists only in development.
-  const options = { maxBuffer: 2 ** 30, env: { ...process.env, NODE_ENV: 'development' } };
-  const command = [
-    'src/cli/run.mjs',
-    'src/build/prerender-child-process.ts',
-    languageFolder,
-    deepLinks ? 'deep-links' : '',
-  ];
-  const { stdout } = await promisify(execFile)(process.execPath, command, options);
-  return JSON.parse(stdout);
-}
+const renderIn = (languageFolder: string, deepLinks: boolean) =>
+  runRenderer<PrerenderedPages>('src/build/prerender-child-process.ts', languageFolder, deepLinks ? 'deep-links' : '');
 
 /** The first page goes into `index.html`, each other one into a file. */
 async function writePages(dir: string, pages: PrerenderedPages['pages']): Promise<void> {

@@ -11,6 +11,7 @@ import { STATIC_PAGE_CSP } from './content-security-policy';
 import {
   type BuildOutputFile,
   canonicalLink,
+  homeOf,
   hreflangLinks,
   PREVIEW_IMAGE_SIZE,
   socialCardTags,
@@ -92,10 +93,6 @@ function listOf(texts: Texts, root: string | null): string {
   const { title, about } = contents;
   return htmlOf({ id: 'index', title, about, picture: 'preview/c-leader-election.jpg' }, texts, root, body);
 }
-
-/** The first page in a language, from the site's folder. */
-export const homeOf = (language: Language) =>
-  languageSuffix(language) === '' ? '' : `index${languageSuffix(language)}.html`;
 
 const listOfLinks = (links: readonly (readonly [address: string, title: string])[]) =>
   `<ul>\n${links.map(([address, title]) => `<li><a href="${escapeHtml(address)}">${escapeHtml(title)}</a></li>`).join('\n')}\n</ul>`;

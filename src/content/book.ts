@@ -4,6 +4,8 @@ import { type OutlinedPart, TOUR_OUTLINE } from './tour-outline';
 import { TOURS } from './tours/catalogue';
 
 interface PartPlan {
+  /** The id of its section in the article, which is also the name of its Markdown files. */
+  readonly anchor: string;
   /** The step whose picture stands for the part, and the only servers that it draws. */
   readonly thumbnail: readonly [step: string, ...servers: number[]];
   /** The line of the summary as which its rule is shown. Without one, the story runs on into the next part. */
@@ -12,7 +14,7 @@ interface PartPlan {
   readonly exercises?: readonly string[];
   /** Further ones, likewise. */
   readonly offered?: readonly string[];
-  /** A chapter, with the first and the last of its steps that add something. */
+  /** A chapter, with the first and the last of its steps that add something. Unlisted ones stay for old links. */
   readonly deeper?: readonly [chapter: string, first: string, last?: string];
   /** Steps that the book passes over, and offers at the part's end. */
   readonly asides?: readonly string[];
@@ -25,14 +27,15 @@ const puzzles = (...ids: string[]) => ids.map((id) => `puzzle/${id}`);
 const withAnswers = (...turns: string[]) => turns.flatMap((turn) => [turn, `${turn}-answer`]);
 
 const PLANS = {
-  'tour/server': { thumbnail: ['disagree'] },
-  'tour/raft': { thumbnail: ['leader'] },
-  'tour/ready': { thumbnail: ['replicate'] },
-  'tour/what-if': { thumbnail: ['down', 1] },
-  'tour/lacks': { thumbnail: ['wins'] },
-  'tour/five': { thumbnail: ['two-leaders'] },
+  'tour/server': { anchor: 'why-consensus', thumbnail: ['disagree'] },
+  'tour/raft': { anchor: 'leader-election', thumbnail: ['leader'] },
+  'tour/ready': { anchor: 'log-replication', thumbnail: ['replicate'] },
+  'tour/what-if': { anchor: 'leader-failure', thumbnail: ['down', 1] },
+  'tour/lacks': { anchor: 'who-can-be-leader', thumbnail: ['wins'] },
+  'tour/five': { anchor: 'network-partitions', thumbnail: ['two-leaders'] },
   // The first tour has one end, which offers what belongs to all its parts.
   'tour/kept': {
+    anchor: 'guarantees',
     thumbnail: ['same'],
     exercises: puzzles('two-votes', 'anybody-leads'),
     offered: [
@@ -41,14 +44,21 @@ const PLANS = {
     ],
     deeper: ['replicated-state', 'list', 'plums'],
   },
-  'tour-2/entries': { thumbnail: ['differ', 1, 2], line: 'apply', deeper: ['log-replication', 'direct'] },
+  'tour-2/entries': {
+    anchor: 'log-entries',
+    thumbnail: ['differ', 1, 2],
+    line: 'apply',
+    deeper: ['log-replication', 'direct'],
+  },
   'tour-2/append': {
+    anchor: 'consistency-check',
     thumbnail: ['check', 1, 2],
     line: 'check',
     exercises: ['written'],
     offered: [...challenges('possible-followers'), ...puzzles('just-append')],
   },
   'tour-2/repair': {
+    anchor: 'log-repair',
     thumbnail: ['steps-back', 1, 2],
     line: 'conflict',
     offered: challenges('legal-logs', 'wrong-next-index', 'repeated-network'),
@@ -56,12 +66,14 @@ const PLANS = {
     asides: ['append-only'],
   },
   'tour-2/longest': {
+    anchor: 'election-restriction',
     thumbnail: ['shorter', 1, 2],
     line: 'up-to-date',
     offered: [...challenges('short-log', 'long-log'), ...puzzles('longest', 'last-term-only')],
     deeper: ['election-restriction', 'compare'],
   },
   'tour-2/on-majority': {
+    anchor: 'commit-rule',
     thumbnail: ['counted'],
     line: 'commit',
     exercises: puzzles('figure-8'),
@@ -69,6 +81,7 @@ const PLANS = {
     deeper: ['earlier-terms', 'a', 'e-safe'],
   },
   'tour-2/completeness': {
+    anchor: 'leader-completeness',
     thumbnail: ['overlap'],
     line: 'leader-completeness',
     exercises: ['written'],
@@ -77,6 +90,7 @@ const PLANS = {
     afterAsides: challenges('deposed-leader'),
   },
   'tour-2/disk': {
+    anchor: 'persistence',
     thumbnail: ['voted-for', 2],
     line: 'on-disk',
     offered: [
@@ -85,12 +99,14 @@ const PLANS = {
     ],
   },
   'tour-3/no-answer': {
+    anchor: 'client-retries',
     thumbnail: ['answer-lost', 1],
     line: 'serial',
     offered: challenges('same-number', 'twice'),
     deeper: ['leader-crashes', 'before-crash'],
   },
   'tour-3/read': {
+    anchor: 'linearizable-reads',
     thumbnail: ['written'],
     line: 'read',
     exercises: puzzles('stale-read'),
@@ -98,17 +114,20 @@ const PLANS = {
     deeper: ['reads', 'log-ask'],
   },
   'tour-3/timeouts': {
+    anchor: 'timeouts',
     thumbnail: ['too-short'],
     line: 'timing',
     offered: challenges('slow-votes', 'slow-heartbeats', 'go-worldwide'),
   },
   'tour-3/grows': {
+    anchor: 'log-compaction',
     thumbnail: ['snapshot', 1, 2],
     line: 'snapshot',
     offered: challenges('snapshot-gap', 'everybody-off'),
     deeper: ['snapshots', 'tail'],
   },
   'tour-3/swap': {
+    anchor: 'membership-changes',
     thumbnail: ['two-majorities'],
     line: 'joint',
     exercises: ['written'],

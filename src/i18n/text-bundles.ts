@@ -27,6 +27,7 @@ import type { scenarioExamples } from './en/scenario-text/examples';
 import type { scenarioErrorTexts } from './en/scenario-text/scenario-errors';
 import type { stepQuestionTexts } from './en/scenario-text/step-question';
 import type { screenReaderTexts } from './en/screen-reader/screen-reader';
+import type { articleTexts } from './en/site/article';
 import type { labTexts } from './en/site/lab';
 import type { levelTexts } from './en/site/levels';
 import type { linkPreviewTexts } from './en/site/link-previews';
@@ -286,4 +287,7 @@ export const PROGRESS_TEXTS = lazyTextBundle(
 /** "Raft on one page". */
 export const SUMMARY_TEXTS = lazyTextBundle(
   import.meta.glob<typeof summaryTexts>('./*/site/summary.ts', { import: 'summaryTexts' }),
+);
+export const ARTICLE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof articleTexts>('./*/site/article.ts', { import: 'articleTexts' }),
 );

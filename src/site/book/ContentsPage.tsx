@@ -13,6 +13,7 @@ import { chapterAddress, practiceAddress, stepAddress, summaryAddress } from '..
 import { titleOfPart } from '../../store/texts/part-title';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { ArticleLink } from '../shell/ArticleLink';
 import { PageShell } from '../shell/PageShell';
 import { PartThumbnail } from './PartThumbnail';
 
@@ -26,7 +27,9 @@ export function ContentsPage() {
         <div className="contents__head">
           <div className="intro">
             <PageHeading>{words.book.title}</PageHeading>
-            <p>{words.book.about}</p>
+            <p>
+              {words.book.about} <ArticleLink />
+            </p>
           </div>
           <NextStepLink className="button button--primary" />
           {todaysRound(progress).length > 0 && (

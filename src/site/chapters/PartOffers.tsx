@@ -1,6 +1,8 @@
 import { BOOK, type BookPart, writtenKeyOf } from '../../content/book';
 import { type ChapterListTexts, TOUR_TEXTS, useTexts } from '../../i18n';
 import { chapterAddress } from '../../store/route';
+import { CHAPTER_SUBJECTS } from '../../store/texts/syllabus';
+import { ArticleLink } from '../shell/ArticleLink';
 import { ExerciseMenu } from './ExerciseMenu';
 
 export interface PartOffersProps {
@@ -17,7 +19,8 @@ export function PartOffers({ part, contents }: PartOffersProps) {
   const written = untold.map(writtenKeyOf).filter((key) => !exercises.includes(key));
   return (
     <>
-      {deeper && (
+      <ArticleLink className="button button--plain" anchor={untold[0].anchor} />
+      {deeper && CHAPTER_SUBJECTS.deeper.includes(deeper[0]) && (
         <a
           className="button button--plain"
           href={chapterAddress({ chapter: deeper[0], stepId: `${deeper[1]}-opening`, from })}

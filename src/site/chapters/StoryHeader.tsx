@@ -1,12 +1,14 @@
 /** The header of the reader: where the reader is, Take over, and one menu for all else. */
 import { useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
+import { partWithStep } from '../../content/book';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddChapterStepToLecture, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { type ChapterLink, chapterAddress, chapterLectureAddress, exampleAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
+import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { MenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { HeaderFrame } from '../shell/PageHeader';
@@ -60,7 +62,8 @@ function PartMenu({ story, player }: StoryHeaderProps) {
 
 /** The menu with the other ways to use a story, such as a lecture or a download, and the rest of the site. */
 function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: StoryHeaderProps) {
-  const { pages } = useTexts();
+  const { language, pages } = useTexts();
+  const part = partWithStep(link.chapter, link.stepId ?? steps[0].id);
   const texts = useTexts(TOUR_TEXTS);
   const siteItems = useSiteMenuItems();
   const [dialog, setDialog] = useState<'download' | 'lecture' | null>(null);
@@ -73,6 +76,9 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
     onSelect: () => setDialog('lecture'),
   };
   const items = (): MenuItem[] => [
+    ...(part && hasArticle()
+      ? [linkItem('article', pages.article.section, articleAddress(language, part.anchor))]
+      : []),
     ...(more ? [linkItem('chapter', more.label, more.address)] : []),
     ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.stepId))] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),

@@ -15,6 +15,7 @@ import { hasProgress, TOUR_WORD_KEY } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { ArticleLink } from '../shell/ArticleLink';
 import { ClickServerHint } from './ClickServerHint';
 import { type HomeNarrationEvent, isPartitioned } from './home-narration';
 import { storeWordAction, withOneKey } from './home-page-run';
@@ -124,6 +125,7 @@ function WaysOn() {
       <Button variant="plain" onClick={openSandbox}>
         {texts.sandbox}
       </Button>
+      <ArticleLink className="button button--plain" />
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { partWithStep } from '../../content/book';
 import { REAL_BUGS } from '../../content/faq/bugs';
 import { summaryFigureText } from '../../content/summary/summary-figures';
 import type { KnownLine, SummarySwitch } from '../../content/summary/summary-lines';
@@ -9,6 +10,7 @@ import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { chapterAddress, scenarioAddress } from '../../store/route';
 import { useSize } from '../../ui';
+import { ArticleLink } from '../shell/ArticleLink';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 import { useBugTitles } from './useBugTitles';
 
@@ -62,6 +64,7 @@ export function SummaryFigure({
       ))}
       <p className="summary__ways wrap">
         <a href={chapterAddress({ chapter: step[0], stepId: step[1] })}>{words.inTour}</a>
+        <ArticleLink anchor={partWithStep(...step)?.anchor} />
         {puzzle && <a href={`#puzzle=${puzzle}`}>{words.puzzle}</a>}
         {write && <a href={`#write=${write}`}>{words.write}</a>}
         {isOff && without && <a href={scenarioAddress(counterexampleOf(without).id)}>{words.inSandbox}</a>}

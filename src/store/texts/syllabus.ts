@@ -6,9 +6,23 @@ import { isTour, TOURS } from '../../content/tours/catalogue';
 import type { ChapterListTexts } from '../../i18n';
 import { type ChapterLink, chapterAddress, stepAddress } from '../route';
 
+/** Chapters that only repeat a part of the book, or another chapter. Their addresses work, but nothing lists them. */
+export const REPLACED_CHAPTERS: Readonly<Record<string, PartKey | 'two-phase-commit' | undefined>> = {
+  'replicated-state': 'tour/server',
+  'log-replication': 'tour/ready',
+  majorities: 'tour/five',
+  'terms-and-roles': 'tour/raft',
+  'leader-election': 'tour/raft',
+  'split-votes': 'tour/what-if',
+  partition: 'tour/five',
+  'consistency-check': 'tour-2/append',
+  'election-timeouts': 'tour-3/timeouts',
+  'where-raft-stands': 'two-phase-commit',
+};
+
 /** The reference's chapters by subject. Those after `deeper` are read one after the other. */
 export const CHAPTER_SUBJECTS = {
-  deeper: BOOK.flatMap(({ deeper }) => deeper?.[0] ?? []),
+  deeper: BOOK.flatMap(({ deeper }) => deeper?.[0] ?? []).filter((id) => !(id in REPLACED_CHAPTERS)),
   running: [
     'staying-calm',
     'many-groups',
@@ -20,18 +34,6 @@ export const CHAPTER_SUBJECTS = {
   ],
   protocols: ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication', 'same-trouble'],
 } as const satisfies Record<string, readonly string[]>;
-
-/** Chapters that only repeat a part of the book, or another chapter. Their addresses work, but nothing lists them. */
-export const REPLACED_CHAPTERS: Readonly<Record<string, PartKey | 'two-phase-commit' | undefined>> = {
-  majorities: 'tour/five',
-  'terms-and-roles': 'tour/raft',
-  'leader-election': 'tour/raft',
-  'split-votes': 'tour/what-if',
-  partition: 'tour/five',
-  'consistency-check': 'tour-2/append',
-  'election-timeouts': 'tour-3/timeouts',
-  'where-raft-stands': 'two-phase-commit',
-};
 
 /** The address of a step, or of what has replaced its chapter. */
 export function listedAddressOf(link: ChapterLink): string {

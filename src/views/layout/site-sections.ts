@@ -11,7 +11,7 @@ interface Section {
 }
 
 /** The single-file build cannot be embedded. */
-const canEmbed = () => window.location.protocol !== 'file:';
+const canEmbed = () => globalThis.location?.protocol !== 'file:';
 
 export const siteSections = (): readonly Section[] => [
   { id: 'learn', below: ['story', 'quiz'] },

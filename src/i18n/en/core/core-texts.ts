@@ -14,6 +14,7 @@ export const pageTexts = {
   learn: 'Learn',
   games: 'Play',
   reference: 'Reference',
+  article: { whole: 'Read it as an article', section: 'Read more in the article' },
   play: 'Sandbox',
   puzzles: 'Puzzles',
   lab: 'Lab',

@@ -54,7 +54,6 @@ const notes: Readonly<Record<string, string | undefined>> = {
   questions: 'Short answers with live examples',
   lab: 'Experiments with a thousand clusters',
   write: 'Implement one of Raft’s functions yourself',
-  'log-replication': 'A log of key-value commands',
   'leader-crashes': 'Six points where a write can be interrupted',
   reads: 'ReadIndex, leases, and Consul’s read modes',
   'staying-calm': 'PreVote, CheckQuorum, and leadership transfer',

@@ -9,7 +9,9 @@ export const siteSearchTexts = {
   kinds: {
     term: 'Glossary',
     question: 'Question',
-    part: 'Part',
+    bug: 'Real-world bug',
+    section: 'Article',
+    part: 'Tour',
     chapter: 'Chapter',
     scenario: 'Scenario',
     rule: 'Rule',
@@ -21,6 +23,7 @@ export const siteSearchTexts = {
   },
   /** What else people type for parts, chapters, scenarios and experiments. */
   parts: {
+    'tour/ready': 'write path, life of a write',
     'tour/raft': 'leader election, election, how a leader is chosen, terms and roles',
     'tour/what-if': 'split votes, tie, leader failure',
     'tour/five': 'network partitions, split brain',
@@ -42,7 +45,6 @@ export const siteSearchTexts = {
     'lost-quorum': 'outage, Vault, Nomad, k3s, control plane down',
     snapshots: 'log grows without end, trim the log, checkpoint',
     'many-groups': 'sharding, shards, regions, ranges, horizontal scaling',
-    'log-replication': 'write path, life of a write',
   },
   scenarios: {
     priorities:
@@ -128,7 +130,7 @@ export const siteSearchTexts = {
     write: {
       title: 'Write a rule of Raft',
       text: 'Implement one of Raft’s functions and test it on a thousand simulated clusters.',
-      also: 'code, program, exercise, editor, javascript, implement, grantVote',
+      also: 'write code, program, exercise, editor, javascript, implement, grantVote',
     },
     'write=own': {
       title: 'Write your own protocol',

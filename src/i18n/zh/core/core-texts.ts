@@ -16,6 +16,7 @@ const pages: typeof enPages = {
   learn: '学习',
   games: '动手',
   reference: '查阅',
+  article: { whole: '阅读图文长文', section: '到长文里细读' },
   play: '沙盒',
   puzzles: '谜题',
   lab: '实验室',

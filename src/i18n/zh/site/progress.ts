@@ -49,7 +49,6 @@ export const progressTexts: typeof en = {
       questions: '简短的回答，都能播放',
       lab: '拿一千个集群做实验',
       write: '给节点写一个函数',
-      'log-replication': '键值命令组成的日志',
       'leader-crashes': '一次写入的六个时刻',
       reads: 'ReadIndex、租约、Consul 的读模式',
       'staying-calm': 'PreVote、CheckQuorum、移交领导权',

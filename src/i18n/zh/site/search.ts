@@ -10,7 +10,9 @@ export const siteSearchTexts: typeof en = {
   kinds: {
     term: '术语',
     question: '问题',
-    part: '小节',
+    bug: '真实的 bug',
+    section: '文章',
+    part: '导览',
     chapter: '章节',
     scenario: '场景',
     rule: '规则',
@@ -21,6 +23,7 @@ export const siteSearchTexts: typeof en = {
     command: '命令',
   },
   parts: {
+    'tour/ready': '写入流程, 日志同步',
     'tour/raft': '领导者选举, 选举, 选主, 任期与角色',
     'tour/what-if': '选票瓜分, 平票',
     'tour/five': '脑裂',
@@ -40,7 +43,6 @@ export const siteSearchTexts: typeof en = {
     'lost-quorum': '集群瘫痪',
     snapshots: '日志无限增长, 日志清理',
     'many-groups': '分片, 水平扩展',
-    'log-replication': '写入流程, 日志同步',
   },
   scenarios: {
     priorities: '优先级, 权重, 指定领导者, 固定主节点',

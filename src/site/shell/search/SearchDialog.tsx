@@ -7,7 +7,7 @@ import type { PageId } from '../../../store/route';
 import { Dialog, Icon, IconButton } from '../../../ui';
 import { useSandboxContext } from '../../../views/useSandboxContext';
 import { loadSearchDocuments, type SearchDocument } from './search-documents';
-import { createSearchIndex, type SearchIndex } from './search-index';
+import { createSearchIndex, excerptOf, type SearchIndex } from './search-index';
 
 export interface SearchDialogProps {
   readonly page: PageId;
@@ -61,7 +61,7 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
     if (chosen === undefined || !isEnabled(chosen)) return;
     onClose();
     if (chosen.address !== null) {
-      window.location.hash = chosen.address;
+      window.location.assign(chosen.address);
       return;
     }
     const store = isSandbox ? own : sandbox();
@@ -128,7 +128,7 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
               onClick={() => choose(i)}
             >
               <Result
-                document={document}
+                document={{ ...document, text: excerptOf(document, query) }}
                 context={isSandbox ? uiCommandContextOf(own) : null}
                 kind={texts.kinds[document.kind]}
               />

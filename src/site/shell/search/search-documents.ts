@@ -1,7 +1,8 @@
 /** Everything that the search finds, in one language. */
 
+import { articleSectionsIn, paragraphsOf } from '../../../content/article/sections';
 import { BOOK } from '../../../content/book';
-import { FAQ_TOPICS } from '../../../content/faq';
+import { FAQ_TOPICS, findFaqQuestion } from '../../../content/faq';
 import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';
 import { SUMMARY_PARTS, type SummaryPartId } from '../../../content/summary/summary-lines';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
@@ -21,10 +22,12 @@ import {
   withProtocolTextOverrides,
 } from '../../../i18n';
 import { GLOSSARY_TEXTS, loadFaqTexts } from '../../../i18n/faq-text-loaders';
+import { languageFolder } from '../../../i18n/language';
 import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
 import { scenarioAddress, stepAddress, summaryAddress } from '../../../store/route';
+import { articleAddress, hasArticle } from '../../../store/texts/article-address';
 import { titleOfPart } from '../../../store/texts/part-title';
 import { CHAPTER_SYLLABUS, listedAddressOf } from '../../../store/texts/syllabus';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
@@ -32,6 +35,8 @@ import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code
 export type SearchDocumentKind =
   | 'term'
   | 'question'
+  | 'bug'
+  | 'section'
   | 'part'
   | 'chapter'
   | 'scenario'
@@ -46,12 +51,14 @@ export interface SearchDocument {
   /** Unique among those of its kind. */
   readonly id: string;
   readonly kind: SearchDocumentKind;
-  /** Where it leads, from `#` on; null for commands. */
+  /** A URL relative to the page; null for commands. */
   readonly address: string | null;
   readonly title: string;
   readonly text: string;
   /** What else people call it. */
   readonly names: readonly string[];
+  /** The full text of an article section. A result shows the paragraph that best matches the query. */
+  readonly paragraphs?: readonly string[];
 }
 
 type Titles = Readonly<Record<string, string>>;
@@ -113,7 +120,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       .filter(([id]) => !TERMS_WITH_QUESTION.includes(id))
       .map(([id, { name, forms, says }]) => made('term', id, listedAddressOf(GLOSSARY_TERMS[id]), name, says, forms)),
     ...Object.entries(questions).map(([id, { ask, answer, also }]) =>
-      made('question', id, `#question=${id}`, ask, answer, also.split(', ')),
+      made(findFaqQuestion(id)?.bug ? 'bug' : 'question', id, `#question=${id}`, ask, answer, also.split(', ')),
     ),
     ...BOOK.map((part) =>
       made(
@@ -125,6 +132,10 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
         namesIn(search.parts, part.key),
       ),
     ),
+    ...(hasArticle() ? articleSectionsIn(languageFolder(language)) : []).map((section) => ({
+      ...made('section', section.anchor, articleAddress(language, section.anchor), section.title, ''),
+      paragraphs: paragraphsOf(section),
+    })),
     ...CHAPTER_SYLLABUS.map(({ id }) =>
       made('chapter', id, `#story=${id}`, chapters[id].title, chapters[id].about, namesIn(search.chapters, id)),
     ),

@@ -2,25 +2,33 @@
  * The search index: typo-tolerant, and in both languages at once, so that 脑裂 is found on the English page. Exact names
  * rank first, then names with typos, then word matches.
  */
+import { greatest } from 'd3';
 import MiniSearch from 'minisearch';
 import type { SearchDocument, SearchDocumentKind } from './search-documents';
-import { wordsOf } from './search-words';
+import { completionsOf, describesSymptom, wordsOf } from './search-words';
 
-/** A document with its words in the other languages. */
-interface IndexedDocument extends SearchDocument {
+/** A document, or one paragraph of it. A whole section would contain nearly every word that anyone could search for. */
+interface Passage {
+  readonly key: string;
+  readonly title: string;
+  readonly text: string;
   readonly also: string;
+  /** The document's names in every language. */
   readonly others: string;
+  readonly body: string;
 }
 
 /** The weight of a match, by kind of document. */
 const BOOST_BY_KIND: Readonly<Record<SearchDocumentKind, number>> = {
   term: 0.8,
   question: 1.15,
+  bug: 0.5,
+  section: 1.05,
   part: 1.05,
   chapter: 1.05,
   scenario: 0.9,
   rule: 0.75,
-  summary: 0.7,
+  summary: 0.9,
   challenge: 0.7,
   experiment: 0.8,
   page: 1,
@@ -35,6 +43,9 @@ const spelling = (name: string) =>
     .normalize('NFKC')
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
+
+/** The words that carry the meaning, in any order: “How do elections work?” has the same topic as “2. Election”. */
+const topicOf = (text: string) => [...new Set(wordsOf(text.replace(/^\d+\. /, '')))].sort().join(' ');
 
 /** The allowed edit distance. */
 const maxTyposIn = (name: string) => (name.length < 5 ? 0 : name.length < 8 ? 1 : 2);
@@ -68,56 +79,92 @@ export function createSearchIndex(
   others: readonly SearchDocument[],
 ): SearchIndex {
   const keyOf = ({ kind, id }: SearchDocument) => `${kind}:${id}`;
-  const entries = new Map(documents.map((document) => [keyOf(document), { document, names: [] as string[] }]));
-  for (const document of [...documents, ...others]) {
-    entries.get(keyOf(document))?.names.push(document.title, ...document.names);
+  const entries = new Map(
+    documents.map((document) => [keyOf(document), { document, names: [] as string[], body: [] as string[] }]),
+  );
+  for (const document of new Set([...documents, ...others])) {
+    const entry = entries.get(keyOf(document));
+    entry?.names.push(document.title, ...document.names);
+    entry?.body.push(...(document.paragraphs ?? []));
   }
-  const index = new MiniSearch<IndexedDocument>({
-    idField: 'key',
-    extractField: (document, field) =>
-      field === 'key' ? keyOf(document) : String(document[field as keyof IndexedDocument]),
-    fields: ['title', 'also', 'text', 'others'],
+  const passages = [...entries].flatMap(([key, { document, names, body }]) => {
+    const { title, text } = document;
+    return ['', ...body].map(
+      (paragraph): Passage => ({
+        key,
+        title,
+        text,
+        also: document.names.join(' '),
+        others: names.join(' '),
+        body: paragraph,
+      }),
+    );
+  });
+  const index = new MiniSearch({
+    fields: ['title', 'also', 'text', 'body', 'others'],
     tokenize: wordsOf,
     processTerm: (word) => word,
   });
-  index.addAll(
-    [...entries.values()].map(({ document, names }) => ({
-      ...document,
-      also: document.names.join(' '),
-      others: names.join(' '),
-    })),
-  );
-  const named = [...entries].map(([key, { names }]) => ({ key, names: names.map(spelling) }));
+  index.addAll(passages.map((passage, id) => ({ ...passage, id })));
+  const named = [...entries].map(([key, { names }]) => ({
+    key,
+    names: names.map(spelling),
+    topics: names.map(topicOf),
+  }));
   return {
     find: (query, commandsFirst = false) => {
       const wanted = spelling(query);
       if (wanted === '') return [];
+      const topic = topicOf(query);
+      // A single word that merely appears in a paragraph says little about what the paragraph covers.
+      const isPhrase = topic.includes(' ');
       const worth = new Map<string, number>();
-      const found = index.search(query, {
-        boost: { title: 3, also: 2.5, others: 1.5 },
+      // A real word is neither a typo nor half-typed: “leave” must not match “lease”.
+      const isWord = index.search(query, { combineWith: 'AND' }).length > 0;
+      const completions = isWord && isLatin(wanted) ? [] : completionsOf(query);
+      const boosts = { ...BOOST_BY_KIND, ...(describesSymptom(query) && { bug: BOOST_BY_KIND.question }) };
+      const found = index.search([...completions, query].join(' '), {
+        boost: { title: 3, also: 2.5, text: 2, body: isPhrase ? 1.5 : 0.5, others: 1.5 },
         prefix: (word, i, all) => isLatin(word) && (i === all.length - 1 || word.length > 4),
         fuzzy: (word) => (isLatin(word) && word.length > 3 ? 0.25 : false),
         weights: { fuzzy: 0.35, prefix: 0.5 },
         // An answer that has many names must not rank lower for it.
         bm25: { k: 1.2, b: 0.4, d: 0.5 },
       });
-      for (const { id, score } of found)
-        worth.set(id, score * BOOST_BY_KIND[entries.get(id)?.document.kind ?? 'command']);
-      // A real word is not treated as a typo: “leave” must not match “lease”.
-      const isWord = index.search(query, { combineWith: 'AND' }).length > 0;
+      const phrase = query.trim().toLowerCase();
+      for (const { id, score } of found) {
+        const { key, body } = passages[id];
+        const isQuoted = isPhrase && body.toLowerCase().includes(phrase);
+        const weight = boosts[entries.get(key)?.document.kind ?? 'command'] * (isQuoted ? 2 : 1);
+        worth.set(key, Math.max(worth.get(key) ?? 0, score * weight));
+      }
       const slips = isLatin(wanted) && !isWord ? maxTyposIn(wanted) : 0;
-      for (const { key, names } of named) {
-        const step = names.includes(wanted) ? 2 : names.some((name) => isNear(name, wanted, slips)) ? 1 : 0;
+      for (const { key, names, topics } of named) {
+        const isClose = (name: string) =>
+          isNear(name, wanted, slips) || (completions.includes(name) && name.startsWith(wanted));
+        const step = names.includes(wanted)
+          ? 2
+          : names.some(isClose) || (topic !== '' && topics.includes(topic))
+            ? 1
+            : 0;
         const document = entries.get(key)?.document;
         if (step === 0 || document === undefined) continue;
         // Exact names rank first, with glossary terms before the others.
         const { kind, title } = document;
         const rank = commandsFirst && kind === 'command' && spelling(title) === wanted ? 3 : kind === 'term' ? 2 : 1;
-        worth.set(key, step * EXACT_MATCH_SCORE * rank + (worth.get(key) ?? 0) * BOOST_BY_KIND[kind]);
+        worth.set(key, step * EXACT_MATCH_SCORE * rank + (worth.get(key) ?? 0) * boosts[kind]);
       }
       return [...worth].sort(([, one], [, other]) => other - one).flatMap(([key]) => entries.get(key)?.document ?? []);
     },
   };
+}
+
+/** The text to show under a result's title. */
+export function excerptOf({ text, paragraphs = [] }: SearchDocument, query: string): string {
+  const wanted = new Set(wordsOf(query));
+  return (
+    greatest(paragraphs, (paragraph) => new Set(wordsOf(paragraph).filter((word) => wanted.has(word))).size) ?? text
+  );
 }
 
 /** Higher than the score of any word match. */

@@ -1,12 +1,13 @@
 /** Splits a query or a document into the words that the index compares. */
 
 const STOP_WORDS = new Set(
-  'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft'.split(
+  'a an the is are was were be been do does did i my me we our you it its in on of to and or for with what why how when which who can could should would will must that this these there if not no from at by as but so then has have had get gets got happen happens raft work works need needs mean means about'.split(
     ' ',
   ),
 );
 
-const COMMON_HAN = /为什么|是什么|什么|怎么办|怎么|怎样|如何|是否|会不会|能不能|哪些|可以/g;
+const COMMON_HAN =
+  /有什么用|是?[干做]什么的?|是什么意思|会怎么?样|为什么|是什么|什么|怎么办|怎么|怎样|如何|是否|会不会|能不能|哪些|可以/g;
 
 const HAN = /\p{Script=Han}+/gu;
 
@@ -79,3 +80,23 @@ export function wordsOf(text: string): string[] {
   const words = [...latin.map(stemOf), ...(plain.match(HAN_SYNONYM) ?? [])];
   return [...words.map((word) => OWN_WORD.get(word) ?? word), ...pairs];
 }
+
+const ALL_SYNONYMS = SYNONYMS.flatMap((row) => row.split(' '));
+
+/** The synonyms that the query's last word could grow into. The index has only the first word of each row. */
+export function completionsOf(query: string): string[] {
+  const typed = /[a-z]{3,}$|\p{Script=Han}{2}$/u.exec(query.toLowerCase())?.[0];
+  return typed === undefined || OWN_WORD.has(stemOf(typed))
+    ? []
+    : ALL_SYNONYMS.filter((word) => word.startsWith(typed));
+}
+
+const OWN_TROUBLE = /\b(?:my|our|bugs?|tests?)\b|我的|我们|测试/i;
+const TELLS_EVENTS =
+  /\b(?:after|when|keeps?|never|still|sometimes|though|but|gets?|lost|stuck)\b|后|却|了|一直|总是|反复/i;
+const ASKS_TO_EXPLAIN =
+  /\b(?:how|what|why|which|explain)\b|^(?:can|does|do|is|should|when)\b|什么|怎么|怎样|如何|哪些|原理|区别|吗/i;
+
+/** Whether the query reports something that happened, instead of naming a topic or asking for an explanation. */
+export const describesSymptom = (query: string): boolean =>
+  OWN_TROUBLE.test(query) || (TELLS_EVENTS.test(query) && !ASKS_TO_EXPLAIN.test(query));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sampleUnlessFull } from '../../../testing/seeded-sample';
 import { loadSearchDocuments } from './search-documents';
-import { createSearchIndex } from './search-index';
+import { createSearchIndex, excerptOf } from './search-index';
 
 const [en, zh] = await Promise.all([loadSearchDocuments('en'), loadSearchDocuments('zh-CN')]);
 const indexes = { en: createSearchIndex(en, zh), 'zh-CN': createSearchIndex(zh, en) };
@@ -163,9 +163,14 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['Figure 2', 'page:summary'],
   ['图 2', 'page:summary'],
   ['leader挂了不重新选举', 'question:no-new-leader'],
-  ['my append shows up two times in the value', 'question:bug-retry-twice'],
-  ['follower throws away entries when a delayed heartbeat shows up', 'question:bug-blind-truncation'],
-  ['机房停电后从节点少了已经 ack 的日志', 'question:bug-reply-before-disk'],
+  ['my append shows up two times in the value', 'bug:bug-retry-twice'],
+  ['follower throws away entries when a delayed heartbeat shows up', 'bug:bug-blind-truncation'],
+  ['机房停电后从节点少了已经 ack 的日志', 'bug:bug-reply-before-disk'],
+  ['quor', 'term:majority'],
+  ['候选', 'term:candidate'],
+  ['how does log repair work', 'section:log-repair'],
+  ['causal consistency', 'section:linearizable-reads'],
+  ['故障模型', 'section:why-consensus'],
   ['glossary', 'page:summary=glossary'],
   ['术语表', 'page:summary=glossary'],
   ['summary', 'page:summary'],
@@ -224,4 +229,15 @@ describe.each(['en', 'zh-CN'] as const)('on the page in %s', (language) => {
 test.each(['consensus', '共识'])('%s finds the tour and the short answer', (query) => {
   const ids = indexes.en.find(query).map(({ id }) => id);
   expect(ids.slice(0, 3)).toEqual(expect.arrayContaining(['story=tour', 'what-is-raft']));
+});
+
+test('a question about a rule finds an explanation before a library’s bug', () => {
+  for (const query of ['when is the election timer reset', 'how are two logs compared', '什么时候重置定时器'])
+    expect(indexes.en.find(query)[0].kind, query).not.toBe('bug');
+});
+
+test('an article result links to its section and shows the paragraph that matches', () => {
+  const [found] = indexes['zh-CN'].find('因果一致性');
+  expect(found.address).toBe('book.zh.html#linearizable-reads');
+  expect(excerptOf(found, '因果一致性')).toContain('因果一致性');
 });

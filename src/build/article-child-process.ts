@@ -1,0 +1,15 @@
+import { LANGUAGES } from '../i18n';
+import { articleAddress } from '../store/texts/article-address';
+import { renderArticle } from './article-html';
+import { rootOf } from './html-meta-tags';
+
+/** Prints the article's pages as JSON. Vite's `runnerImport` can't run this, because the stage imports CSS. */
+export async function main(): Promise<number> {
+  const root = rootOf(process.env.RAFTARIUM_SITE || null);
+  const pages = LANGUAGES.map(async (language) => ({
+    path: articleAddress(language),
+    text: await renderArticle(language, root),
+  }));
+  process.stdout.write(JSON.stringify(await Promise.all(pages)));
+  return 0;
+}

@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest';
+import { articleSectionsIn } from '../content/article/sections';
+import { BOOK } from '../content/book';
+import { SUMMARY_TEXTS } from '../i18n';
+import { parseRoute } from '../store/route';
+import { renderArticle, renderMarkdown } from './article-html';
+
+const ANCHORS = `why-consensus leader-election log-replication leader-failure who-can-be-leader network-partitions
+  guarantees log-entries consistency-check log-repair election-restriction commit-rule leader-completeness persistence
+  client-retries linearizable-reads timeouts log-compaction membership-changes`.split(/\s+/);
+
+const captured = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]);
+
+describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
+  const html = await renderArticle(language, null);
+
+  test('has the published anchors, and every link leads somewhere', () => {
+    const ids = captured(html, /<section id="(.*?)"/g);
+    expect(ids).toEqual(['introduction', ...ANCHORS, 'beyond-raft']);
+    expect(ids).toEqual(expect.arrayContaining(captured(html, /href="#(.*?)"/g)));
+    const routes = captured(html, /href="\.\/[\w.]*(#.*?)"/g).map(
+      (hash) => parseRoute(hash.replaceAll('&amp;', '&'))?.page,
+    );
+    expect(new Set(routes)).toEqual(
+      new Set(['learn', 'games', 'reference', 'teach', 'embed', 'story', 'explain', 'puzzle', 'summary']),
+    );
+  });
+
+  test('takes a rule box from each part', async () => {
+    const rules = captured(html, /class="article__rule"><b>.*?<\/b> (.+?)<\/p>/g);
+    expect(rules).toHaveLength(BOOK.length);
+    expect(rules).toContain((await SUMMARY_TEXTS.load(language)).lines['up-to-date'].says);
+  });
+});
+
+test('both languages have the same figures', () => {
+  const figuresIn = (folder: string) =>
+    articleSectionsIn(folder).map(({ markdown }) => captured(markdown, /^!\[.*\]\((.*)\)$/gm));
+  expect(figuresIn('zh')).toEqual(figuresIn('en'));
+});
+
+test('a figure shows its last step, and says when a rule is off', async () => {
+  const [broken, safe] = await Promise.all(
+    ['uncopied..counted', 'not-committed..with-it'].map((range) => renderMarkdown(`![A < B](tour-2#${range})`, 'en')),
+  );
+  expect(broken).toContain('article__off');
+  expect(safe).not.toContain('article__off');
+  expect(safe).toContain('>cake<');
+  expect(safe).toContain('A &lt; B');
+});
+
+test.each([
+  ['![x](tour#ready..nowhere)', 'unknown step, “nowhere”'],
+  ['![x](tour#committed..ready)', 'ends before it starts'],
+  ['![x](photo.png)', 'must name a tour'],
+  ['**任期（term）**的', 'Move the punctuation'],
+])('%s fails the build', (markdown, reason) => expect(renderMarkdown(markdown, 'en')).rejects.toThrow(reason));
+
+test('tildes in ranges stay as they are', async () => {
+  expect(await renderMarkdown('150~300 或 3~6', 'zh-CN')).toBe('<p>150~300 或 3~6</p>\n');
+});

@@ -1,0 +1,18 @@
+/** The styles that the article inlines: the site's basics, the stage's, and its own. */
+import { STAGE_CSS, withoutComments } from '../figure/stage-styles';
+import article from '../site/article/article.css?inline';
+import page from '../site/page.css?inline';
+import base from '../ui/base.css?inline';
+import fonts from '../ui/fonts.css?raw';
+import tokens from '../ui/tokens.css?raw';
+import widgets from '../ui/widgets.css?inline';
+
+/** The site picks its theme in a script. The article has to follow the system without one, and always prints light. */
+const themes = tokens.replace(
+  /\[data-theme="dark"\] (\{[^}]*\})/,
+  '@media screen { $& } @media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) $1 }',
+);
+
+export const ARTICLE_CSS = withoutComments(
+  [fonts.replaceAll('./fonts/', '/src/ui/fonts/'), themes, base, widgets, page, STAGE_CSS, article].join('\n'),
+).replace(/\s+/g, ' ');

@@ -1,0 +1,31 @@
+/** The text of the article: a section for each part of the book, between an introduction and an ending. */
+import { BOOK, type BookPart } from '../book';
+
+const FILES = import.meta.glob<string>('./*.md', { query: '?raw', import: 'default', eager: true });
+
+export interface ArticleSection {
+  readonly anchor: string;
+  readonly title: string;
+  readonly markdown: string;
+  readonly part?: BookPart;
+}
+
+/** @param folder the language's folder in `src/i18n`. A section that hasn't been translated appears in English. */
+export function articleSectionsIn(folder: string): readonly ArticleSection[] {
+  const textOf = (anchor: string) => FILES[`./${anchor}.${folder}.md`] ?? FILES[`./${anchor}.en.md`];
+  const withOwnTitle = (anchor: string) => {
+    const [heading, ...lines] = textOf(anchor).split('\n');
+    return { anchor, title: heading.replace('# ', ''), markdown: lines.join('\n') };
+  };
+  const parts = BOOK.map((part) => ({
+    anchor: part.anchor,
+    title: `${part.number}. ${part.titles[folder] ?? part.titles.en}`,
+    markdown: textOf(part.anchor),
+    part,
+  }));
+  return [withOwnTitle('introduction'), ...parts, withOwnTitle('beyond-raft')];
+}
+
+/** A section's prose as plain text, without its figures, tables, and rule box. */
+export const paragraphsOf = ({ markdown }: ArticleSection): string[] =>
+  (markdown.match(/^[^!|<\n].*/gm) ?? []).map((line) => line.replace(/\[(.*?)\]\(.*?\)/g, '$1').replaceAll('*', ''));
