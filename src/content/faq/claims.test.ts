@@ -30,25 +30,24 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   // One server that votes twice is enough for two leaders in a term.
   malice: (at) => at.leaders.length === 2 && termOf(at, 1) === termOf(at, 2),
 
-  'election-safety': (at) => at.leaders.join() === '2' && votes(at, 2) >= at.majority,
-  // Other logs have changed, that of the leader has not.
-  'leader-append-only': (at) => at.leaders.join() === '1' && at.log(1).length === 10 && at.log(7).length === 10,
-  'log-matching': (at) => at.log(5).join() === at.log(1).join() && at.log(1).length === 7,
-  'leader-completeness': (at) => at.leaders.join() === '3' && at.log(3).length > at.log(5).length,
-  'state-machine-safety': (at) => at.ids.every((id) => at.value(id, 'x') === '1'),
-  'request-vote': (at) => at.flights('RequestVote', { from: 5 }).length > 0,
-  'append-entries': (at) => at.entryFlights().length === 4,
+  'election-safety': (at) => at.leaders.join() === '1' && votes(at, 1) >= at.majority,
+  'leader-append-only': (at) =>
+    at.leaders.join() === '2' && at.log(2).join() === '1,2,2,3' && at.log(1).join() === '1,2,2',
+  'log-matching': (at) => at.log(2).join() === '1,2,2' && at.log(3).join() === '1,2,2',
+  'leader-completeness': (at) => at.leaders.join() === '4' && at.holders(2, 2).includes(4),
+  'state-machine-safety': (at) => at.ids.every((id) => at.value(id, 'x') === 'tea'),
+  'request-vote': (at) => at.flights('RequestVote', { from: 1 }).length > 0,
+  'append-entries': (at) => at.entryFlights().length === 2,
   liveness: (at) => at.leaders.join() === '3' && at.term === 4 && at.crashed.join() === '1',
-  cap: (at) => isTwoSided(at) && at.client.pending.length + at.cluster.clients[1].recent.length === 2,
+  cap: (at) => running(at).length < at.majority && at.client.pending.length === 1,
 
-  'two-leaders': (at) => isTwoSided(at) && at.holders(open(at, 1), 1).length < at.majority,
-  'odd-number': (at) => at.ids.length === 5 && at.majority === 3,
+  'two-leaders': (at) => isTwoSided(at) && at.ids.filter((id) => !at.isPartitioned(id, 2)).length < at.majority,
+  'odd-number': (at) => at.ids.length === 6 && at.majority === 4 && running(at).length === 3,
   'one-of-five-down': (at) => at.crashed.join() === '5' && at.majority === 3 && at.server(3).commitIndex === 6,
-  'majority-of-all': (at) => running(at).length === 4 && at.majority === 3,
-  'half-down': (at) =>
-    at.holders(open(at, 3), 2).length < at.majority && at.crashed.length === 1 && at.isPartitioned(1, 3),
-  'minority-writes': (at) => at.log(1).join() === at.log(4).join() && at.cluster.clients[0].pending.length === 1,
-  'old-leader-stops': (at) => at.holders(open(at, 1), 1).length === 2 && at.majority === 3,
+  'majority-of-all': (at) => at.holders(1, 1).length === 2 && at.majority === 3 && open(at, 2) === 1,
+  'half-down': (at) => at.crashed.length === 3 && at.holders(open(at, 5), 2).length === 2,
+  'minority-writes': (at) => at.log(2).join() === '2' && at.cluster.clients[1].pending.length === 1,
+  'old-leader-stops': (at) => at.holders(open(at, 2), 1).length === 2 && at.majority === 3,
   'two-sites': (at) => at.ids.filter((id) => !at.isPartitioned(id, 5)).length === 3 && at.isPartitioned(1, 3),
   // Entry 3 is committed, and the witness is the only running server that has it.
   witness: (at) =>
@@ -60,64 +59,64 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'send-only': (at) => at.time > ms(120) + at.cluster.timing.electionMax && at.term === 1 && open(at, 1) === 2,
 
   'voted-for-null': (at) => termOf(at, 1) === termOf(at, 5) && at.server(1).votedFor === null,
-  'why-voted-for': (at) => at.candidates.length === 2 && termOf(at, 1) === termOf(at, 2) && at.server(3).votedFor === 1,
+  'why-voted-for': (at) => at.leaders.join() === '1' && at.ids.every((id) => at.server(id).votedFor === 1),
   'candidate-hears-leader': (at) =>
-    at.transition.before?.role === 'candidate' && at.server(2).role === 'follower' && termOf(at, 1) === termOf(at, 2),
-  'win-early': (at) => at.leaders.join() === '4' && at.flights('RequestVoteResponse', { to: 4 }).length > 0,
-  'leader-steps-down': (at) => at.transition.before?.role === 'leader' && at.server(1).role === 'follower',
-  'random-timeouts': (at) => at.candidates.map((id) => votes(at, id)).join() === '2,2' && at.majority === 3,
+    at.server(3).votedFor === 3 && at.server(3).role === 'follower' && termOf(at, 1) === termOf(at, 3),
+  'win-early': (at) => at.leaders.join() === '1' && at.flights('RequestVoteResponse', { to: 1 }).length === 1,
+  'leader-steps-down': (at) => at.crashed.length === 0 && at.server(2).role === 'follower' && termOf(at, 2) === 2,
+  'random-timeouts': (at) => at.candidates.map((id) => votes(at, id)).join() === '1,1' && at.majority === 2,
   'endless-elections': (at) => at.candidates.map((id) => votes(at, id)).join() === '2,2' && at.term === 3,
-  // The leader is fine, and its first message still on the way.
-  'short-timeouts': (at) => at.leaders.join() === '1' && at.flights('AppendEntries', { from: 1, to: 2 }).length > 0,
+  'short-timeouts': (at) => at.leaders.length === 0 && at.term === 5 && at.crashed.length === 0,
   'no-new-leader': (at) => at.crashed.join() === '1' && at.leaders.includes(2) && termOf(at, 2) === 3,
-  'election-pause': (at) => at.leaders.length === 0 && at.candidates.length === 0,
-  'terms-differ': (at) => new Set(at.ids.map((id) => termOf(at, id))).size === 2 && at.isPartitioned(1, 2),
+  'election-pause': (at) => at.crashed.join() === '1' && at.leaders.length + at.candidates.length === 0,
+  'terms-differ': (at) => isTwoSided(at) && termOf(at, 3) < termOf(at, 4),
   'returning-server': (at) => termOf(at, 5) > termOf(at, 1) && at.leaders.join() === '1' && at.log(5).length === 1,
   'sticky-voters': (at) => at.leaders[0] === 3 && at.server(4).options.stickyLeader && at.isPartitioned(1, 4),
 
-  // A majority has entry 3, of term 4, so the candidate S5 has only its own vote.
-  'figure-8': (at) => at.holders(3, 4).length >= at.majority && at.server(2).votedFor !== 5 && votes(at, 5) === 1,
+  'figure-8': (at) => at.log(2).join() === '1,1,3' && at.log(3).join() === '1,2' && votes(at, 3) === 1,
   'figure-8-lost': (at) => at.holders(2, 2).length < at.majority && at.ids.every((id) => at.server(id).commitIndex < 2),
-  'no-op': (at) => at.log(2)[2] === termOf(at, 2) && at.server(2).commitIndex === 3,
+  'no-op': (at) => at.server(1).log.command.type === 'noop' && at.server(1).commitIndex === 3,
   'committed-then-crash': (at) =>
-    at.crashed.join() === '1' && at.holders(3, 1).length >= at.majority && at.server(2).commitIndex < 3,
+    at.crashed.join() === '1' && at.log(2).length === 2 && at.server(2).commitIndex === 1 && votes(at, 3) === 1,
   'survives-or-not': (at) => at.crashed.join() === '1' && at.holders(3, 1).join() === '1,2',
-  'volatile-commit-index': (at) => at.server(5).commitIndex === 0 && at.server(5).log.index > 0,
-  'committed-or-applied': (at) => at.value(1, 'x') === '1' && at.value(2, 'x') === null && at.log(2).length === 2,
+  'volatile-commit-index': (at) => at.server(2).commitIndex === 0 && at.log(2).length === 2,
+  'committed-or-applied': (at) =>
+    at.value(1, 'x') === 'tea' && at.log(2).length === 1 && at.server(2).lastApplied === 0,
   // For S5, the leader's nextIndex is too high and its matchIndex too low.
   'three-indexes': (at) =>
     at.server(2).matchIndex[5] < at.log(5).length && at.server(2).nextIndex[5] > at.log(5).length + 1,
-  'wait-for-all': (at) => at.server(1).commitIndex === 2 && at.flights('AppendEntriesResponse').length > 0,
-  'different-logs': (at) =>
-    at.log(2).length < at.log(1).length && at.log(4).length > at.log(1).length && at.log(7)[3] !== at.log(1)[3],
-  'deposed-tail': (at) => at.log(1).join() === '1,1,2,2' && at.transition.flight?.packet.type === 'AppendEntries',
+  'wait-for-all': (at) => at.server(1).commitIndex === 2 && at.log(3).length === 1,
+  'different-logs': (at) => at.log(1).join() === '1,1' && at.log(2).join() === '1,2',
+  'deposed-tail': (at) => at.log(1).join() === '1,2,2' && at.log(2).join() === '1,2,2',
   'late-append': (at) => at.log(2).length === 3 && at.transition.flight?.packet.type === 'AppendEntries',
   // S1 has already repaired the log of S7.
   'faster-back-up': (at) => at.log(7).join() === at.log(1).join() && at.time < ms(100),
-  'two-checks': (at) => at.flights('RequestVote', { from: 5 }).length === 4,
+  'two-checks': (at) => at.flights('RequestVote', { from: 1 }).length > 0,
   'saved-vote': (at) => at.server(5).votedFor === 4 && at.flights('RequestVoteResponse', { from: 5 }).length === 1,
 
-  'read-from-leader': (at) => isTwoSided(at) && at.client.recent.at(-1)?.value === '1' && at.value(3, 'x') === '2',
-  'read-index': (at) => at.log(1).length === 3 && at.server(1).commitIndex === 3 && at.server(1).reads.length === 0,
+  'read-from-leader': (at) => isTwoSided(at) && at.value(1, 'x') === 'tea' && at.value(2, 'x') === 'milk',
+  'read-index': (at) => at.cluster.clients[0].recent.length === 2 && at.log(1).length === 2,
   'follower-reads': (at) => at.server(4).role === 'follower' && at.value(4, 'x') === at.value(1, 'x'),
   'lease-clocks': (at) => at.leaders.join() === '1' && at.isPartitioned(1, 3),
   // The request is in the log twice, but is applied only once.
   'charged-once': (at) =>
     commandsOf(at, 1).filter(({ serial }) => serial === 1).length === 2 && at.value(1, 'x') === '1',
   'request-lost': (at) => commandsOf(at, 2).every(({ serial }) => serial !== 2) && at.client.pending.length === 1,
-  'ask-any-server': (at) => at.server(5).role === 'follower' && at.server(5).leader === 1,
+  'ask-any-server': (at) =>
+    at.leaders.join() === '3' &&
+    at.cluster.flights.some(({ packet }) => packet.type === 'ClientResponse' && packet.from === 2),
   'requests-without-leader': (at) => at.client.pending.length === 1 && at.crashed.join() === '1',
 
-  'joint-consensus': (at) => at.server(1).configuration.next?.join() === '3,4,5' && at.server(1).commitIndex === 2,
+  'joint-consensus': (at) =>
+    votersOf(at, 3) === '1,2,3' && at.server(3).configuration.next?.length === 5 && open(at, 3) === 2,
   'why-not-restart': (at) =>
     termOf(at, 1) === termOf(at, 4) && at.leaders.length === 2 && votersOf(at, 1) !== votersOf(at, 4),
-  'leader-leaves': (at) =>
-    at.server(1).commitIndex === 4 && at.server(1).role === 'follower' && votersOf(at, 1) === '3,4,5',
+  'leader-leaves': (at) => at.leaders.join() === '1' && votersOf(at, 1) === '2,3',
   'removed-disturbs': (at) => termOf(at, 4) > termOf(at, 1) && at.leaders.join() === '1' && votersOf(at, 1) === '1,2,3',
   'change-overwritten': (at) => votersOf(at, 1) === '1,2,3,4,5' && at.log(1).join() === '1,2,2',
-  learners: (at) => at.log(4).length === 0 && votersOf(at, 1) === '1,2,3',
-  'snapshot-contents': (at) => at.server(1).snapshot?.last.index === 6 && at.value(1, 'x') === '5',
-  'who-needs-snapshot': (at) => (at.server(1).snapshot?.last.index ?? 0) >= 2 && at.log(3).length === 1,
+  learners: (at) => votersOf(at, 3) === '1,2,3' && at.log(4).length === 1,
+  'snapshot-contents': (at) => at.server(2).snapshot?.last.index === 3 && at.value(2, 'x') === 'tea',
+  'who-needs-snapshot': (at) => at.server(1).snapshot?.last.index === 3 && at.log(3).length === 2,
   'old-snapshot': (at) => at.server(3).log.index === 5 && at.server(3).commitIndex >= 4,
 
   // The leader is up, and the others have elected somebody else.

@@ -5,12 +5,12 @@ export const clientFaq: FaqTopic = {
   questions: [
     {
       id: 'read-from-leader',
-      at: chapterStepRef('reads', 'off-broken'),
+      at: chapterStepRef('tour-3', 'stale'),
       next: ['story=reads', 'question=read-index', 'question=two-leaders', 'challenge=stale-read'],
     },
     {
       id: 'read-index',
-      at: chapterStepRef('reads', 'index-yes'),
+      at: chapterStepRef('tour-3', 'fresh'),
       next: ['story=reads', 'question=lease-clocks', 'lab=read-rate', 'question=no-op'],
     },
     {
@@ -37,7 +37,7 @@ export const clientFaq: FaqTopic = {
     },
     {
       id: 'ask-any-server',
-      at: chapterStepRef('log-replication', 'redirect'),
+      at: chapterStepRef('tour-3', 'redirect'),
       next: ['story=log-replication', 'question=read-from-leader'],
     },
     {

@@ -10,27 +10,27 @@ export const electionFaq: FaqTopic = {
     },
     {
       id: 'why-voted-for',
-      at: chapterStepRef('leader-election', 'second'),
+      at: chapterStepRef('tour', 'only-one'),
       next: ['question=voted-for-null', 'scenario=break-voteTwice', 'story=split-votes'],
     },
     {
       id: 'candidate-hears-leader',
-      at: chapterStepRef('leader-election', 'yields'),
+      at: chapterStepRef('tour-2', 'gives-way'),
       next: ['story=leader-election', 'question=leader-steps-down', 'scenario=candidate-yields'],
     },
     {
       id: 'win-early',
-      at: chapterStepRef('leader-election', 'wins'),
+      at: chapterStepRef('tour', 'leader'),
       next: ['story=leader-election', 'question=wait-for-all'],
     },
     {
       id: 'leader-steps-down',
-      at: chapterStepRef('partition', 'down'),
+      at: chapterStepRef('tour', 'steps-down'),
       next: ['story=staying-calm', 'question=returning-server', 'scenario=check-quorum'],
     },
     {
       id: 'random-timeouts',
-      at: chapterStepRef('split-votes', 'tie'),
+      at: chapterStepRef('tour', 'random'),
       next: ['story=split-votes', 'lab=figure-16', 'question=endless-elections', 'challenge=near-tie'],
     },
     {
@@ -50,7 +50,7 @@ export const electionFaq: FaqTopic = {
     },
     {
       id: 'short-timeouts',
-      at: chapterStepRef('election-timeouts', 'impatient'),
+      at: chapterStepRef('tour-3', 'no-leader'),
       next: [
         'story=election-timeouts',
         'lab=churn-latency',
@@ -60,12 +60,12 @@ export const electionFaq: FaqTopic = {
     },
     {
       id: 'election-pause',
-      at: chapterStepRef('leader-election', 'silence'),
+      at: chapterStepRef('tour', 'silence'),
       next: ['lab=figure-16', 'question=requests-without-leader', 'scenario=transfer'],
     },
     {
       id: 'terms-differ',
-      at: chapterStepRef('terms-and-roles', 'two'),
+      at: chapterStepRef('tour', 'elect'),
       next: ['story=terms-and-roles', 'question=voted-for-null'],
     },
     {

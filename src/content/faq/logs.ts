@@ -5,7 +5,7 @@ export const logFaq: FaqTopic = {
   questions: [
     {
       id: 'figure-8',
-      at: chapterStepRef('earlier-terms', 'e-refuse'),
+      at: chapterStepRef('tour-2', 'rival-refused'),
       next: ['story=earlier-terms', 'question=figure-8-lost', 'question=no-op', 'challenge=figure-8'],
     },
     {
@@ -15,12 +15,12 @@ export const logFaq: FaqTopic = {
     },
     {
       id: 'no-op',
-      at: chapterStepRef('reads', 'new-own'),
+      at: chapterStepRef('tour-2', 'no-op'),
       next: ['story=earlier-terms', 'question=figure-8', 'question=read-index', 'challenge=silent-leader'],
     },
     {
       id: 'committed-then-crash',
-      at: chapterStepRef('leader-crashes', 'committed-lead'),
+      at: chapterStepRef('tour', 'never'),
       next: ['story=leader-crashes', 'story=election-restriction', 'question=survives-or-not'],
     },
     {
@@ -30,12 +30,12 @@ export const logFaq: FaqTopic = {
     },
     {
       id: 'volatile-commit-index',
-      at: chapterStepRef('consistency-check', 'restart'),
+      at: chapterStepRef('tour-2', 'volatile'),
       next: ['question=committed-or-applied', 'question=saved-vote', 'story=snapshots'],
     },
     {
       id: 'committed-or-applied',
-      at: chapterStepRef('log-replication', 'tell'),
+      at: chapterStepRef('tour-2', 'unaware'),
       next: ['story=log-replication', 'question=volatile-commit-index', 'challenge=safe-to-apply'],
     },
     {
@@ -50,17 +50,17 @@ export const logFaq: FaqTopic = {
     },
     {
       id: 'wait-for-all',
-      at: chapterStepRef('log-replication', 'commit'),
+      at: chapterStepRef('tour', 'enough'),
       next: ['story=log-replication', 'lab=write-latency', 'question=cluster-size'],
     },
     {
       id: 'different-logs',
-      at: chapterStepRef('repairing-logs', 'logs'),
+      at: chapterStepRef('tour-2', 'differ'),
       next: ['story=repairing-logs', 'question=faster-back-up', 'challenge=possible-followers'],
     },
     {
       id: 'deposed-tail',
-      at: chapterStepRef('partition', 'gone'),
+      at: chapterStepRef('tour-2', 'conflict'),
       next: ['story=repairing-logs', 'question=minority-writes', 'question=late-append'],
     },
     {
@@ -75,7 +75,7 @@ export const logFaq: FaqTopic = {
     },
     {
       id: 'two-checks',
-      at: chapterStepRef('election-restriction', 'asks'),
+      at: chapterStepRef('tour-2', 'request-vote'),
       next: ['story=election-restriction', 'story=consistency-check'],
     },
     {

@@ -5,12 +5,12 @@ export const majorityFaq: FaqTopic = {
   questions: [
     {
       id: 'two-leaders',
-      at: chapterStepRef('partition', 'two'),
+      at: chapterStepRef('tour', 'two-leaders'),
       next: ['story=partition', 'question=old-leader-stops', 'question=read-from-leader', 'challenge=minority-leader'],
     },
     {
       id: 'odd-number',
-      at: chapterStepRef('majorities', 'odds'),
+      at: chapterStepRef('tour', 'odds'),
       next: ['story=majorities', 'question=cluster-size', 'lab=availability', 'challenge=four-or-five'],
     },
     {
@@ -20,22 +20,22 @@ export const majorityFaq: FaqTopic = {
     },
     {
       id: 'majority-of-all',
-      at: chapterStepRef('split-votes', 'crash'),
+      at: chapterStepRef('tour', 'count-all'),
       next: ['question=half-down', 'question=dead-members', 'story=majorities'],
     },
     {
       id: 'half-down',
-      at: chapterStepRef('majorities', 'silent'),
+      at: chapterStepRef('tour', 'waits'),
       next: ['question=quorum-lost', 'question=majority-of-all', 'story=majorities'],
     },
     {
       id: 'minority-writes',
-      at: chapterStepRef('partition', 'gone'),
+      at: chapterStepRef('tour', 'overwritten'),
       next: ['story=partition', 'question=client-retries', 'question=deposed-tail', 'challenge=healing'],
     },
     {
       id: 'old-leader-stops',
-      at: chapterStepRef('partition', 'few'),
+      at: chapterStepRef('tour', 'stuck'),
       next: ['question=two-leaders', 'question=leader-steps-down', 'story=partition'],
     },
     {

@@ -5,7 +5,7 @@ export const membershipFaq: FaqTopic = {
   questions: [
     {
       id: 'joint-consensus',
-      at: chapterStepRef('members', 'joint-half'),
+      at: chapterStepRef('tour-3', 'both'),
       next: ['story=members', 'question=why-not-restart', 'challenge=joint-majority'],
     },
     {
@@ -15,7 +15,7 @@ export const membershipFaq: FaqTopic = {
     },
     {
       id: 'leader-leaves',
-      at: chapterStepRef('members', 'joint-leave'),
+      at: chapterStepRef('tour-3', 'leads-on'),
       next: ['scenario=remove-leader', 'question=removed-disturbs', 'challenge=leaving-early'],
     },
     {
@@ -30,17 +30,17 @@ export const membershipFaq: FaqTopic = {
     },
     {
       id: 'learners',
-      at: chapterStepRef('members', 'one-learn'),
+      at: chapterStepRef('tour-3', 'catch-up'),
       next: ['story=members', 'scenario=slow-newcomer', 'question=replace-member'],
     },
     {
       id: 'snapshot-contents',
-      at: chapterStepRef('snapshots', 'take'),
+      at: chapterStepRef('tour-3', 'last-included'),
       next: ['story=snapshots', 'question=who-needs-snapshot'],
     },
     {
       id: 'who-needs-snapshot',
-      at: chapterStepRef('snapshots', 'send'),
+      at: chapterStepRef('tour-3', 'behind'),
       next: ['story=snapshots', 'question=old-snapshot', 'lab=recovery', 'challenge=snapshot-gap'],
     },
     {

@@ -6,37 +6,37 @@ export const raftPaperFaq: FaqTopic = {
   questions: [
     {
       id: 'election-safety',
-      at: chapterStepRef('terms-and-roles', 'leader'),
+      at: chapterStepRef('tour', 'only-one'),
       next: ['question=two-leaders', 'scenario=break-voteTwice', 'story=leader-election'],
     },
     {
       id: 'leader-append-only',
-      at: chapterStepRef('repairing-logs', 'met'),
+      at: chapterStepRef('tour-2', 'append-only'),
       next: ['story=repairing-logs', 'question=log-matching'],
     },
     {
       id: 'log-matching',
-      at: chapterStepRef('consistency-check', 'meet'),
+      at: chapterStepRef('tour-2', 'log-matching'),
       next: ['story=consistency-check', 'scenario=break-noConsistencyCheck', 'question=append-entries'],
     },
     {
       id: 'leader-completeness',
-      at: chapterStepRef('election-restriction', 'wins'),
+      at: chapterStepRef('tour-2', 'leader-completeness'),
       next: ['story=election-restriction', 'scenario=break-noElectionRestriction', 'question=figure-8'],
     },
     {
       id: 'state-machine-safety',
-      at: chapterStepRef('log-replication', 'same'),
+      at: chapterStepRef('tour-2', 'leader-commit'),
       next: ['story=log-replication', 'question=leader-completeness', 'question=log-matching'],
     },
     {
       id: 'request-vote',
-      at: chapterStepRef('election-restriction', 'asks'),
+      at: chapterStepRef('tour-2', 'request-vote'),
       next: ['story=leader-election', 'question=why-voted-for', 'question=election-safety'],
     },
     {
       id: 'append-entries',
-      at: chapterStepRef('log-replication', 'send'),
+      at: chapterStepRef('tour-2', 'prev-log'),
       next: ['story=log-replication', 'question=late-append', 'question=log-matching'],
     },
     {
@@ -46,7 +46,7 @@ export const raftPaperFaq: FaqTopic = {
     },
     {
       id: 'cap',
-      at: chapterStepRef('partition', 'told'),
+      at: chapterStepRef('tour', 'waits'),
       next: ['story=partition', 'question=two-leaders', 'question=read-from-leader'],
     },
   ],

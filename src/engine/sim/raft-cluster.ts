@@ -10,14 +10,7 @@ import {
   type Log,
   type Operation,
 } from '../cluster-model';
-import {
-  cloneServer,
-  initLeaderState,
-  type PersistentState,
-  persistentStateOf,
-  type RaftOptions,
-  restartFromDisk,
-} from '../raft';
+import { cloneServer, initLeaderState, type PersistentState, type RaftOptions, restartFromDisk } from '../raft';
 import type { ServerHost, SimulatedCluster } from './cluster-state';
 import { copyCluster, createCluster, createRunningHost } from './create-cluster';
 import { applyEntryToKeyValueStore, cloneKeyValueStore, createKeyValueStore } from './key-value-store';
@@ -100,7 +93,7 @@ function logRoot({ firstIndex = 1, initial }: RunConfig): Log {
   return { ...EMPTY_LOG, index: firstIndex - 1, term: Math.min(...terms) };
 }
 
-/** A host whose server starts in the given state. With a persistence rule off, only part of that is on its disk. */
+/** A host whose server starts from the given disk contents. */
 export function createRaftHost(
   id: number,
   durable: PersistentState,
@@ -111,7 +104,7 @@ export function createRaftHost(
 ): ServerHost {
   const server = restartFromDisk(id, durable, initial, options);
   server.electionMin = electionMin;
-  return createRunningHost<RaftTypes>(id, server, persistentStateOf(server), disk, createKeyValueStore());
+  return createRunningHost<RaftTypes>(id, server, durable, disk, createKeyValueStore());
 }
 
 /** Logs with the given terms and commands. Logs with a common prefix share its entries. */

@@ -45,7 +45,7 @@ export const faqTexts = {
     ask: 'Do clients have to know which server is the leader?',
     answer:
       'No. They can contact any server, and a follower will redirect them to the last leader it heard from. If it doesn’t know of one, or that leader is gone, the client tries another server. Some systems, such as etcd, forward the request instead.',
-    tryIt: 'Send a write to another follower and watch where the client goes next.',
+    tryIt: 'Keep playing and watch where the client goes next.',
     also: 'redirect, leaderId, find the leader, forward request, which server do clients connect to, follower receives write, send a request to a follower, write to a follower, not the leader, proxy, load balancer, leader discovery',
   },
   'requests-without-leader': {

@@ -10,21 +10,21 @@ export const faqTexts = {
     ask: 'If every candidate increments its term, why do we need votedFor?',
     answer:
       'Two servers can increment their terms at the same time and become candidates in the same term. A voter that hears from both must not vote for both, or there could be two leaders. That’s why it remembers its vote, even across a restart.',
-    tryIt: 'Open Rules and turn off “One vote per term”. How long does it take to get two leaders?',
+    tryIt: 'Crash S1 and wait for the next election. What does votedFor say on each server now?',
     also: 'purpose of votedFor, vote twice, double vote, one vote per term, two candidates same term',
   },
   'candidate-hears-leader': {
     ask: 'What does a candidate do when it receives an AppendEntries?',
     answer:
       'It compares terms. If the message’s term is at least as high as its own, the sender is a legitimate leader, so the candidate becomes a follower and handles the message as usual. If the term is lower, it rejects the message and stays a candidate.',
-    tryIt: 'Step back to just before the message arrives and drop it. What does the candidate do?',
+    tryIt: 'Select S3. It’s a follower now, but who got its vote in this term?',
     also: 'candidate receives AppendEntries, candidate steps down, candidate to follower, candidate same term heartbeat',
   },
   'win-early': {
     ask: 'Can a candidate become the leader as soon as it has a majority, without waiting for the other votes?',
     answer:
       'Yes. A majority is enough, because no other candidate can get one in the same term. Votes that arrive later change nothing.',
-    tryIt: 'Drop the replies that are still in flight. Is the winner still the leader?',
+    tryIt: 'Drop the reply that’s still in flight. Is S1 still the leader?',
     also: 'wait for all votes, majority of votes, declare leader, late votes',
   },
   'leader-steps-down': {
@@ -38,7 +38,7 @@ export const faqTexts = {
     ask: 'Why are election timeouts random?',
     answer:
       'If every server used the same timeout, they would often become candidates together and split the vote, over and over. With random timeouts, one server usually goes first and collects its votes before the next one wakes up. If there’s a tie anyway, each server picks a new random timeout.',
-    tryIt: 'Open “Timing and loss”, make all timeouts almost equal, and then crash the leader.',
+    tryIt: 'Keep playing. How many terms does it take to elect a leader?',
     also: 'randomized election timeout, split vote, random timer, 150-300ms, tie, two candidates at the same time, simultaneous candidates, same number of votes, draw',
   },
   'endless-elections': {

@@ -3,8 +3,7 @@ export const faqTexts = {
     ask: 'How does “commit only entries from the current term” solve Figure 8?',
     answer:
       'The old entry can still be overwritten, but the rule keeps the leader from declaring it committed too early. The leader waits until a majority stores an entry from its own term. From then on, a server without that entry can’t win an election, so nothing before it can be overwritten either.',
-    tryIt:
-      'Step back to the moment when the new entry reaches a majority. Which servers could have won an election just before that?',
+    tryIt: 'Keep playing. Which server wins, and what happens to “jam”?',
     also: 'figure 8, fig 8, figure8, section 5.4.2, commit rule, current term, previous term entries, log[N].term == currentTerm, commit old term',
   },
   'figure-8-lost': {
@@ -18,15 +17,14 @@ export const faqTexts = {
     ask: 'Why does a new leader start by appending an empty no-op entry?',
     answer:
       'A new leader has every committed entry, but it doesn’t know which of its entries are committed. It can count replicas only for entries from its own term, so it appends an empty one right away. Once that entry commits, so does everything before it, and the leader can answer reads.',
-    tryIt:
-      'Open Protocol options in the menu, turn off the no-op, and crash the leader. When do old entries get committed now?',
+    tryIt: 'Restart S3 and crash S1. What’s the first entry that the next leader appends?',
     also: 'noop, no-op entry, blank entry, empty log entry, start of term, new leader commit, dummy entry',
   },
   'committed-then-crash': {
     ask: 'The leader commits, replies to the client, and crashes before telling the followers. Can the entry be lost?',
     answer:
       'No. An entry is committed only when it, or a later entry, reaches a majority during the term it was created in. The next leader needs a vote from that majority, and it gets one only if its log is at least as up-to-date. Any such log contains the entry, and by induction, so does every later leader’s log.',
-    tryIt: 'Crash the new leader as well. Does the third one still have the entry?',
+    tryIt: 'Keep playing until there’s a new leader. Does it have “milk”?',
     also: 'leader crashes after commit, committed entry lost, overwritten committed entry, followers do not know commitIndex, leader completeness, leader dies after replying success, acknowledged write, how followers learn that an entry is committed, can a committed entry be rolled back, undone, durability',
   },
   'survives-or-not': {
@@ -70,14 +68,14 @@ export const faqTexts = {
     ask: 'Does the leader wait for all followers?',
     answer:
       'No, it waits only for a majority, including itself. That way, the slowest servers don’t hold up writes. They still get the entry, just later.',
-    tryIt: 'Crash two followers and write again. Does it take longer?',
+    tryIt: 'Crash S3 and write again. Does the write still commit?',
     also: 'slow follower, wait for replies AppendEntries, synchronous replication, majority ack, all replicas, straggler, lagging replica, one follower is offline, retries for ever',
   },
   'different-logs': {
     ask: 'How can a follower have missing entries, or extra ones?',
     answer:
       'A follower misses entries while it’s down or cut off. It can have extra ones if it used to be the leader, or if it followed a leader that crashed before reaching a majority. The current leader fixes both cases by finding the last entry they share and sending everything after it. The follower deletes the first conflicting entry and all that follow.',
-    tryIt: 'Make S1 time out, and watch it bring the other six logs in line with its own.',
+    tryIt: 'Restart S1 and watch the leader repair its log.',
     also: 'figure 7, fig 7, inconsistent logs, extraneous entries, missing entries, log divergence, conflicting entries, holes in the log, gaps, logs differ, follower has a longer log than the leader',
   },
   'deposed-tail': {

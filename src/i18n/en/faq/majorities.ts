@@ -10,7 +10,7 @@ export const faqTexts = {
     ask: 'Does Raft need an odd number of servers?',
     answer:
       'No, it works with any number. But an even number doesn’t improve fault tolerance. Four servers need three for a majority, so they survive one failure, just like three servers. The fourth is just one more machine that can break.',
-    tryIt: 'Heal the network and crash servers one by one. How many can fail before writes stop committing?',
+    tryIt: 'Restart one server. Is four out of six enough to commit the write?',
     also: 'even number of nodes, odd cluster, why odd, 3 or 4 nodes, four servers, even cluster size, split in half, equal halves, 2 and 2, 3 and 3, 50/50, six servers, 4 or 6 nodes, tie in a partition',
   },
   'one-of-five-down': {
@@ -24,28 +24,28 @@ export const faqTexts = {
     ask: 'Does a majority count all servers, or only the ones that are running?',
     answer:
       'It counts all members, dead or alive. There’s no way to tell a crashed server from one on the other side of a partition, and if each side counted only the servers it could reach, both would have a majority. A five-server cluster always needs three, even when two are down.',
-    tryIt: 'Crash one more server. Can the remaining three still elect a leader?',
+    tryIt: 'Crash S1, S4, and S5. Can S2 commit “milk” now?',
     also: 'quorum of living nodes, quorum size when nodes are down, majority of alive, dead servers count, n/2+1, how is quorum calculated, quorum formula',
   },
   'half-down': {
     ask: 'What happens if half or more of the servers are down?',
     answer:
       'The cluster stops, because it can’t commit entries or elect a leader without a majority. No data is lost, since everything that was committed is still on disk. Once enough servers come back, the cluster recovers on its own.',
-    tryIt: 'Restart the crashed server and watch the pending write finish.',
+    tryIt: 'Restart one of the crashed servers and watch the pending write commit.',
     also: 'no quorum, majority lost, cluster unavailable, most nodes down, minority cannot write, no leader, how many failures can be tolerated, fault tolerance, 3 of 5 down, read only',
   },
   'minority-writes': {
     ask: 'Are writes on the minority side of a partition lost?',
     answer:
       'They can be, but they were never committed, and no client was told that they succeeded. If the other side has committed its own entries, those replace them when the partition heals. Otherwise, they may still be committed. A client that got no reply retries, and then its write goes through.',
-    tryIt: 'Keep playing. The client retries its write, and this time it commits.',
+    tryIt: 'Step back to see “milk” in the logs of S2 and S3. Was it ever committed?',
     also: 'minority partition requests, lost writes, data loss partition, uncommitted entries discarded, rollback, after the partition heals, merge, write to the old leader during a partition',
   },
   'old-leader-stops': {
     ask: 'How does the old leader know that it must stop committing?',
     answer:
       'It doesn’t have to know. It can commit only what a majority has stored, and it can’t reach a majority from the smaller side of a partition. It just keeps waiting until it sees a higher term and steps down.',
-    tryIt: 'Send this leader more writes. How many of them does it commit?',
+    tryIt: 'Send S2 more writes. How many of them does it commit?',
     also: 'deposed leader commits, stale leader, isolated leader, old leader keeps writing, fencing, zombie leader',
   },
   'two-sites': {

@@ -38,14 +38,14 @@ export const faqTexts = {
     ask: 'Why does a new server join without a vote at first?',
     answer:
       'Its log is empty, so it can’t help commit anything yet. Making it a voter right away could raise the majority without adding a useful server, and then a single failure could stall the cluster. Instead, it catches up as a learner and becomes a voter afterward.',
-    tryIt: 'Crash the new server now. Do writes still commit?',
+    tryIt: 'Crash S4 and S5, heal the network, and send a write. Does it commit?',
     also: 'learner, non-voting member, nonvoter, observer, add node catch up, etcd learner, promote learner, new node joins, empty new server, staging, bootstrap a new member',
   },
   'snapshot-contents': {
     ask: 'What is in a snapshot: Raft’s data or mine?',
     answer:
       'Mostly yours. A snapshot holds the application’s state, such as all the keys and their values. Raft adds the cluster configuration, plus the index and term of the last entry that the snapshot replaces. It needs those two numbers for the consistency check on the next entry.',
-    tryIt: 'Select this server and look at its log and its values.',
+    tryIt: 'Select S2 and look at its log and its values.',
     also: 'snapshot data, last included index, lastIncludedTerm, log compaction, what does snapshot contain, state machine snapshot, how often to snapshot, snapshot size',
   },
   'who-needs-snapshot': {

@@ -3,28 +3,28 @@ export const faqTexts = {
     ask: 'What is Election Safety?',
     answer:
       'At most one leader can be elected in a term. Each server votes once per term, a leader needs a majority, and two majorities always share a server. Different terms may have different leaders, even at the same time.',
-    tryIt: 'Crash S2 and wait. In which term is the next leader elected?',
+    tryIt: 'Crash S1 and wait. In which term is the next leader elected?',
     also: 'election safety, one leader per term, five properties, figure 3, safety properties',
   },
   'leader-append-only': {
     ask: 'What does Leader Append-Only mean?',
     answer:
       'A leader only appends entries to its own log. It never overwrites or deletes them while it’s the leader. If a follower’s log conflicts with the leader’s, the follower’s is the one that changes.',
-    tryIt: 'Send a write. Which entries do S4 and S5 have to delete?',
+    tryIt: 'Step back through the repair. Which server deleted an entry?',
     also: 'leader append-only, append only log, figure 3',
   },
   'log-matching': {
     ask: 'What is the Log Matching Property?',
     answer:
       'If two logs have an entry with the same index and term, they’re identical up through that entry. This holds because a leader creates only one entry for each index in its term, and a follower accepts new entries only if it has the entry right before them.',
-    tryIt: 'Crash S5, write something, and restart it. What’s the last matching entry this time?',
+    tryIt: 'Keep playing. What does S1 have to give up before it can append “milk”?',
     also: 'log matching, log matching property, same index and term, figure 3',
   },
   'leader-completeness': {
     ask: 'What is Leader Completeness?',
     answer:
       'An entry that’s committed in one term is in the log of every leader in later terms. To be committed, the entry or a later one must reach a majority during the term it was created in. A candidate also needs a majority, so at least one of its voters has the entry, and that server won’t vote for a log that’s less up-to-date than its own. If the candidate’s log ends in a later term, it came from a leader that already had the entry.',
-    tryIt: 'Crash S3. Can S5 win an election now?',
+    tryIt: 'Restart S1 and S2, then crash S4. Does the next leader have “tea”?',
     also: 'leader completeness, leader completeness property, committed entries survive, figure 3',
   },
   'state-machine-safety': {
@@ -75,7 +75,7 @@ export const faqTexts = {
     ask: 'Where does Raft stand in the CAP theorem?',
     answer:
       'Raft is CP, which means it chooses consistency over availability during a partition. If one side has a majority, that side keeps working. A side without a majority can’t commit writes until the network heals, because they could conflict with the other side’s.',
-    tryIt: 'Write to S1, then heal the network. What does the client get back?',
+    tryIt: 'Restart S1. Does the waiting write commit now?',
     also: 'CAP, CAP theorem, CP or AP, consistency or availability, partition tolerance',
   },
 };
