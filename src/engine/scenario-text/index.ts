@@ -1,6 +1,7 @@
 export {
   type ContinuedRun,
   compileLesson,
+  compilePuzzle,
   compileScenario,
   continueRun,
   lessonOfRun,

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { withoutNoteLines } from '../share/note-lines';
+import { runToJson } from '../share/run-json';
+import { decodeRun, encodeRun } from '../share/run-link';
 import { simulateRaftRun } from '../sim';
-import { compileLesson, parseLesson, printTable } from '.';
+import { compileLesson, lessonOfRun, parseLesson, printTable } from '.';
 
 const sceneOf = (text: string) => lessonOrThrow(text).scenes[0];
 const notesOf = (text: string) => sceneOf(text).notes.map(({ type }) => type);
@@ -87,6 +89,19 @@ describe('tables', () => {
       expect(stateAfter('S1: leader\nS3: down')).toEqual(stateAfter('S1 times out\ncrash S3'));
     },
   );
+});
+
+test('a released link keeps the table’s term on disk, and a new link to the same text loses it', () => {
+  const termAfterRestart = (link: string) => {
+    const run = decodeRun(link);
+    const scene = run.ok ? lessonOfRun(run.value)?.scenes[0] : undefined;
+    return scene && simulateRaftRun(scene.run, scene.end).hosts[1].server.currentTerm;
+  };
+  const released =
+    'BgBFK88sycgvLVEoSC0qziwuSc0r0S1JLcrlCja0UshJTUxJLeIKNrLiCja24rJTcEpMzuZKLkoszlAINuIqSi0uSSwqATIBAQBH_gu8R4yMhoCAn8wYB6DAOgwBgGOgxGvoIL6ASDbG';
+  const { run } = sceneOf('without persistent-term\nS1: leader\nS2:\nS3:\n> Back\ncrash S2\nrestart S2');
+  expect([released, encodeRun(run)].map(termAfterRestart)).toEqual([1, 0]);
+  expect(JSON.parse(runToJson(run)).version).toBe(7);
 });
 
 describe('actions', () => {

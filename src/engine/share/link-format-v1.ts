@@ -180,6 +180,7 @@ const initialServer = changedFieldsCodec<InitialServerState>(
     committed: naturalNumberCodec(2),
     leader: booleanCodec,
     crashed: booleanCodec,
+    inMemory: booleanCodec,
   },
 );
 

@@ -194,6 +194,7 @@ function initialServer(servers: number): Validator {
       committed: optionalValidator(integerValidator(0, RUN_LIMITS.initialLog)),
       leader: optionalValidator(booleanValidator),
       crashed: optionalValidator(booleanValidator),
+      inMemory: optionalValidator(booleanValidator),
     } satisfies Checks<InitialServerState>),
     ({ currentTerm, log, commands = log, committed = 0 }) => {
       if (commands.length !== log.length) return 'must have one command for each entry';

@@ -10,7 +10,14 @@ import {
   type Log,
   type Operation,
 } from '../cluster-model';
-import { cloneServer, initLeaderState, type PersistentState, type RaftOptions, restartFromDisk } from '../raft';
+import {
+  cloneServer,
+  initLeaderState,
+  type PersistentState,
+  persistentStateOf,
+  type RaftOptions,
+  restartFromDisk,
+} from '../raft';
 import type { ServerHost, SimulatedCluster } from './cluster-state';
 import { copyCluster, createCluster, createRunningHost } from './create-cluster';
 import { applyEntryToKeyValueStore, cloneKeyValueStore, createKeyValueStore } from './key-value-store';
@@ -65,6 +72,7 @@ function startHost(run: Run, id: number, voters: readonly number[], root: Log, l
       : { last: root, configuration: { configuration, index: 0 }, image: createKeyValueStore() };
   const durable = { currentTerm: start?.currentTerm ?? 0, votedFor: start?.votedFor ?? null, log, snapshot };
   const host = createRaftHost(id, durable, configuration, options, disk, run.config.timing.electionMin);
+  if (start?.inMemory) host.durable = persistentStateOf(host.server);
   if (start?.crashed) host.status = 'crashed';
   else if (initial !== null) restoreMemory(host, initial);
   return host;

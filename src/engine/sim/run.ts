@@ -113,6 +113,8 @@ export interface InitialServerState {
   /** It leads its term, and has not heard from its followers yet. */
   readonly leader?: boolean;
   readonly crashed?: boolean;
+  /** Its term and vote are on disk only if the rules that persist them are on. If absent, they're on disk regardless. */
+  readonly inMemory?: boolean;
 }
 
 export interface RecordedAction {

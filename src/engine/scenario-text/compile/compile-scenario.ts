@@ -41,6 +41,9 @@ const EXACT: readonly Instruction['type'][] = [
 export const compileLesson = (text: string): ScenarioResult<Lesson> =>
   attempt(() => lessonOf(text, COMPILER_VERSIONS[0]));
 
+/** A game's link holds only its moves, so a puzzle has to start the way it did when games were released. */
+export const compilePuzzle = (text: string): ScenarioResult<Lesson> => attempt(() => lessonOf(text, 3));
+
 /** The first scene of a text. Never throws. */
 export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
   attempt(() => lessonOf(text, COMPILER_VERSIONS[0]).scenes[0]);
@@ -50,7 +53,11 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
   const { text, bookmarks } = run;
   if (text === undefined || bookmarks !== undefined) return null;
   const courseOf = ({ actions, config }: AnyRun) =>
-    `${actions.map(({ at, action }) => [at, action.type])} ${config.timerStops?.map(({ from, to }) => [from, to]) ?? ''}`;
+    [
+      actions.map(({ at, action }) => [at, action.type]),
+      config.timerStops?.map(({ from, to }) => [from, to]),
+      (config as Run['config']).initial?.map(({ votedFor, inMemory }) => [votedFor, inMemory]),
+    ].join(' ');
   for (const version of COMPILER_VERSIONS) {
     const lesson = attempt(() => lessonOf(text, version));
     if (lesson.ok && lesson.value.scenes.some((scene) => courseOf(scene.run) === courseOf(run))) return lesson.value;
@@ -228,9 +235,12 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
   // Without `lasting-vote`, a follower lost the vote that we'd otherwise assume as soon as it heard from the leader.
   const clearsVotes = version >= 4 && options.off.includes('sameTermClearsVote');
-  const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) =>
-    clearsVotes && rows[i].votedFor === undefined && state.votedFor !== i + 1 ? { ...state, votedFor: null } : state,
-  );
+  const forgets = version >= 4 && options.off.some((rule) => rule === 'noPersistTerm' || rule === 'noPersistVote');
+  const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) => ({
+    ...state,
+    ...(clearsVotes && rows[i].votedFor === undefined && state.votedFor !== i + 1 && { votedFor: null }),
+    ...(forgets && state.currentTerm > 0 && { inMemory: true }),
+  }));
   const usual = defaultRunConfig(servers);
   const disk = options.off.includes('ackBeforeFsync') ? SLOW_DISK : 0;
   // The timer of a leader in the table runs from the start.

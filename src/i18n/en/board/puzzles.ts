@@ -118,7 +118,7 @@ without persistent-term
 S1: leader, term 1
 S2:
 S3:
-> Servers forget their term when they restart. **Lose a committed entry.**
+> Servers don’t save new terms, so they forget them when they restart. **Lose a committed entry.**
 goal leader-completeness
 allow restart
 hint How does a follower know that a leader is outdated?
