@@ -75,9 +75,12 @@ test('the picture shows votes, and what a leader has noted where that decides @s
   const words = page.locator('.board__stage text');
   await openPage(page, '#puzzle=figure-8-five&moves=w1-12-54-53-w5-13-12-13');
   await expect(words.filter({ hasText: 'voted' })).toHaveText(['voted S1', 'voted S1', 'voted S5']);
-  await expect(words.filter({ hasText: /confirmed|Index/ })).toHaveText(['tea, confirmed to S1']);
+  await expect(words.filter({ hasText: /acknowledged|Index/ })).toHaveText(['acknowledged tea to S1']);
   await page.goto('./#puzzle=just-append&moves=w1-12-21');
-  await expect(words.filter({ hasText: /confirmed|Index/ })).toHaveText(['S2’s nextIndex 2', 'S2’s nextIndex 2']);
+  await expect(words.filter({ hasText: /acknowledged|Index/ })).toHaveText([
+    'S2’s nextIndex = 2',
+    'S2’s nextIndex = 2',
+  ]);
 });
 
 test('Figure 8 is solved by keys alone @slow', async ({ page }) => {

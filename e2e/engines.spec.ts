@@ -19,7 +19,7 @@ async function click(tab: BrowserTab, name: string): Promise<void> {
 const JOURNEYS: Readonly<Record<string, (tab: BrowserTab) => Promise<void>>> = {
   '#home': async (tab) => {
     await click(tab, 'Crash S4');
-    await expect.poll(() => textOf(tab, '.hero__say')).toContain('is in charge now');
+    await expect.poll(() => textOf(tab, '.hero__say')).toContain('is the new leader');
   },
   '#story=leader-election': async (tab) => {
     await click(tab, 'Next');

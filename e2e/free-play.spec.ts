@@ -125,11 +125,11 @@ test('an entry, a no-op and the crown explain themselves', async ({ page }) => {
   await openAt(page, runWith([200, { type: 'partition', groups: [[1, 2]] }], write(210, '8', 1)), 270);
   const entry = page.locator('[data-cell]', { hasText: 'x←8' }).first();
   await entry.hover({ force: true });
-  await expect(sentenceOf(page)).toContainText('Entry 2 is on two of five, so it is not committed.');
+  await expect(sentenceOf(page)).toContainText('Entry 2 is on two of five servers, so it isn’t committed.');
   await page.locator('[data-cell]', { hasText: 'no-op' }).first().hover({ force: true });
   await expect(sentenceOf(page)).toContainText('A no-op is an empty entry.');
   await page.locator('[data-server="1"] .server__crown').hover({ force: true });
-  await expect(sentenceOf(page)).toContainText('The crown: S1 won an election');
+  await expect(sentenceOf(page)).toContainText('The crown means S1 won an election');
 });
 
 test('a calm cluster proposes an experiment, and says what it showed', async ({ page }) => {

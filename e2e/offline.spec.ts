@@ -49,7 +49,7 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
   await expect(page.getByRole('button', { name: /^S\d, leader/ })).toHaveCount(1);
   expect(await page.evaluate(() => document.fonts.check('16px "Source Sans 3"'))).toBe(true);
 
-  await page.getByRole('button', { name: 'Open in free play' }).click();
+  await page.getByRole('button', { name: 'Open in the sandbox' }).click();
   await expect(page).toHaveURL(/#run=/);
   const worker = page.waitForEvent('worker');
   await toggleTool(page, 'Diagram');

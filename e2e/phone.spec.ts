@@ -180,7 +180,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   // Where the bars of a browser take a part of the screen, the next step is in sight.
   await page.setViewportSize({ width: 360, height: 612 });
   await page.goto('./#home');
-  await page.getByRole('button', { name: 'Tell them' }).tap();
+  await page.getByRole('button', { name: 'Send', exact: true }).tap();
   await expect(page.getByRole('button', { name: /^Crash S\d$/ })).toBeInViewport({ ratio: 0.9 });
 });
 

@@ -23,7 +23,7 @@ test.each([
   ['members/one-entry', 'add S4'],
   ['members/wait-second', 'the previous change isn’t committed'],
   ['replacing-servers/fails', '2 of 4 | no majority | Running: S1 and S2'],
-  ['slow-disks/waits', '4 late heartbeats'],
+  ['slow-disks/waits', '4 queued heartbeats'],
   ['what-clients-do/numbered', 'x++ #1 | x++ #1'],
   ['what-clients-do/once', 'skipped'],
   ['consistency-check/step', 'S1’s nextIndex = 6'],

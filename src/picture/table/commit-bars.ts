@@ -43,7 +43,8 @@ export function commitBarsOf(scene: StageScene, server: ServerView): CommitBarMa
       y: y + (layout.logs?.cellHeight ?? 0) / 2 + drop,
       width: end + 1 > from ? columns.width(from, end) : 0,
       height: Math.max(4, drop * 1.1),
-      opacity: 1,
+      // Without its label, a bar of length zero would look like a stray mark.
+      opacity: subject.commitIndex || scene.options.isSpoken ? 1 : clamp(8 * (end + 1 - from)),
     };
   });
 }

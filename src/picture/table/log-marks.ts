@@ -43,6 +43,7 @@ export function logMarks(scene: StageScene): Mark[] {
   );
   return [
     ...rows,
+    ...vacantRowMarks(scene),
     ...named,
     ...(logs.table === null ? [] : [...indexMarks(scene, logs.table), ...pointerMarks(scene)]),
   ];
@@ -266,6 +267,26 @@ function slotMarks(scene: StageScene, server: ServerView, { cellHeight: height }
       look: 'ground',
       r: cornerOfCell(size),
       opacity: clamp(column - length),
+    };
+  });
+}
+
+/** The places of the servers that a story will add. */
+function vacantRowMarks({ layout: { arrangement, seating, seats, r }, frame, view }: StageScene): Mark[] {
+  const vacant = arrangement === 'rows' && !view.focus ? seating.filter((id) => id > frame.servers.length) : [];
+  return vacant.map((id) => {
+    const { x, y } = seats[id - 1];
+    return {
+      type: 'box',
+      key: `vacant row ${id}`,
+      layer: LAYER.ground,
+      look: 'ground',
+      x,
+      y,
+      r,
+      width: 2 * r,
+      height: 2 * r,
+      opacity: 1,
     };
   });
 }

@@ -305,9 +305,10 @@ export const decisionCardTexts = {
   appliedTwice: 'applied twice',
   lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left}`),
   loyal: (left: string): string => `won’t vote for ${left}`,
-  slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `writing: ${time}` : `slow disk: ${time}`),
+  slowDisk: (time: string, isWriting: boolean): string =>
+    isWriting ? `writing to disk: ${time}` : `slow disk: ${time}`,
   stuck: (areHeartbeats: boolean, count: number): string =>
-    `${count} late ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? '' : 's'}`,
+    `${count} queued ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? '' : 's'}`,
   /** Follows the result of a stale read, and names the value that it missed. */
   butIs: (value: string): string => `but ${value}`,
   insteadOf: (word: string): string => `not ${word}`,

@@ -75,7 +75,7 @@ export const nonRaftProtocolTexts = {
     votes: 'Counting replies',
     lease: '',
     learner: '',
-    unaware: '',
+    unaware: 'A bar under an entry means this server knows the outcome',
     snapshot: '',
     pushedOut: '',
     harm: '',

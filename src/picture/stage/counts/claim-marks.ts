@@ -57,9 +57,7 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
   const members = command?.type === 'configuration' ? command.configuration : configuration;
   const rows = voteTalliesPerVoterSet(members, (other) => (counts(other) ? 'granted' : 'unknown'));
   const counted =
-    typeof count === 'number'
-      ? `${words.entries(count, count)} ${words.confirmed}`
-      : count && { votes: words.votedFor(id), running: words.running }[count];
+    typeof count === 'number' ? words.confirmed : count && { votes: words.votedFor(id), running: words.running }[count];
   const title = of.length > 1 ? words.membersOf(id) : (counted ?? words.membersOf(null));
   return rows.map((row, half) => ({
     title: rows.length > 1 ? words.halves[half] : title,
