@@ -44,22 +44,23 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Watch five servers agree.');
   const live = page.getByRole('region', { name: 'A live cluster' });
   const says = live.locator('p');
-  await expect(says).toHaveText('A majority confirmed “milk”. Now crash S4: can it be lost?');
+  await expect(says).toHaveText('A majority has stored “milk”, so it’s committed. What if S4 crashes now?');
+  await live.focus();
   await expect(live.getByText('S1 stores tea, bread, milk')).toBeAttached();
   expect(await page.evaluate('layoutShift()')).toBeLessThan(0.005);
 
-  await page.getByRole('textbox', { name: 'A word' }).fill('apples');
+  await page.getByRole('textbox', { name: 'Word to store' }).fill('apples');
   await page.keyboard.press('Enter');
-  await expect(says).toHaveText('A majority confirmed “apples”. Now crash S4: can it be lost?');
+  await expect(says).toHaveText('A majority has stored “apples”, so it’s committed. What if S4 crashes now?');
   await live.getByRole('button', { name: 'Crash S4' }).click();
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);
-  await expect(says).toContainText('ran out of patience first');
-  const won = /^Three of five said yes\. S\d is in charge now, and it still knows “apples”/;
+  await expect(says).toContainText('times out first');
+  const won = /^S\d is the new leader, with three of five votes\. It still has “apples”/;
   await expect(says).toHaveText(won);
 
   // Who tells another word first can go on, too.
-  await page.getByRole('button', { name: 'Tell them' }).click();
-  await expect(says).toContainText('Now it cannot be lost.');
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(says).toContainText('can’t be lost.');
   // A sentence comes before its event. Presses in between would all happen before the word is confirmed.
   await expect(
     live.locator('[data-cell]:has(.entry__body:not([stroke-dasharray]))', { hasText: 'plums' }).first(),
@@ -70,21 +71,33 @@ test('on a first visit the servers remember a word after their leader crashes, a
     await expect(live.getByRole('button', { name, exact: true })).toHaveCount(0);
   }
   // The second crash may come while the two are still electing.
-  await expect(says).toHaveText(/two of five cannot decide anything.* Restart one\.$/i);
+  await expect(says).toHaveText(/^Without a majority/);
   await serverLocator(page, 4).focus();
   await page.keyboard.press('Enter');
-  await expect(says).toHaveText(/^S4 is back\.|^Three of five said yes\./);
+  await expect(says).toHaveText(/^S4 is back|is the new leader/);
 
-  await live.getByRole('button', { name: 'Send this run to a friend' }).click();
+  await live.getByRole('button', { name: 'Copy a link to this run' }).click();
   await expect(live.getByRole('button', { name: 'Link copied' })).toBeVisible();
   const link = await page.evaluate('navigator.clipboard.readText()');
-  await page.getByRole('button', { name: 'Open in free play' }).click();
+  await page.getByRole('button', { name: 'Open in the sandbox' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);
   await page.goto(String(link));
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/);
   await expect(live.getByText(/^S1 stores .*apples/)).toBeAttached();
+});
+
+test('the home page replaces its leader by itself, and then the visitor partitions the network', async ({ page }) => {
+  test.slow();
+  await page.goto('./');
+  await expect(serverLocator(page, 4)).toHaveAccessibleName(/crashed/, { timeout: 30_000 });
+  await expect(serverLocator(page, 4)).toHaveAccessibleName(/follower/, { timeout: 30_000 });
+  await page.getByRole('button', { name: 'Partition the network' }).click();
+  await expect(serversInState(page, 'leader')).toHaveCount(2, { timeout: 30_000 });
+  await page.getByRole('button', { name: 'Heal the network' }).click();
+  await expect(serversInState(page, 'leader')).toHaveCount(1);
+  await expect(serversInState(page, 'crashed')).toHaveCount(0);
 });
 
 /** Keeps the page's scripts away until the returned function is called. */
@@ -232,7 +245,7 @@ test('what is pressed in the drawing shows it at once, and counts as soon as the
   await page.keyboard.type('kiwis');
   await page.keyboard.press('Backspace');
   releaseHome();
-  await expect(page.getByRole('textbox', { name: 'A word' })).toHaveValue('kiwi');
+  await expect(page.getByRole('textbox', { name: 'Word to store' })).toHaveValue('kiwi');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'A live cluster' })).toContainText('kiwi');
 });

@@ -54,7 +54,7 @@ export const nonRaftProtocolTexts: typeof english = {
     votes: '节点在数什么',
     lease: '',
     learner: '',
-    unaware: '',
+    unaware: '条目下方的横线：这个节点已经知道结果',
     snapshot: '',
     pushedOut: '',
     harm: '',
