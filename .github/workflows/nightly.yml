@@ -13,6 +13,10 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -25,4 +29,5 @@ jobs:
       - run: npx playwright install --with-deps chromium firefox webkit
       # For the tests of the class server.
       - run: sudo apt-get install --yes redis-server
-      - run: npm run test:full
+      # npm passes the option to the script's last command, which is Playwright. Each shard picks its own seed.
+      - run: npm run test:full -- --shard=${{ matrix.shard }}/${{ strategy.job-total }}
