@@ -139,7 +139,7 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await expect.poll(errors).toEqual(['The run cannot be read: a fresh cluster is shown.']);
   await open(page, { challenge: 'nothing' });
   await expect.poll(errors).toEqual(['There is no such challenge: a fresh cluster is shown.']);
-  await expect(embed.getByText('There is no such challenge: here is a new cluster.')).toBeVisible();
+  await expect(embed.getByText('That challenge doesn’t exist')).toBeVisible();
   // If a part fails to load, the rest keeps working, and the part is requested again when needed.
   await page.route(chunkNamed('SafetyPanel'), (route) => route.abort());
   await open(page, { scenario: 'split-vote', views: ['cluster', 'safety'] }, 640, 640);
@@ -149,7 +149,7 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   // The content fails to load.
   await page.route(chunkNamed('split-votes'), (route) => route.abort());
   await open(page, { story: 'split-votes', views: ['cluster'] });
-  await expect(embed.getByText('Something could not be loaded.')).toBeVisible();
+  await expect(embed.getByText('Part of this embed didn’t load.')).toBeVisible();
   // Its script and its sentences, each once.
   await expect.poll(errors).toEqual(Array(2).fill(expect.stringContaining('/split-votes-')));
   // Not even the first texts load: the figure for readers without scripts remains.

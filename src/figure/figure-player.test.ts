@@ -12,12 +12,12 @@ import { FigurePlayer } from './figure-player';
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
 
 /** A visible figure whose animation frames the test runs by hand. */
-function figureOf(text: string, isMotionReduced = false) {
+function figureOf(text: string, isMotionReduced = false, firstStep = 0) {
   const compiled = compileLesson(text);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   let now = 0;
   let pending: ((now: number) => void) | null = null;
-  const player = new FigurePlayer(stepsOfFigure(compiled.value), {
+  const player = new FigurePlayer(stepsOfFigure(compiled.value).slice(firstStep), {
     now: () => now,
     requestFrame: (callback) => {
       pending = callback;
@@ -162,6 +162,12 @@ go on`);
   expect(seenAfter(() => player.next())).toEqual(['You are S2.', []]);
   expect(player.state().tried).toEqual([0]);
   expect(seenAfter(() => player.choose(1))).toEqual(['You refuse.', []]);
+});
+
+test('a player takes any range of steps', () => {
+  const { player, run } = figureOf(STEPS, false, 2);
+  player.setLooping(true);
+  expect(run().slice(0, 3)).toEqual(['2', '3', '2']);
 });
 
 const LIVE = 'servers 5\nfigure live';
