@@ -6,14 +6,11 @@ import { figureTextsIn } from './i18n/figure-texts';
 import type { TextStep } from './steps/scenario-steps';
 
 export interface DrawOptions {
-  /**
-   * Its number in the text; 0 is the start. By default the last. `all` puts the steps below each other, with their
-   * sentences.
-   */
+  /** The step to draw, where 0 is the start. Defaults to the last step. `all` stacks every step with its caption. */
   readonly step?: number | 'all';
-  /** `auto`, the default, is light on paper, and dark where the viewer is. The other two have no background. */
+  /** `auto`, the default, follows the viewer's theme and prints light. `light` and `dark` have no background. */
   readonly theme?: 'auto' | 'light' | 'dark';
-  /** The room that the picture may take, from 320 to 2000 pixels; 680 by default. */
+  /** The maximum width, from 320 to 2000 pixels. Defaults to 680. */
   readonly width?: number;
   /** The language of labels and errors. English by default. */
   readonly language?: 'en' | 'zh';
@@ -31,7 +28,7 @@ export function draw(text: string, { step, ...given }: DrawOptions = {}): string
   return drawStills([stillOf(chosen)], options).svg;
 }
 
-/** A picture of each step, all of one size, as for slides. Throws like `draw`. */
+/** Draws every step at the same size, for use as slides. Throws the same errors as `draw`. */
 export function drawSteps(
   text: string,
   given: Omit<DrawOptions, 'step'> = {},

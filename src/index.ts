@@ -1,8 +1,6 @@
 /**
- * The package entry for other programs. Everything exported here must remain compatible, so the rest of the project
- * imports from the folders beside it.
- *
- * All times are virtual, in whole microseconds from the start of a run.
+ * The package's public API. Everything exported here must stay backward compatible, so internal code imports from the
+ * other folders instead. All times are simulated microseconds since the start of the run.
  */
 
 import { decodeRecording, traceOfRecording } from './diagnose/recordings';
@@ -127,7 +125,7 @@ export interface ServerState {
 }
 
 export interface ClientState {
-  /** From 1. */
+  /** Clients are numbered from 1. */
   readonly id: number;
   /** Operations without an answer, oldest first. */
   readonly pending: readonly PendingOperation[];
@@ -145,7 +143,7 @@ export interface Simulation {
   readonly time: Microseconds;
   /** The cluster at that instant. */
   readonly now: Cluster;
-  /** Goes to an instant, forwards or backwards. */
+  /** Jumps forward or backward to a point in time. */
   seek(time: Microseconds): Cluster;
   /** Goes to the next instant with an event, and returns its transitions; empty if there is none. */
   step(): readonly Transition[];
@@ -157,8 +155,8 @@ export interface Simulation {
    */
   waitFor<Found>(look: (cluster: Cluster) => Found, within?: Microseconds): NonNullable<Found>;
   /**
-   * Carries out an action one microsecond from now, and goes there. Drops actions recorded for later. Throws if the
-   * action is invalid.
+   * Applies an action one microsecond from now and advances to it, discarding any later actions. Throws if the action
+   * is invalid.
    */
   act(action: UngroupedAction): Cluster;
   /** The transitions between two instants, both included; by default all until now. */

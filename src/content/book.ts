@@ -8,15 +8,17 @@ interface PartPlan {
   readonly anchor: string;
   /** The step whose picture stands for the part, and the only servers that it draws. */
   readonly thumbnail: readonly [step: string, ...servers: number[]];
-  /** The line of the summary as which its rule is shown. Without one, the story runs on into the next part. */
+  /**
+   * The summary line shown on the part's closing screen. Without one, the tour continues straight into the next part.
+   */
   readonly line?: SummaryLineId;
   /** The main exercises, in their order, as `puzzle/ID`, `challenge/ID` or `written`. */
   readonly exercises?: readonly string[];
-  /** Further ones, likewise. */
+  /** Optional exercises, in the same format. */
   readonly offered?: readonly string[];
   /** A chapter, with the first and the last of its steps that add something. Unlisted ones stay for old links. */
   readonly deeper?: readonly [chapter: string, first: string, last?: string];
-  /** Steps that the book passes over, and offers at the part's end. */
+  /** Optional steps that the main path skips and offers at the end of the part. */
   readonly asides?: readonly string[];
   /** The challenges that need those steps. */
   readonly afterAsides?: readonly string[];
@@ -33,7 +35,7 @@ const PLANS = {
   'tour/what-if': { anchor: 'leader-failure', thumbnail: ['down', 1] },
   'tour/lacks': { anchor: 'who-can-be-leader', thumbnail: ['wins'] },
   'tour/five': { anchor: 'network-partitions', thumbnail: ['two-leaders'] },
-  // The first tour has one end, which offers what belongs to all its parts.
+  // The first tour has a single closing screen, which offers the exercises for all of its parts.
   'tour/kept': {
     anchor: 'guarantees',
     thumbnail: ['same'],

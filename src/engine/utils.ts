@@ -33,7 +33,7 @@ export function copyArray<Element>(list: readonly Element[]): Element[] {
   return list.length === 0 ? [] : list.slice();
 }
 
-/** The elements by a key, in the order of the first of each. */
+/** Groups elements by key, in order of first appearance. */
 export function groupBy<Element, Key>(all: Iterable<Element>, keyOf: (element: Element) => Key): Map<Key, Element[]> {
   const groups = new Map<Key, Element[]>();
   for (const one of all) {

@@ -28,7 +28,10 @@ function spelledOut(selector: string): string[] {
   return choices.split(',').flatMap((choice) => spelledOut(before + choice.trim() + after));
 }
 
-/** The rules of tags and classes, weakest first. The others are about pointer, focus and screen, which a file lacks. */
+/**
+ * Tag and class rules, least specific first. The others concern hover, focus, and screen size, which don't apply to a
+ * file.
+ */
 function rulesOf(css: string): Rule[] {
   const plain = withoutComments(css).replace(/@media[^{]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g, '');
   const rules = [...plain.matchAll(/([^{};]+)\{([^{}]*)\}/g)].flatMap(([, selectors, block]) =>

@@ -129,7 +129,7 @@ export function App({ stores, texts, isReadable }: AppProps) {
 /** The page's own downloads and its first animation come first. */
 const PREFETCH_AFTER_MS = 2000;
 
-/** Fetches the first tour while the reader is on a page that leads to it, unless she has asked to save data. */
+/** Prefetches the first tour on pages that link to it, unless the reader has turned on data saving. */
 function useTourPrefetch(leadsThere: boolean): void {
   useEffect(() => {
     const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } };

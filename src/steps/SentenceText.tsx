@@ -4,7 +4,7 @@ import type { Sentence, SentenceSpan } from '../engine/scenario-text';
 interface SentenceTextProps {
   readonly sentence: Sentence;
   readonly target?: '_blank';
-  /** Writes what is in bold, for a page that explains its terms. */
+  /** Renders bold text, so that a page can link terms to the glossary. */
   readonly Term?: ComponentType<{ readonly children: string }>;
 }
 

@@ -11,7 +11,7 @@ interface StepProgressProps {
   readonly onGo: (index: number) => void;
 }
 
-/** One line over all steps. Its arrow keys are the shortcuts of the page. */
+/** A progress bar for all the steps. The page's own shortcuts handle the arrow keys. */
 export function StepProgress({ titles, index, onGo }: StepProgressProps) {
   const texts = useTexts().pages.story;
   const count = titles.length;

@@ -1,4 +1,4 @@
-/** The question of a step: the reader chooses, and then the run decides. */
+/** A step's question. The reader picks an answer, and then the run shows whether it was right. */
 import './step-question.css';
 import { type ReactNode, type Ref, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { QuestionOption, Sentence } from '../engine/scenario-text';
@@ -14,7 +14,7 @@ interface QuestionOptionsProps {
   /** The question, for screen readers. */
   readonly label: Sentence;
   readonly voice?: Voice;
-  /** The question is no longer the sentence above, so it is shown. */
+  /** Repeats the question when the caption above no longer shows it. */
   readonly repeatsLabel?: boolean;
   readonly options: readonly QuestionOption[];
   /** Indexes of options. */
@@ -23,7 +23,7 @@ interface QuestionOptionsProps {
   readonly isMultiple: boolean;
   /** Marks what is right. */
   readonly isRevealed: boolean;
-  /** Of a turn: the wrong options that have been played. */
+  /** In a turn, the wrong options that the reader has already tried. */
   readonly missed?: readonly number[];
   /** Null: the choice cannot be changed. */
   readonly onChoose: ((chosen: readonly number[]) => void) | null;
@@ -99,26 +99,27 @@ interface StepQuestionProps {
   readonly player: StepPlayer;
   /** The options are about to be disabled, and lose the focus. */
   readonly onAnswered?: () => void;
-  /** The sentence above asks the question, so its answers stand alone. */
+  /** The caption already asks the question, so only the options are rendered. */
   readonly isAsked?: boolean;
   /** What follows the question, such as the button that goes on. `isOpen`: the reader has yet to answer. */
   readonly children?: (isOpen: boolean) => ReactNode;
 }
 
 /**
- * Stands below the sentence of any player. At a step that asks, it offers the options, and a choice plays on; at the step
- * after it, it marks the answer. Next skips the question.
+ * Shows a question's options below the caption and advances when the reader picks one. On the following step, it marks
+ * the correct answer. Next skips the question.
  */
 export function StepQuestion({ player, onAnswered, isAsked = false, children }: StepQuestionProps) {
   const question = useQuestion(player, isAsked, onAnswered);
   const box = useRef<HTMLFieldSetElement>(null);
   const openId = question?.onChoose ? question.id : null;
-  // The focus leaves Next, which now skips, so that whoever reads by Enter stops here. Tab reaches the first answer.
+  // Move focus off Next so that someone pressing Enter repeatedly doesn't skip the question. Tab reaches the first
+  // option.
   useLayoutEffect(() => {
     const fieldset = box.current;
     const isReading = document.hasFocus() && document.activeElement?.matches('body, .controls__next');
     if (openId === null || onAnswered === undefined || fieldset === null || !isReading) return;
-    // Browsers would also outline it for a reader who has touched no key.
+    // Without this, browsers would show a focus ring even to mouse users.
     fieldset.toggleAttribute('data-by-keyboard', document.activeElement?.matches(':focus-visible') === true);
     fieldset.focus({ preventScroll: true });
     return () => {
@@ -155,7 +156,7 @@ function useQuestion(
   const following = steps[asked + 1];
   const runDecides = following !== undefined && !following.question;
   const isRevealed = runDecides ? index > asked && (isLeft || !isTurn) : chosen.length > 0;
-  // A choice is judged when it has been played.
+  // Don't mark a choice as wrong until its outcome has finished playing.
   const wrongOnes = tried.filter(
     (option) => !options[option]?.correct && (option !== detour || goal === null || !isLeft),
   );

@@ -20,7 +20,7 @@ export interface AnimationClock {
   animate(draw: (elapsed: number) => boolean): () => void;
   /** A frame is pending. */
   isPending(): boolean;
-  /** Stops the clock for good. */
+  /** Stops the clock permanently. */
   dispose(): void;
 }
 
@@ -46,7 +46,7 @@ export function createAnimationClock(
   let wanted = false;
   let pending: number | null = null;
   let last: number | null = null;
-  /** Each with the time of its last call. */
+  /** Maps each animation to the time it was last called. */
   const animations = new Map<(elapsed: number) => boolean, number>();
   const between = (before: number, now: number) => Math.min(ELAPSED_MAX, Math.max(0, now - before));
 
@@ -114,7 +114,7 @@ export function createAnimationClock(
   };
 }
 
-/** The browser's animation frames, and whether anybody sees them; nothing else in the product asks for them. */
+/** The only place that calls requestAnimationFrame or checks page visibility for playback. */
 export function browserAnimationFrames(): ClockEnvironment {
   return {
     requestFrame: (callback) => requestAnimationFrame(callback),

@@ -1,4 +1,4 @@
-/** How long a step takes: waiting is short, and an election can be followed. */
+/** Paces a step so that idle time passes quickly and elections are slow enough to follow. */
 
 import type { MessageSymbol } from '../engine/cluster-model';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
@@ -34,7 +34,7 @@ const MAX_TIMERS_MS = 2200;
 /** The minimum duration of a step, and the maximum for its parts outside elections. */
 const STEP_MIN = 600;
 const STEP_MAX = 4000;
-/** In a shorter step nothing moves, but messages set out. */
+/** A step shorter than this only sends messages, so there's no motion to stretch. */
 export const AN_INSTANT: Microseconds = 3 * MILLISECOND;
 /** An election, from the first request to the new leader, in real milliseconds. */
 const ELECTION_MIN = 2400;
@@ -54,7 +54,7 @@ const VOTES: readonly MessageSymbol[] = ['vote', 'granted', 'denied', 'prevote',
 /** Routine messages do not slow playback down, unless the step is about them. */
 const ROUTINE: readonly MessageSymbol[] = ['heartbeat', 'success', 'rejected'];
 
-/** Whether a candidate waits for votes that are on their way, or on disk first. */
+/** Whether a candidate is waiting for votes that are in flight or queued behind a disk write. */
 function isElection(kit: ProtocolKit, cluster: AnyCluster): boolean {
   const isVote = (packet: Packet<AnyProtocolTypes>) =>
     isServerToServerPacket(packet) && VOTES.includes(kit.appearanceOf(packet).mark);
@@ -94,7 +94,7 @@ function partsOf(
   return parts;
 }
 
-/** How a step from one instant to a later one divides its time. */
+/** Splits a step into segments, each with its own playback duration. */
 export function pacingSegmentsOf(
   run: AnyRun,
   group: number,

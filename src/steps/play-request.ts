@@ -13,7 +13,7 @@ export interface PlayRequest {
   readonly hurries?: boolean;
   /** A violation is reported, but does not stop playback. */
   readonly passesViolations?: boolean;
-  /** Does not start playback; the request applies whenever somebody does. */
+  /** Registers the request without starting playback. */
   readonly waits?: boolean;
   /** A pause jumps to the end. Otherwise the request goes on with the next Play. */
   readonly endsOnPause?: boolean;

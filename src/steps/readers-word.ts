@@ -1,4 +1,4 @@
-/** The reader's own word in a lesson. Runs always write the usual one; only what is shown changes. */
+/** Substitutes the reader's word for display. The run itself always uses the lesson's default word. */
 import type { Operation } from '../engine/cluster-model';
 import type { Lesson, ScenarioStep, Sentence } from '../engine/scenario-text';
 import type { PartTeaching } from '../engine/scenario-text/scenario-types';

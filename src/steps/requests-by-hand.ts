@@ -7,8 +7,8 @@ import type { Trace } from '../engine/trace/trace-types';
 import { leaderWhoseIndexesAreShown } from '../picture/primitives/geometry';
 
 /**
- * Whom a client asks if the reader names nobody. Null: it finds out by itself, and begins with whoever answered last. If
- * none has, or that server no longer leads, the reader means the leader in the picture.
+ * The server to contact when the reader doesn't pick one. Returns null if the client's last known leader is still the
+ * leader, and otherwise the leader in the picture.
  */
 export function defaultRequestReceiver({ clients, servers }: Frame, client: number): ServerId | null {
   const last = clients[client - 1]?.leader ?? null;
@@ -17,10 +17,8 @@ export function defaultRequestReceiver({ clients, servers }: Frame, client: numb
 }
 
 /**
- * A request to a server that leads is sent once. A retry would bring a write back that the reader has just seen lost, so
- * sending it again is her choice, where the protocol offers that.
- *
- * @param chosen null: the client chooses
+ * A request to a leader is sent only once, because a retry would bring back a write that the reader just watched get
+ * lost. If `chosen` is null, the client picks the server.
  */
 export function requestByHand(
   { kit }: Trace,

@@ -9,7 +9,7 @@ import type { Trace } from '../engine/trace/trace-types';
 export interface SafetyStatus {
   /** The first violation of each property up to this instant, in order of time. */
   readonly violations: readonly Violation<string>[];
-  /** What has been checked; null if nobody counts. */
+  /** How many checks have run, or null if the monitor doesn't count them. */
   readonly counts: SafetyCheckCounts | null;
   /** Violations already seen after this instant. They do not affect the verdict but remain reachable. */
   readonly ahead: readonly Violation<string>[];
@@ -31,7 +31,10 @@ export function violationBetween(trace: Trace, after: Microseconds, upTo: Micros
 
 export const latestViolationAt = (trace: Trace, time: Microseconds) => latestViolationOf(violationsOf(trace), time);
 
-/** The latest violation up to an instant; of several at once the first, as where playback stops. */
+/**
+ * The most recent violation by this time. If several happened at once, returns the first, which is where playback
+ * stops.
+ */
 export function latestViolationOf(all: readonly Violation<string>[], time: Microseconds): Violation<string> | null {
   const latest = all.findLast(({ at }) => at <= time);
   return all.find(({ at }) => at === latest?.at) ?? null;

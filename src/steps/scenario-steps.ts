@@ -11,21 +11,20 @@ export interface TextStep extends Step {
   readonly scene: CompiledScenario;
   /** Its number in the text, from 1. The opening of a scene has the number of the step before it. */
   readonly number: number;
-  /** Of its `>` or `?`, from 1; null for the opening of a scene. */
+  /** The line number of the step's `>` or `?`, or null for a scene's opening. */
   readonly line: number | null;
   readonly isSkipped?: true;
 }
 
 interface TellingOptions {
-  /** The reader's word. */
   readonly word?: string;
   /** The default picture of a scene, which the text's own view lines override. */
   readonly usual?: (scene: CompiledScenario) => StepPicture;
 }
 
 /**
- * The id of a step is its name, or else its number. Unless the first step of a scene stands still, a title opens the
- * scene, so that there is a picture to play from.
+ * A step's ID is its name, or its number if it has none. If a scene's first step has actions, we insert an opening step
+ * so that the animation has a picture to start from.
  */
 export function stepsOfLesson(lesson: Lesson, { word, usual }: TellingOptions = {}): readonly TextStep[] {
   const voice = voiceOf(lesson);
@@ -167,8 +166,8 @@ function pictureIn(
 }
 
 /**
- * The subject and picture of a step. One that only asks keeps those of the step before it, without verdicts and
- * tallies.
+ * A step that only asks a question reuses the previous step's subject and picture, minus verdicts and tallies that
+ * could give the answer away.
  */
 function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture): Pick<Step, 'about' | 'picture'> {
   const told = scene.steps.slice(0, scene.steps.indexOf(step) + 1).findLast(({ options }) => options === null);

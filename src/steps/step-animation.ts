@@ -17,7 +17,7 @@ import { isNewCluster, traceOfStep } from './step-stage';
 const FORWARD = { leadMs: 400, settleMs: 300 };
 /** Long enough to see messages leave their sender. */
 const TO_DEPARTURE = { leadMs: 400, settleMs: 750 };
-/** Long enough to see a wait grow. */
+/** Long enough to see that a client is left waiting. */
 const TO_HARM = { leadMs: 400, settleMs: 1400 };
 /** Long enough to see an entry applied. */
 const TO_MACHINES = { leadMs: 400, settleMs: 900 };
@@ -25,11 +25,14 @@ const TO_MACHINES = { leadMs: 400, settleMs: 900 };
 const TO_NEW_CLUSTER = { leadMs: 1300, settleMs: 200 };
 const BACKWARD = { leadMs: 200, settleMs: 200 };
 const REWIND_MS = 500;
-/** How long a beat holds time. An entry that is deleted or applied has a way to go, and so has a server that changes its role. */
+/**
+ * How long to pause on each beat. Deleting or applying an entry and changing roles take longer, because a mark has to
+ * move.
+ */
 const HOLD_MS = { usual: 500, long: 900, role: 1400 };
 /** The end of a hold, in which the change is made and the picture stands still. */
 const STILL_MS = 200;
-/** Of more beats, an animation holds only the last. */
+/** If a step has more beats than this, only the last ones get a pause. */
 const MAX_HOLDS = { usual: 3, roles: 8 };
 
 /** Time stands still at `to`, from `begins` real milliseconds into the animation. */
@@ -40,12 +43,15 @@ interface Pause extends PacingSegment {
 export interface StepAnimation<S extends Step = Step> {
   readonly from: S;
   readonly to: S;
-  /** Where the play head stands during the lead. */
+  /** The playhead's position during the lead phase. */
   readonly start: Microseconds;
   /** The motion, without its holds. Empty if the animation is a cut, with only a lead and a settle. */
   readonly segments: readonly PacingSegment[];
   readonly holds: readonly Pause[];
-  /** In real milliseconds from the start of the animation: when time sets out and arrives, and when the settle begins and ends. */
+  /**
+   * Phase boundaries, in real milliseconds from the start: when the motion starts and stops, and when the settle starts
+   * and ends.
+   */
   readonly departure: number;
   readonly arrival: number;
   readonly settling: number;
@@ -79,21 +85,21 @@ function timingOf(from: Step, to: Step) {
   return endsInDeparture(to) ? TO_DEPARTURE : FORWARD;
 }
 
-/** An animation that plays nothing: the new step's instant is on stage from the start. */
+/** Jumps straight to the new step without playing the run. */
 export function planCut<S extends Step>(from: S, to: S): StepAnimation<S> {
   if (showsStage(from) && showsStage(to) && isNewCluster(from, to) && to.question === undefined)
     return animationOf(from, to, to.time, [], TO_NEW_CLUSTER);
   return animationOf(from, to, to.time, [], timingOf(from, to));
 }
 
-/** The instant of `to`'s run from which it can be played to; null if there is none. */
+/** The time to start playing from in order to reach `to`, or null if it can only be jumped to. */
 const startOf = (from: Step, to: Step) => (from.run === to.run ? from.time : null);
 
 /** Beats that follow each other closely share a hold. */
 const lastOfEach = (beats: readonly { readonly at: Microseconds }[]) =>
   beats.filter(({ at }, i) => (beats[i + 1]?.at ?? Infinity) > at + SAME_BEAT);
 
-/** Where the way to a step holds time. */
+/** The times at which the animation pauses to show a change. */
 function holdsOf(step: Step, start: Microseconds): PacingSegment[] {
   if (step.picture?.arrangement === 'roles')
     return lastOfEach(roleChangesBetween(traceOfStep(step), start, step.time))

@@ -15,7 +15,7 @@ import { isSameTurn } from './step-position';
 import { isTurnAt, sequelOf, stepsInTurn, turnAfterChoice } from './turns';
 
 export interface StepPlayer<S extends Step = Step> {
-  /** In a turn, two of them change with what the reader chooses. */
+  /** The current steps. During a turn, the question and outcome depend on the reader's choice. */
   readonly steps: readonly S[];
   /** The steps as they were given. */
   readonly written: readonly S[];
@@ -35,7 +35,7 @@ export interface StepPlayer<S extends Step = Step> {
   finish(): void;
   /** Rewinds to the previous step. An animation to an earlier step is finished first. Returns false at the start. */
   back(): boolean;
-  /** Plays the way to the current step once more. */
+  /** Replays the current step's animation. */
   again(): void;
   /** Cuts to a step, as it is in this state of its turn. */
   goTo(index: number, turn?: TurnState): void;
@@ -43,9 +43,9 @@ export interface StepPlayer<S extends Step = Step> {
   follow(position: StepPosition): void;
   /** Takes the position of another player on the same playback, which does the moving. */
   mirror(position: StepPosition): void;
-  /** Puts the same steps in other words, and stays where it is. */
+  /** Replaces the steps with reworded ones, keeping the position. */
   retell(steps: readonly S[]): void;
-  /** Reads the play head. Each frame does that by itself. */
+  /** Syncs with the playhead. This also happens automatically on every frame. */
   look(): void;
   dispose(): void;
 }
@@ -110,7 +110,7 @@ export function createStepPlayer<S extends Step>(
   const enter = (next: StepAnimation<S> | null, at = 0) => {
     stopAnimation();
     withdrawPlayRequest();
-    // With reduced motion only cuts are made, in which the stage fades.
+    // With reduced motion, every transition is a fade.
     animation = playback.isMotionReduced() && next?.segments.length ? null : next;
     elapsed = at;
     publish();
@@ -152,7 +152,7 @@ export function createStepPlayer<S extends Step>(
       },
     });
   };
-  /** Goes on from wherever somebody else has put the play head. */
+  /** Resumes from the playhead's position if something else has moved it. */
   const catchUp = (current: StepAnimation<S>) => {
     const time = playback.time();
     if (time === progress.time) return;

@@ -1,4 +1,3 @@
-/** Positions that come from another window. */
 import { isRecord } from '../engine/utils';
 import type { StepPosition, TurnState } from './step';
 

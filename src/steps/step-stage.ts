@@ -37,7 +37,7 @@ const lengths = new WeakMap<Step, number>();
 
 const continuations = new WeakMap<AnyRun, Map<AnyRun, Microseconds>>();
 
-/** Up to when two runs are the same; -1 if they begin otherwise. */
+/** The time at which two runs diverge, or -1 if they start differently. */
 function sharedUntil(one: AnyRun, other: AnyRun): Microseconds {
   const known = continuations.get(one) ?? new Map<AnyRun, Microseconds>();
   const startOf = ({ seed, config }: AnyRun) => JSON.stringify([seed, config]);
@@ -89,7 +89,7 @@ function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   // A turn or a new part shows a new example; it does not replay the previous one with the rule on.
   const isAgain = hasRuleOff(before) && !hasRuleOff(step) && step.part === undefined && step.picture?.you === undefined;
   if (isAgain && protocolKitOf(step.run).hasRoles) return 'byTheRules';
-  // The picture that a story closes with is no example.
+  // Don't announce a story's closing picture as a new example.
   const isFinale = steps.slice(steps.indexOf(step)).every(({ run, time }) => run === step.run && time === step.time);
   return isFinale ? undefined : 'newExample';
 }
@@ -106,7 +106,7 @@ const pictureOf = ({ picture, run }: Step): StepPicture => picture ?? pictureOfR
 /** @param scene the steps of the same run */
 function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   const { arrangement, without = [] } = pictureOf(step);
-  // A rule that has changed the picture that it borrows has a frame of its own.
+  // A closing screen that modifies the picture it reuses is laid out separately.
   const isApart =
     step.standsAt !== undefined && !scene.some(({ id, picture }) => id !== step.id && picture === step.picture);
   const alike = (isApart ? [step] : scene).filter(
@@ -141,7 +141,7 @@ export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
 
 const traces = new WeakMap<AnyRun, Map<number, Trace>>();
 
-/** A trace of a step's own, for a run that is not on stage. */
+/** A separate trace for drawing a step whose run isn't currently playing. */
 export function traceOfStep(step: Step): Trace {
   const groups = traces.get(step.run) ?? new Map<number, Trace>();
   const trace = groups.get(step.group ?? 1) ?? createTrace(groupOf(step));
@@ -165,7 +165,7 @@ export function stageAnimationOf(
   steps: readonly Step[],
   trace: Trace,
 ): StageAnimation {
-  // A step of words has no picture that could turn into this one.
+  // A text slide has no picture to animate from.
   const from = motion.from.heading === undefined ? motion.from : to;
   const isSameRun = from.run === to.run && (from.group ?? 1) === (to.group ?? 1);
   const before = { trace: isSameRun ? trace : traceOfStep(from), time: from.time, view: viewOfStep(from, steps) };

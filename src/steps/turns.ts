@@ -1,4 +1,6 @@
-/** Where a reader is within a turn. A turn always takes two steps, which show whatever the reader has brought about. */
+/**
+ * Tracks the reader's progress through a turn, which always occupies two steps: the question and the chosen outcome.
+ */
 import type { Step, StepPair, StepPosition, TurnState } from './step';
 
 /** The question and the answer of the case that is being played. */
@@ -26,7 +28,10 @@ export function stepsInTurn<S extends Step>(steps: readonly S[], turn: TurnState
   });
 }
 
-/** The step whose sentence is shown. Harm is told only once it is seen, so the question stays while a wrong choice plays. */
+/**
+ * The step whose caption is shown. While a wrong choice plays, the question stays up so that the caption doesn't spoil
+ * the outcome.
+ */
 export const narratedStep = <S extends Step>(steps: readonly S[], { index, goal }: StepPosition): S =>
   steps[goal === null || (goal > index && steps[goal].picture?.isHarm) ? index : goal];
 
@@ -75,8 +80,8 @@ export function sequelOf(steps: readonly Step[], { index, goal, turn }: StepPosi
 }
 
 /**
- * The option with the most votes; in a tie a wrong one, which has more to show. Null if the step is no turn, if nobody has
- * voted, or if that option has been played.
+ * The option with the most votes. Ties go to a wrong option, which is more instructive. Returns null if the step isn't
+ * a turn, nobody voted, or that option has already been played.
  */
 export function choiceOfHall(
   steps: readonly Step[],

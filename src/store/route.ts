@@ -35,7 +35,7 @@ export interface PuzzleLink {
 }
 
 export interface PracticeLink {
-  /** Their keys, as in activities/progress/exercises.ts; none for what is due. */
+  /** Exercise keys from activities/progress/exercises.ts. If empty, practice whatever is due. */
   readonly exercises: readonly string[];
 }
 
@@ -49,7 +49,7 @@ export type SandboxOrigin =
   | { readonly question: string }
   | { readonly room: string };
 
-/** What "Your own example" opens: a scenario's text, or a run that holds one; neither: the text that was edited last. */
+/** What the editor opens: a scenario or a run that contains one. With neither, it opens the last scenario edited. */
 export interface ExampleLink {
   readonly text: string | null;
   readonly run: string | null;
@@ -58,11 +58,11 @@ export interface ExampleLink {
 }
 
 export type Route =
-  /** `run`: one that a friend sent, as in links; null: the reader's own. */
+  /** `run` is an encoded run from a shared link, or null for a new cluster. */
   | { readonly page: 'home'; readonly run: string | null }
   | { readonly page: 'learn' }
   | { readonly page: 'notFound' }
-  /** The section Play. Free play has the address `#play`. */
+  /** The Play section. `#play` itself is the sandbox. */
   | { readonly page: 'games' }
   | { readonly page: 'reference' }
   | ({ readonly page: 'story' } & ChapterLink)
@@ -215,7 +215,7 @@ export const slidesAddress = (lecture: string): string => `${handoutAddress(lect
 /** The exercise sheet with the written questions of what this address presents. */
 export const sheetAddress = (lecture: string): string => `#sheet=none&${lecture.slice(1)}`;
 
-/** What this address means on paper: the handout of a chapter or lecture, or null for the page itself. */
+/** The printable version of this URL: a chapter's or lecture's handout, or null to print the page as it is. */
 export function printVersionAddress(hash: string): string | null {
   const route = parseRoute(hash);
   if (route?.page === 'story') return handoutAddress(chapterLectureAddress({ ...route, stepId: null }));
@@ -322,6 +322,6 @@ export function replaceAddressUnlessNavigated(address: string): void {
   try {
     window.history.replaceState(window.history.state, '', address);
   } catch {
-    // The browser refuses; only the address is out of date.
+    // If the browser rejects the update, the URL is stale but the page still works.
   }
 }

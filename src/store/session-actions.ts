@@ -81,7 +81,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   const { horizon } = playhead.trace;
   const time = timeToAct(core, session.run);
   const run = withRecordedAction(session.run, time, toRaftGroupAction(action, session.group));
-  // A future that contains the scenario's moment is kept, however short it is.
+  // Always keep a future that contains the scenario's climax, however short it is.
   const hasPoint = climax?.hasTriedSuggestion === false && time < climax.at && climax.at <= horizon;
   const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, time);
   const kept = isWorthKeeping ? sessionWithRunAsBranch(core) : session;
@@ -90,7 +90,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   if (!continued) core.past = undoStackWithCurrent(core);
   replaceSession(core, { ...kept, run, trace }, time);
   if (core.hasRateOfPlayRequest) setAutoSpeed(core, true);
-  // The moment ahead belongs to the future that this action replaces.
+  // This action replaces the future that contained the climax.
   if (climax !== null && time < climax.from) patchAppState(core, 'playback', { climax: null });
   const branch = isWorthKeeping ? kept.branches.at(-1) : undefined;
   if (branch !== undefined) showNotice(core, { type: 'branchKept', branch: branch.id, name: branch.name });
@@ -433,7 +433,6 @@ function branchOf(core: StoreInternals, name: BranchName | null): RunBranch {
 
 const nameOf = ({ id, name, title }: BranchName): BranchName => ({ id, name, title });
 
-/** The name for a new branch. */
 export function nextBranchName(core: StoreInternals): BranchName {
   const { branches, current } = core.state.getState().session;
   const id = 1 + Math.max(core.branches, current?.id ?? 0, ...branches.map((branch) => branch.id));

@@ -209,7 +209,7 @@ export function syncStateWithPlayhead(core: StoreInternals): void {
 export function runAddressAt({ state, environment }: StoreInternals, time: Microseconds, links: LinkCodec): string {
   const { session, view, playback } = state.getState();
   const { run, scenario } = session;
-  // A modified scenario loses its name in the address. Chapters play scenarios without their moment.
+  // A modified scenario loses its name in the URL. Chapters play scenarios without a climax.
   const isNamed = scenario !== null && (run.protocol !== undefined || playback.climax !== null);
   const isWhole = isNamed && environment.findScenario(scenario)?.run === run;
   return serializeAddress(run, time, links, { diagram: view.diagram, scenario: isWhole ? scenario : null });

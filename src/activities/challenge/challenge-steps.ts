@@ -1,4 +1,4 @@
-/** The two pictures of a challenge. What they show follows from what its question names, offers and is decided by. */
+/** Derives a challenge's question and answer pictures from the facts, options, and rule that it involves. */
 import type { Challenge, ChallengeInstance } from '../../content/challenges';
 import type { RunSegment } from '../../content/challenges/challenge-builders';
 import { coreTopicOf } from '../../content/core-topics';
@@ -16,7 +16,7 @@ export interface PosedChallenge extends Omit<Challenge, 'draw'> {
   readonly situation: ChallengeInstance;
 }
 
-/** These rules are between a leader and one follower. No majority has a say. */
+/** These rules involve only a leader and one follower, so majorities don't matter. */
 const RULES_OF_A_PAIR: readonly (RuleId | undefined)[] = [
   'sendEntries',
   'sendSnapshot',
@@ -26,7 +26,7 @@ const RULES_OF_A_PAIR: readonly (RuleId | undefined)[] = [
   'truncateConflict',
 ];
 
-/** Where one of these decides, the outcome shows the count. */
+/** For these rules, the answer picture shows a tally. */
 const RULES_THAT_COUNT: readonly (RuleId | undefined)[] = [
   'beginElection',
   'electAgain',
@@ -74,7 +74,10 @@ const leavingOut = (picture: StepPicture, ...parts: StagePart[]): StepPicture =>
   without: [...(picture.without ?? []), ...parts],
 });
 
-/** The messages that a question leaves out: all but those of one server which are news to their receivers. */
+/**
+ * The messages to hide. A question shows only one server's messages, and only those that tell the receiver something
+ * new.
+ */
 function idleMessagesAt(step: Step): number[] {
   const trace = traceOfStep(step);
   const { journeys, frame } = recentHistory(trace, step.time);
@@ -87,7 +90,7 @@ function idleMessagesAt(step: Step): number[] {
   return journeys.filter((one) => !told.includes(one)).map(({ flight }) => flight.key);
 }
 
-/** Counts tell who the members are, and whom a server that has restarted had voted for. */
+/** Tallies show the configuration, and who a restarted server had voted for. */
 const needsCounts = ({ logs, situation: { run, instant } }: PosedChallenge): boolean =>
   run.actions.some(
     ({ at, action: { type } }) => at <= instant && (type === 'changeMembers' || (type === 'restart' && !logs)),

@@ -15,21 +15,21 @@ export interface ExerciseAction {
 
 /** What an exercise shows at the moment. Its page, an embed or another page lays it out. */
 export interface ExerciseView {
-  /** Changes whenever the buttons do. */
+  /** A key that changes whenever the buttons do. */
   readonly moment: string;
   readonly picture: ReactNode;
   readonly sentence: ReactNode;
   /** The longest of its sentences, which sets the size of the type. */
   readonly longest: string;
-  /** The quiet line below the sentence. */
+  /** Secondary text below the caption. */
   readonly aside?: ReactNode;
   /** An open question. */
   readonly answers?: ReactNode;
-  /** The dark button, and a quiet one beside it. */
+  /** The primary button and an optional secondary one. */
   readonly next?: ExerciseAction | null;
   readonly other?: ExerciseAction | null;
   readonly onBack?: (() => void) | null;
-  /** What most readers never press. */
+  /** Rarely used commands, shown in a menu. */
   readonly items: readonly MenuItem[];
 }
 

@@ -1,4 +1,4 @@
-/** The same exercise as another case: its servers have other names and other rows, and its logs other words. */
+/** Varies an exercise by renaming and reordering its servers and changing the words in its logs. */
 import { positionAt, spellingOf } from '../../engine/board';
 import {
   type CompiledScenario,
@@ -33,7 +33,7 @@ export function otherCaseOf(text: string, number: number, language: string): str
   return moved.course !== null && moved.course === still.course ? moved.recast : still.recast;
 }
 
-/** The reader's own word stays, because sentences call it "your word". */
+/** Replaces every word except the reader's own. */
 function withOtherWords(text: string, number: number, language: string): string {
   const used = [...new Set(text.match(/(?<=←)\p{L}+/gu))];
   const unused = spellingOf(language).words.filter((word) => !text.includes(word));

@@ -175,7 +175,7 @@ class RaftariumEmbed extends Element {
   }
 
   #address(): string {
-    // Misspelt attributes are passed on, so that the embed can warn about them.
+    // Misspelled attributes are passed along so that the embed can warn about them.
     const misspelt = this.getAttributeNames().filter(suggestParameterName);
     const fields = [...EMBED_PARAMETER_NAMES, ...misspelt].flatMap((name) => {
       const value = name === 'theme' ? this.#theme() : this.getAttribute(name);

@@ -14,17 +14,17 @@ import { DEFAULT_EMBED_BASE } from '../protocol/embed-client';
 export interface FigureProps {
   /** The scenario's text, or elements that hold it, such as a code block. */
   readonly children: ReactNode;
-  /** Of its buttons and marks. English by default. */
+  /** The language of the buttons and labels. Defaults to English. */
   readonly lang?: string;
-  /** Where the link of `figure sandbox` leads: the address of a Raftarium site. */
+  /** The URL of the Raftarium site that `figure sandbox` links to. */
   readonly base?: string;
-  /** Names it for `data-raft-figure`. */
+  /** The ID that `data-raft-figure` links refer to. */
   readonly id?: string;
   readonly className?: string;
   readonly style?: CSSProperties;
 }
 
-/** Markdown makes these of a title and of sentences. */
+/** Markdown turns `#` and `>` lines into these elements, so we turn them back. */
 const SIGNS: Readonly<Record<string, string>> = { h1: '# ', blockquote: '> ' };
 
 function textOf(children: ReactNode): string {

@@ -36,7 +36,7 @@ export interface RaftariumParameters {
   readonly story?: string;
   readonly challenge?: string;
   readonly code?: string;
-  /** The text behind `run=` in a link. */
+  /** The value of `run=` in a link. */
   readonly run?: string;
   /** The first instant to show, or `cue:` and the id of a step of the chapter. */
   readonly t?: number | string;
@@ -74,13 +74,13 @@ export interface RaftariumEvents {
   readonly onSeeked?: (event: TimedEvent) => void;
   readonly onCue?: (event: TimedEvent & { readonly id: string; readonly index: number }) => void;
   readonly onEnded?: (event: EmbedClientMessage) => void;
-  /** The height at which nothing is folded. */
+  /** Reports the height that the embed needs to show all of its views. */
   readonly onResize?: (event: { readonly height: number }) => void;
   readonly onError?: (event: { readonly error: string }) => void;
   readonly onKey?: (event: { readonly code: string }) => void;
   readonly onChallengePredict?: (event: EmbedClientMessage) => void;
   readonly onChallengeAnswer?: (event: EmbedClientMessage) => void;
-  /** At most four times a second. */
+  /** Called at most four times per second. */
   readonly onTime?: (event: TimedEvent) => void;
   readonly onLink?: (event: TimedEvent & { readonly hash: string }) => void;
   /** What happens in the cluster; `type` is `raft:leader`, `raft:commit` and so on. */
@@ -98,18 +98,17 @@ export interface RaftariumProps extends RaftariumParameters, RaftariumEvents {
   readonly height?: number;
   readonly className?: string;
   readonly style?: CSSProperties;
-  /** `lazy` loads the frame when it is near. */
+  /** `lazy` waits to load the iframe until it's near the viewport. */
   readonly loading?: 'lazy' | 'eager';
 }
 
 /** The commands of the embed. They wait until it is ready. */
 export type RaftariumHandle = EmbedCommands;
 
-/** These change in place. Any other parameter loads the frame again. */
+/** These props update in place. Changing any other reloads the iframe. */
 const LIVE = { theme: 'setTheme', lang: 'setLang', views: 'setViews' } as const;
 const FIXED = EMBED_PARAMETER_NAMES.filter((name) => !Object.hasOwn(LIVE, name));
 
-/** An embed in a frame. */
 export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes<RaftariumHandle>> = forwardRef<
   RaftariumHandle,
   RaftariumProps

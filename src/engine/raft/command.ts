@@ -6,13 +6,13 @@ export type Command =
   | { readonly type: 'noop' }
   /** The voters from this entry on (§6). */
   | { readonly type: 'configuration'; readonly configuration: Configuration }
-  /** A command as a recording or a typed log has it; empty if unknown. Changes nothing. */
+  /** A command from a recording or a log table, kept as text (empty if unknown). Applying it does nothing. */
   | { readonly type: 'opaque'; readonly text: string }
   | ClientCommand;
 
 /**
- * A client's command. The serial lets the state machine filter duplicates (§8). Clients need no registration (D§6.3),
- * which would bring expiry with it.
+ * A client's command. The serial lets the state machine filter duplicates (§8). We skip client registration (D§6.3),
+ * because it would also require session expiry.
  */
 export interface ClientCommand {
   readonly type: 'client';
@@ -35,7 +35,7 @@ export type Operation =
   | { readonly type: 'inc'; readonly key: string }
   /** Compare-and-swap: writes `value` if the key holds `expected`; null means the key is missing. */
   | { readonly type: 'cas'; readonly key: string; readonly expected: string | null; readonly value: string }
-  /** Somebody's own command, shown as it is; may be empty. It has no key and changes no value. */
+  /** Free text that's only displayed. It can be empty, and applying it does nothing. */
   | { readonly type: 'text'; readonly key: ''; readonly text: string }
   /** A read that bypasses the log; never part of an entry. */
   | { readonly type: 'read'; readonly key: string; readonly mode: ReadMode };

@@ -35,7 +35,6 @@ export function isMember({ voters, next }: Configuration, id: ServerId): boolean
   return voters.includes(id) || next?.includes(id) === true;
 }
 
-/** Whether two configurations have the same voters. */
 export function isSameConfiguration(one: Configuration, other: Configuration): boolean {
   const sameServers = (a: readonly ServerId[] | null, b: readonly ServerId[] | null) => String(a) === String(b);
   return sameServers(one.voters, other.voters) && sameServers(one.next, other.next);

@@ -15,29 +15,28 @@ interface Decision<Message, Answer> {
   readonly answer: Answer;
 }
 
-/** The decisions, by name. */
 export interface RaftDecisions {
   /** Whether the candidate gets the vote (§5.2, §5.4.1). */
   readonly grantVote: Decision<RequestVote, boolean>;
-  /** Whether to stand for election, now that the election timer ran out (§5.2). */
+  /** Whether to start an election now that the timer has expired (§5.2). */
   readonly standForElection: Decision<null, boolean>;
   /** The term in which a candidate asks for votes (§5.2). */
   readonly electionTerm: Decision<null, Term>;
-  /** Whom a candidate gives its own vote in that term; null: nobody (§5.2). */
+  /** Who a new candidate votes for, or null for nobody (§5.2). */
   readonly candidateVote: Decision<null, ServerId | null>;
-  /** Whether the votes of a candidate make it leader (§5.2). */
+  /** Whether a candidate has enough votes to become the leader (§5.2). */
   readonly countVotes: Decision<null, boolean>;
-  /** Whether to take what a leader sent: its entries or its heartbeat (§5.1, §5.3). */
+  /** Whether to accept an AppendEntries request (§5.1, §5.3). */
   readonly acceptEntries: Decision<AppendEntries, boolean>;
-  /** Up to which index the log stays as it is; the leader's entries follow (§5.3). */
+  /** The last index to keep before appending the leader's entries (§5.3). */
   readonly keepEntries: Decision<AppendEntries, LogIndex>;
-  /** Up to which index a leader counts its log as committed (§5.3, §5.4.2). */
+  /** The leader's new commitIndex (§5.3, §5.4.2). */
   readonly commitEntries: Decision<null, LogIndex>;
   /** Whether a write to disk holds the new term, vote or log (Figure 2, State). */
   readonly storeTerm: Decision<null, boolean>;
   readonly storeVote: Decision<null, boolean>;
   readonly storeLog: Decision<null, boolean>;
-  /** Up to which index a snapshot replaces the log (§7). */
+  /** The last index that a snapshot covers (§7). */
   readonly takeSnapshot: Decision<null, LogIndex>;
 }
 
@@ -50,7 +49,7 @@ export type DecisionAnswer = {
   readonly [D in DecisionId]: { readonly type: D; readonly answer: DecisionAnswerOf<D> };
 }[DecisionId];
 
-/** An answer and the rule that asks for it. */
+/** An answer and the rule that requires it. */
 export interface AnswerWithRule<Answer> {
   readonly answer: Answer;
   readonly rule: RuleId;
@@ -112,7 +111,7 @@ export const RAFT_DECISION_FUNCTIONS: DecisionFunctions = {
     return verdict(log.index, 'keepEntries');
   },
 
-  /** Counts copies, but only of entries of the leader's own term. Older ones commit with them. */
+  /** Counts replicas only for entries from the current term. Earlier entries commit along with them. */
   commitEntries({ configuration, matchIndex, options, commitIndex, log, currentTerm }) {
     const index = highestValueOnQuorum(configuration, matchIndex, isRuleDisabled(options, 'quorumHalf'));
     if (index <= commitIndex) return verdict(commitIndex, 'commitByCounting');

@@ -9,14 +9,11 @@ import type { RaftServer } from './server';
 import type { Snapshot } from './snapshot-types';
 
 export type ServerInput =
-  /** The election timer expired. */
   | { readonly type: 'electionTimeout' }
-  /** The heartbeat interval has passed. */
   | { readonly type: 'heartbeatTimeout' }
   | { readonly type: 'receive'; readonly message: Message }
-  /** A candidate is to repeat its request for this server's vote. */
+  /** Tells a candidate to resend its vote request to this server. */
   | { readonly type: 'askVote'; readonly to: ServerId }
-  /** A client sent a request. */
   | { readonly type: 'clientRequest'; readonly command: ClientCommand }
   | ConfigurationRequest
   /** An operator asks the leader to transfer leadership (D§3.10). */
@@ -41,7 +38,7 @@ export type ClientReply =
   | { readonly type: 'applied'; readonly entry: Entry }
   /** Answer the read from the current state of the state machine. */
   | { readonly type: 'read'; readonly command: ClientCommand }
-  /** This server is not the leader. `leader` is, or null if unknown. */
+  /** This server isn't the leader. `leader` names the one it knows of, if any. */
   | { readonly type: 'redirect'; readonly command: ClientCommand; readonly leader: ServerId | null };
 
 /** @param own Raft's answer, which is returned unless it is overridden */

@@ -11,8 +11,8 @@ import { mayStartElection, type RaftServer } from './server';
 const RETRY_AFTER_TIMEOUTS = 10;
 
 /**
- * Starts a transfer: brings the target up to date first and accepts no commands meanwhile. During a membership change that
- * would stop clients for no gain.
+ * Brings the target up to date and rejects commands in the meantime. No transfer starts during a membership change,
+ * because it would block clients for nothing.
  */
 export function handleTransferRequest(server: RaftServer, to: ServerId, out: EffectSink): void {
   if (server.role !== 'leader' || server.transfer !== null || to === server.id) return;

@@ -33,7 +33,6 @@ export type Log = Entry;
 /** The empty log, shared by all servers. Its root has index 0 and term 0. */
 export const EMPTY_LOG: Log = { index: 0, term: 0, command: { type: 'noop' }, previous: null, jump: null };
 
-/** The log with one more entry. */
 export function appendToLog(log: Log, term: Term, command: Command): Log {
   return { index: log.index + 1, term, command, previous: log, jump: jumpFrom(log) };
 }
@@ -73,7 +72,7 @@ export function truncateFrom(log: Log, index: LogIndex): Log {
 /** The entries with indexes in [from, to], in order, as far as the log holds them. */
 export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): Entry[] {
   const last = to < log.index ? entryAt(log, to) : log;
-  // Also if `from` is not a number, as in an absurd message.
+  // The negated comparison also catches a NaN from a malformed message.
   if (last === null || !(last.index >= from)) return [];
   const entries: Entry[] = new Array(Math.floor(last.index - from) + 1);
   let entry: Entry | null = last;

@@ -48,8 +48,6 @@ export function isMembershipChanging(server: RaftServer): boolean {
   );
 }
 
-// Catching up.
-
 function startCatchUp(
   server: RaftServer,
   voters: readonly ServerId[],
@@ -69,7 +67,9 @@ function startCatchUp(
   advanceLearnerCatchUp(server, out);
 }
 
-/** Ends the round once the new servers have its entries. A round faster than an election timeout was the last. */
+/**
+ * Ends the round once the new servers have its entries. If it took less than an election timeout, they've caught up.
+ */
 export function advanceLearnerCatchUp(server: RaftServer, out: EffectSink): void {
   const { catchUp, matchIndex, clock, electionMin } = server;
   if (catchUp === null || catchUp.newcomers.some((id) => matchIndex[id] < catchUp.target)) return;
@@ -88,8 +88,6 @@ export function advanceLearnerCatchUp(server: RaftServer, out: EffectSink): void
   out.rule('nextRound');
   server.catchUp = { ...catchUp, round: catchUp.round + 1, target: server.log.index, since: clock };
 }
-
-// The entries of a change.
 
 function startChange(server: RaftServer, voters: readonly ServerId[], joint: boolean, out: EffectSink): void {
   const { configuration } = server;
@@ -113,7 +111,7 @@ function adoptConfiguration(server: RaftServer, out: EffectSink): void {
   out.rule('adoptConfiguration');
 }
 
-/** The same on a follower. A server that becomes a voter starts its election timer: the leader may have crashed. */
+/** A follower that becomes a voter also starts its election timer, in case the leader has crashed. */
 export function adoptConfigurationAsFollower(server: RaftServer, out: EffectSink): void {
   const couldStand = mayStartElection(server);
   adoptConfiguration(server, out);

@@ -111,7 +111,7 @@ export interface ReadIndexResponse extends Envelope, Response {
   readonly type: 'ReadIndexResponse';
   readonly client: number;
   readonly serial: number;
-  /** The leader's commitIndex when the request arrived. It still led then. */
+  /** The leader's commitIndex when the request arrived. A majority has confirmed that it was still the leader then. */
   readonly readIndex: LogIndex;
 }
 
@@ -130,7 +130,7 @@ export type Message =
 
 export type MessageType = Message['type'];
 
-/** A request and its answer are one family. Pictures tell families apart. */
+/** Groups a request with its response, so that pictures can style them alike. */
 export type MessageFamily = 'vote' | 'prevote' | 'handover' | 'append' | 'snapshot' | 'read';
 
 /** The symbols that messages are drawn with. */
@@ -154,9 +154,9 @@ export type MessageSymbol =
 /** What the rest of the engine and the pictures have to know of a type of message. */
 interface MessageInfo<M extends Message> {
   readonly family: MessageFamily;
-  /** The mark of a request, or those of an answer that means yes and no. */
+  /** The symbol for a request, or the symbols for a successful and a failed response. */
   readonly mark: MessageSymbol | readonly [yes: MessageSymbol, no: MessageSymbol];
-  /** Answers only: does it mean yes? */
+  /** For responses, whether the request succeeded. */
   readonly verdict?: (message: M) => boolean;
   /** What the paper calls the sender, where it has a name for it. */
   readonly sender?: 'candidateId' | 'leaderId';
@@ -218,7 +218,6 @@ export const MESSAGE_TYPE_TABLE: { readonly [T in MessageType]: MessageInfo<Extr
 /** All types of messages, requests before their responses. */
 export const MESSAGE_TYPES = Object.keys(MESSAGE_TYPE_TABLE) as readonly MessageType[];
 
-/** The row of a message in the table. */
 export const messageInfoOf = <M extends Message>(message: M): MessageInfo<M> =>
   MESSAGE_TYPE_TABLE[message.type] as unknown as MessageInfo<M>;
 

@@ -33,7 +33,7 @@ export function becomeFollower(server: RaftServer, out: EffectSink): void {
   server.sentIndex = [];
   server.ackedStamp = [];
   server.heardAt = [];
-  // Waiting clients hear nothing, as after a crash, and retry.
+  // Waiting clients get no reply, just as if the leader had crashed, so they retry.
   server.requests = [];
   server.reads = [];
   server.transfer = null;

@@ -86,9 +86,7 @@ export interface RaftServer extends PersistentState {
   toldToStand: boolean;
   /** Only responses to requests with at least this stamp count for a lease: earlier ones promised a shorter wait. */
   leaseFrom: number;
-  /**
-   * Until then, by its own clock, the leader transfers leadership only on request, because the last transfer failed.
-   */
+  /** After a failed transfer, the leader starts no automatic transfer before this time on its own clock. */
   patienceUntil: number;
   /** New servers that are catching up before a membership change, or null. */
   catchUp: LearnerCatchUp | null;

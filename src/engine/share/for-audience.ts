@@ -7,7 +7,7 @@ interface Annotated {
   readonly bookmarks?: unknown;
 }
 
-/** The same without what only the lecturer may see. Bookmarks keep their names and captions. */
+/** Removes speaker notes and marking guides. Bookmarks keep their names and captions. */
 export function forAudience<Value extends Annotated>(value: Value): Value {
   const { text, bookmarks } = value;
   return {

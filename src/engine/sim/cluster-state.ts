@@ -34,9 +34,9 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
   flights: Flight<P>[];
   /** Messages waiting at the end of a held link, in order of arrival. */
   held: Flight<P>[];
-  /** The run's table, if a server starts crashed: that server has forgotten what the table says of it. */
+  /** The initial states, kept if a server starts out crashed and so doesn't know what's committed. */
   readonly given?: readonly InitialServerState[];
-  /** Decisions that somebody made for a server before they are due. Absent if there are none; replaced as a whole. */
+  /** Overrides for decisions that haven't come up yet. Replace the array instead of mutating it. */
   decided?: readonly DecidedFor[] | undefined;
   /** The election timeouts of servers that do not follow `timing`. Absent if there are none; replaced as a whole. */
   electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
@@ -80,7 +80,6 @@ export interface ServerHost<P extends ProtocolTypes = RaftTypes> {
   /** When the rate was last set, in true time, and the local clock at that moment. */
   clockSetAt: Microseconds;
   clockThen: Microseconds;
-  /** The state machine. */
   store: P['machine'];
   /** Number of values drawn so far from this host's random streams. */
   electionDraws: number;
@@ -181,7 +180,7 @@ export interface PendingOperation<P extends ProtocolTypes = RaftTypes> {
   readonly invokedAt: Microseconds;
   /** The server asked last. */
   readonly target: ServerId;
-  /** The user chose the server: the client keeps to it unless redirected. */
+  /** The user chose the server, so the client keeps using it unless it's redirected. */
   readonly pinned: boolean;
   /** The client neither retries it nor follows a redirect. It waits, and then gives up. */
   readonly once?: true;

@@ -1,4 +1,4 @@
-/** Finds a decision that somebody makes in place of Raft, with what Raft itself would have answered. */
+/** Finds the next decision that a user can override, along with Raft's own answer. */
 import type { ServerId } from '../cluster-model';
 import type {
   AnswerWithRule,
@@ -27,7 +27,7 @@ export interface DueDecision<D extends DecisionId = DecisionId> {
   readonly raftAnswer: AnswerWithRule<DecisionAnswerOf<D>>;
 }
 
-/** The first wanted decision that no action of the run has made; null if there is none up to `until`. */
+/** The first matching decision that the run doesn't already override, or null if none comes up by `until`. */
 export function nextDueDecision(
   run: Run,
   until: Microseconds,

@@ -1,4 +1,4 @@
-/** Lets all election timers expire: at once, so that the vote splits, or one by one, so that somebody wins. */
+/** Expires all election timers, either together to force a split vote or staggered to produce a winner. */
 import type { ServerHost, SimulatedCluster } from './cluster-state';
 import { MILLISECOND, type Microseconds } from './run';
 
@@ -7,7 +7,7 @@ export const ELECTION_TIMER_ACTION_TYPES: readonly string[] = ['expireTimer', 'a
 
 type TimerMove = 'alignTimers' | 'spreadTimers';
 
-/** The servers that stand for election unless they hear from a leader, in order of their timers. */
+/** The servers with a running election timer, earliest deadline first. */
 export function hostsWithElectionTimer({ hosts }: Pick<SimulatedCluster, 'hosts'>): ServerHost[] {
   return hosts
     .filter(({ status, electionAt }) => status === 'up' && Number.isFinite(electionAt))

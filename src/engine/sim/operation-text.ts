@@ -5,7 +5,7 @@
  */
 import type { Operation, ReadMode } from '../cluster-model';
 
-/** A key does not end in an operator, so that `x-=1` is refused, and sets no key `x-`. */
+/** A key can't end in an operator. Otherwise `x-=1` would set the key `x-`. */
 const PUT = /^([^\s←<=]*[^\s←<=+*/!>:-])\s*(?:←|<-|:?=)\s*(.+)$/u;
 const APPEND = /^([^\s←<=+?]+)\s*\+=\s*(.+)$/u;
 const INC = /^([^\s←<=+?:]+)\s*\+\+$/u;
@@ -25,7 +25,7 @@ const MODES: Readonly<Record<string, 'log' | ReadMode>> = {
   陈旧读: 'stale',
 };
 
-/** Commands in words: what must follow them, and the same in symbols. */
+/** Commands like `put x 8`: the verb, its arguments, and the equivalent in symbols. */
 const VERBS: readonly (readonly [verb: RegExp, rest: RegExp, symbols: string])[] = [
   [/^(?:get|read|读取?)$/i, /^(\S+)\s*(\S*)$/, '$1? $2'],
   [/^(?:put|set|write|写入?|设置)$/i, /^([^\s←=]+)(?:\s*[←=]|\s)(.+)$/, '$1←$2'],
@@ -37,7 +37,7 @@ const VERBS: readonly (readonly [verb: RegExp, rest: RegExp, symbols: string])[]
 /** Whether the text begins with a command in words, well-formed or not. */
 export const beginsWithCommandVerb = (text: string): boolean => VERBS.some(([verb]) => verb.test(text.split(/\s/)[0]));
 
-/** Reads an operation for the client's field and for scenarios; null if the text is none. */
+/** Parses an operation from the client's input field or a scenario. Returns null if the text isn't one. */
 export function readOperation(text: string): Operation | null {
   const [first] = text.split(/\s/);
   const rest = text.slice(first.length).trim();

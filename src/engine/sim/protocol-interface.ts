@@ -15,12 +15,12 @@ import type { RaftTransitionEvent } from './raft-types';
 import type { Action, Bookmark, ClientConfig, Microseconds, WorldAction } from './run';
 import type { Transition, TransitionEvent } from './transition-types';
 
-/** What a picture of the past needs of any server. The optional parts are there if the protocol has a log like Raft's. */
+/** The server state that history views need. The optional fields apply to protocols with a Raft-like log. */
 export interface AnyServerSummary {
   readonly status: HostStatus;
   /** The nearest Raft role. */
   readonly role: Role;
-  /** Its number: a term, a ballot or an epoch; 0 if it has none. */
+  /** The server's term, ballot, or epoch, or 0 if the protocol has none. */
   readonly currentTerm: Term;
   /** Its leadership is fixed, so it never has a transition to leader. */
   readonly isAppointed?: boolean;
@@ -36,7 +36,7 @@ export interface AnyServerSummary {
   readonly configuration?: Configuration;
 }
 
-/** What can be relied on, whatever the protocol. */
+/** The types that all protocols have in common. */
 export interface AnyProtocolTypes extends ProtocolTypes {
   readonly operation: Operation;
   readonly action: Exclude<Action, WorldAction<Operation>> | ParticipantVoteAction;
@@ -68,7 +68,7 @@ export type AnyCluster = SimulatedCluster<AnyProtocolTypes>;
 export type AnyTransition = Transition<AnyProtocolTypes>;
 export type AnyAction = ProtocolActionOf<AnyProtocolTypes>;
 
-/** A participant of two-phase commit says no from now on, or yes again. */
+/** Sets whether a two-phase commit participant votes yes or no from now on. */
 export interface ParticipantVoteAction {
   readonly type: 'refuse';
   readonly server: ServerId;
@@ -80,7 +80,7 @@ export interface AnyConfig extends WorldConfig {
   // Only Raft has these.
   readonly groups?: number;
   readonly voters?: number;
-  /** The text of a protocol that a reader wrote, packed. */
+  /** The compressed source code of a custom protocol. */
   readonly code?: string;
   readonly clients: Omit<ClientConfig, 'reads'>;
 }
@@ -98,7 +98,7 @@ export interface AnyRun {
   readonly text?: string;
 }
 
-/** How the servers of a protocol act. The world calls it; there is one for each world. */
+/** A protocol's event handlers. Each simulated world has its own instance. */
 export interface Protocol<P extends ProtocolTypes> {
   /** The rule that a server writes to disk before it sends; reported with each write. */
   readonly writeRule: P['rule'];
@@ -119,7 +119,7 @@ export interface Protocol<P extends ProtocolTypes> {
   /** The current write has reached the disk; what waited for it is about to be sent. */
   stored?(host: ServerHost<P>): void;
   summary(host: ServerHost<P>): P['summary'];
-  /** The run has another timing now; for servers that remember theirs. */
+  /** Called when the timing changes, for servers that cache it. */
   retime?(): void;
   /** Carries out an action that only this protocol has. */
   act(action: P['action'], host: ServerHost<P> | null): void;
@@ -134,7 +134,7 @@ export interface Protocol<P extends ProtocolTypes> {
 /** `election`: a timeout of random length; `heartbeat`: a fixed interval for retransmissions. */
 export type ServerTimerKind = 'election' | 'heartbeat';
 
-/** What the world does for the servers of a protocol, its actions and its clients. */
+/** The simulator's services for a protocol's servers, actions, and clients. */
 export interface WorldContext<P extends ProtocolTypes> {
   readonly cluster: SimulatedCluster<P>;
   readonly run: ProtocolRunOf<P>;

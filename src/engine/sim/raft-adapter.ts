@@ -131,7 +131,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     this.decide = this.whoDecides();
   }
 
-  // What happens to the servers.
+  // Inputs to the servers.
 
   receive({ server }: RaftHost, message: Message): void {
     receiveMessage(server, message, this);
@@ -254,7 +254,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     }
   }
 
-  /** The server keeps its name and the first list of members, which come from its settings and not from its data. */
+  /** The server keeps its ID and initial configuration, which come from its settings and not from its disk. */
   private wipe(host: RaftHost): void {
     const { cluster } = this.world;
     const wasDown = host.status === 'crashed';
@@ -284,7 +284,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     world.host = null;
   }
 
-  // What the servers ask for.
+  // Effects requested by the servers.
 
   persist(): void {
     this.world.persist();

@@ -94,7 +94,7 @@ function restoreMemory({ server, store }: ServerHost, initial: readonly InitialS
   server.votesGranted = inTerm(({ votedFor }) => votedFor === server.id);
 }
 
-/** Stands for the entries before the first index. Its term is as late as the rest of the run allows. */
+/** A placeholder for the entries before `firstIndex`. It gets the highest term that's consistent with the logs. */
 function logRoot({ firstIndex = 1, initial }: RunConfig): Log {
   if (firstIndex === 1) return EMPTY_LOG;
   const terms = initial?.map(({ log, currentTerm }) => log[0] ?? currentTerm) ?? [0];

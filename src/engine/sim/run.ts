@@ -20,7 +20,7 @@ export interface Run {
   readonly actions: readonly RecordedAction[];
   /** Named instants in presentation order; absent if there are none. */
   readonly bookmarks?: readonly Bookmark[];
-  /** The scenario that the run began as, as it was typed. It describes the run and does not affect it. */
+  /** The source of the scenario that this run was compiled from. It doesn't affect the simulation. */
   readonly text?: string;
 }
 
@@ -50,7 +50,10 @@ export interface RunConfig {
   readonly groups: number;
   /** What the first servers are called. Absent: S1, S2 and so on. */
   readonly names?: readonly string[];
-  /** The index of the first entry of `initial`. All before it is equal, committed and in a snapshot. Absent: 1. */
+  /**
+   * The index of the first entry in `initial` (default 1). Earlier entries are committed and in every server's
+   * snapshot.
+   */
   readonly firstIndex?: LogIndex;
   /** The periods in which timers are stopped, in order of time; see timer-stops.ts. */
   readonly timerStops?: readonly TimerStop[];
@@ -110,7 +113,7 @@ export interface InitialServerState {
   readonly commands?: readonly (Operation | null)[];
   /** How many of these entries it knows to be committed, and has applied. */
   readonly committed?: number;
-  /** It leads its term, and has not heard from its followers yet. */
+  /** The server starts as a leader that hasn't heard from its followers yet. */
   readonly leader?: boolean;
   readonly crashed?: boolean;
   /** Its term and vote are on disk only if the rules that persist them are on. If absent, they're on disk regardless. */
@@ -157,7 +160,7 @@ export type SingleGroupAction = Extract<UngroupedAction, { readonly type: (typeo
 
 export type UngroupedAction = WorldAction<Operation> | RaftAction;
 
-/** What one can do to the world, whatever the protocol. */
+/** Actions that apply to every protocol. */
 export type WorldAction<Requested> =
   // Servers.
   | { readonly type: 'crash'; readonly server: ServerId }
@@ -189,7 +192,7 @@ export type WorldAction<Requested> =
   | { readonly type: 'hold'; readonly from: ServerId; readonly to: ServerId }
   | { readonly type: 'release'; readonly from: ServerId; readonly to: ServerId }
   | { readonly type: 'setNetwork'; readonly quality: LinkQuality }
-  /** How long servers wait for others, and how often they repeat things. */
+  /** Changes the timeouts and the heartbeat interval. */
   | { readonly type: 'setTiming'; readonly timing: Timing }
   | { readonly type: 'setLink'; readonly from: ServerId; readonly to: ServerId; readonly quality: LinkQuality }
   // Messages in flight, by their flight key.
@@ -240,7 +243,7 @@ export const WORLD_ACTION_TYPES: readonly string[] = [
   'restartClient',
 ] satisfies readonly WorldAction<Operation>['type'][];
 
-/** What one can do only to a cluster of Raft. */
+/** Actions that apply only to Raft. */
 export type RaftAction =
   /** All running election timers expire now. */
   | { readonly type: 'alignTimers' }
@@ -273,7 +276,7 @@ export type RaftAction =
    * down. Raft assumes that this never happens.
    */
   | { readonly type: 'wipe'; readonly server: ServerId }
-  /** Makes the server's next decision of this kind, whatever Raft would answer. */
+  /** Overrides the server's next decision of this kind. */
   | { readonly type: 'decide'; readonly server: ServerId; readonly decision: DecisionAnswer };
 
 export type ActionType = Action['type'];

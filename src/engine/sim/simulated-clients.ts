@@ -1,4 +1,4 @@
-/** Clients. They ask the server that they believe leads, follow redirects, retry, and eventually give up. */
+/** Simulated clients contact the last known leader, follow redirects, retry, and eventually give up. */
 
 import type { ServerId } from '../cluster-model';
 import { seededRandom, seededRandomBetween } from '../utils';
@@ -176,7 +176,7 @@ function ownOperation<P extends ProtocolTypes>(world: WorldContext<P>, client: S
   return world.protocol.operation(seededRandom(world.run.seed, clientRandomStream(client.id), client.draws++), client);
 }
 
-/** Half to one and a half intervals. */
+/** A random pause of 0.5 to 1.5 intervals. */
 function randomPause<P extends ProtocolTypes>(world: WorldContext<P>, client: SimulatedClient<P>): Microseconds {
   const { interval, id } = client;
   const half = Math.floor(interval / 2);

@@ -47,7 +47,6 @@ const NONE: never[] = [];
  * of a longer one. Without an observer nothing is recorded, which is much faster.
  */
 export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> {
-  /** The time of the current transition. */
   now: Microseconds;
   host: ServerHost<P> | null = null;
   /** The server's durable state changed and must be written before it sends anything. */
@@ -203,7 +202,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   /** The place in the inbox of the first message that did not come too early; -1 if there is none. */
   private nextWaiting(host: ServerHost<P>): number {
     const { inbox } = host;
-    // A loop: a closure would cost an allocation in every transition.
+    // A plain loop avoids allocating a closure on every transition.
     for (let i = 0; i < inbox.length; i++) if (!this.protocol.isEarly?.(host, inbox[i].packet)) return i;
     return -1;
   }
@@ -344,7 +343,6 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     if (this.observe(transition, cluster) === false) this.stopped = true;
   }
 
-  /** Reports an event of the current transition. */
   emit(event: TransitionEvent<P>): void {
     if (this.observe !== null) this.events.push(event);
   }
@@ -455,7 +453,6 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     this.finish('diskWrite', host.writeCause, host, before, null, null, null);
   }
 
-  /** Every server sets its first timers. */
   private setFirstTimers(): void {
     for (const host of this.cluster.hosts) {
       if (host.electionAt < NEVER || host.status === 'crashed') continue;

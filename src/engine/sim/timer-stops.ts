@@ -1,4 +1,4 @@
-/** While timers stand still, messages travel and clocks go on, but no timer runs down and no client asks again. */
+/** While timers are stopped, messages still travel and clocks advance, but nothing times out and no client retries. */
 import type { SimulatedCluster } from './cluster-state';
 import type { Microseconds, TimerStop } from './run';
 
@@ -43,6 +43,6 @@ export function moveDeadlines(
   }
 }
 
-/** The stops as far as they are before an instant. */
+/** The stops, truncated at the given time. */
 export const timerStopsBefore = (stops: Stops, time: Microseconds): TimerStop[] =>
   (stops ?? []).filter(({ from }) => from < time).map(({ from, to }) => ({ from, to: Math.min(to, time) }));

@@ -69,7 +69,7 @@ function decisionsIn(
   return recent.slice(Math.max(0, lastAction)).flatMap((transition) => decisionIn(kit, transition, servers) ?? []);
 }
 
-/** What a running server decided in a transition. `servers` are those of now, which may be a little later. */
+/** What a running server decided in a transition. `servers` may reflect a slightly later time. */
 export function decisionIn(
   kit: ProtocolKit,
   transition: AnyTransition,

@@ -1,4 +1,4 @@
-/** All that the layers above the engine may ask of a protocol. */
+/** The interface that the layers above the engine use to work with any protocol. */
 
 import type { Entry, Role, ServerId } from '../cluster-model';
 import type { ClientHistoryChecker } from '../invariants/client-history-checker';
@@ -20,7 +20,7 @@ import type { MessageAppearance, MessageLabel, RequestSummary } from './message-
 import type { TraceObserver, TraceObserverFactory } from './trace-observer';
 
 export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
-  /** As runs and links name it. */
+  /** The protocol's ID in runs and links. */
   readonly id: string;
   create(world: WorldContext<P>): Protocol<P>;
   /** The cluster before its first transition. */
@@ -50,7 +50,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   appearanceOf(message: P['message']): MessageAppearance;
   /** Null for a message that the picture labels with `summarizeRequest`, and for its response. */
   labelOf(message: P['message']): MessageLabel | null;
-  /** Whether what a leader sends in this transition asks if it still leads, so that it can answer a read. */
+  /** Whether the leader's messages in this transition confirm its leadership for a read. */
   confirmsRead?(transition: Transition<P>): boolean;
   /** Lets a picture label a request, and show where its entries will land. */
   summarizeRequest?(message: P['message']): RequestSummary | undefined;
@@ -86,13 +86,13 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly needsLeader: boolean;
   /** What a server can become. */
   readonly roles: readonly Role[];
-  /** Whether readers know its servers by Raft's roles, whose letters stand on their badges. */
+  /** Whether servers are labeled with Raft's role names. */
   readonly hasRoles: boolean;
-  /** Whether readers know an entry by the index that a client is told. */
+  /** Whether to show the log index that a client gets in its reply. */
   readonly hasIndexes: boolean;
   /** The rules that can be switched off. */
   readonly switches: readonly string[];
-  /** The same by topic, if there are many. */
+  /** The switches grouped by topic, for protocols that have many. */
   readonly topics?: Readonly<Record<string, readonly string[]>>;
   /** Ways in which the protocol can run, beside the usual one. */
   readonly modes: readonly string[];
@@ -104,7 +104,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
 export interface AnySafetyMonitor extends TraceObserver {
   /** The first violation of each property so far, in order of time. */
   violations(): readonly Violation<string>[];
-  /** What has been checked, if it counts. */
+  /** How many checks have run, if the monitor counts them. */
   counts?(): SafetyCheckCounts;
   /** What clients have seen so far, if it checks that. Read or copy it, but do not change it. */
   history?(): ClientHistoryChecker;

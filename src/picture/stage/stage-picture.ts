@@ -46,7 +46,7 @@ export function stagePicture(moment: StageMoment, animation: StageAnimation | nu
 
 function groupPicture(moment: StageMoment, animation: StageAnimation | null, options: StageOptions): StagePicture {
   if (animation === null) return pictureOf(moment, atRest(moment.time), options);
-  // Free play has no picture before, but only an instant from which it plays.
+  // The sandbox has no previous picture to blend from, only a start time.
   if (animation.until === undefined && animation.lead >= 1)
     return pictureOf(moment, progressOf(moment, animation), options);
   const { from, lead, isNewCluster, isAsked } = animation;
@@ -75,10 +75,12 @@ function groupPicture(moment: StageMoment, animation: StageAnimation | null, opt
   return { ...picture, marks: stacked(marks), viewBox: blendBoxes(before.viewBox, picture.viewBox, zoomed) };
 }
 
-/** The part of the change from one cluster to another in which each fades, if words stand between them. */
+/** The fraction of the transition that each cluster spends fading when a notice appears between them. */
 const FADE = 0.22;
 
-/** Another cluster is never a blend: the old one fades out, a few words say so, and the new one fades in. */
+/**
+ * Unrelated clusters never morph into each other. The old one fades out, a notice appears, and the new one fades in.
+ */
 function changeOfCluster(before: StagePicture, after: StagePicture, lead: number, text: string): readonly Mark[] {
   const fade = text === '' ? 0.5 : FADE;
   if (lead < fade) return faded(before.marks, 1 - lead / fade);
@@ -153,7 +155,7 @@ function marksOf(scene: StageScene): Mark[] {
     ...deleted,
     ...machineMarks(scene),
     ...timerMarks(scene, clocks),
-    // A picture has one kind of count.
+    // Show only one kind of tally at a time.
     ...captionMarks(scene, clocks, place === null ? tallies : []),
     ...large.flatMap((tally) =>
       last.length > 1
@@ -222,7 +224,7 @@ function givingWay(standing: readonly Mark[], all: readonly Mark[]): readonly Ma
 /** How deep one message may reach into another before it hides a letter, in pixels. */
 const COVERED = 7;
 
-/** Of messages that lie on each other, only the one on top has words. */
+/** When messages overlap, only the top one keeps its label. */
 function withoutCoveredWords(messages: readonly Mark[], { sign }: Sizes): readonly Mark[] {
   const boxes = messages.map((mark) => (mark.layer === LAYER.messages && mark.opacity > 0.25 ? boxOfMark(mark) : null));
   return messages.map((mark, i) => {

@@ -51,7 +51,7 @@ async function fetchHtml(language: string): Promise<string | undefined> {
   return response.ok && formAt(window.innerWidth) === 'narrow' ? html : undefined;
 }
 
-/** @param isFrame only the header is shown: a page that is not prerendered borrows that of the first page */
+/** @param isFrame show only the header, which pages that aren't prerendered borrow from the home page */
 function show(html: string, look: HtmlRootAttributes, isFrame: boolean): void {
   const template = document.createElement('template');
   template.innerHTML = html;

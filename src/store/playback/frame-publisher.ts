@@ -40,7 +40,9 @@ export interface FramePublisher {
   subscribeFrame(listener: FrameListener): () => void;
   /** Whether the run has any subscriber yet. */
   isWatched(): boolean;
-  /** Whether the device hardly keeps up with playback. What is not the stage should then change less often. */
+  /**
+   * Whether the device is struggling to keep up, in which case everything except the stage should update less often.
+   */
   isSlow(): boolean;
   /** Like `subscribeFrame` with the time only, which is cheaper. */
   subscribeTime(listener: TimeListener): () => void;

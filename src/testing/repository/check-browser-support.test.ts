@@ -23,7 +23,7 @@ test('finds what Safari has on a Mac or an iPad, but not on an iPhone', () => {
 
 test('the README lists the supported browsers', () => {
   const { chrome, firefox, safari } = OLDEST_SUPPORTED_BROWSERS;
-  const promise = `Chrome and Edge ${chrome}, Firefox ${firefox} and Safari ${safari}`;
+  const promise = `Chrome and Edge ${chrome}, Firefox ${firefox}, and Safari ${safari}`;
   expect(readFileSync('README.md', 'utf8')).toContain(promise);
 });
 

@@ -47,7 +47,7 @@ function add(file: string): Promise<unknown> {
       // Lets the next request retry.
       added.delete(file);
       const error = new Error(`${file} could not be loaded.`);
-      // As the site's loader does.
+      // Report the failure the same way the site's loader does.
       window.dispatchEvent(new Event('vite:preloadError'));
       reportError(error);
       fail(error);

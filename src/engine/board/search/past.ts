@@ -1,6 +1,6 @@
 /**
- * What the safety checks remember, as far as it matters for a goal. It judges nothing. It only keeps apart positions
- * whose servers are equal, but in which the same move may win or not.
+ * The part of the safety checks' history that matters for a goal. It distinguishes positions whose servers are
+ * identical but where the same move could have different results.
  */
 import { type Entry, entryAt, type Log, type ServerId, type Term } from '../../cluster-model';
 import type { PropertyId } from '../../invariants';

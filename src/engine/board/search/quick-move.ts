@@ -1,6 +1,6 @@
 /**
- * A move of the board without the simulator, about a hundred times as fast. It steps the real servers, hands their
- * messages over at once, and shows each step to the real safety checks. So it has no rule of Raft of its own.
+ * Plays a board move about a hundred times faster than the simulator. It steps the real servers, delivers their
+ * messages immediately, and runs the real safety checks, so it duplicates none of Raft's rules.
  */
 import { type ClientCommand, EMPTY_LOG, type Operation, type ServerId } from '../../cluster-model';
 import type { SafetyMonitor } from '../../invariants/safety-monitor';
@@ -37,7 +37,7 @@ import { type BoardMove, talkKindOf } from '../board-move';
 import { type Past, pastAfter } from './past';
 import type { QuickPosition } from './quick-position';
 
-/** About what a message takes on the board. */
+/** Roughly one message delay on the board. */
 const STEP_TIME = 15 * MILLISECOND;
 /** With a rule off, two servers may never finish. */
 const MOST_MESSAGES = 2000;
@@ -95,7 +95,7 @@ class QuickMove implements EffectSink {
   request(id: ServerId, type: 'write' | 'read'): QuickPosition {
     const { origin, words, reads, hosts } = this.from;
     const { currentTerm, log, peers } = hosts[id - 1].server;
-    // A word is named after its place, so that the order of two writes makes no new position.
+    // Name the value after its term and index, so that reordering two writes doesn't create a new position.
     let value = `${currentTerm}/${log.index + 1}`;
     while (words.includes(value)) value += '/';
     const operation: Operation =
@@ -175,7 +175,7 @@ class QuickMove implements EffectSink {
     this.past = pastAfter(this.past, transition);
   }
 
-  // What the servers ask for.
+  // Effects requested by the servers.
 
   persist(): void {
     this.mustPersist = true;
@@ -189,7 +189,7 @@ class QuickMove implements EffectSink {
   }
 
   apply(entry: Entry): void {
-    // Only a client can tell what a state machine holds.
+    // State machines matter only if the goal depends on what clients see.
     if (this.past.history !== null) {
       const { store, server } = this.host;
       this.applied = applyEntryToKeyValueStore(store, entry, isRuleDisabled(server.options, 'noDedup')).value;

@@ -171,7 +171,7 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
   const { width } = size;
   // A message that is too wide for the lane beside the rows travels through the table.
   if (!isRows || width <= layout.lane * 0.8) {
-    // One that a cut will stop takes the direct way, or it would come to rest beside its sender.
+    // A message that a partition will block goes in a straight line. Otherwise it would stop right next to its sender.
     const curve = layout.wayBetween(from, to, journey.flight.dropReason === 'cut' ? undefined : size);
     return { way: wayAlong(curve, size), parts };
   }

@@ -12,12 +12,12 @@ import { stageServerStateOf } from './server-state';
 
 export function serverMarks(scene: StageScene): Mark[] {
   const { layout, subject, servers, view } = scene;
-  // An entry or a change may have the emphasis. Beside timers, an edge would look like one more of them.
+  // Skip the outline if an entry or a change is already highlighted, or if it could be mistaken for a timer ring.
   const hasOtherEmphasis =
     scene.beats.some(isDecisive) || (subject.cells !== undefined && scene.shows('logs')) || subject.timers === true;
   const told = hasOtherEmphasis ? [] : (subject.servers ?? []);
   const named = layout.roles !== undefined ? [] : view.you === undefined ? told : [view.you];
-  // An edge singles servers out, so there is none if the sentence names them all.
+  // An outline singles servers out, so it's pointless if the caption names all of them.
   const lit = servers.every(({ id }) => named.includes(id)) ? [] : servers.filter(({ id }) => named.includes(id));
   const r = layout.r + 1;
   const edges = lit.map(({ id }): Mark => {
