@@ -1,7 +1,7 @@
 /** The map of the book names only what exists, and leaves nothing out. */
 import { expect, test } from 'vitest';
 import { CHAPTER_SUBJECTS, CHAPTER_SYLLABUS } from '../store/texts/syllabus';
-import { BOOK, readingMinutesOf } from './book';
+import { BOOK, placeAfter, readingMinutesOf } from './book';
 import { CHALLENGES } from './challenges/catalogue';
 import { findChapter } from './chapters/catalogue';
 import { PUZZLES } from './puzzles';
@@ -44,4 +44,8 @@ test('the first tour takes the 15 minutes that its title promises, and the book 
 test('more text takes longer to read', () => {
   const [part] = BOOK;
   expect(readingMinutesOf([{ ...part, words: part.words + 900 }])).toBe(readingMinutesOf([part]) + 5);
+});
+
+test('each part leads to the very next one, and the last leads to the summary', () => {
+  expect(BOOK.map(placeAfter)).toEqual([...BOOK.slice(1).map(({ key }) => key), 'summary']);
 });

@@ -211,7 +211,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     ? [table.choices.filter((_, i) => judged[i] === table.answer.includes(i)).length, table.choices.length]
     : [countRight(answers), parts.length];
   const missed = parts.filter((one, i) => one !== table && !(isAnswered && isSameAnswer(answers[i], one.answer)));
-  // The crosses beside her answers say it.
+  // Wrong answers are already marked with a cross, so the verdict doesn't need repeating.
   const isObvious = isAnswered && missed.length > 0 && confidence !== 'certain';
   return {
     ...scene,

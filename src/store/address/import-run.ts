@@ -16,7 +16,7 @@ import { parseAddress } from './parse-address';
 
 interface ImportedRun {
   readonly run: AnyRun;
-  /** Null if nothing says it. */
+  /** Null if the link or file doesn't specify a time. */
   readonly time: Microseconds | null;
   readonly scenario: string | null;
   /** To be played into; null: opens at `time`. */

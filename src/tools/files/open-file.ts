@@ -99,7 +99,7 @@ function mayBeLog(head: string): boolean {
 }
 
 /** The link of a trace of another protocol, which names its run; null for everything else. */
-function linkOfTrace(head: string): string | null {
+export function linkOfTrace(head: string): string | null {
   const trace = /^\uFEFF?\s*\{"v":"protocol-trace\/1".*?"protocol":"([\w-]+)".*?"run":"([\w-]+)"/.exec(head);
   return trace === null ? null : `#protocol=${trace[1]}&run=${trace[2]}`;
 }

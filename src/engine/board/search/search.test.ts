@@ -146,3 +146,19 @@ describe('a hint', () => {
     expect(winOf(puzzle, replay(puzzle, way, play(puzzle, moves)))).not.toBeNull();
   });
 });
+
+test.each(['matchIndex', 'nextIndex'] as const)(
+  'positions that differ only in a leader’s %s have different keys',
+  (field) => {
+    const { start, goal } = puzzleIn('S1: 1 1, leader\nS2: 1 1\nS3: 1 1\n> Win.\ngoal anything');
+    const position = quickPositionAt(start, goal);
+    const keys = new PositionKeys(position.origin);
+    const [leader, ...followers] = position.hosts;
+    const keyWith = (index: number) => {
+      const server = { ...leader.server, [field]: leader.server[field].with(2, index) };
+      return keys.keyOf({ ...position, hosts: [{ ...leader, server }, ...followers] }, []);
+    };
+    expect(keyWith(1)).toBe(keyWith(1));
+    expect(keyWith(1)).not.toBe(keyWith(2));
+  },
+);

@@ -1,0 +1,108 @@
+/**
+ * The files in this folder were written by released versions. Add to them when you release something, but never
+ * regenerate them. Links of versions 1 to 3 and stored progress have saved examples next to their own tests.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readClassFile } from '../../class-server/class-file';
+import { STEP_IDS } from '../../content/step-ids';
+import { decodeAnyRun } from '../../engine/protocols/run-link';
+import { decompressUserCode } from '../../engine/share/compress-text';
+import { decodeLecture, lectureFromJson } from '../../engine/share/lecture-file';
+import { runFromText } from '../../engine/share/parse-run-text';
+import { parseRoute } from '../../store/route';
+import { linkOfTrace } from '../../tools/files/open-file';
+
+const pathOf = (name: string) => join(import.meta.dirname, name);
+const rowsOf = (name: string) =>
+  readFileSync(pathOf(name), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => line.split('\t'));
+
+test.each(rowsOf('runs.txt'))('saved run %# opens whole, as a link and as a file', (link, json) => {
+  const run = { ...JSON.parse(json), version: 1 };
+  expect(decodeAnyRun(link)).toEqual({ ok: true, value: run });
+  expect(runFromText(json)).toMatchObject({ ok: true, value: { run } });
+});
+
+test.each(rowsOf('lectures.txt'))('saved lecture %# opens whole, as a link and as a file', (link, json) => {
+  const { name, steps } = JSON.parse(json);
+  for (const read of [decodeLecture(link), lectureFromJson(json)])
+    expect(read).toEqual({ ok: true, value: { name, steps } });
+});
+
+test('a saved trace of another protocol opens its run', () => {
+  const link = linkOfTrace(readFileSync(pathOf('protocol-trace.jsonl'), 'utf8'));
+  expect(runFromText(link ?? '')).toMatchObject({ ok: true, value: { run: { protocol: 'paxos', seed: 7 } } });
+});
+
+test('a saved class opens with its vote', () => {
+  const events = expect.arrayContaining([expect.objectContaining({ type: 'vote', ballot: [[1]] })]);
+  expect(readClassFile(pathOf('class.jsonl'))).toMatchObject({ ok: true, value: { code: 'code', damage: [], events } });
+});
+
+test('a reader’s code comes back out of its link', () => {
+  expect(decompressUserCode('SyvNSy7JzM9TSC9KzCsJyy9J1dBUqFYoSi0pLcpTKCkqTbVWqAUA')).toBe(
+    'function grantVote() { return true; }',
+  );
+});
+
+test.each(rowsOf('steps.txt'))('%s keeps every released step name', (story, names) => {
+  const current = STEP_IDS[story].split(' ');
+  expect(names.split(' ').filter((name) => !current.includes(name))).toEqual([]);
+});
+
+const ROUTES = {
+  home: '# #home #home&run=AQ',
+  learn: '#learn',
+  games: '#games',
+  reference: '#reference',
+  levels: '#levels',
+  server: '#server',
+  teach: '#teach #teach=1',
+  questions: '#questions #question=cap',
+  embed: '#embed #embed&story=tour',
+  example: '#example',
+  challenges: '#challenges',
+  challenge: '#challenge=figure-8&v=1',
+  puzzle: '#puzzle=two-votes&moves=12',
+  practise: '#practise #quiz=mistakes',
+  explain: '#explain=tour-2/longest',
+  summary: '#summary #summary=glossary',
+  class: '#class=code',
+  write: '#write #write=own',
+  handout: '#handout=tour',
+  sheet: '#sheet',
+  course: '#course=weeks',
+  quiz: '#quiz=core',
+  lab: '#lab #lab=figure-16',
+  lecture: '#lecture=45-minutes',
+  story: '#story=tour&cue=leader #story=own&run=AQ',
+  play: '#play #run=AQ #scenario=figure-8 #protocol=paxos',
+};
+
+test.each(Object.entries(ROUTES))('the released URLs of %s still lead there', (page, hashes) => {
+  for (const hash of hashes.split(' ')) expect(parseRoute(hash)?.page, hash).toBe(page);
+});
+
+test.each([
+  [
+    '.',
+    () => import('../..'),
+    'MILLISECOND SECOND ask createRun draw drawSteps linkTo readRun readTrace simulate writeTrace',
+  ],
+  ['./react', () => import('../../embed/react/react'), 'Figure Raftarium'],
+  ['./remark', () => import('../../markdown/remark'), 'default'],
+  ['./markdown-it', () => import('../../markdown/markdown-it'), 'default'],
+])('the package entry %s keeps its exports', async (_, load, names) => {
+  expect(Object.keys(await load())).toEqual(expect.arrayContaining(names.split(' ')));
+});
+
+test('the package keeps its entries', () => {
+  const { exports } = JSON.parse(readFileSync('package.json', 'utf8'));
+  expect(Object.keys(exports)).toEqual(
+    expect.arrayContaining(['.', './react', './element', './remark', './markdown-it', './figure.js']),
+  );
+});
