@@ -50,7 +50,7 @@ export const appTexts = {
     forward: 'Next event',
     play: 'Play',
     pause: 'Pause',
-    speed: 'Playback speed, relative to real time',
+    speed: 'Speed, relative to real time',
     auto: 'Auto',
     previousMoment: 'Previous key moment',
     nextMoment: 'Next key moment',
