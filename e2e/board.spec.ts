@@ -78,8 +78,8 @@ test('the picture shows votes, and what a leader has noted where that decides @s
   await expect(words.filter({ hasText: /acknowledged|Index/ })).toHaveText(['acknowledged tea to S1']);
   await page.goto('./#puzzle=just-append&moves=w1-12-21');
   await expect(words.filter({ hasText: /acknowledged|Index/ })).toHaveText([
-    'S2’s nextIndex = 2',
-    'S2’s nextIndex = 2',
+    'nextIndex for S1 = 2',
+    'nextIndex for S3 = 2',
   ]);
 });
 

@@ -118,7 +118,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     logHeading: log,
     stateMachine: '=',
     applies: '',
-    progress: (id, next, match) => `${server(id)}: nextIndex ${next}${match > 0 ? `, matchIndex ${match}` : ''}`,
+    progress: (id, next, match) => `nextIndex[${server(id)}] = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,
     confirmedTo: (what, id) => `${what} ✓ ${server(id)}`,
     counts: { ...usual.counts, votes: vote, prevotes: `${vote}?` },
     ofAll: (count, all) => `${count}/${all}`,

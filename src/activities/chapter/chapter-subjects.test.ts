@@ -26,7 +26,7 @@ test.each([
   ['slow-disks/waits', '4 queued heartbeats'],
   ['what-clients-do/numbered', 'x++ #1 | x++ #1'],
   ['what-clients-do/once', 'skipped'],
-  ['consistency-check/step', 'S1’s nextIndex = 6'],
+  ['consistency-check/step', 'nextIndex for S5 = 6'],
 ])('%s says "%s"', async (step, words) => {
   expect(wordsOf(await marksAt(step)).join(' | ')).toContain(words);
 });

@@ -27,6 +27,15 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
     expect(matching(await marksAt('tour-2', 'successor'), /^cell 1 /)).toMatchObject([{ solid: 1 }, { solid: 0 }]);
   });
 
+  test.each([
+    ['longest-harm', /^cell [13] 2 1$/],
+    ['appended', /^cell 1 2 1$/],
+  ])('at %s, an entry that no leader committed stays dashed', async (step, cells) => {
+    expect(
+      new Set(matching(await marksAt('tour-2', step), cells).map((mark) => 'solid' in mark && mark.solid)),
+    ).toEqual(new Set([0]));
+  });
+
   test('a question about committing shows neither the commit nor what other servers know', async () => {
     const marks = await marksAt('tour-2', 'turn-commit');
     expect(marks.filter(({ type }) => type === 'commitBar')).toMatchObject([{ server: 1, to: 1 }]);

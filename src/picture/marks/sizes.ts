@@ -90,7 +90,7 @@ export const radiusInHeight = (height: number, besides = 0): number =>
 export const cornerOfCell = ({ width, height }: Size): number => Math.min(6, height / 5, width / 3);
 
 /** How far an outline stands from its cell, so that the cell's own edge stays visible. */
-export const outsetOfCell = (height: number): number => (height > 40 ? 3.5 : 2.5);
+export const outsetOfCell = (height: number): number => (height > 40 ? 5 : 3.5);
 
 /** Between a disc and its words or its log. */
 export const MARGIN_OF_DISC = 8;

@@ -24,6 +24,7 @@ import { chipsInGap, gapBeside, heightInGap } from './table-ways';
 
 /** Narrower cells of the same look are drawn as one bar. */
 const MIN_CELL_WIDTH = 13;
+const MIN_SLOT_WIDTH = 4;
 
 export function logMarks(scene: StageScene): Mark[] {
   const { logs } = scene.layout;
@@ -257,7 +258,7 @@ function slotMarks(scene: StageScene, server: ServerView, { cellHeight: height }
   const first = Math.max(scene.frame.firstIndex, Math.floor(length) + 1);
   return range(first, scene.lastSlot + 1).flatMap((column): Mark | [] => {
     const size = { width: scene.columns.width(column), height };
-    if (size.width < MIN_CELL_WIDTH) return [];
+    if (size.width < MIN_SLOT_WIDTH) return [];
     return {
       ...scene.slot(server.id, column),
       ...size,

@@ -104,7 +104,7 @@ function refusalMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** What the leader notes about each follower. The pointers have its hue and its name, since they are not the follower's. */
+/** What the leader notes about each follower. The pointers have its hue, since they are not the follower's. */
 function progressMarks(scene: StageScene): Mark[] {
   const { view, frame, subject, texts, layout } = scene;
   const isShown =
@@ -128,7 +128,7 @@ function progressMarks(scene: StageScene): Mark[] {
     if (marks.length === 0) return [];
     const short = match > 0 ? [`matchIndex = ${match}`, 'matchIndex'] : [`nextIndex = ${next}`, 'nextIndex'];
     const wordings = hasNext
-      ? [texts.verdicts.progress(leader.id, next, match), ...short]
+      ? [texts.verdicts.progress(id, next, match), ...short]
       : [
           texts.verdicts.confirmedTo(scene.labelOf(entryAt(leader.log, match) ?? leader.log), leader.id),
           texts.verdicts.confirmed,
@@ -137,7 +137,8 @@ function progressMarks(scene: StageScene): Mark[] {
     const label = (name: string, text: string, at: Point) =>
       wordsBeside(scene, id, { key: `progress ${key} ${name}`, look: 'term', term }, [text], [at]);
     // Each of two pointers gets its own label if both fit on the right.
-    const own = isWorded && marks.length === 2 && marks[0].x - marks[1].x > estimateTextWidth(short[0], layout.sizes.cause) + 24
+    const own =
+      isWorded && marks.length === 2 && marks[0].x - marks[1].x > estimateTextWidth(short[0], layout.sizes.cause) + 24
         ? [...label(`${next} @both`, `nextIndex = ${next}`, marks[0]), ...label(`match ${match}`, short[0], marks[1])]
         : [];
     if (own.length === 2 && own[0].x > marks[0].x) return [...marks, ...own];

@@ -259,8 +259,8 @@ export const decisionCardTexts = {
   stateMachine: 'state machine',
   applies: 'applies',
   /** What a leader notes about a follower. */
-  progress: (leader: number, next: number, match: number): string =>
-    `${server(leader)}’s nextIndex = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,
+  progress: (follower: number, next: number, match: number): string =>
+    `nextIndex for ${server(follower)} = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,
   /** The texts of a strip, which counts toward a majority: what is counted, how many so far, and what that means. */
   counts: {
     votes: 'votes',

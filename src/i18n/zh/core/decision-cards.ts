@@ -234,8 +234,8 @@ export const decisionCardTexts: DecisionCardTexts = {
   logHeading: '日志',
   stateMachine: '状态机',
   applies: '应用',
-  progress: (leader, next, match) =>
-    `${server(leader)} 记的 nextIndex = ${next}${match > 0 ? `，matchIndex = ${match}` : ''}`,
+  progress: (follower, next, match) =>
+    `为 ${server(follower)} 记的 nextIndex = ${next}${match > 0 ? `，matchIndex = ${match}` : ''}`,
   counts: {
     votes: '得票',
     prevotes: '预投票',

@@ -105,6 +105,8 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   // The word that counts for a repeated command is "skipped".
   if (kind === 'committed' && scene.subject.serials) return null;
   const end = scene.atEnd();
+  // The end of the row may be needed to say what was deleted.
+  if (index === undefined && end.deletionAt(server) !== null) return null;
   const { log } = end.frame.servers[server - 1];
   const seat = layout.seats[server - 1];
   const [left, right] = [viewBox.x + half + 2, viewBox.x + viewBox.width - half - 2];

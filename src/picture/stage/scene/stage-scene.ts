@@ -77,11 +77,12 @@ export class StageScene extends StageInstant {
     const { width = 0, spare = 0 } = layout.arrangement === 'rows' && needs.entries !== 0 ? (layout.logs ?? {}) : {};
     const { firstIndex } = this.frame;
     const reserved = range(firstIndex, firstIndex + (needs.entries ?? 0));
-    this.lastSlot = reserved.findLast((column) => this.columns.left(column + 1) <= width + 1) ?? firstIndex;
+    const fitting = reserved.findLast((column) => this.columns.left(column + 1) <= width + 1) ?? firstIndex;
+    const end = this.atEnd();
+    this.lastSlot = end === this ? fitting : Math.max(fitting, end.lastSlot);
     const used = Math.max(this.lastSlot, ...servers.map((server) => this.reachOf(server)));
     const slack = layout.machines ? 0 : Math.max(0, width - spare - this.columns.left(used + 1));
     // Room for the entries of an animation is made before it begins, so that nothing shifts when they come.
-    const end = this.atEnd();
     this.slack = end === this ? slack : Math.min(slack, end.slack);
     this.cuts = cuts;
     this.emphasis = emphasisOf(this);
