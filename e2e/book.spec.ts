@@ -76,7 +76,7 @@ test('the dark button leads through all parts and their exercises to the summary
     await guess(page);
     await dark(page).click();
   }
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ of 10 right$/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ of 10 correct$/);
   await expect(dark(page)).toHaveText('Continue: Puzzles');
   await page.goto('./#learn');
   await expect(page.locator('.contents__mark', { hasText: 'read' })).toHaveCount(19);

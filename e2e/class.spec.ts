@@ -11,7 +11,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   const context = await browser.newContext({ serviceWorkers: 'block' });
   const projector = await context.newPage();
   await projector.goto(forYou);
-  await expect(projector.getByText('Nobody is in the room yet')).toBeVisible();
+  await expect(projector.getByText('No one has joined yet')).toBeVisible();
   // The class is known to pages that open later.
   const steps = encodeLecture({ name: '', steps: [{ type: 'challenge', challenge: 'near-tie', variant: 1 }] });
   await projector.goto(new URL(`#lecture=named&steps=${steps}`, forYou).href);
@@ -21,7 +21,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   const desk = await context.newPage();
   await desk.goto(forYou);
   await phone.goto(forPhones);
-  await expect(desk.getByText('One phone is in the room')).toBeVisible();
+  await expect(desk.getByText('1 phone connected')).toBeVisible();
   await desk.close();
   // A phone gets over a lost request by itself.
   const dropped = phone.waitForEvent('requestfailed', (request) => chunkNamed('elections').test(request.url()));
@@ -67,7 +67,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await projector.getByRole('button', { name: 'Ask the class' }).click();
   await expect(phone.getByRole('heading', { name: 'Do you vote for it?' })).toBeVisible();
   await projector.goto(forYou);
-  await projector.getByRole('link', { name: 'Let groups be the servers' }).click();
+  await projector.getByRole('link', { name: 'Have students play the servers' }).click();
   await expect(projector.getByRole('button', { name: 'Start', exact: true })).toBeVisible();
   await projector.reload();
   await phone.getByRole('button', { name: 'S4', exact: true }).click();
@@ -76,13 +76,13 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(phone.getByRole('heading', { name: 'Your election timer has run out.' })).toBeVisible();
   await phone.getByRole('button', { name: 'Start an election' }).click();
   // The others follow Raft, so S4 is asked next what its votes are worth.
-  await expect(projector.getByText('Before this, S4 was right.')).toBeVisible();
+  await expect(projector.getByText('On the last question, S4 was right.')).toBeVisible();
   // While a question is open, neither an earlier answer nor the explanation gives it away.
   await expect(projector.locator('.server__last, .why__sentence')).toHaveCount(0);
   await phone.getByRole('button', { name: 'Become the leader' }).click();
-  await expect(projector.getByText(/S4: “I lead”|Before this, S4 made a mistake/)).toBeVisible();
+  await expect(projector.getByText(/S4: “I lead”|On the last question, S4 made a mistake/)).toBeVisible();
   stop();
-  for (const page of [projector, phone]) await expect(page.getByText('The class’s server is away.')).toBeVisible();
+  for (const page of [projector, phone]) await expect(page.getByText('Can’t reach the class server.')).toBeVisible();
   await phone.close();
   await context.close();
 });
@@ -97,11 +97,11 @@ test('the tabs of a lecturer share one connection', { tag: '@slow' }, async ({
   for (let i = 0; i < 8; i++) {
     tabs.push(await context.newPage());
     await tabs[i].goto(forYou);
-    await expect(tabs[i].getByText('Nobody is in the room yet')).toBeVisible();
+    await expect(tabs[i].getByText('No one has joined yet')).toBeVisible();
   }
   const phone = await browser.newPage({ serviceWorkers: 'block' });
   await phone.goto(forPhones);
-  for (const tab of tabs) await expect(tab.getByText('One phone is in the room')).toBeVisible();
+  for (const tab of tabs) await expect(tab.getByText('1 phone connected')).toBeVisible();
   await phone.close();
   await context.close();
 });

@@ -456,7 +456,7 @@ test('on phones all servers are in sight, also where an embed was pasted years a
   for (const button of await page.locator('.slide__steps .button').all()) {
     expect(await button.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   }
-  const leave = page.getByRole('button', { name: 'Leave' });
+  const leave = page.getByRole('button', { name: 'Exit' });
   await expect(leave).toHaveCSS('opacity', '1');
   await leave.click();
   await expect(page.locator('.lecture')).toHaveCount(0);

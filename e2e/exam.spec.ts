@@ -35,9 +35,9 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
     await expect(heading).toHaveText(`Question ${question} of 10`);
     await expect(heading).toBeFocused();
     await guess(page);
-    await page.getByRole('button', { name: /Next question|See the result/ }).click();
+    await page.getByRole('button', { name: /Next question|See your score/ }).click();
   }
-  await expect(heading).toHaveText(/^\d of 10 right$/);
+  await expect(heading).toHaveText(/^\d of 10 correct$/);
   await expect(page.getByRole('heading', { level: 2 })).toHaveCount(5);
 
   await page.getByRole('link', { name: 'See why: Raft in 15 minutes' }).first().click();

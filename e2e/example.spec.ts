@@ -179,14 +179,14 @@ test('on the projector a click answers "what if", and PageUp leads back', async 
 test('a lecture gets a title, a question and a changed cluster', async ({ page }) => {
   await page.goto('./#teach');
   await button(page, 'New lecture').click();
-  await button(page, 'Add a title or text').click();
+  await button(page, 'Add a text slide').click();
   await page.getByLabel('Title', { exact: true }).fill('Week 5');
-  await button(page, 'Add a question of your own').click();
+  await button(page, 'Add your own question').click();
   await button(page, 'Add an entry to S3').click();
   await expect(editorOf(page)).toContainText('S3: 1 2 2');
   await page.getByLabel(/^Link to a run/).fill('#story=earlier-terms&cue=d');
   await button(page, 'Add').click();
-  await button(page, 'Words and notes of step 3').click();
+  await button(page, 'Edit step 3').click();
   await expect(page.locator('.editor__thumbnail svg')).toHaveCount(2);
   await button(page, 'Change the cluster').click();
   await expect(editorOf(page)).toContainText('S5: ');

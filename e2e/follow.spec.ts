@@ -250,7 +250,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   const opened = page.context().waitForEvent('page');
   await page.keyboard.press('s');
   const lecturer = await opened;
-  await expect(lecturer.getByText('The audience sees the same.')).toBeVisible();
+  await expect(lecturer.getByText('The audience window is in sync.')).toBeVisible();
   await lecturer.keyboard.press('PageUp');
   await expect(step).toHaveText(`${count - 2} of ${count}`);
   await page.bringToFront();
@@ -282,7 +282,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   const last = await stateOf(again);
   await here.hover();
   // By key, because Playwright misses clicks in a scaled frame of another site.
-  await again.getByRole('button', { name: 'Leave' }).press('Enter');
+  await again.getByRole('button', { name: 'Exit' }).press('Enter');
   await expect(here).toHaveCount(0);
   await expect(again.locator('html')).not.toHaveAttribute('data-theme', 'projector');
   expect(await stateOf(again)).toMatchObject({ ...seen(last), cue: last.cue });

@@ -80,7 +80,7 @@ test('in WebKit at 390 × 664, a phone in a class draws the step and the poll', 
   };
   try {
     await page.goto(classServer.forYou);
-    await expect(page.getByText('Nobody is in the room yet')).toBeVisible();
+    await expect(page.getByText('No one has joined yet')).toBeVisible();
     await page.goto(new URL('#lecture=tour&cue=lacks', classServer.forYou).href);
     // Only a page of the same origin can look into the frame.
     await tab.goto(new URL('embed.html', classServer.forPhones).href);

@@ -127,10 +127,10 @@ test('a lecturer adds bookmarks, presents them with a remote, and reloads in bet
   expect(timeInAddress(page)).toBe(1200);
   await page.keyboard.press('q');
   // The page runs on this computer, so it asks once for the address that others can use.
-  const address = page.getByRole('textbox', { name: /At which address do they find/ });
+  const address = page.getByRole('textbox', { name: /Enter the URL of a public copy/ });
   await address.fill('localhost:5173');
   await address.press('Enter');
-  await expect(page.getByText('Others cannot open that.')).toBeVisible();
+  await expect(page.getByText('won’t be able to open that URL')).toBeVisible();
   await address.fill('talks.example/raft/');
   await address.press('Enter');
   const link = /^https:\/\/talks\.example\/raft\/#run=[\w-]+&t=1200$/;
@@ -146,15 +146,15 @@ test('the windows of lecturer and audience follow each other, even while one is 
     Object.defineProperty(document, 'hidden', { get: () => true });
     window.requestAnimationFrame = () => 0;
   });
-  await page.goto('./#lecture=log-replication&cue=append&with=test&role=presenter');
-  await hall.goto('./#lecture=log-replication&cue=append&with=test');
+  await page.goto('./#lecture=45-minutes&cue=tour-log&with=test&role=presenter');
+  await hall.goto('./#lecture=45-minutes&cue=tour-log&with=test');
   const others = page.locator('.presenter__others');
   await expect(others).toHaveAttribute('data-others', 'same');
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.keyboard.press('PageDown');
-  await expect(caption(hall)).toContainText('sends the entry to all');
-  await expect(step(hall)).toHaveText('5 of 20');
+  await expect(caption(hall)).toContainText('The leader replicates it');
+  await expect(step(hall)).toHaveText(/^21 of/);
   await expect(others).toHaveAttribute('data-others', 'same');
   expect(timeInAddress(hall)).toBe(timeInAddress(page));
 
@@ -164,6 +164,9 @@ test('the windows of lecturer and audience follow each other, even while one is 
   await expect(page.locator('.slide__step em')).toBeVisible();
   await expect(page.getByRole('button', { name: /^S2, crashed/ })).toHaveCount(1);
   await expect(others).toHaveAttribute('data-others', 'same');
+
+  await page.keyboard.press('PageDown');
+  for (const window of [page, hall]) await expect(caption(window)).toHaveText('The leader replicates “tea” to S3.');
 
   await page.getByRole('button', { name: 'Draw' }).click();
   const pad = await page.locator('.slide__pad').boundingBox();
@@ -194,13 +197,13 @@ test('a lecturer collects steps, and takes them away as slides that live without
   // The keyboard shortcuts load a moment after the chapter.
   await expect(async () => {
     await page.keyboard.press('?');
-    await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible({ timeout: 1000 });
+    await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible({ timeout: 1000 });
   }).toPass();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Add to a lecture' }).click();
   await page.getByRole('button', { name: 'Add', exact: true }).click();
-  await expect(page.getByText('Added. “Lecture 1” has 1 step now.')).toBeVisible();
+  await expect(page.getByText('Added. “Lecture 1” now has 1 step.')).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('link', { name: 'Edit' }).click();
   // What loads later pushes the button down.
@@ -214,14 +217,14 @@ test('a lecturer collects steps, and takes them away as slides that live without
   const what = (row: number) => rows.nth(row).locator('.editor__what').innerText();
   await expect(rows.first().locator('.editor__what span')).not.toBeEmpty();
   const first = await what(0);
-  await page.getByRole('button', { name: 'Words and notes of step 1' }).press('Enter');
+  await page.getByRole('button', { name: 'Edit step 1' }).press('Enter');
   await expect(page.getByRole('combobox', { name: 'Where' })).toHaveValue('1');
   await page.getByRole('button', { name: 'Add the challenge' }).press('Enter');
   await page.getByRole('button', { name: 'Add the challenge' }).press('Enter');
   await expect(rows).toHaveCount(4);
-  await page.getByRole('textbox', { name: 'Place, from 1 to 4' }).fill('4');
+  await page.getByRole('textbox', { name: 'Position (1 to 4)' }).fill('4');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('Step 1 is step 4 now.')).toBeVisible();
+  await expect(page.getByText('Moved step 1 to position 4.')).toBeVisible();
   await expect(rows.nth(3).locator('.editor__what')).toBeFocused();
   expect(await what(3)).toBe(first);
   await rows.nth(3).locator('.editor__grip').hover();
@@ -231,7 +234,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   await rows.nth(0).hover();
   await rows.nth(0).hover({ position: { x: 200, y: 20 } });
   await page.mouse.up();
-  await expect(page.getByText('Step 4 is step 1 now.')).toBeVisible();
+  await expect(page.getByText('Moved step 4 to position 1.')).toBeVisible();
   expect(await what(0)).toBe(first);
   for (const _ of [1, 2]) await page.getByRole('button', { name: 'Remove step 2' }).press('Enter');
 
@@ -243,14 +246,15 @@ test('a lecturer collects steps, and takes them away as slides that live without
   for (const _ of [1, 2]) {
     await colleague.goto('about:blank');
     await colleague.goto(link);
-    await colleague.getByRole('button', { name: 'Keep and edit' }).click();
+    await colleague.getByRole('button', { name: 'Edit slide' }).click();
+    await colleague.getByRole('button', { name: 'Edit the whole lecture' }).click();
     await expect(colleague.getByRole('textbox', { name: 'Name' })).toHaveValue('Lecture 1');
   }
   await colleague.getByRole('link', { name: 'All lectures' }).click();
   await expect(colleague.getByRole('list', { name: 'Lectures on this device' }).getByRole('listitem')).toHaveCount(1);
   // An address that names something unknown.
   await colleague.goto(`${link.split('#')[0]}#course=nothing`);
-  await expect(colleague.getByRole('heading', { name: /^There is no such course/ })).toBeVisible();
+  await expect(colleague.getByRole('heading', { name: /^That course doesn’t exist/ })).toBeVisible();
   await colleague.goto(`${link.split('#')[0]}#sheet=near-tie.1,nothing`);
   await expect(colleague.getByRole('alert')).toHaveText(/a question that doesn’t exist/);
   await colleague.context().close();
@@ -365,7 +369,7 @@ test('the class votes by hand twice, and the answer is marked', async ({ page })
   const vote = async (button: string, hands: number) => {
     await page.getByRole('button', { name: button }).click();
     await page.getByRole('spinbutton').first().fill(String(hands));
-    await page.getByRole('button', { name: 'Show the answers' }).click();
+    await page.getByRole('button', { name: 'Show results' }).click();
   };
   await vote('Count hands', 12);
   await vote('Vote again', 30);
@@ -377,9 +381,9 @@ test('the class votes by hand twice, and the answer is marked', async ({ page })
 });
 
 test('the keys of the sandbox drop a vote and open the panel that splits the network', async ({ page }) => {
-  await page.goto('./#lecture=leader-election&cue=requests');
+  await page.goto('./#lecture=45-minutes&cue=tour-asks');
   await expect(step(page)).toBeVisible();
-  await page.getByRole('button', { name: / from S4 to S2/ }).click();
+  await page.getByRole('button', { name: / from S1 to S2/ }).click();
   await page.keyboard.press('x');
   await expect(page.getByText('off script')).toBeVisible();
   await page.keyboard.press('p');
@@ -397,8 +401,8 @@ test('the first stage of a lecture stays on the page, so that no click is lost',
       if (stage !== null) document.documentElement.dataset.stages = String(stages.add(stage).size);
     }).observe(document, { childList: true, subtree: true });
   });
-  await page.goto('./#lecture=leader-election&cue=requests', { waitUntil: 'networkidle' });
-  await page.getByRole('button', { name: / from S4 to S2/ }).click();
+  await page.goto('./#lecture=45-minutes&cue=tour-asks', { waitUntil: 'networkidle' });
+  await page.getByRole('button', { name: / from S1 to S2/ }).click();
   await page.keyboard.press('x');
   await expect(page.getByText('off script')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-stages', '1');

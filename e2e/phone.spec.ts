@@ -175,7 +175,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   await next.tap();
   await expect(page.locator('.slide__step')).toContainText('2 of 16');
   await page.setViewportSize({ width: 390, height: 844 });
-  await expectAbove(page.getByRole('link', { name: 'Leave' }), serverLocator(page, 4), 'the way out and the cluster');
+  await expectAbove(page.getByRole('link', { name: 'Exit' }), serverLocator(page, 4), 'the way out and the cluster');
 
   // Where the bars of a browser take a part of the screen, the next step is in sight.
   await page.setViewportSize({ width: 360, height: 612 });

@@ -66,11 +66,11 @@ test('copies of an embed follow each other from protocol to protocol, and into a
 test('a lecturer finds lectures, handouts and a course to copy', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('./#teach');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Teach with it');
-  for (const fold of ['Chapters', 'Two courses to copy']) await page.getByText(fold, { exact: true }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Teach Raft');
+  for (const fold of ['Chapters', 'Course outlines']) await page.getByText(fold, { exact: true }).click();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Copy the list' }).first().click();
-  await page.getByLabel('At which address do they find Raftarium?').fill('raft.example.org');
+  await page.getByRole('button', { name: 'Copy outline' }).first().click();
+  await page.getByLabel('Enter the URL of a public copy').fill('raft.example.org');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(
@@ -100,7 +100,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await expect(papers.last().getByRole('link', { name: 'Watch the run' })).toHaveCount(4);
   expect(await accessibilityViolations(page)).toEqual([]);
 
-  await page.getByRole('link', { name: 'The same as an online quiz' }).click();
+  await page.getByRole('link', { name: 'Open as an online quiz' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Question 1 of 4');
   for (const name of ['S2', 'Yes', 'Skip']) await page.getByRole('button', { name, exact: true }).click();
   await page.getByRole('button', { name: 'Next question' }).click();
@@ -116,12 +116,12 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
     await page.keyboard.press('s');
     await expect(page).toHaveURL(/#lecture=paxos&cue=/, { timeout: 1000 });
   }).toPass();
-  await expect(page.getByRole('link', { name: 'Leave' })).toBeAttached();
+  await expect(page.getByRole('link', { name: 'Exit' })).toBeAttached();
   // It plays there by itself; a second press on a busy machine could mean the step after.
   await page.keyboard.press('PageDown');
   await expect(page.getByText('2 of 15')).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await page.getByRole('link', { name: 'Leave' }).click();
+  await page.getByRole('link', { name: 'Exit' }).click();
   await expect(page).toHaveURL(/#story=paxos&cue=/);
   await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', '2');
 

@@ -18,8 +18,28 @@ test('some parts become a lecture with a changed sentence, and a sheet with its 
   await tick(page, 'Who can be leader?');
   await tick(page, 'The commit rule');
   await expect(page.getByText(/^2 parts, \d+ minutes$/)).toBeVisible();
-  await chosen(page, 'Edit').click();
-  await page.getByRole('menuitem', { name: 'Change the sentences' }).click();
+  await chosen(page, 'Edit a copy').click();
+  await button(page, 'Edit step 2').click();
+  await button(page, 'Split into slides').click();
+  await page.getByRole('button', { name: /S3 wins term 2/ }).click();
+  await page.getByRole('textbox', { name: 'Caption' }).fill('Watch!');
+  await expect(page.getByRole('button', { name: /Watch!/ })).toBeVisible();
+
+  await button(page, 'Download').click();
+  await page.getByRole('link', { name: 'Exercise sheet' }).click();
+  await expect(page.locator('.exercise')).toHaveCount(2);
+  await expect(page.locator('.solution--written .tick').first()).toBeVisible();
+
+  await page.goto('./#teach');
+  await page.getByRole('link', { name: /^Present “My \d+-minute/ }).click();
+  await page.keyboard.press('End');
+  await expect(page.getByRole('main')).toContainText('A leader advances commitIndex');
+});
+
+test('a copy of a tour’s text follows the preview, and a step can be skipped or reworded', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#story=tour-2');
+  await chooseFromMenu(page, 'More', 'Edit a copy');
   await button(page, 'The commit rule').click();
   await button(page, 'Next').click();
   await expect(page.locator('.cm-activeLine')).toBeInViewport();
@@ -29,16 +49,6 @@ test('some parts become a lecture with a changed sentence, and a sheet with its 
   await page.locator('.cm-content').focus();
   await page.keyboard.type(' Watch!');
   await expect(page.locator('.example__sentence')).toContainText('Watch!');
-
-  await button(page, 'Download').click();
-  await page.getByRole('link', { name: 'Exercise sheet' }).click();
-  await expect(page.locator('.exercise')).toHaveCount(2);
-  await expect(page.locator('.solution--written .tick').first()).toBeVisible();
-
-  await page.goto('./#teach');
-  await page.getByRole('button', { name: /^Present “My lecture of/ }).click();
-  await page.keyboard.press('End');
-  await expect(page.getByRole('main')).toContainText('A leader advances commitIndex');
 });
 
 test('no text replaces another, and the last letters survive a reload', async ({ page }) => {

@@ -6,7 +6,6 @@ import { parseWorksheet, serializeWorksheet } from './challenges/worksheet-items
 import { CHAPTERS } from './chapters';
 import { COURSES, COURSES_OF_CHAPTERS, type CourseItem } from './courses';
 import { findPuzzle } from './puzzles';
-import { SECOND_LECTURE } from './ready-lectures';
 
 const parts = await TOUR_PARTS.load('en');
 const keys = parts.map(({ key }) => key);
@@ -23,7 +22,6 @@ const partsIn = (items: readonly CourseItem[]) => items.flatMap(({ kind, id }) =
 it('a course names only what exists', () => {
   const items = [COURSES, COURSES_OF_CHAPTERS].flatMap(({ lecture, weeks }) => [...lecture, ...weeks]);
   expect(items.filter((item) => !isThere(item))).toEqual([]);
-  expect(keys).toEqual(expect.arrayContaining([...SECOND_LECTURE]));
 });
 
 it('the two weeks have every part in its order, and challenges, puzzles and quizzes', () => {

@@ -1,102 +1,123 @@
-/** The two lectures that are ready to present. Their own words are in `teaching/ready-lecture.ts` of each language. */
+/** Outlines of the ready-made lectures. Their own text is in each language's `teaching/ready-lecture.ts`. */
+import type { ReadyLectureId } from './tours/catalogue';
 
-/** The id of "Raft in 45 minutes" in addresses and lecture files, where it stands in the place of a tour. */
-export const CORE_LECTURE = '45-minutes';
-
+/** Saved lectures refer to a section by one of its slides, so never split a released section or remove its slides. */
 export interface LectureSection {
-  readonly id: string;
   readonly minutes: number;
   readonly tour: string;
-  /** Steps of that tour, with spaces between the slides. `a+b` is one slide that plays both steps. */
+  /** The parts it takes its rules and notes from, named by their first steps. The first one gives it its title. */
+  readonly parts: readonly string[];
+  /** The parts whose written question can be answered from these slides. By default, all of them. */
+  readonly exercises?: readonly string[];
+  /** Steps of the tour. `a+b` is one slide that plays both steps, and `a?` can be skipped if time is short. */
   readonly slides: string;
-  /** The parts, by their first steps, whose notes the section has. */
-  readonly notes: readonly string[];
-  /** Those of them whose written question it teaches enough to answer. */
-  readonly exercises: readonly string[];
 }
 
-/** Whole parts do not fit into 45 minutes, so this lecture is cut from single steps. */
-export const CORE_SECTIONS = [
-  {
-    id: 'problem',
-    minutes: 2,
-    tour: 'tour',
-    slides: 'copies survives misses disagree consensus',
-    notes: ['server'],
-    exercises: ['server'],
-  },
-  {
-    id: 'election',
-    minutes: 5,
-    tour: 'tour',
-    slides: 'raft+followers timer candidate term own-vote+asks votes leader+only-one heartbeats',
-    notes: ['raft'],
-    exercises: ['raft'],
-  },
-  {
-    id: 'write',
-    minutes: 4,
-    tour: 'tour',
-    slides: 'ready request+log replicate+confirm committed value+answer lost+enough machines',
-    notes: ['ready'],
-    exercises: ['ready'],
-  },
-  {
-    id: 'crash',
-    minutes: 7,
-    tour: 'tour',
-    slides: 'what-if down+silence tie both-ask+split random+first lacks refused majority+never wins catches-up',
-    notes: ['what-if', 'lacks'],
-    exercises: ['what-if', 'lacks'],
-  },
-  {
-    id: 'partition',
-    minutes: 5,
-    tour: 'tour',
-    slides: 'five apart elect+two-leaders milk+stuck other-side+commits heals+steps-down overwritten three-roles roles',
-    notes: ['five'],
-    exercises: ['five'],
-  },
-  {
-    id: 'repair',
-    minutes: 7,
-    tour: 'tour-2',
-    slides:
-      'append-again append-entries+prev-log check chain+log-matching repair next-index heartbeat-check+no-holes second-try steps-back conflict turn-delete turn-delete-answer',
-    notes: ['append', 'repair'],
-    exercises: [],
-  },
-  {
-    id: 'restriction',
-    minutes: 5,
-    tour: 'tour-2',
-    slides: 'longest-again request-vote last-term length restriction turn-vote turn-vote-answer',
-    notes: ['longest'],
-    exercises: ['longest'],
-  },
-  {
-    id: 'figure-8',
-    minutes: 8,
-    tour: 'tour-2',
-    slides:
-      'on-majority uncopied rival returns counted rival-wins figure-8 not-committed own-term with-it rival-refused turn-count turn-count-answer',
-    notes: ['on-majority'],
-    exercises: ['on-majority'],
-  },
-  { id: 'protocol', minutes: 2, tour: 'tour-2', slides: 'disk-first', notes: ['disk'], exercises: [] },
-] as const satisfies readonly LectureSection[];
+export const LECTURE_OUTLINES: Readonly<Record<ReadyLectureId, readonly LectureSection[]>> = {
+  '45-minutes': [
+    { minutes: 2, tour: 'tour', parts: ['server'], slides: 'copies survives misses disagree consensus users' },
+    {
+      minutes: 4,
+      tour: 'tour',
+      parts: ['raft'],
+      slides: 'raft+followers timer candidate term own-vote+asks? votes leader only-one heartbeats',
+    },
+    {
+      minutes: 4,
+      tour: 'tour',
+      parts: ['ready'],
+      slides: 'ready request+log replicate+confirm committed value+answer lost+enough machines',
+    },
+    {
+      minutes: 6,
+      tour: 'tour',
+      parts: ['what-if', 'lacks'],
+      slides: 'what-if down+silence tie both-ask+split random+first lacks refused majority+never wins catches-up?',
+    },
+    {
+      minutes: 5,
+      tour: 'tour',
+      parts: ['five'],
+      slides:
+        'five apart elect two-leaders milk+stuck other-side+commits heals+steps-down overwritten three-roles? roles?',
+    },
+    {
+      minutes: 9,
+      tour: 'tour-2',
+      parts: ['append', 'repair'],
+      exercises: ['repair'],
+      slides:
+        'entries index+commit-index append-again append-entries prev-log check chain log-matching repair next-index heartbeat-check+no-holes second-try steps-back conflict match-index only-conflict turn-delete? turn-delete-answer?',
+    },
+    {
+      minutes: 4,
+      tour: 'tour-2',
+      parts: ['longest'],
+      slides: 'longest-again request-vote last-term length restriction turn-vote? turn-vote-answer?',
+    },
+    {
+      minutes: 8,
+      tour: 'tour-2',
+      parts: ['on-majority'],
+      slides:
+        'on-majority uncopied rival returns counted rival-wins figure-8 not-committed own-term with-it rival-refused turn-count? turn-count-answer?',
+    },
+    { minutes: 3, tour: 'tour-2', parts: ['disk'], exercises: [], slides: 'disk-first' },
+  ],
+  'second-lecture': [
+    {
+      minutes: 12,
+      tour: 'tour-2',
+      parts: ['completeness'],
+      slides:
+        'completeness late-copy first-without assumption overlap voter still-has fails winner later-terms passed-on no-first through-later leader-completeness',
+    },
+    {
+      minutes: 7,
+      tour: 'tour-2',
+      parts: ['disk'],
+      slides: 'disk votes forgets two-leaders voted-for remembers disk-first volatile restored',
+    },
+    {
+      minutes: 8,
+      tour: 'tour-3',
+      parts: ['no-answer'],
+      slides:
+        'no-answer waits answer-lost other-client retry twice serial same-serial once turn-retry? turn-retry-answer?',
+    },
+    {
+      minutes: 8,
+      tour: 'tour-3',
+      parts: ['read'],
+      slides: 'read deposed written stale read-again asks-first silent fresh lags read-own-term linearizable',
+    },
+    {
+      minutes: 6,
+      tour: 'tour-3',
+      parts: ['timeouts'],
+      slides: 'timeouts broadcast room quick? world too-short no-leader longer price timing',
+    },
+    {
+      minutes: 7,
+      tour: 'tour-3',
+      parts: ['grows'],
+      slides: 'grows outdated needs-log snapshot last-included each behind install installed',
+    },
+    {
+      minutes: 12,
+      tour: 'tour-3',
+      parts: ['swap'],
+      slides:
+        'swap at-once in-force switched old-list two-majorities swap-again catch-up joint both joint-commits new-list turn-members? turn-members-answer?',
+    },
+  ],
+};
 
-/** The slides that the page Teach shows of it. */
-export const CORE_LECTURE_PICTURES = ['tour-two-leaders', 'tour-roles', 'tour-2-with-it'];
+/** The slides of the first lecture that the Teach page previews. */
+export const PREVIEW_SLIDES = ['tour-two-leaders', 'tour-roles', 'tour-2-with-it'];
 
-/** The second lecture has whole parts: the proof, the disk and the third tour, after the words that these need. */
-export const SECOND_LECTURE: readonly string[] = [
-  'tour-2/entries',
-  'tour-2/completeness',
-  'tour-2/disk',
-  'tour-3/no-answer',
-  'tour-3/read',
-  'tour-3/timeouts',
-  'tour-3/grows',
-  'tour-3/swap',
-];
+export const slidesOfSection = ({ tour, slides }: LectureSection) =>
+  slides.split(' ').map((slide) => {
+    const steps = slide.replace('?', '').split('+');
+    return { id: `${tour}-${steps.at(-1)}`, steps, isOptional: slide.endsWith('?') };
+  });

@@ -1,10 +1,11 @@
-import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { ChapterFigures } from '../activities/chapter/ChapterFigures';
+import { hiddenAfterTakeOver } from '../activities/reader/take-over';
 import { BOARD_TEXTS, EXAMPLE_TEXTS, type Language, LECTURE_TEXTS, useTexts } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import type { StageView } from '../picture/stage/stage-view';
 import { showsStage } from '../steps/step';
-import { pictureOfRun } from '../steps/step-stage';
+import { longestLogUntil, pictureOfRun, viewOfStep } from '../steps/step-stage';
 import { useAppState } from '../store';
 import { lazyComponent } from '../store/loading/lazy-component';
 import { Button, Icon, IconButton, useSize } from '../ui';
@@ -12,7 +13,7 @@ import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { LiveStage } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
 import { LazyHeadline } from '../views/why/LazyExplanationPane';
-import { takesMoves, useMoveCaption } from './board-move-caption';
+import { useMoveCaption } from './board-move-caption';
 import { AskClassButtons, ClassPoll } from './ClassPoll';
 import {
   useIsQuestionOpenOnSlide,
@@ -27,6 +28,8 @@ import { SlideFooter } from './SlideFooter';
 import { SlideLines, SlideTask, SlideWords } from './SlideWords';
 import { TextSlide } from './TextSlide';
 import { WhatIfAnswers, WhatIfStage } from './WhatIf';
+import { useWhatIf } from './what-if/useWhatIf';
+import { takesMoves } from './what-if/what-if';
 
 /** Loaded before a lecture starts, so that its first slide is whole and takes every click. */
 export const loadSlideTexts = (language: Language) =>
@@ -117,6 +120,11 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   const isWhole = isWide || !showsStage(step);
   return (
     <Overlays quiet={quiet}>
+      {step.inPart && step.heading !== step.inPart.title && (
+        <h2 className="slide__title" lang={step.voice?.language}>
+          {step.inPart.title}
+        </h2>
+      )}
       {step.heading === undefined ? (
         <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={step.voice?.language}>
           {showsStage(step) ? (
@@ -145,6 +153,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
   const { step, isPast } = useStepOfShownCaption();
   const isWhy = explains || improvised;
   const move = useMoveCaption();
+  const whatIf = useWhatIf();
   const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
   // Our explanations are whole sentences, which the labels of a lesson in another language cannot translate.
   if (isWhy && voice?.isForeign) return null;
@@ -164,13 +173,15 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
     );
   return (
     <div
-      className={`slide__caption${isPast && !isWhy ? ' is-past' : ''}`}
+      className={`slide__caption${(whatIf?.caption ? whatIf.isPast : isPast && !isWhy) ? ' is-past' : ''}`}
       data-length={isWhy ? 'long' : lengthOf([step?.sentence.text, step?.asks?.text, ...(step?.lines ?? [])].join(' '))}
       aria-live={quiet ? undefined : 'polite'}
     >
       {(move !== null || isWhy) && <SlideTask task={task} />}
       {move !== null ? (
         <p>{move}</p>
+      ) : whatIf?.caption ? (
+        <p>{whatIf.caption}</p>
       ) : improvised && isAtTable ? (
         <WhatIfAnswers />
       ) : isWhy ? (
@@ -201,11 +212,20 @@ function SlideStage() {
   const isAsking = useIsQuestionOpenOnSlide();
   const transform = useFocusTransform(box, show.focus);
   const Stage = useAppState(({ session }) => takesMoves(session.trace)) ? WhatIfStage : LiveStage<SlideStep>;
+  const whatIf = useWhatIf();
+  const run = useAppState(({ session }) => session.run);
+  const until = whatIf?.until;
+  const entries = useMemo(() => (until === undefined ? 0 : longestLogUntil(run, until)), [run, until]);
   const viewAt = (step: SlideStep): Partial<StageView> => ({
     ...(!isAsking && { isQuestion: false }),
     ...((improvised || side !== 0) && { notes: undefined }),
     ...((improvised || isPast) && { subject: undefined }),
-    ...(improvised && { without: step.picture?.without?.filter((part) => part === 'logs' || part === 'values') }),
+    ...(whatIf && { without: hiddenAfterTakeOver(step, run), isVeiled: false, isHarm: false, notice: undefined }),
+    ...(whatIf?.caption && {
+      subject: { timers: true, since: whatIf.since ?? step.about?.since },
+      playedFrom: undefined,
+      entries: Math.max(viewOfStep(step, player.steps).entries ?? 0, entries),
+    }),
   });
   return (
     <section className="slide__stage" aria-label={texts.app.regions.stage}>

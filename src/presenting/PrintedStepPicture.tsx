@@ -26,11 +26,14 @@ interface PrintedStepPictureProps {
   readonly still: StepStill;
   /** In pixels. */
   readonly width?: number;
+  readonly height?: number;
 }
 
 const WIDTH = 330;
 /** A smaller picture is laid out at this width, and then reduced. In a handout, its smallest words keep 7.5 points. */
 const LEAST_WIDTH = 390;
+/** The state diagram stacks three boxes, which need this much. */
+const ROLES_HEIGHT = 310;
 const HEIGHT_BY_WIDTH = 0.82;
 
 export const PrintedStepPicture = (props: PrintedStepPictureProps) => (
@@ -39,7 +42,12 @@ export const PrintedStepPicture = (props: PrintedStepPictureProps) => (
   </ProtocolTextsProvider>
 );
 
-function Picture({ step, still, width = WIDTH }: PrintedStepPictureProps) {
+function Picture({
+  step,
+  still,
+  width = WIDTH,
+  height = Math.round(width * HEIGHT_BY_WIDTH),
+}: PrintedStepPictureProps) {
   const { stage } = useTexts();
   if (step.heading !== undefined) return step.heading && step.sentence.text ? <h2>{step.heading}</h2> : null;
   if (!showsStage(step)) {
@@ -51,14 +59,14 @@ function Picture({ step, still, width = WIDTH }: PrintedStepPictureProps) {
   }
   const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
   const note = step.showsFaults && ruleOffNoteOf(step, stage);
-  const scale = Math.min(1, width / LEAST_WIDTH);
+  const scale = Math.min(1, width / LEAST_WIDTH, still.view.arrangement === 'roles' ? height / ROLES_HEIGHT : 1);
   return (
     <div className="handout__picture" aria-hidden="true" inert>
       <StageDrawing
         {...still}
         broken={broken}
         texts={stage}
-        size={{ width, height: Math.round(width * HEIGHT_BY_WIDTH) - (note ? NOTE_HEIGHT : 0) }}
+        size={{ width, height: height - (note ? NOTE_HEIGHT : 0) }}
         scale={scale}
       />
       {note && <span className="handout__off">{note}</span>}

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { useAppState } from '../store';
@@ -9,8 +10,9 @@ import {
   useToldSlideStep,
 } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
+import { useWhatIf } from './what-if/useWhatIf';
 
-/** The footer of a slide: the progress of the lecture, the keys, and the name of the part. */
+/** The footer of a slide: the progress of the lecture, the keys, and the lecture's title. */
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const { improvised } = useLectureState();
@@ -20,23 +22,35 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const name = names[protocol];
   const isNamed = protocol === DEFAULT_PROTOCOL || name === undefined || plan.title.includes(name);
-  const { voice, inPart } = useToldSlideStep();
+  const { voice } = useToldSlideStep();
+  const hint = useWhatIfHint();
   const isForeign = voice?.isForeign;
   const [number, count] = [plan.steps.slice(0, reached), plan.steps].map(countLectureSteps);
   return (
     <footer className="slide__foot">
       <Line />
       <div className="slide__row">
-        {quiet || isForeign ? null : <Keys />}
+        {isForeign ? null : hint ? <p className="slide__hint">{hint}</p> : !quiet && <Keys />}
         <p className="slide__step">
           {improvised ? <em>{isForeign ? '✎' : words.improvised}</em> : null}
           {isNamed ? null : <span>{name}</span>}
-          <span>{inPart?.title ?? plan.title}</span>
+          <span>{plan.title}</span>
           <strong>{isForeign ? `${number} / ${count}` : words.step(number, count)}</strong>
         </p>
       </div>
     </footer>
   );
+}
+
+/** Says what Next does on a changed slide, and then that the change has been undone. */
+function useWhatIfHint(): string | undefined {
+  const { returned } = useTexts(LECTURE_TEXTS).whatIf;
+  const whatIf = useWhatIf();
+  const { id } = useToldSlideStep();
+  const [changedAt, setChangedAt] = useState<string | null>(null);
+  const current = whatIf || changedAt === id ? id : null;
+  if (current !== changedAt) setChangedAt(current);
+  return whatIf?.next ?? (current === null ? undefined : returned);
 }
 
 function Keys() {

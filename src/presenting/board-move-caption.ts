@@ -4,8 +4,6 @@
  */
 
 import { type AnyRun, type Bookmark, type Microseconds, withBookmarks } from '../engine/sim';
-import { protocolSupportsAction } from '../engine/trace/supported-actions';
-import type { Trace } from '../engine/trace/trace-types';
 import { useAppState } from '../store';
 import { useLectureState } from './lecture-hooks';
 
@@ -28,10 +26,3 @@ export function useMoveCaption(): string | null {
     return playback.time < move.at ? move.name : move.caption;
   });
 }
-
-/** The board plays on one simulated group of Raft. */
-export const takesMoves = ({ kit, run, source }: Trace): boolean =>
-  protocolSupportsAction(kit, 'askVote') &&
-  source.origin === null &&
-  (run.config.groups ?? 1) === 1 &&
-  run.config.code === undefined;

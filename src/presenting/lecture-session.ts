@@ -3,9 +3,9 @@
  * the address, and the rest from the history state or another window.
  */
 
-import { type AnyRun, type Microseconds, withBookmarks } from '../engine/sim';
+import { type AnyRun, MILLISECOND, type Microseconds, type Run, withBookmarks } from '../engine/sim';
 import { isRecord } from '../engine/utils';
-import type { StepPosition } from '../steps/step';
+import { type StepPosition, showsStage } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { type AppStore, type LectureControls, type LinkCodec, seekSynchronously } from '../store';
 import { storePlayback } from '../store/playback/store-playback';
@@ -25,6 +25,7 @@ import { type LecturePlan, type SlideStep, slideIndexAt, upgradeStepAddress } fr
 import type { StoreSync, WindowSync } from './sync';
 import type { PollTally } from './sync/class-messages';
 import { randomWindowId } from './sync/window-id';
+import { nextConsequence, takesMoves } from './what-if/what-if';
 
 /** The state shared by all windows besides the position. */
 interface LectureOverlays {
@@ -49,6 +50,10 @@ export interface LectureState extends LectureOverlays {
 /** The shortest intervals for updates of the address during playback and of the laser pointer, in real milliseconds. */
 const ADDRESS_INTERVAL = 500;
 const LASER_INTERVAL = 30;
+
+/** How long a consequence plays, in real milliseconds, unless that would be slower than this rate. */
+const CONSEQUENCE_MS = 1500;
+const SLOWEST_RATE = 0.02;
 
 /** Browser services, which tests replace. */
 export interface LectureEnvironment {
@@ -287,10 +292,33 @@ export class LectureSession {
     else move();
   }
 
+  /** On a changed slide, Next plays the consequences one at a time and then restores the slide. */
+  private playWhatIf(): boolean {
+    const { store, player } = this;
+    const { index, turn } = player.position();
+    const slide = this.plan.steps[index];
+    if (!this.isImprovised() || !showsStage(slide)) return false;
+    const { session, playback } = store.getState();
+    const from = store.time();
+    const next = takesMoves(session.trace) ? nextConsequence(session.run as Run, slide, from) : null;
+    store.showPanel(null);
+    if (next === null) {
+      player.goTo(index, turn);
+      return true;
+    }
+    const { run, until } = next;
+    const skipsAhead = playback.playing || store.isMotionReduced();
+    store.select(null);
+    store.show(run, skipsAhead ? until : from);
+    const rate = Math.max(SLOWEST_RATE, (until - from) / MILLISECOND / CONSEQUENCE_MS);
+    if (!skipsAhead) store.playTo({ until, rate, passesViolations: true });
+    return true;
+  }
+
   readonly goTo = (index: number) => this.step(() => this.player.goTo(index));
 
   readonly controls: LectureControls = {
-    next: () => this.step(() => this.detour?.() || this.player.next() || this.end(1)),
+    next: () => this.step(() => this.detour?.() || this.playWhatIf() || this.player.next() || this.end(1)),
     back: () => this.step(() => this.player.back() || this.end(-1)),
     again: () => this.step(() => this.player.again()),
     first: () => this.goTo(0),

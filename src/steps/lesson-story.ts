@@ -7,7 +7,7 @@ import type { Story } from './step';
  * The actions that restore the default latency and timeouts, which a story fixes only to script its events. None if the
  * scene sets a range of timeouts: then it is about timing, and keeps them.
  */
-function usualTimes({ servers }: Run['config'], past: readonly Action[]): Action[] {
+export function usualTimes({ servers }: Run['config'], past: readonly Action[]): Action[] {
   const timeout = past.findLast((action) => action.type === 'setElectionTimeout')?.timeout;
   if (timeout !== undefined && timeout.min < timeout.max) return [];
   const { network: quality, timing } = defaultRunConfig(servers);

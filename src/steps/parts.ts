@@ -55,11 +55,11 @@ function illustrationOf<S extends Step>({ steps }: Part<S>): S | undefined {
   return told.findLast(({ isKey }) => isKey);
 }
 
-/** Each part that has a rule ends with it. */
+/** Each part that has a rule states it after its last picture. */
 export function withRules<S extends Step>(steps: readonly S[], stepOf: StepMaker<S> = stepSaying): readonly S[] {
   const parts = partsOf(steps);
   return steps.flatMap((at) => {
-    const part = parts.find((one) => one.steps.at(-1) === at);
+    const part = parts.find((one) => one.steps.findLast(({ heading }) => heading === undefined) === at);
     const text = part?.steps[0].teaching?.rule;
     if (part === undefined || !text) return at;
     return [

@@ -119,8 +119,15 @@ export interface Story {
   readonly steps: readonly Step[];
   /** A chapter's suggestion of what to try after taking over. */
   readonly tryIt?: string;
+  /** Its own title and summary slides, which replace the generated ones, and the steps that an instructor can skip. */
+  readonly deck?: {
+    readonly subtitle: string;
+    readonly summaries: readonly { readonly id: string; readonly heading: string; readonly lines: readonly string[] }[];
+    readonly optional: readonly string[];
+  };
   /** Absent for a chapter, which is code. */
   readonly lesson?: {
+    /** Empty if the lesson is assembled from other lessons. */
     readonly text: string;
     stepsWith(word: string): readonly Step[];
     /** Frees a run of what only its story needs, for a reader who takes it over. */

@@ -1,4 +1,5 @@
-import type { Microseconds } from '../../engine/sim';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { StagePart } from '../../picture/stage/stage-view';
 import type { Step, Story } from '../../steps/step';
 import { localizeRunValues } from './localize-run';
 
@@ -14,4 +15,17 @@ export function runToTakeOver(
   const { run: free, time } = lesson?.release(run, now) ?? { run, time: now };
   const worded = picture?.words === undefined ? free : localizeRunValues(free, picture.words);
   return { run: { ...worded, actions: worded.actions.filter(({ at }) => at <= time) }, time };
+}
+
+/** An election can't be followed without these. */
+const NEEDED: readonly StagePart[] = ['messages', 'roles', 'terms', 'timers', 'unknown'];
+const NEEDED_FOR_A_WRITE: readonly StagePart[] = ['logs', 'client'];
+
+const requestsUntil = ({ actions }: AnyRun, time = Number.POSITIVE_INFINITY) =>
+  actions.filter(({ at, action }) => at <= time && action.type === 'clientRequest').length;
+
+/** Someone who takes over a step keeps its picture, and gains only what it takes to see the effects of their actions. */
+export function hiddenAfterTakeOver({ picture, run, time }: Step, taken: AnyRun): readonly StagePart[] {
+  const needed = requestsUntil(taken) > requestsUntil(run, time) ? [...NEEDED, ...NEEDED_FOR_A_WRITE] : NEEDED;
+  return picture?.without?.filter((part) => !needed.includes(part)) ?? [];
 }

@@ -14,7 +14,7 @@ import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers'
 import { findContradictedClaims } from '../../testing/teaching/find-false-caption-claims';
 import { findScenario } from '../scenarios';
 import { THUMBNAIL_STEPS } from '../thumbnail-steps';
-import { TOURS } from '../tours/catalogue';
+import { READY_LECTURES, TOURS } from '../tours/catalogue';
 import {
   CHAPTERS,
   type Chapter,
@@ -271,7 +271,11 @@ test('the list of chapters matches the chapters, with a title for each in all la
   for (const chapter of newest)
     expect(positionsOf(chapter).map(({ step }) => step.id)).toContain(THUMBNAIL_STEPS[chapter.id]);
   for (const [language, titles] of contents) {
-    expect(Object.keys(titles), language).toEqual([...TOURS, ...CHAPTERS].map(({ id }) => id));
+    expect(Object.keys(titles), language).toEqual([
+      ...TOURS.map(({ id }) => id),
+      ...READY_LECTURES,
+      ...CHAPTERS.map(({ id }) => id),
+    ]);
   }
 });
 

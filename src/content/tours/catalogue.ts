@@ -10,3 +10,10 @@ export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.
 
 /** Whether it is a text in this folder, whose steps an answer may show. */
 export const isBuiltInLesson = (id: string): boolean => isTour(id) || id === 'bugs';
+
+/** Lessons that are assembled from the tours, following the outlines in `ready-lectures.ts`. */
+export const READY_LECTURES = ['45-minutes', 'second-lecture'] as const;
+
+export type ReadyLectureId = (typeof READY_LECTURES)[number];
+
+export const isReadyLecture = (id: string | null): id is ReadyLectureId => READY_LECTURES.some((one) => one === id);

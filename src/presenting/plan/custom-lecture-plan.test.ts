@@ -375,15 +375,18 @@ describe('splitting a part', () => {
       one.poll,
     ]);
 
-  test.each(['45-minutes', 'tour', 'tour-2', 'tour-3'])('preserves every slide of %s', async (chapter) => {
-    const starts = (await loadStoryPlan(chapter, 'en'))!.steps.filter(({ part }) => part !== undefined);
-    const parts = starts.map(({ id }) => ({ type: 'part', chapter, cue: id, minutes: 3, notes: 'Mine' }) as const);
-    const steps = (await Promise.all(parts.map((part) => splitLecturePart(part, 'en')))).flat();
-    const split = { name: 'Monday', steps };
-    expect(steps.length).toBeGreaterThan(parts.length);
-    expect(await slidesOf(split)).toEqual(await slidesOf({ ...split, steps: parts }));
-    expect(lectureFromJson(lectureToJson(split))).toEqual({ ok: true, value: split });
-  });
+  test.each(['45-minutes', 'second-lecture', 'tour', 'tour-2', 'tour-3'])(
+    'preserves every slide of %s',
+    async (chapter) => {
+      const starts = (await loadStoryPlan(chapter, 'en'))!.steps.filter(({ part }) => part !== undefined);
+      const parts = starts.map(({ id }) => ({ type: 'part', chapter, cue: id, minutes: 3, notes: 'Mine' }) as const);
+      const steps = (await Promise.all(parts.map((part) => splitLecturePart(part, 'en')))).flat();
+      const split = { name: 'Monday', steps };
+      expect(steps.length).toBeGreaterThan(parts.length);
+      expect(await slidesOf(split)).toEqual(await slidesOf({ ...split, steps: parts }));
+      expect(lectureFromJson(lectureToJson(split))).toEqual({ ok: true, value: split });
+    },
+  );
 
   test('returns no steps for an unknown part', async () => {
     expect(await splitLecturePart({ type: 'part', chapter: 'tour', cue: 'no-such-step' }, 'en')).toEqual([]);

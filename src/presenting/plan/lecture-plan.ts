@@ -19,6 +19,10 @@ export interface SlideStep extends Step {
   readonly inPart?: { readonly title: string; readonly notes: string };
   /** It is not among the key steps of its part. */
   readonly isMinor?: boolean;
+  /** The instructor can skip it if time is short. */
+  readonly isOptional?: true;
+  /** Its story has its own summary, so none is generated for it. */
+  readonly isSummarized?: true;
   /** The title in lists. */
   readonly name: string;
   /** Shows disabled rules and violations. Chapters and challenges choose when to reveal them. */

@@ -1,8 +1,8 @@
 /** What makes a part a unit in a lecture: its name on each slide, its key steps, its opening and its rule. */
 import { type Language, LECTURE_TEXTS } from '../../i18n';
 import { partsOf, withOpenings } from '../../steps/parts';
-import { plainSentence } from '../../steps/step';
-import { type SlideStep, textSlideOf } from './lecture-plan';
+import { plainSentence, type Story } from '../../steps/step';
+import { type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 
 /**
  * Tells each slide its part. If the part names key steps, all others are minor, except its first turn and the answers to
@@ -25,6 +25,27 @@ const slide = (id: string, heading: string, text: string): SlideStep => ({
   sentence: plainSentence(text),
 });
 
+/** Adds a story's title slide to its first part and its summaries to its last, and marks the optional slides. */
+export async function withDeck(
+  { title, steps }: LecturePlan,
+  { subtitle, summaries, optional }: NonNullable<Story['deck']>,
+  language: Language,
+): Promise<LecturePlan> {
+  const { optionalNote } = await LECTURE_TEXTS.load(language);
+  const [{ part, minutes, ...first }, ...rest] = steps.map(
+    (step): SlideStep => ({
+      ...step,
+      isSummarized: true,
+      ...(optional.includes(step.id) && { isOptional: true, notes: `${optionalNote}\n${step.notes}`.trim() }),
+    }),
+  );
+  const cover = { ...slide('title', title, subtitle), part, minutes, teaching: { rule: first.teaching?.rule } };
+  const ending = summaries.map(
+    ({ id, heading, lines }): SlideStep => ({ ...slide(id, heading, lines.join('\n')), isList: true }),
+  );
+  return { title, steps: [cover, first, ...rest, ...ending], home: '#teach' };
+}
+
 /**
  * Adds each part's opening slide and rule slide.
  *
@@ -35,6 +56,7 @@ export const withFrameSlides = (slides: readonly SlideStep[], ruleHeading: strin
     ...slide(id, type === 'opening' ? title : (ruleHeading ?? title), text),
     frames: type,
     inPart: at.inPart,
+    isSummarized: at.isSummarized,
     notes: (type === 'opening' && at.inPart?.notes) || '',
   }));
 
@@ -62,7 +84,9 @@ export async function withOpeningsAndRules(
   const titles = groups.flatMap(({ slides, isWhole }) =>
     slides.flatMap(({ part, frames }) => (isWhole || frames ? (part ?? []) : [])),
   );
-  const rules = body.flatMap(({ frames, sentence }) => (frames === 'rule' ? sentence.text : []));
+  const rules = body.flatMap(({ frames, isSummarized, sentence }) =>
+    frames === 'rule' && !isSummarized ? sentence.text : [],
+  );
   if (rules.length < 2) return body;
   const pages = Math.ceil(rules.length / RULES_ON_A_SLIDE);
   const summary = Array.from({ length: pages }, (_, page): SlideStep => {

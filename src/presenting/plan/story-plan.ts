@@ -1,7 +1,6 @@
 /** A story as a lecture: each step is a slide, and each question a poll. */
 
 import { loadStory } from '../../activities/chapter/load-story';
-import { CORE_LECTURE } from '../../content/ready-lectures';
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 import { plainSentence, rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
@@ -9,18 +8,14 @@ import { storedWord } from '../../store/stored-keys';
 import { adjacentChapters } from '../../store/texts/syllabus';
 import type { ClassPollQuestion } from '../poll';
 import type { LecturePlan, SlideStep } from './lecture-plan';
-import { withParts } from './part-slides';
+import { withDeck, withParts } from './part-slides';
 
-/** The plan of a tour, a chapter or the ready lecture, or null if it does not exist. Rejects when loading fails. */
+/** The plan of a story, or null if it does not exist. Rejects when loading fails. */
 export async function loadStoryPlan(
   id: string,
   language: Language,
   stepId: string | null = null,
 ): Promise<LecturePlan | null> {
-  if (id === CORE_LECTURE) {
-    const { loadCoreLecturePlan } = await import('./core-lecture-plan');
-    return loadCoreLecturePlan(language, async (tour) => (await loadStoryPlan(tour, language))?.steps ?? []);
-  }
   const [story, contents] = await Promise.all([loadStory(language, id, stepId), CHAPTER_LIST_TEXTS.load(language)]);
   return story && { ...(await planOfStory(story, language)), ...adjacentChapters(id, contents) };
 }
@@ -81,7 +76,8 @@ export async function planOfStory(story: Story, language: Language, word = store
         ? [asking]
         : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, part: undefined, continues: true }];
     });
-  return { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word))) };
+  const plan = { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word))) };
+  return story.deck ? withDeck(plan, story.deck, language) : plan;
 }
 
 /**

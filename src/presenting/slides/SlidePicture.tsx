@@ -29,9 +29,12 @@ interface SlidePictureProps {
 
 /** A step as it stands on a slide: the cluster beside what there is to say. */
 export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePictureProps) {
+  const section = step.inPart?.title;
+  const title = section && section !== step.heading && <div className="slide-picture__title">{section}</div>;
   if (step.heading !== undefined) {
     return (
       <div ref={ref} className="slide-picture">
+        {title}
         <TextSlide step={step} />
         {onDrawn === undefined ? null : <OnRendered onDrawn={onDrawn} />}
       </div>
@@ -47,6 +50,7 @@ export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePicture
           <PrintedStepPicture step={step} still={still} width={isBare ? BARE_WIDTH : WIDTH} />
         </ScaledToFit>
         <div className={`slide-picture__words${isLongCaption(step) ? ' is-long' : ''}`} lang={step.voice?.language}>
+          {title}
           <SlideWords step={step} />
           <small>{step.source?.text}</small>
         </div>

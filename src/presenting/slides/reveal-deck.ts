@@ -59,6 +59,7 @@ function slideOf(step: SlideStep, place: number, language: Language, isLive: boo
     '        <section>',
     `          <div class="picture${isWhole ? ' is-whole' : ''}"${live}><img src="${slideImageName(place)}" alt="${escapeHtml(said.text)}" /></div>`,
     `          <div class="${isWhole ? 'unseen' : 'words'}">`,
+    step.inPart === undefined ? '' : `            <small>${escapeHtml(step.inPart.title)}</small>`,
     answered ? '' : sentence,
     asks === undefined ? '' : `            <h3>${htmlOf(asks)}</h3>`,
     lines.length === 0 ? '' : `            <ul>${lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('')}</ul>`,

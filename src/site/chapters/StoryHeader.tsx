@@ -80,7 +80,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
       ? [linkItem('article', pages.article.section, articleAddress(language, part.anchor))]
       : []),
     ...(more ? [linkItem('chapter', more.label, more.address)] : []),
-    ...(lesson ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.stepId))] : []),
+    ...(lesson?.text ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.stepId))] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
     ...(steps[0].together ? [] : [linkItem('embed', texts.embed, chapterAddress(link).replace('#', '#embed&'))]),

@@ -10,7 +10,7 @@ import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderContr
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { partEndingAt } from '../../content/book';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
-import { isTour } from '../../content/tours/catalogue';
+import { isReadyLecture, isTour } from '../../content/tours/catalogue';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { type Step, type Story, stepsWithWord, stepToTakeOver, toldStepIndex } from '../../steps/step';
@@ -96,7 +96,8 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const endedPart = partEndingAt(`${story.id}/${step.id}`);
   const afterPart = endedPart && waysAfterPart(endedPart, words);
   const wayBack = link.from === `${story.id}/${step.id}` ? undefined : wayBackTo(link.from, words);
-  const wayOn = afterPart?.end ?? wayBack ?? (story.id === null ? undefined : wayAfterChapter(story.id, words));
+  const wayOn =
+    afterPart?.end ?? wayBack ?? (reading.type === 'own' ? undefined : wayAfterChapter(link.chapter, words));
   const address = wayOn?.address;
   const leave = useCallback(() => {
     if (address === undefined) player.goTo(0);
@@ -207,7 +208,7 @@ function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepP
   useEffect(() => {
     const { id: stepId, standsAt: cue = stepId } = player.steps[position.index];
     // Progress is not saved if the reader came by a link from a tour, only to look something up.
-    if (run === undefined && from === undefined) {
+    if (run === undefined && from === undefined && !isReadyLecture(chapter)) {
       if (isTour(chapter)) saveTourStep(chapter, cue);
       saveReadingStep(chapter, { cue, step: steps.findIndex(({ id }) => id === cue) + 1 });
     }

@@ -1,12 +1,12 @@
 /** Which steps of a story a link shows. Embeds and lectures always have all of them. */
 import { type BookPart, isAside, partEndingAt, partWithStep } from '../../content/book';
-import { isTour } from '../../content/tours/catalogue';
+import { isReadyLecture, isTour } from '../../content/tours/catalogue';
 import { stepSaying, withOpenings, withRules } from '../../steps/parts';
 import { plainSentence, type Step, type Story } from '../../steps/step';
 import type { ChapterLink } from '../../store/route';
 
 export type Reading =
-  /** A typed lesson, or a whole chapter. */
+  /** A lesson outside the book, or a whole chapter. */
   | { readonly type: 'own' | 'chapter' }
   /** A tour without its asides; or with them, for a link that names one. */
   | { readonly type: 'book' | 'whole-tour' }
@@ -14,7 +14,7 @@ export type Reading =
   | { readonly type: 'asides' | 'deeper'; readonly part: BookPart };
 
 export function readingOf({ id }: Pick<Story, 'id'>, { stepId, from }: ChapterLink): Reading {
-  if (id === null) return { type: 'own' };
+  if (id === null || isReadyLecture(id)) return { type: 'own' };
   const part = partEndingAt(from);
   if (!isTour(id)) return part?.deeper?.[0] === id ? { type: 'deeper', part } : { type: 'chapter' };
   if (!isAside(id, stepId)) return { type: 'book' };

@@ -2,7 +2,7 @@ import '../../presenting/lecture.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { findChapter } from '../../content/chapters/catalogue';
 import { formatLinkTime } from '../../engine/share/link-time-format';
-import { LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
+import { LECTURE_EDITOR_TEXTS, LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
 import { usePollRemoteControl } from '../../presenting/class-poll-state';
 import { useIdlePointer, useWakeLock } from '../../presenting/idle-hooks';
@@ -25,6 +25,7 @@ import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppStore } from '../../store';
 import { KeyPressBuffer } from '../../store/loading/KeyPressBuffer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { retryDownload } from '../../store/loading/retry-download';
 import { chapterAddress } from '../../store/route';
 import { Button } from '../../ui';
@@ -168,6 +169,13 @@ function lectureEnvironment(): LectureEnvironment {
   };
 }
 
+const EditSlideDialog = lazyComponent<{ readonly onClose: () => void }>(
+  async (language) =>
+    (await Promise.all([import('./EditSlideDialog'), LECTURE_EDITOR_TEXTS.load(language)]))[0].EditSlideDialog,
+);
+
+const allowsNothing = () => false;
+
 /** Shows the audience's view or the presenter view. */
 function Lecture({ address }: { readonly address: LectureAddress }) {
   const session = useLectureSession();
@@ -176,7 +184,8 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   const { title } = session.plan;
   const isPresenter = address.role === 'presenter';
   const allows = useCallback((id: string) => isPossible(id, session), [session]);
-  useLectureKeys(session, allows);
+  const [isEditing, setEditing] = useState(false);
+  useLectureKeys(session, isEditing ? allowsNothing : allows);
   usePhoneMirroring(!isPresenter);
   usePollRemoteControl(session);
   // Its texts load as soon as there is a class: during an outage they could not be fetched.
@@ -203,8 +212,9 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
         <LectureSlide />
         {outage}
         <OpenPanel />
-        <LeaveLink address={address} />
+        <LeaveLink address={address} onEdit={() => setEditing(true)} />
       </main>
+      {isEditing && <EditSlideDialog onClose={() => setEditing(false)} />}
     </LecturePermissionsProvider>
   );
 }
@@ -213,24 +223,19 @@ const isPossible = (id: string, { plan, state }: LectureSession): boolean =>
   plan.steps[state().place.index].together === undefined || !SINGLE_CLUSTER_ONLY_COMMAND_IDS.has(id);
 
 /** Except on phones, visible only while the pointer moves or a control has the focus: the audience is not distracted. */
-function LeaveLink({ address }: { readonly address: LectureAddress }) {
+function LeaveLink({ address, onEdit }: { readonly address: LectureAddress; readonly onEdit: () => void }) {
   const words = useTexts(LECTURE_TEXTS);
   const { plan } = useLectureSession();
   const { place } = useLectureState();
   const leave = useLeaveProps(useLectureSession());
   const href = wayBack(address.source, plan, plan.steps[place.index]);
-  const { source } = address;
-  const keep = async (steps: string) => {
-    const id = (await import('../../presenting/saved-lectures')).saveLectureFromLink(steps);
-    if (id !== null) window.location.hash = `teach=${id}`;
-  };
   return (
     <div className="lecture__ways">
-      {source.type === 'named' ? (
-        <button type="button" className="lecture__leave" onClick={() => keep(source.steps).catch(() => undefined)}>
+      {address.source.type !== 'own' && (
+        <button type="button" className="lecture__leave" onClick={onEdit}>
           {words.edit}
         </button>
-      ) : null}
+      )}
       <a href={href} {...leave} />
     </div>
   );

@@ -10,6 +10,7 @@ import {
 } from '../../presenting/lecture-hooks';
 import { formatElapsed } from '../../presenting/overlay-state';
 import { countLectureSteps, plannedMinutesUntil, presenterNotesOf } from '../../presenting/plan/lecture-plan';
+import { useWhatIf } from '../../presenting/what-if/useWhatIf';
 import { Button, Icon } from '../../ui';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
 
@@ -91,13 +92,17 @@ function Time() {
 
 function Next() {
   const { plan } = useLectureSession();
-  const words = useTexts(LECTURE_TEXTS).presenter;
+  const { presenter: words, optional } = useTexts(LECTURE_TEXTS);
+  const whatIf = useWhatIf();
   const next = plan.steps[useCurrentStep().reached];
   const end = plan.next === undefined ? words.end : words.nextChapter(plan.next.title);
   return (
     <section className="presenter__next" aria-label={words.next}>
       <h2>{words.next}</h2>
-      <p>{next === undefined ? end : next.sentence.text || next.name}</p>
+      <p>
+        {!whatIf && next?.isOptional && <em>{optional} </em>}
+        {whatIf?.next ?? (next === undefined ? end : next.sentence.text || next.name)}
+      </p>
     </section>
   );
 }
@@ -189,7 +194,9 @@ function AllSteps() {
         {session.plan.steps.map((step, i) => (
           <li key={step.id}>
             <button type="button" aria-current={i === place.index ? 'step' : undefined} onClick={() => session.goTo(i)}>
-              <span>{step.continues ? '' : countLectureSteps(session.plan.steps.slice(0, i + 1))}</span> {step.name}
+              <span>{step.continues ? '' : countLectureSteps(session.plan.steps.slice(0, i + 1))}</span>{' '}
+              {step.isOptional && <em>{words.optional} </em>}
+              {step.name}
             </button>
           </li>
         ))}

@@ -1,5 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
+import { hiddenAfterTakeOver } from '../../activities/reader/take-over';
 import { isTour } from '../../content/tours/catalogue';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useLocalizedResource, useTexts } from '../../i18n';
@@ -22,9 +23,10 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
   const key = storyKeyOf(back.chapter, back.stepId);
   const { data: story, failed } = useLocalizedResource(key === '' ? null : STORY_CACHE, key);
   const steps = useMemo(() => (story ? stepsWithWord(story, storedWord()) : []), [story]);
+  const run = useAppState(({ session }) => session.run);
   if (key !== '' && story === undefined && !failed) return null;
   const step = steps.find(({ id }) => id === back.stepId);
-  if (!isTour(back.chapter)) {
+  if (!isTour(back.chapter) && !story?.lesson) {
     if (!story) return children(null);
     return (
       <TakenChapter story={story} step={step}>
@@ -34,7 +36,19 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
   }
   // The last step hands over an ordinary cluster.
   if (step === undefined || step === steps.at(-1)) return children(IN_WORDS);
-  return children({ view: { ...IN_WORDS.view, arrangement: step.picture?.arrangement ?? 'rows' }, step });
+  const { arrangement, entries, keepsHues, room } = viewOfStep(step, steps);
+  return children({
+    view: {
+      ...IN_WORDS.view,
+      arrangement,
+      entries,
+      keepsHues,
+      room,
+      isTelling: true,
+      without: hiddenAfterTakeOver(step, run),
+    },
+    step,
+  });
 }
 
 interface TakenChapterProps extends Pick<ChapterSandboxProps, 'children'> {

@@ -104,9 +104,9 @@ function Handout(props: HandoutProps) {
   }, [isKnown, source]);
   const stills = useMemo(() => steps.map((step) => stillOfSlide(step, steps)), [steps]);
   const voice = steps[0]?.voice;
-  // An answer begins a new page.
+  // An exercise's solution starts a new page. A story keeps flowing, unless its answers are meant to be hidden.
   const firsts = steps.flatMap((_, i) =>
-    i === 0 || (steps[i - 1].isQuestion && (solutions || steps[i - 1].asks)) ? i : [],
+    i === 0 || (steps[i - 1].isQuestion && (solutions ? !steps[i - 1].asks : steps[i - 1].asks)) ? i : [],
   );
   const page = publicPageUrl();
   const partOf = (first: number, end?: number) =>
@@ -120,8 +120,12 @@ function Handout(props: HandoutProps) {
       </li>
     );
   const stepOf = (step: SlideStep, i: number) => (
-    <li key={step.id} className={classOf(step, isSmall)} lang={step.voice?.language}>
-      <PrintedStepPicture step={step} still={stills[i]} width={isSmall ? 216 : 334} />
+    <li key={step.id} className={classOf(step, steps[i - 1], isSmall)} lang={step.voice?.language}>
+      <PrintedStepPicture
+        step={step}
+        still={stills[i]}
+        {...(isSmall ? { width: 216, height: 140 } : { width: 334, height: 208 })}
+      />
       <SlideWords
         step={step}
         number={!step.continues && !step.heading && <b>{countLectureSteps(all.slice(0, all.indexOf(step) + 1))} </b>}
@@ -193,9 +197,9 @@ function Handout(props: HandoutProps) {
   );
 }
 
-function classOf(step: SlideStep, isSmall: boolean): string | undefined {
+function classOf(step: SlideStep, before: SlideStep | undefined, isSmall: boolean): string | undefined {
   if (opensPart(step)) return 'is-wide is-heading';
-  if (step.isList) return 'is-wide is-list';
+  if (step.isList) return `is-wide is-list${before?.heading === step.heading ? ' is-continued' : ''}`;
   if (step.heading !== undefined && step.inPart) return 'is-wide is-rule';
   if (stepNeedsFullWidth(step)) return 'is-wide';
   return isSmall ? 'is-small' : undefined;

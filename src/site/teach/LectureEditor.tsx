@@ -11,7 +11,6 @@ import {
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   LECTURE_EDITOR_TEXTS,
-  READY_LECTURE_TEXTS,
   TEACH_PAGE_TEXTS,
   TOUR_TEXTS,
   useLocalizedResource,
@@ -43,7 +42,6 @@ import { StepThumbnail } from './StepThumbnail';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
-import { CORE_LECTURE } from '../../content/ready-lectures';
 import { isTour } from '../../content/tours/catalogue';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 
@@ -316,10 +314,7 @@ function useSources(): (step: LectureStep) => string {
   const protocols: Readonly<Record<string, string>> = app.header.protocols;
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const titles: Readonly<Record<string, string>> = useTexts(CHALLENGE_LIST_TEXTS).titles;
-  const ready = useTexts(READY_LECTURE_TEXTS);
   return (step) => {
-    if (step.type === 'part' && step.chapter === CORE_LECTURE) return common.labelled(texts.part, ready.title);
-    if (step.type === 'chapter' && step.chapter === CORE_LECTURE) return ready.title;
     if (step.type === 'chapter') return chapters[step.chapter]?.title ?? step.chapter;
     if (step.type === 'part') return common.labelled(texts.part, chapters[step.chapter]?.title ?? step.chapter);
     if (step.type === 'challenge') return common.labelled(texts.challenge, titles[step.challenge] ?? step.challenge);

@@ -1,7 +1,9 @@
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
+import type { Lecture } from '../../engine/share/lecture-file';
 import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
-import { Button, Icon, type MenuItem } from '../../ui';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
+import { Button, Icon } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
 
 interface LectureOutletsProps {
@@ -15,20 +17,13 @@ interface LectureOutletsProps {
   readonly open: () => { readonly address: string; embedAddress?(): string } | null;
   /** What `raftarium class` is started with. */
   readonly file: { readonly text: string; readonly ending: 'lecture.json' | 'raft' };
-  /** Further buttons. */
-  readonly children?: ReactNode;
+  /** What “Edit a copy” copies. */
+  readonly original?: Lecture;
 }
-
-export const menuItem = (label: string, onSelect: () => void): MenuItem => ({
-  type: 'item',
-  id: label,
-  label,
-  onSelect,
-});
 
 /** All that can be done with a lecture. */
 export function LectureOutlets(props: LectureOutletsProps) {
-  const { name, isEmpty = false, hasOurNotes, isMain, isEmbeddable = true, open, file, children } = props;
+  const { name, isEmpty = false, hasOurNotes, isMain, isEmbeddable = true, open, file, original } = props;
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const editor = useTexts(LECTURE_EDITOR_TEXTS);
   const [dialog, setDialog] = useState<{ readonly kind: 'class' | 'download'; readonly address: string } | null>(null);
@@ -57,7 +52,11 @@ export function LectureOutlets(props: LectureOutletsProps) {
         {isEmbeddable && availablePages().some(({ id }) => id === 'embed') && (
           <Button onClick={go((address, embedAddress) => embedAddress?.() ?? address)}>{texts.embed}</Button>
         )}
-        {children}
+        {original && (
+          <Button onClick={() => window.location.assign(`#teach=${getSavedLectureStore().add(original)}`)}>
+            {texts.editCopy}
+          </Button>
+        )}
       </fieldset>
       {dialog?.kind === 'class' && (
         <LazyClassDialog title={name} file={file} address={dialog.address} onClose={close} />

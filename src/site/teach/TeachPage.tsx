@@ -1,21 +1,20 @@
 import '../../activities/chapter/chapter.css';
 import './teach.css';
 import type { ReactNode } from 'react';
-import { minutesOf, TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { COURSES } from '../../content/courses';
-import { SECOND_LECTURE } from '../../content/ready-lectures';
+import { PREVIEW_SLIDES } from '../../content/ready-lectures';
 import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
 import { ChapterOutlets } from './ChapterOutlets';
 import { CiteThisProject } from './CiteThisProject';
-import { CoreLecture } from './CoreLecture';
 import { CourseOutline } from './CourseOutline';
 import { LectureEditor } from './LectureEditor';
 import { LectureList } from './LectureList';
 import { PartList } from './PartList';
-import { PartOutlets } from './PartOutlets';
+import { ReadyLecture } from './ReadyLecture';
 
 interface TeachPageProps {
   /** The lecture to edit. */
@@ -61,17 +60,12 @@ const isCourse = (id: string | null): id is keyof typeof COURSES => id !== null 
 function Teach() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const parts = useTexts(TOUR_PARTS);
-  const second = parts.filter(({ key }) => SECOND_LECTURE.includes(key));
   return (
     <main className="teach page-body">
       <PageHeading>{texts.title}</PageHeading>
-      <CoreLecture />
+      <ReadyLecture id="45-minutes" previews={PREVIEW_SLIDES} />
       <div className="teach__first">
-        <section className="stack">
-          <h2>{texts.second}</h2>
-          <p className="quiet">{texts.secondAbout(minutesOf(second))}</p>
-          <PartOutlets name={texts.second} parts={second} isQuiet />
-        </section>
+        <ReadyLecture id="second-lecture" />
         <LectureList />
       </div>
       <PartList parts={parts} />

@@ -5,7 +5,6 @@ import { parseWorksheet } from '../../content/challenges/worksheet-items';
 import { COURSES, type CourseItem } from '../../content/courses';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { findPuzzle } from '../../content/puzzles';
-import { CORE_LECTURE, SECOND_LECTURE } from '../../content/ready-lectures';
 import type { LectureStep } from '../../engine/share/lecture-file';
 import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
@@ -79,7 +78,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
       if (heading !== undefined && !isList) return [];
       for (const term of sentence.spans.flatMap(({ bold, text }) => (bold ? termsIn(text) : []))) known.add(term);
       for (const [term, { chapter, stepId }] of Object.entries(GLOSSARY_TERMS))
-        if (origin?.story === chapter && origin.stepId === stepId) known.add(term);
+        if ((origin?.story === chapter && origin.stepId === stepId) || id === `${chapter}-${stepId}`) known.add(term);
       const said = [slide, ...stepsBehindTurn(slides, i).map(({ step }) => step)].map((one) => one.sentence.text);
       return said.flatMap(termsIn).flatMap((term) => (known.has(term) || isKnown(term) ? [] : `${id}: ${term}`));
     });
@@ -89,11 +88,10 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
     (await loadCustomLecturePlan({ name: '', steps: partItems(keys).flatMap(lectureStepsOf) }, { texts, links })).steps;
 
   test('the two ready lectures, one after the other', async () => {
-    const core = (await loadStoryPlan(CORE_LECTURE, language))?.steps ?? [];
-    const second = (await planOf(SECOND_LECTURE)).filter(({ isList }) => !isList);
+    const core = (await loadStoryPlan('45-minutes', language))?.steps ?? [];
+    const second = (await loadStoryPlan('second-lecture', language))?.steps ?? [];
     expect(unexplainedIn([...core, ...second])).toEqual([]);
-    expect(unexplainedIn([...core, ...keyStepsOf(second)])).toEqual([]);
-    expect(unexplainedIn(core.filter(({ id }) => id !== 'tour-2-append-again'))).toContainEqual(
+    expect(unexplainedIn(core.filter(({ id }) => id !== 'tour-2-commit-index'))).toContainEqual(
       expect.stringContaining('index'),
     );
   });

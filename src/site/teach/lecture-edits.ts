@@ -28,6 +28,14 @@ export const withoutLectureStep = (lecture: Lecture, place: number): Lecture => 
   steps: lecture.steps.toSpliced(place, 1),
 });
 
+/** A section's planned time is stored on its first slide, so removing that slide passes the time on to the next. */
+export function withoutLectureSlide(lecture: Lecture, place: number): Lecture {
+  const { minutes } = lecture.steps[place];
+  const rest = withoutLectureStep(lecture, place);
+  const next = rest.steps.at(place);
+  return next?.type === 'chapter' && !next.minutes ? withEditedLectureStep(rest, place, { minutes }) : rest;
+}
+
 export function moveLectureStep(lecture: Lecture, from: number, to: number): Lecture {
   const step = lecture.steps[from];
   return { ...lecture, steps: lecture.steps.toSpliced(from, 1).toSpliced(to, 0, step) };

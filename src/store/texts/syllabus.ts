@@ -54,7 +54,7 @@ export const TOUR_AND_CHAPTERS: readonly SyllabusChapter[] = [...TOURS, ...CHAPT
 export function adjacentChapters(id: string, contents: ChapterListTexts) {
   const all = isTour(id) ? TOURS : CHAPTERS;
   const place = all.findIndex((one) => one.id === id);
-  const next = all.slice(place + 1).find(isListed)?.id;
+  const next = place < 0 ? undefined : all.slice(place + 1).find(isListed)?.id;
   return {
     before: all.slice(0, Math.max(0, place)).findLast(isListed)?.id,
     next: next === undefined ? undefined : { id: next, title: contents[next].title },

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { hiddenAfterTakeOver } from '../../../activities/reader/take-over';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import type { StageView } from '../../../picture/stage/stage-view';
 import type { Step, StepPicture } from '../../../steps/step';
@@ -25,14 +26,12 @@ export function useEmbedView(): LiveStageProps['view'] {
   // A new cluster begins with an election, which a ring shows best.
   const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
   const usual: StepPicture = isFreePlay ? { arrangement: 'ring', expectsClient: true } : pictureOfRun(run);
-  const viewAt = ({ picture = usual }: Partial<Step>): Partial<StageView> => {
-    const without = (picture.without ?? []).filter(
-      // In a story that stores words, most hidden marks return once the reader acts: they show what happens to a word.
-      (part) =>
-        picture.words && !isUntouched
-          ? part === 'indexes' || part === 'keys'
-          : picture.isChosen || (part !== 'logs' && part !== 'values'),
-    );
+  const viewAt = (step?: Step): Partial<StageView> => {
+    const picture = step?.picture ?? usual;
+    const without =
+      step && picture.words && !isUntouched
+        ? hiddenAfterTakeOver(step, run)
+        : (picture.without ?? []).filter((part) => picture.isChosen || (part !== 'logs' && part !== 'values'));
     const shown = hasLogs
       ? { ...(isFreePlay && usual), without }
       : { arrangement: 'ring', without: [...without, 'logs', 'values'] };
@@ -41,7 +40,7 @@ export function useEmbedView(): LiveStageProps['view'] {
       ...(!isUntouched && { subject: undefined, focus: null, words: undefined }),
     };
   };
-  return player === null ? viewAt({}) : viewAt;
+  return player === null ? viewAt() : viewAt;
 }
 
 /** The cluster with the actions that the reader is allowed. */

@@ -7,6 +7,16 @@ export const chapterTitles = {
     about: 'How logs diverge, how they’re repaired, and which servers can become the leader.',
   },
   'tour-3': { title: 'Raft in practice', about: 'Retries, reads, timeouts, snapshots, and membership changes.' },
+  '45-minutes': {
+    title: 'Raft in 45 minutes',
+    about:
+      'A complete lecture on leader election, log replication, crashes, partitions, log repair, and the commit rule. It comes with speaker notes and questions for the class.',
+  },
+  'second-lecture': {
+    title: 'Raft, second lecture',
+    about:
+      'An hour on the safety proof, persistence, client retries, reads, timeouts, log compaction, and membership changes.',
+  },
   'replicated-state': {
     title: 'Replicated state machines',
     about: 'If your only server dies, your data goes with it. Several servers with the same log can survive a crash.',

@@ -6,44 +6,44 @@ const { server } = commonPhrases;
 
 export const classPollTexts = {
   title: 'In class',
-  waiting: 'You are in the room. Questions appear here.',
+  waiting: 'You’ve joined the class. Questions will appear here.',
   own: 'Try it yourself',
-  lost: 'The class’s server is away. This page keeps trying.',
-  gone: 'This room has closed. Ask for the new address.',
-  busy: 'The room lets nobody in just now. This page keeps trying.',
+  lost: 'Can’t reach the class server. Trying to reconnect…',
+  gone: 'This class has ended. Ask your instructor for the new link.',
+  busy: 'The class can’t accept more phones right now. Trying again…',
   sent: 'Your answer has been sent. Look at the projector.',
   sending: 'Sending your answer…',
-  notSent: 'Your answer has not arrived yet. This page keeps sending it.',
-  missed: 'The vote ended before your answer arrived.',
-  closed: 'The vote is over. Look at the projector.',
-  /** For the lecturer. */
+  notSent: 'Your answer hasn’t gone through yet. Trying again…',
+  missed: 'Voting closed before your answer arrived.',
+  closed: 'Voting has closed. Look at the projector.',
+  /** For the instructor. */
   outages: {
-    away: 'The class’s server is away. If “raftarium class” has ended, start it again: the class goes on.',
-    gone: 'The server has another class now. Open the address that it has printed for you.',
-    redisFull: 'Redis is full, or refuses to write. Phones keep their answers until it takes them again.',
-    redisAway: 'The class’s server cannot reach Redis. The class goes on when Redis is back.',
+    away: 'Can’t reach the class server. If “raftarium class” has stopped, restart it to pick up where you left off.',
+    gone: 'The server is now running a different class. Open the instructor link that it printed.',
+    redisFull: 'Redis is full or is rejecting writes. Phones will hold on to their answers until it recovers.',
+    redisAway: 'The class server can’t reach Redis. The class will resume when Redis is back.',
   },
-  notWritten: 'The class’s file cannot be written. Save the answers on your own page before you end the class.',
+  notWritten: 'Can’t write to the class file. Save the answers from the “Your class” page before you end the class.',
   surplus: (answers: number, phones: number): string =>
-    `More answers (${formatNumber(answers)}) than phones (${formatNumber(phones)}). Phones have left, or somebody votes under several names.`,
+    `There are more answers (${formatNumber(answers)}) than phones (${formatNumber(phones)}). Either some students have left or someone is voting more than once.`,
   desk: {
     title: 'Your class',
-    join: 'Students scan this, or type the address.',
+    join: 'Students can scan this code or type the URL.',
     phones: (count: number): string =>
       count === 0
-        ? 'Nobody is in the room yet'
+        ? 'No one has joined yet'
         : count === 1
-          ? 'One phone is in the room'
-          : `${formatNumber(count)} phones are in the room`,
+          ? '1 phone connected'
+          : `${formatNumber(count)} phones connected`,
     begin:
-      'Present a lecture in this browser. At each challenge, and each question of your own, you can ask the class, and the phones show it.',
-    connecting: 'No class answers here yet. Start “raftarium class”, and open the address that it prints for you.',
-    notOpened: 'The lecture could not be loaded. Start “raftarium class” with its file again.',
-    notSaved: 'The answers could not be loaded from the class’s server. Try again when it is back.',
+      'Present a lecture in this browser. Whenever you reach a question, you can send it to your students’ phones.',
+    connecting: 'No class is running here yet. Run “raftarium class” and open the instructor link that it prints.',
+    notOpened: 'Couldn’t load the lecture. Run “raftarium class” again with the lecture’s file.',
+    notSaved: 'Couldn’t get the answers from the class server. Try again once it’s back up.',
     lectures: 'Your lectures',
     save: 'Save all answers as CSV',
   },
-  /** Of the table with all answers. */
+  /** Column headings in the CSV file. */
   columns: {
     question: 'Question',
     vote: 'Vote',
@@ -58,32 +58,32 @@ export const classPollTexts = {
   hands: 'Count hands',
   play: (choice: string) => `Play ${choice}`,
   answered: (count: number, phones: number): string => `${formatNumber(count)} of ${formatNumber(phones)} answered`,
-  chose: (choice: string) => `The hall chose “${choice}”:`,
-  takenBack: (choice: string) => `“${choice}” is taken back.`,
-  show: 'Show the answers',
+  chose: (choice: string) => `The class chose “${choice}”:`,
+  takenBack: (choice: string) => `Let’s undo “${choice}” and try again.`,
+  show: 'Show results',
   again: 'Vote again',
   vote: (round: number): string => `Vote ${round}`,
-  right: 'right',
+  right: 'correct',
   handsFor: (choice: string): string => `Hands for ${choice}`,
   /** The groups of the class are the servers of one cluster. */
   groups: {
-    begin: 'Let groups be the servers',
+    begin: 'Have students play the servers',
     title: 'You are the cluster',
     choose: 'Which server is your group?',
     you: (id: number): string => `Your group is ${server(id)}.`,
     other: 'Change',
-    wait: 'When it is up to you, you are asked here.',
-    upTo: (id: number): string => `${server(id)} decides.`,
+    wait: 'When your server has a decision to make, it will appear here.',
+    upTo: (id: number): string => `${server(id)} is deciding.`,
     sent: 'Your answer has been sent. You can still change it.',
-    join: 'On the phones, each group chooses its server. Raft decides for a server without a group.',
+    join: 'Students pick a server on their phones. Any server that nobody picks follows Raft automatically.',
     size: (count: number): string => (count === 1 ? '1 phone' : `${formatNumber(count)} phones`),
     start: 'Start',
-    playing: 'The groups are the servers',
-    playingAbout: 'Crash a leader, cut the network or write a value: the groups have to cope with it.',
-    decide: 'Go on with their answer',
-    skip: 'Go on without them',
+    playing: 'Students are playing the servers',
+    playingAbout: 'Crash the leader, partition the network, or send a write, and see how the groups respond.',
+    decide: 'Continue with their answer',
+    skip: 'Continue without them',
     earlier: (id: number, isRight: boolean): string =>
-      `Before this, ${server(id)} ${isRight ? 'was right' : 'made a mistake'}.`,
+      `On the last question, ${server(id)} ${isRight ? 'was right' : 'made a mistake'}.`,
     did: (id: number, answer: string): string => `${server(id)}: “${answer}”.`,
   },
 };

@@ -5,6 +5,14 @@ export const chapterTitles: typeof en = {
   tour: tourTitle,
   'tour-2': { title: 'Raft 为什么安全', about: '日志怎么会不一样，怎样修好，谁有资格当领导者。' },
   'tour-3': { title: 'Raft 的工程实践', about: '重试、读取、超时、快照，还有怎样换节点。' },
+  '45-minutes': {
+    title: '45 分钟讲完 Raft',
+    about: '一堂完整的课，涵盖领导者选举、日志复制、宕机、网络分区、日志修复和提交规则，附讲者备注和课堂提问。',
+  },
+  'second-lecture': {
+    title: 'Raft 第二讲',
+    about: '用一小时讲安全性证明、持久化、客户端重试、读取、超时、日志压缩和成员变更。',
+  },
   'replicated-state': {
     title: '复制状态机',
     about: '只有一个节点，它一坏，数据就没了。几个节点保存同一份日志，就一个字也不会丢。',

@@ -95,6 +95,16 @@ S1 times out
 `,
   run: (at: number, protocol = '沙盒') => `${protocol}，${formatInstant(at)}`,
 
+  slide: {
+    title: '编辑本页',
+    addAfter: '在本页之后加一页文字',
+    about: '改动会存入你自己的副本，可以在教学页面找到。',
+    generated: '这一页是根据其他步骤、挑战或场景生成的，不能单独修改。',
+    save: '保存',
+    remove: '删除本页',
+    whole: '编辑整堂课',
+  },
+
   add: '添加步骤',
   whereNew: '加到哪里',
   atStart: '最前面',

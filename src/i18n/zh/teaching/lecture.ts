@@ -1,4 +1,5 @@
 import type { lectureTexts as en } from '../../en/teaching/lecture';
+import { whatIfTexts } from './what-if';
 
 export const lectureTexts: typeof en = {
   title: (name) => `${name} · 讲课 · Raftarium`,
@@ -31,6 +32,9 @@ export const lectureTexts: typeof en = {
     qr: { label: '二维码', hint: '显示此刻的二维码。' },
   },
   improvised: '即兴',
+  whatIf: whatIfTexts,
+  optional: '（可跳过）',
+  optionalNote: '时间不够的话，可以跳过这一页。',
   loading: '正在加载讲稿…',
   failed: '讲稿无法加载。',
   again: '重试',
@@ -41,7 +45,7 @@ export const lectureTexts: typeof en = {
   notFound: '没有这份讲稿。',
   damaged: '无法读取这个链接中的集群。',
   leave: '离开',
-  edit: '保存并编辑',
+  edit: '编辑本页',
   picture: '听众看到的画面',
   line: '步骤',
   toStep: (n, name) => `第 ${n} 步：${name}`,

@@ -1,0 +1,66 @@
+/** Captions for what happens after the instructor changes the cluster on a slide. */
+import type { ConsequenceTexts } from '../../what-if-params';
+import { commonPhrases } from '../core/common-phrases';
+
+const { server: name, servers: names, number, capital } = commonPhrases;
+
+const says: ConsequenceTexts = {
+  crash: ({ server, isLeader }) => `What if ${isLeader ? `the leader, ${name(server)},` : name(server)} crashes now?`,
+  restart: ({ server }) => `What if ${name(server)} restarts now?`,
+  partition: ({ cutOffLeader }) =>
+    cutOffLeader === null
+      ? 'What if the network is partitioned like this?'
+      : `What if a partition leaves the leader, ${name(cutOffLeader)}, without a majority?`,
+  heal: () => 'What if the network heals now?',
+  request: () => 'A client sends a new request.',
+
+  timeout: ({ server, term, isRetry }) =>
+    isRetry
+      ? `Nobody won term ${term - 1}. ${name(server)} times out and asks for votes in term ${term}.`
+      : `${name(server)} hasn’t heard from a leader in time, so it becomes a candidate in term ${term}.`,
+  timeoutInMinority: ({ server, term }) =>
+    `${name(server)} times out and starts term ${term}. It can’t reach a majority, so it won’t win no matter how often it tries.`,
+  timeoutWhileBehind: ({ server, term }) =>
+    `${name(server)} times out and starts term ${term}, but its log is behind, so it won’t get enough votes.`,
+  rival: ({ server, term }) => `${name(server)} times out too, and competes for votes in term ${term}.`,
+  elected: ({ server, term }) => `${name(server)} gets a majority of the votes and becomes the leader in term ${term}.`,
+  stepsDown: ({ server, term }) => `${name(server)} learns about term ${term} and steps down.`,
+  appends: ({ server, entry, term }) => `${name(server)} appends ${entry} to its log in term ${term}.`,
+  replicates: ({ servers, entry }) => `The leader replicates ${entry} to ${names(servers)}.`,
+  arrives: ({ servers, entry }) => `The leader had already sent ${entry}, so it still reaches ${names(servers)}.`,
+  overwrites: ({ servers, entry }) =>
+    `${names(servers)} ${servers.length === 1 ? 'replaces' : 'replace'} ${entry}, which conflicts with the leader’s log.`,
+  commits: ({ server, entry, earlier }) =>
+    `${name(server)} hears that a majority stores ${entry} and commits it.${earlier === null ? '' : ` That also commits everything before it, including ${earlier}.`}`,
+
+  inherited: ({ server, entry, term }) =>
+    `A majority stores ${entry}, but it’s from term ${term}. A leader counts replicas only for entries from its current term, so ${name(server)} can’t commit it yet.`,
+  settled: ({ server, reached, all }) =>
+    reached === all
+      ? `${name(server)} is the leader and can reach every server, so the cluster keeps working.`
+      : `${name(server)} is the leader. ${capital(number(reached))} out of ${number(all)} servers is still a majority, so the cluster keeps working.`,
+  twoLeaders: ({ server, stranded }) =>
+    `${name(stranded)} still thinks it’s the leader, but it can’t reach a majority. Only ${name(server)} can commit new writes.`,
+  leftover: ({ server, entry }) =>
+    `${name(server)} doesn’t have ${entry}, which never committed, so new writes can overwrite it.`,
+  lostCommit: ({ server, entry }) =>
+    `${name(server)} is the leader but doesn’t have ${entry}, which was committed. That can happen only when a rule is broken or a disk is lost.`,
+  tooFewUp: () =>
+    'Too few servers are running to form a majority. No new write can commit until enough of them come back.',
+  noMajority: () => 'No side has enough running servers for a majority, so no new write can commit until that changes.',
+  noLeader: () => 'The elections keep failing, and no write can commit until one of them succeeds.',
+};
+
+export const whatIfTexts = {
+  says,
+  separator: ' ',
+  entry: (index: number) => `entry ${index}`,
+  /** Values for the write that commits an inherited entry. */
+  words: ['cake', 'rice', 'soup', 'pie'],
+  next: {
+    consequence: 'Next: see what happens',
+    write: 'Next: send another write',
+    lecture: 'Next: undo this and return to the lecture',
+  },
+  returned: 'Back to the lecture, right where we left off',
+};

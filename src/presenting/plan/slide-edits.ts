@@ -1,0 +1,52 @@
+/** Finds the step of a saved lecture that stands for a slide, so that the slide can be edited on its own. */
+import type { Lecture, LectureStep } from '../../engine/share/lecture-file';
+import type { Language } from '../../i18n';
+import { splitLecturePart } from './custom-lecture-plan';
+import type { LecturePlan, SlideStep } from './lecture-plan';
+
+/** An editable copy of a story. It refers to the story's parts, or to its steps if it has no parts. */
+export function lectureOfStory(chapter: string, { title, steps }: LecturePlan): Lecture {
+  const type = steps[0]?.part === undefined ? 'chapter' : 'part';
+  const starts = steps.filter(({ part }) => type === 'chapter' || part !== undefined);
+  return {
+    name: title,
+    steps: starts.map(({ id, minutes }) => ({ type, chapter, cue: id, ...(minutes && { minutes }) })),
+  };
+}
+
+export interface IsolatedSlide {
+  readonly lecture: Lecture;
+  /** The index of the slide's step. */
+  readonly at: number;
+}
+
+async function splitAt(lecture: Lecture, at: number, language: Language) {
+  const step = lecture.steps[at];
+  const steps: readonly LectureStep[] = step.type === 'part' ? await splitLecturePart(step, language) : [step];
+  return { steps, lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 1, ...steps) } };
+}
+
+/** For a slide of the story that `lectureOfStory` copied. Returns null if the slide is generated. */
+export async function isolateStorySlide(copy: Lecture, id: string, language: Language): Promise<IsolatedSlide | null> {
+  for (const at of copy.steps.keys()) {
+    const { steps, lecture } = await splitAt(copy, at, language);
+    const offset = steps.findIndex((step) => 'cue' in step && step.cue === id);
+    if (offset >= 0) return { lecture, at: at + offset };
+  }
+  return null;
+}
+
+/** For a slide of a saved lecture. Returns null if the slide is generated, or if a scenario's text defines it. */
+export async function isolateSlide(
+  saved: Lecture,
+  slides: readonly SlideStep[],
+  id: string,
+  language: Language,
+): Promise<IsolatedSlide | null> {
+  const stepIndexOf = (slideId: string) => Number.parseInt(slideId, 10) - 1;
+  const at = stepIndexOf(id);
+  if (Number.isNaN(at) || saved.steps[at].type === 'scenario') return null;
+  const { steps, lecture } = await splitAt(saved, at, language);
+  const offset = slides.filter((slide) => stepIndexOf(slide.id) === at).findIndex((slide) => slide.id === id);
+  return offset < steps.length ? { lecture, at: at + offset } : null;
+}

@@ -1,0 +1,162 @@
+/** What follows from an instructor's change to a Raft cluster, as the few moments that are worth stopping at. */
+import { type Entry, isMember } from '../../engine/cluster-model';
+import type { Microseconds, Run, Transition } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
+import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
+import type { Consequence } from '../../i18n/what-if-params';
+import { committedEntries } from '../../picture/logs/committed-entries';
+import { entryAtIndex } from '../../picture/logs/log-lookup';
+
+export interface Moment {
+  readonly at: Microseconds;
+  /** Empty for an action that has no caption of its own. */
+  readonly says: readonly Consequence<Entry>[];
+}
+
+/** Long enough for several failed elections, in election timeouts. */
+const HORIZON = 8;
+/** A cluster with a steady stream of writes or elections never settles. */
+const MAX_CHANGES = 12;
+
+/** The first moment is the action itself, and the last one is the outcome. */
+export function consequencesOf(run: Run, { at, action }: Run['actions'][number]): readonly Moment[] {
+  const trace = createTrace(run);
+  const start = frameAt(trace, at);
+  const timeout = Math.max(start.timing.electionMax, ...start.servers.map(({ timer }) => timer?.total ?? 0));
+  const changes: Moment[] = [];
+  let end = at;
+  for (const transition of transitionsBetween(trace, at, at + HORIZON * timeout)) {
+    const told = changes.flatMap(({ says }) => says);
+    const change = changeIn(trace, transition, told);
+    if (change === null) {
+      // Followers learn of a commit a little later, and the final picture should show that.
+      if (transition.after?.commitIndex !== transition.before?.commitIndex) end = transition.at;
+      continue;
+    }
+    const merged = mergedWith(told.at(-1), change);
+    const sameInstant = merged === null && changes.at(-1)?.at === transition.at ? changes.pop()?.says : undefined;
+    if (merged !== null) changes.pop();
+    changes.push({ at: transition.at, says: [...(sameInstant ?? []), merged ?? change] });
+    end = transition.at;
+    if (changes.length === MAX_CHANGES) break;
+  }
+  end += Math.ceil(start.timing.heartbeat / 2);
+  return [
+    { at, says: describeAction(action, frameAt(trace, at - 1), start) },
+    ...changes,
+    { at: end, says: outcomeOf(trace, frameAt(trace, end)) },
+  ];
+}
+
+function describeAction(action: Run['actions'][number]['action'], before: Frame, after: Frame): Moment['says'] {
+  switch (action.type) {
+    case 'crash':
+      return [{ type: 'crash', server: action.server, isLeader: ableLeaderOf(before)?.id === action.server }];
+    case 'restart':
+      return [{ type: 'restart', server: action.server }];
+    case 'partition':
+    case 'isolate': {
+      const leader = ableLeaderOf(before)?.id;
+      const isCutOff = leader !== undefined && !reachesMajority(after, after.servers[leader - 1]);
+      return [{ type: 'partition', cutOffLeader: isCutOff ? leader : null }];
+    }
+    case 'heal':
+      return [{ type: 'heal' }];
+    case 'clientRequest':
+      return [{ type: 'request' }];
+    default:
+      return [];
+  }
+}
+
+const stores = ({ log, base }: ServerView, { index, term }: Entry) =>
+  index <= base || (index <= log.index && entryAtIndex(log, index)?.term === term);
+
+const isAhead = (one: Entry, other: Entry) => (one.term - other.term || one.index - other.index) > 0;
+
+/** How much of a server's log is committed, whether or not that server knows it. */
+const committedLength = (trace: RaftTrace, frame: Frame, server: ServerView): number =>
+  Math.max(0, ...committedEntries(trace, frame).map((entry) => (stores(server, entry) ? entry.index : 0)));
+
+/** The first entry of `log` that the server doesn't have. */
+function firstMissing(server: ServerView, log: Entry): Entry | null {
+  let first = null;
+  for (let entry: Entry | null = log; entry?.previous && !stores(server, entry); entry = entry.previous) first = entry;
+  return first;
+}
+
+function changeIn(trace: RaftTrace, transition: Transition, told: Moment['says']): Consequence<Entry> | null {
+  const { at, server, before, after } = transition;
+  if (server === null || !before || !after) return null;
+  const term = after.currentTerm;
+  if (before.role !== 'leader' && after.role === 'leader') return { type: 'elected', server, term };
+  if (before.role === 'leader' && term > before.currentTerm) return { type: 'stepsDown', server, term };
+  if (after.role === 'candidate' && term > before.currentTerm)
+    return timeoutOf(trace, frameAt(trace, at), server, told);
+  if (after.role === 'leader' && after.commitIndex > before.commitIndex) {
+    const frame = frameAt(trace, at - 1);
+    const known = committedLength(trace, frame, frame.servers[server - 1]);
+    const entry = entryAtIndex(after.log, after.commitIndex);
+    if (entry === null || entry.index <= known) return null;
+    return { type: 'commits', server, entry, earlier: entry.index > known + 1 ? entry.previous : null };
+  }
+  if (after.log.index === before.log.index && after.log.term === before.log.term) return null;
+  if (after.role === 'leader') return { type: 'appends', server, entry: after.log, term };
+  const frame = frameAt(trace, at);
+  const replaced = firstMissing(frame.servers[server - 1], before.log);
+  if (replaced !== null) return { type: 'overwrites', servers: [server], entry: replaced };
+  const isSenderGone = !leadersOf(frame).some((leader) => leader.term === term);
+  return { type: isSenderGone ? 'arrives' : 'replicates', servers: [server], entry: after.log };
+}
+
+function timeoutOf(trace: RaftTrace, frame: Frame, server: number, told: Moment['says']): Consequence<Entry> | null {
+  const candidate = frame.servers[server - 1];
+  const { term } = candidate;
+  const winnerOf = (wanted: number) =>
+    trace.spans.flat().find((span) => span.role === 'leader' && span.term === wanted);
+  // Servers in a minority time out forever, and once is enough to make the point.
+  if (!reachesMajority(frame, candidate))
+    return told.some(({ type }) => type === 'timeoutInMinority') ? null : { type: 'timeoutInMinority', server, term };
+  const isBehind = !reachesMajority(frame, candidate, (voter) => isUp(voter) && !isAhead(voter.log, candidate.log));
+  if (isBehind && winnerOf(term)?.server !== server) return { type: 'timeoutWhileBehind', server, term };
+  const hadCandidate = (wanted: number) =>
+    told.some((one) => (one.type === 'timeout' || one.type === 'timeoutWhileBehind') && one.term === wanted);
+  const isUndecided = !leadersOf(frame).some((leader) => leader.term === term);
+  if (hadCandidate(term) && isUndecided) return { type: 'rival', server, term };
+  const isRetry = hadCandidate(term - 1) && winnerOf(term - 1) === undefined;
+  return { type: 'timeout', server, term, isRetry };
+}
+
+/** Followers that do the same thing one after another share a moment. */
+function mergedWith(last: Consequence<Entry> | undefined, next: Consequence<Entry>): Consequence<Entry> | null {
+  if (last?.type !== next.type || !('servers' in last && 'servers' in next)) return null;
+  const isSame = last.entry.index === next.entry.index && last.entry.term === next.entry.term;
+  return isSame ? { ...next, servers: [...last.servers, ...next.servers].sort() } : null;
+}
+
+function outcomeOf(trace: RaftTrace, frame: Frame): Moment['says'] {
+  const leader = ableLeaderOf(frame);
+  if (leader === undefined) {
+    if (frame.servers.some((one) => reachesMajority(frame, one))) return [{ type: 'noLeader' }];
+    return [{ type: frame.servers.some((one) => hasMajority(frame, one, isUp)) ? 'noMajority' : 'tooFewUp' }];
+  }
+  const { id: server, log, term } = leader;
+  const lost = committedEntries(trace, frame).find((entry) => !stores(leader, entry));
+  if (lost !== undefined) return [{ type: 'lostCommit', server, entry: lost }];
+  const isUncommitted = log.index > committedLength(trace, frame, leader);
+  if (isUncommitted && log.term < term && hasMajority(frame, leader, (one) => stores(one, log)))
+    return [{ type: 'inherited', server, entry: log, term: log.term }];
+  const stranded = leadersOf(frame).find((one) => isUp(one) && !reachesMajority(frame, one));
+  const members = frame.servers.filter(({ id }) => isMember(leader.configuration, id));
+  const [leftover] = members.flatMap((one) => firstMissing(leader, one.log) ?? []);
+  const reached = members.filter((one) => isUp(one) && talksTo(frame, server, one.id)).length;
+  return [
+    stranded
+      ? { type: 'twoLeaders', server, stranded: stranded.id }
+      : { type: 'settled', server, reached, all: members.length },
+    ...(leftover && frame.options.off.length === 0 ? [{ type: 'leftover', server, entry: leftover } as const] : []),
+  ];
+}

@@ -1,0 +1,72 @@
+/**
+ * Steps through the consequences of an instructor's change to a slide. Everything here is derived from the run and the
+ * time, so a second window or a reload shows the same thing.
+ */
+
+import { type Action, type Microseconds, type Run, withRecordedAction } from '../../engine/sim';
+import { protocolSupportsAction } from '../../engine/trace/supported-actions';
+import type { Trace } from '../../engine/trace/trace-types';
+import { LECTURE_TEXTS } from '../../i18n';
+import { usualTimes } from '../../steps/lesson-story';
+import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
+import type { Step } from '../../steps/step';
+import { consequencesOf, type Moment } from './consequences';
+
+/** Moves and their consequences need a single simulated Raft group. */
+export const takesMoves = ({ kit, run, source }: Trace): boolean =>
+  protocolSupportsAction(kit, 'askVote') &&
+  source.origin === null &&
+  (run.config.groups ?? 1) === 1 &&
+  run.config.code === undefined;
+
+/** Scripted actions and moves on the board happen before the timers start running freely. */
+function ownActions({ actions, config }: Run, { run, time }: Step): Run['actions'] {
+  const freeFrom = config.timerStops?.at(-1)?.to ?? 0;
+  const isScripted = (at: Microseconds) => at <= time && run.actions.some((one) => one.at === at);
+  return actions.filter(({ at }) => at >= freeFrom && !isScripted(at));
+}
+
+const isSetting = ({ action }: Run['actions'][number]) => action.type.startsWith('set');
+
+const known = new WeakMap<Run, readonly Moment[]>();
+
+/** The moments that follow the instructor's latest action. Empty if there is no such action. */
+export function momentsOf(run: Run, slide: Step): readonly Moment[] {
+  const own = ownActions(run, slide);
+  const cause = own.findLast((one) => !isSetting(one)) ?? own.at(-1);
+  if (cause === undefined) return [];
+  const moments = known.get(run) ?? consequencesOf(run, cause);
+  known.set(run, moments);
+  return moments;
+}
+
+/** What Next plays, or null once the outcome has been shown. */
+export function nextConsequence(run: Run, slide: Step, time: Microseconds) {
+  const outcome = momentsOf(run, slide).at(-1);
+  if (outcome === undefined) return null;
+  const actions = time < outcome.at ? unscriptedTiming(run, slide) : followUp(outcome, run, slide);
+  const now = Math.max(Math.floor(time), run.actions.at(-1)?.at ?? 0);
+  const next = actions.reduce<Run>((before, action, i) => withRecordedAction(before, now + 1 + i, action), run);
+  const until = momentsOf(next, slide).find(({ at }, i) => i > 0 && at > time)?.at;
+  return until === undefined ? null : { run: next, until };
+}
+
+/** A lesson fixes timeouts to script its story. Left that way, two candidates could tie forever. */
+function unscriptedTiming(run: Run, slide: Step): Action[] {
+  if (run.config.timerStops === undefined || ownActions(run, slide).some(isSetting)) return [];
+  return usualTimes(
+    run.config,
+    run.actions.map(({ action }) => action),
+  );
+}
+
+/** An inherited entry commits only along with a new one, so a client sends another write. */
+function followUp({ says: [outcome] }: Moment, run: Run, { voice, picture }: Step): Action[] {
+  if (outcome.type !== 'inherited') return [];
+  const used = [...valuesWrittenIn(run), ...Object.keys(picture?.words ?? {})];
+  const words = LECTURE_TEXTS.peek(voice?.language ?? '')?.whatIf.words;
+  const value = words?.find((word) => !used.includes(word)) ?? unusedNumber(used, 1);
+  return [
+    { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value }, to: outcome.server, once: true },
+  ];
+}
