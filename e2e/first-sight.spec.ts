@@ -150,7 +150,7 @@ for (const viewport of [
 
       const old = await serverIdOf(serversInState(page, 'leader'));
       await press('Partition the network');
-      await expect(sentence).toContainText('Two leaders');
+      await expect(sentence).toContainText('There are two leaders');
       const leaders = await Promise.all((await serversInState(page, 'leader').all()).map(serverIdOf));
       await write(old, 'x ← 2');
       await write(leaders.find((id) => id !== old) ?? 0, 'x ← 7');

@@ -158,7 +158,7 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
     await expect(
       page
         .locator('#root .stage-svg')
-        .getByText(/^(ready|promised|proposes|asks)/)
+        .getByText(/^(ready|promised|proposing|preparing)/)
         .first(),
     ).toBeVisible();
     const seen: string[] = await page.evaluate('[...seen]');

@@ -42,7 +42,7 @@ async function startClass(home: string, ...args: string[]) {
     while (!output.includes(text)) output += String((await once(command.stdout, 'data'))[0]);
   };
   await until('Press Ctrl+C to stop.');
-  const [address, base, code] = /(?<=phones: )(.*)\/(\w+)/.exec(output) ?? [];
+  const [address, base, code] = /(?<=students: )(.*)\/(\w+)/.exec(output) ?? [];
   const desk = `${base}/class/${/key=([\w-]+)/.exec(output)?.[1]}`;
   const vote = async (name: string, place: number) => {
     await listenToEventStream(`${base}/class/${code}/steering?phone=${testPhoneName(name)}`);

@@ -149,7 +149,7 @@ test.each<[string, () => Story, string]>([
         .is('S1', { log: [1, 2] })
         .stands('S0', 3)
         .votes('S1', 'S0', 3, [2, 1]),
-    'S1 voted for S0 in term 3 even though the candidate’s log is behind. That log ends with entry 2 of term 1, while S1’s ends with entry 2 of term 2. The last term counts before the length (§5.4.1).',
+    'S1 voted for S0 in term 3 even though the candidate’s log is behind. That log ends with entry 2 from term 1, while S1’s ends with entry 2 from term 2. Compare last terms before comparing lengths (§5.4.1).',
   ],
   [
     'votes of an older term',
@@ -187,7 +187,7 @@ test.each<[string, () => Story, string]>([
       twoEntries()
         .appends(['S0', 'S2'], 1, [0, 0], [1, 1], [1, 1])
         .is('S0', { log: [1, 1, 1], commitIndex: 3 }),
-    'S0 committed entry 3 in term 1, when 1 of 3 servers had it: S1, for example, had confirmed only up to entry 2. matchIndex is prevLogIndex plus the number of entries in the message that was answered (§5.3).',
+    'S0 committed entry 3 in term 1, when only 1 of 3 servers had it. For example, S1 had acknowledged only up to entry 2. Set matchIndex to prevLogIndex plus the number of entries in the acknowledged request (§5.3).',
   ],
   [
     'a late message that cuts the log',
@@ -197,7 +197,7 @@ test.each<[string, () => Story, string]>([
   [
     'entries after a gap',
     () => twoEntries().appends(['S0', 'S2'], 1, [1, 1], [1], [1]),
-    'S2 accepted entries from S0 that come after entry 1 of term 1, which it doesn’t have. It must reject the request (§5.3).',
+    'S2 accepted entries from S0 that come after entry 1 from term 1, which it doesn’t have. It must reject the request (§5.3).',
   ],
   [
     'a conflict that stays',
@@ -207,7 +207,7 @@ test.each<[string, () => Story, string]>([
         .leads('S0', 'S2', 2)
         .is('S0', { log: [2, 2] })
         .appends(['S0', 'S1'], 2, [0, 0], [2, 2], [1, 2]),
-    'S1 acknowledged entry 1 of term 2 to S0 but kept a different entry at that index (§5.3).',
+    'S1 acknowledged entry 1 from term 2 to S0 but kept a different entry at that index (§5.3).',
   ],
   [
     'leaderCommit without a limit',
@@ -251,7 +251,7 @@ test.each<[string, () => Story, string]>([
       story.call('S0', 'S1', 'AppendEntries', { ...HEARTBEAT, leaderCommit: 1 }, {}, { success: true });
       return story.is('S1', { commitIndex: 2 });
     },
-    'S1 committed entry 2 as a follower, though no leader had told it of more than entry 1. commitIndex must not exceed leaderCommit (§5.3).',
+    'S1 committed entry 2 as a follower, though no leader had reported a commit past entry 1. commitIndex must not exceed leaderCommit (§5.3).',
   ],
   [
     'a snapshot that reaches too far',
@@ -283,7 +283,7 @@ test.each<[string, () => Story, string]>([
         .votes('S2', 'S1', 1)
         .refuses('S1', 'S0', 1)
         .is('S0', { role: 'leader' }),
-    'S0 became the leader in term 1 with only 1 vote out of 3; it also counted a refusal (§5.2).',
+    'S0 became the leader in term 1 with only 1 vote out of 3; it also counted a denied vote (§5.2).',
   ],
   [
     'a vote that outlives its term',
@@ -309,7 +309,7 @@ test.each<[string, () => Story, string]>([
           { currentTerm: 3, log: [3], cmds: ['x=1'] },
           { success: true, matchIndex: 1 },
         ),
-    'S1 received entry 1 of term 1, sent by S0, but stored it with term 3. An entry always keeps the term in which it was created (§5.3).',
+    'S1 received entry 1 from term 1, sent by S0, but stored it with term 3. An entry always keeps the term in which it was created (§5.3).',
   ],
   [
     'entries that are confirmed and not stored',
@@ -318,7 +318,7 @@ test.each<[string, () => Story, string]>([
         .leads('S0', 'S2', 1)
         .is('S0', { log: [1] })
         .appends(['S0', 'S1'], 1, [0, 0], [1], []),
-    'S1 acknowledged entry 1 of term 1 to S0 but didn’t store it (§5.3).',
+    'S1 acknowledged entry 1 from term 1 to S0 but didn’t store it (§5.3).',
   ],
   [
     'an answer that confirms the whole log',
@@ -359,7 +359,7 @@ test.each<[string, () => Story, string]>([
       twoEntries()
         .is('S2', { currentTerm: 1, log: [1] })
         .lose('S0', 'S2', 'AppendEntries', HEARTBEAT),
-    'S2 stored entry 1 of term 1 even though it wasn’t the leader and no leader had sent it. Only leaders accept commands from clients (§5.3).',
+    'S2 stored entry 1 from term 1 even though it wasn’t the leader and no leader had sent it. Only leaders accept commands from clients (§5.3).',
   ],
   [
     'a candidate that ignores its leader',
@@ -399,12 +399,12 @@ test.each<[string, () => Story, string]>([
   [
     'a Start that appends nothing',
     () => idle(new Story().leads('S0', 'S1', 1), 90),
-    'S0 has led term 1 for 9 s, and no entry is in any log. If the test called Start, Start does not append the command (§5.3).',
+    'S0 has been the leader in term 1 for 9 s, but every log is still empty. If the test called Start, then Start isn’t appending the command (§5.3).',
   ],
   [
     'a command that is not appended',
     () => idle(new Story().leads('S0', 'S1', 1).line({ node: 'S0', kind: 'clientRequest', state: { log: [] } }), 40),
-    'S0 has been the leader in term 1 for 4 s, but every log is still empty, though it received a command: it must append it (§5.3).',
+    'S0 has been the leader in term 1 for 4 s, but every log is still empty. It received a command and should have appended it (§5.3).',
   ],
   [
     'leaders that never get to their second heartbeat',

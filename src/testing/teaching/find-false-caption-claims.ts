@@ -38,7 +38,7 @@ const CLAIMS: Readonly<Record<Language, readonly Claim[]>> = {
   en: [
     { says: /\b(?!all\b)(\w+) of \w+ (?:servers )?(?:store|hold|have (?:it|stored|written))/i, isSeen: stored },
     { says: /Now (\w+) servers store/, isSeen: stored },
-    { says: /(\w+) followers? (?:has|have) acknowledged/i, isSeen: storedBesides },
+    { says: /(\w+) of them has it/i, isSeen: storedBesides },
     { says: /(?:is|’s)(?: now)? on (\w+) of (?:the )?\w+ servers/, isSeen: stored },
     { says: /(S\d) (?:is still|is|becomes) the leader(?: in term (\d+))?(?! of)/, isSeen: leads },
     { says: /(?:There are|now has) (\w+) leaders/i, isSeen: leaders },

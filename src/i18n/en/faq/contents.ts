@@ -27,7 +27,7 @@ export const faqListTexts = {
   again: 'Back to the key moment',
   safeWay: 'Show the fix',
   harm: 'Show what goes wrong',
-  decideFirst: 'Try the question first, or show the answer now',
+  decideFirst: 'Show answer (or try the question first)',
   withBug: 'With the bug',
   byRaft: 'Without the bug',
   hadBug: ({ project, year, isFixed }: { project: string; year: number; isFixed: boolean }) =>

@@ -141,7 +141,7 @@ export const noticeTexts = {
   oneFile: (facts: { readonly name: string }): string =>
     `Only ${facts.name} was opened. To view recordings from several servers, merge them into one file, sorted by time.`,
   notSaved: (): string => 'There is not enough memory for this file.',
-  offerPlay: (): string => 'Playback is paused because your system is set to reduce motion. Press Play to start.',
+  offerPlay: (): string => 'Your system is set to reduce motion. Press Play to start.',
   /** Labels of the buttons in notices. */
   back: 'Go back to it',
   play: 'Play',

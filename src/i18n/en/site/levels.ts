@@ -101,7 +101,7 @@ export const levelTexts = {
     voters: (old: readonly number[], next: readonly number[] | null) =>
       next === null
         ? `${number(old.length)} servers vote.`.replace(/^./, (letter) => letter.toUpperCase())
-        : `Old configuration: ${servers(old)}. New configuration: ${servers(next)}.`,
+        : `Old voters: ${servers(old)}. New voters: ${servers(next)}.`,
   },
   /** What the reader did, for the list of decisions. */
   did: {

@@ -33,7 +33,7 @@ export const chapterCaptions = {
       say: 'α keeps working. {leader} is still its leader, {count} of {all} servers are running, and entry {commit} is committed.',
     },
     wait: {
-      say: 'Only β has to wait for a timeout, and {actor} becomes a candidate in term {actorTerm}. In γ, {gamma} is still the leader in term {gammaTerm}.',
+      say: 'Only β has to wait for a timeout, and {actor} becomes a candidate in term {actorTerm}. Group γ carries on under {gamma} in term {gammaTerm}.',
     },
     won: {
       say: '{leader} takes over β, while {alpha} and {gamma} led α and γ the whole time. If the crashed server had led every group, they all would have stalled.',

@@ -16,7 +16,7 @@ export const chapterCaptions = {
     log: { say: '{leader} doesn’t touch x yet. It first appends the command to its log as entry {last}.' },
     send: { say: 'Then it sends the entry to {others}. Raft replicates the log rather than the values themselves.' },
     safe: {
-      say: 'The entry is now on {copies} of {all} servers, so no single crash can lose it. {leader} applies it, and x is {value}.',
+      say: 'The entry has been acknowledged by {copies} of {all} servers, so no single crash can lose it. {leader} applies it, and x is {value}.',
       tryIt: 'Crash {leader} now. Who still has the entry, and is it ever applied?',
     },
     follow: {

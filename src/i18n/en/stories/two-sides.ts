@@ -11,7 +11,7 @@ export const chapterCaptions = {
       say: '{leader} has {votes} of the {all} votes. That’s more than half, a majority, so it becomes the leader.',
     },
     kept: {
-      say: 'A write needs a majority too. “tea” is on {copies} of the {all} servers, so it’s committed.',
+      say: 'A write needs a majority too. “tea” has been acknowledged by {copies} of the {all} servers, so it’s committed.',
     },
     apart: {
       say: 'Now the network splits, and {many} stop hearing from {leader}. They can’t tell whether it has crashed or is just unreachable.',
