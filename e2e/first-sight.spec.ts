@@ -159,7 +159,7 @@ for (const viewport of [
       await page.locator('#stage').focus();
       await letSecondsPass(page, 4);
       await expect(sentence).toContainText('Your write x←2 was lost before it committed');
-      await expect(page.locator('.stage-svg')).toContainText(/x←2\s*no\s*answer/);
+      await expect(page.locator('.stage-svg')).toContainText(/x←2\s*no\s*reply/);
       await expect(page.locator('[data-cell]', { hasText: 'x←7' })).toHaveCount(5);
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(0);
       await press('Send again');

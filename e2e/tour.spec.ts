@@ -113,7 +113,7 @@ test('a missed turn is played, taken back, followed by another case, and offered
   await press('No');
   await expect(sentence(page)).toContainText('Now there’s no leader.');
   await press('Replay with the rule on');
-  await expect(page.getByRole('button', { name: 'No (wrong)' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'No (incorrect)' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await press('Yes');
   await expect(page.getByRole('img', { name: /^S2, leader/ })).toBeVisible();

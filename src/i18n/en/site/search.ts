@@ -113,7 +113,7 @@ export const siteSearchTexts = {
       also: 'my progress, progress, continue, go on',
     },
     teach: {
-      title: 'Teach with Raftarium',
+      title: 'Teach Raft',
       text: 'Lectures, printable handouts, worksheets, quizzes, and courses.',
       also: 'handout, handouts, print, slides, exercises, worksheet, quiz, teaching, instructor, lecturer, class',
     },
