@@ -75,8 +75,8 @@ export function isNewCluster(from: Step, to: Step): boolean {
   if (from.run === to.run) return false;
   const isTurn = from.picture?.you !== undefined && to.picture?.you !== undefined;
   if (sharedUntil(from.run, to.run) >= (isTurn ? 0 : from.time)) return false;
-  const [before, after] = [from, to].map(likenessOf);
-  return before.length === 1 ? after.some((one) => one !== before[0]) : before.join() !== after.join();
+  const [fewer, more] = [from, to].map(likenessOf).sort((a, b) => a.length - b.length);
+  return fewer.length === 1 ? more.some((one) => one !== fewer[0]) : fewer.join() !== more.join();
 }
 
 const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;

@@ -189,14 +189,14 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
     : draw();
 }
 
-/** A word in an empty slot would look like an entry, so the slot fades. */
+/** A word in an empty slot would look like an entry, so the slot is dimmed. */
 function withoutSlotsUnder(marks: readonly Mark[], bodies: readonly Mark[]): readonly Mark[] {
   const words = marks.filter(({ type }) => type === 'text');
   if (words.length === 0) return bodies;
   return bodies.map((mark) => {
     if (mark.type !== 'box' || !mark.key.includes(' slot ')) return mark;
     const word = words.find(({ x, y }) => y === mark.y && Math.abs(x - mark.x) < mark.width * 0.7);
-    return word === undefined ? mark : { ...mark, opacity: mark.opacity * (1 - word.opacity) };
+    return word === undefined ? mark : { ...mark, opacity: mark.opacity * (1 - 0.7 * word.opacity) };
   });
 }
 
