@@ -63,7 +63,7 @@ export const glossaryTexts = {
   'read-index': {
     name: 'ReadIndex',
     forms: ['ReadIndex'],
-    says: 'A way to read safely without a log entry. Once an entry from its current term has committed, the leader records its commitIndex, confirms its leadership with a new round of heartbeats, and applies up to that index before answering.',
+    says: 'A way to read safely without a log entry. For each read, the leader waits until an entry from its current term has committed, records its commitIndex, confirms its leadership with a new round of heartbeats, and applies up to that index before answering.',
   },
   'joint-consensus': {
     name: 'Joint consensus',
@@ -113,7 +113,7 @@ export const glossaryTexts = {
   'leader-append-only': {
     name: 'Leader Append-Only',
     forms: ['Leader Append-Only'],
-    says: 'A leader never overwrites or deletes entries in its own log.',
+    says: 'While a server is the leader, it only adds to the end of its log.',
   },
   'leader-completeness': {
     name: 'Leader Completeness',
@@ -193,7 +193,7 @@ export const glossaryTexts = {
   learner: {
     name: 'Learner',
     forms: ['learner'],
-    says: 'A server that receives the log but doesn’t vote or count toward a majority.',
+    says: 'A server that receives the log but isn’t counted in elections or commits.',
   },
   snapshot: {
     name: 'Snapshot',
@@ -228,7 +228,7 @@ export const glossaryTexts = {
   committed: {
     name: 'Committed',
     forms: ['committed'],
-    says: 'Guaranteed never to be lost. An entry is committed once the leader that created it replicates it to a majority, or once a later entry in the same log commits.',
+    says: 'Guaranteed never to be lost. An entry is committed once a majority accepts it during the term in which it was created, or once a later entry in the same log commits.',
   },
   applied: {
     name: 'Applied',

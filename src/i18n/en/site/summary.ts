@@ -55,7 +55,7 @@ export const summaryTexts = {
     },
     volatile: {
       name: 'commitIndex, lastApplied',
-      says: 'The highest index known to be committed, and the highest index applied. Both are kept in memory and start at 0.',
+      says: 'The highest index known to be committed, and the highest index applied. Both are kept in memory and restart from 0, or from the snapshot.',
     },
     'leader-state': {
       name: 'nextIndex, matchIndex',
@@ -95,7 +95,7 @@ export const summaryTexts = {
     },
     check: {
       name: 'Consistency check',
-      says: 'A follower accepts AppendEntries only if its log has an entry at `prevLogIndex` whose term is `prevLogTerm`.',
+      says: 'A follower accepts AppendEntries only if its log has an entry at `prevLogIndex` whose term is `prevLogTerm`, or if `prevLogIndex` is 0.',
     },
     conflict: {
       name: 'Delete conflicts',
@@ -144,7 +144,7 @@ export const summaryTexts = {
     },
     read: {
       name: 'Check before reading',
-      says: 'A leader waits until an entry from its current term has committed, then records its `commitIndex`. It answers a read once a majority acknowledges heartbeats sent after the read arrived and it has applied up to that index.',
+      says: 'For each read, a leader waits until an entry from its current term has committed, then records its `commitIndex`. It answers once a majority acknowledges heartbeats sent after the read arrived and it has applied up to that index.',
     },
     'no-op': {
       name: 'Start with a no-op',
@@ -156,11 +156,11 @@ export const summaryTexts = {
     },
     snapshot: {
       name: 'Take a snapshot',
-      says: 'A server can replace the entries it has applied with a snapshot, which holds its state machine, the cluster’s membership, and the index and term of the last entry covered.',
+      says: 'A server can replace the entries it has applied with a snapshot, which records the last one’s index and term, along with the state machine and the cluster’s membership at that point.',
     },
     install: {
       name: 'InstallSnapshot',
-      says: 'If a follower needs a discarded entry, the leader sends its snapshot. The follower ignores an outdated snapshot. Otherwise it discards its log, but keeps later entries if it has the snapshot’s last entry.',
+      says: 'If a follower needs a discarded entry, the leader sends its snapshot. The follower ignores an outdated snapshot. Otherwise it loads it, keeping later entries only if its log matches the snapshot’s last index and term.',
     },
     configuration: {
       name: 'Latest configuration',
@@ -168,7 +168,7 @@ export const summaryTexts = {
     },
     joint: {
       name: 'Joint consensus',
-      says: 'To change several servers at once, first commit a joint configuration, in which every decision needs a majority of both the old and the new servers. Only then switch to the new one.',
+      says: 'To change several servers at once, first commit a joint configuration, in which every decision needs separate majorities of the old and new configurations. Only then switch to the new one.',
     },
     'one-server': {
       name: 'One server at a time',
@@ -179,7 +179,7 @@ export const summaryTexts = {
       says: 'A leader that isn’t in the new configuration stays until it commits, without counting itself in that majority.',
     },
     'election-safety': { name: 'Election Safety', says: 'Each term has at most one leader.' },
-    'append-only': { name: 'Leader Append-Only', says: 'A leader never overwrites or deletes its own entries.' },
+    'append-only': { name: 'Leader Append-Only', says: 'A leader only adds to the end of its log.' },
     'log-matching': {
       name: 'Log Matching',
       says: 'If two logs have an entry with the same index and term, they’re identical up to that entry.',

@@ -4,17 +4,17 @@ export const glossaryTexts: typeof en = {
   'commit-index': {
     name: 'commitIndex',
     forms: ['commitIndex'],
-    says: '节点所知的最后一个已提交的条目。到它为止的条目都是安全的。',
+    says: '节点所知的最后一个已提交条目的索引。到它为止的条目都是安全的。',
   },
   'last-applied': {
     name: 'lastApplied',
     forms: ['lastApplied'],
-    says: '节点在自己的数据上执行过的最后一个条目。',
+    says: '节点在自己的数据上执行过的最后一个条目的索引。',
   },
   'next-index': {
     name: 'nextIndex',
     forms: ['nextIndex'],
-    says: '领导者接下来要发给某个跟随者的条目，每个跟随者各有一个。',
+    says: '领导者接下来要发给某个跟随者的条目的索引，每个跟随者各有一个。',
   },
   'match-index': {
     name: 'matchIndex',
@@ -24,7 +24,7 @@ export const glossaryTexts: typeof en = {
   'prev-log-index': {
     name: 'prevLogIndex',
     forms: ['prevLogIndex', 'prevLogTerm', '一致性检查'],
-    says: '紧挨在新条目之前的那一个。跟随者没有它，就拒绝新条目。',
+    says: '新条目前一条的索引，prevLogTerm 是它的任期。两者都对得上，跟随者才接受新条目。',
   },
   'voted-for': {
     name: 'votedFor',
@@ -64,7 +64,7 @@ export const glossaryTexts: typeof en = {
   'read-index': {
     name: 'ReadIndex',
     forms: ['ReadIndex'],
-    says: '不写日志也能安全读取的办法：领导者等当前任期有条目提交后，记下 commitIndex，用新发的一轮心跳确认自己仍在任，应用到该索引再回复。',
+    says: '不写日志也能安全读取的办法：对每个读请求，领导者等当前任期有条目提交后，记下 commitIndex，用新发的一轮心跳确认自己仍在任，应用到该索引再回复。',
   },
   'joint-consensus': {
     name: '联合共识（Joint consensus）',
@@ -84,7 +84,7 @@ export const glossaryTexts: typeof en = {
   'state-machine': {
     name: '状态机（State machine）',
     forms: ['状态机'],
-    says: '应用的数据，只按日志改变。日志相同，数据就相同。',
+    says: '应用程序的数据，只按日志改变。日志相同，数据就相同。',
   },
   'serial-number': {
     name: '序列号（Serial number）',
@@ -194,7 +194,7 @@ export const glossaryTexts: typeof en = {
   learner: {
     name: '学习者（Learner）',
     forms: ['learner', '学习者'],
-    says: '正在复制日志、还没有投票权的新节点。',
+    says: '只接收日志的节点，选举和提交都不把它计入。',
   },
   snapshot: {
     name: '快照（Snapshot）',
@@ -209,7 +209,7 @@ export const glossaryTexts: typeof en = {
   majority: {
     name: '多数派（Majority）',
     forms: ['多数派', '大多数', '法定人数'],
-    says: '全部成员的半数以上，宕机的也计入总数。任意两个多数派至少有一个重合。',
+    says: '超过全部成员的一半，宕机的也计入总数。任意两个多数派至少有一个共同的节点。',
   },
   candidate: {
     name: '候选人（Candidate）',

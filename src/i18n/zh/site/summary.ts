@@ -51,7 +51,7 @@ export const summaryTexts: typeof en = {
       name: '先落盘，再发送',
       says: '节点先把 `currentTerm`、`votedFor` 和日志持久化，再发出依赖它们的消息。',
     },
-    volatile: { name: 'commitIndex、lastApplied', says: '已知提交到哪里，已经应用到哪里。只在内存里，重启后归 0。' },
+    volatile: { name: 'commitIndex、lastApplied', says: '已知提交到哪里，已经应用到哪里。只在内存里，重启后从 0 或快照处开始。' },
     'leader-state': {
       name: 'nextIndex、matchIndex',
       says: '领导者为每个跟随者记的两个数：下次从哪里发，确知一致到哪里。每次当选，分别重置为自己最后的索引加 1，以及 0。',
@@ -80,11 +80,11 @@ export const summaryTexts: typeof en = {
     'one-vote': { name: '一个任期一票', says: '只有 `votedFor` 为空或正是这个候选人，才能投给它，并记入 `votedFor`。' },
     'up-to-date': {
       name: '选举限制',
-      says: '候选人最后一个条目的任期，必须大于投票者最后一个条目的任期；若两者相同，候选人的日志不能更短。',
+      says: '节点只在两种情况下投票：候选人最后一个条目的任期比自己最后一个条目的大；或者两者相同，且候选人的日志不更短。',
     },
     check: {
       name: '一致性检查',
-      says: '跟随者的日志在 `prevLogIndex` 处有条目，且任期等于 `prevLogTerm`，它才接受 AppendEntries。',
+      says: '跟随者的日志在 `prevLogIndex` 处有条目，且任期等于 `prevLogTerm`，它才接受 AppendEntries。索引为 0 时总能通过。',
     },
     conflict: {
       name: '冲突的删掉',
@@ -115,17 +115,17 @@ export const summaryTexts: typeof en = {
     },
     read: {
       name: '先确认，再读',
-      says: '领导者先等当前任期有条目提交，再记下 `commitIndex`，用读请求到达之后发出的心跳取得多数派确认，应用到记下的索引，最后才回复。',
+      says: '对每个读请求，领导者先等当前任期有条目提交，再记下 `commitIndex`，用读请求到达之后发出的心跳取得多数派确认，应用到记下的索引，最后才回复。',
     },
     'no-op': { name: '先写空条目', says: '新领导者先追加一个空条目，好让当前任期有条目可以提交。' },
     timing: { name: '选好超时', says: '选举超时要远大于广播时间，又远小于单个节点的平均故障间隔。' },
     snapshot: {
       name: '生成快照',
-      says: '节点可以用快照取代自己已应用的条目。快照包含状态机、集群成员，以及所覆盖的最后一个条目的索引和任期。',
+      says: '节点可以用快照取代自己已应用的条目。快照记下其中最后一个条目的索引和任期，以及截至该条目的状态机和集群成员。',
     },
     install: {
       name: 'InstallSnapshot',
-      says: '跟随者要的条目已被丢弃，领导者就改发快照。过时的快照，跟随者直接忽略；否则丢弃日志，但若存有快照的最后一个条目，就保留其后的部分。',
+      says: '跟随者要的条目已被丢弃，领导者就改发快照。过时的快照，跟随者直接忽略；否则载入快照，仅当日志与快照最后的索引和任期相符，才保留其后的条目。',
     },
     configuration: {
       name: '以最新的配置为准',
