@@ -66,6 +66,14 @@ function* wayOn(puzzle: Puzzle, game: Game, positions: number): Generator<unknow
   return { ...result, way: confirmed(puzzle, game, way ?? (isOnSolution ? solution.slice(game.length) : null)) };
 }
 
+/** The written hints describe the author's plan, so the suggested moves follow it unless another way is shorter. */
+function* plannedWay(puzzle: Puzzle, game: Game): Generator<unknown, BoardMove[] | null, void> {
+  if (puzzle.solution === null) return null;
+  const start = quickPositionAt(positionOf(puzzle, game), puzzle.goal);
+  const way = yield* knownWay(start, actionsIn(puzzle, game), puzzle.solution, SIDE_POSITIONS.known, movesOf(game));
+  return confirmed(puzzle, game, way);
+}
+
 /** A way to win from where the player is, or else a late position of her game that has one. */
 export function* adviseOnPuzzle(input: {
   readonly text: string;
@@ -78,6 +86,8 @@ export function* adviseOnPuzzle(input: {
     yield null;
   }
   const { way, covered } = yield* wayOn(puzzle, game, HINT_POSITIONS);
+  const planned = yield* plannedWay(puzzle, game);
+  if (planned !== null && planned.length <= (way?.length ?? MAX_MOVES)) return { type: 'way', moves: planned };
   if (way !== null) return { type: 'way', moves: way };
   const canBeWon =
     game.length > 0 && (puzzle.solution !== null || (yield* wayOn(puzzle, [], HINT_POSITIONS)).way !== null);

@@ -1,7 +1,9 @@
-/** Beyond the reach of the search: the end of the author's solution, with the servers in any roles. */
+/** Finishes a game with the author's solution, with the servers in any roles. */
+
 import type { ServerId } from '../../cluster-model';
 import type { ServerAction } from '../../scenario-text/scenario-types';
 import { type BoardMove, recast, serversOf } from '../board-move';
+import { formatMoves } from '../move-list-format';
 import { quickMove } from './quick-move';
 import type { QuickPosition } from './quick-position';
 
@@ -17,13 +19,34 @@ function castsFor([role, ...others]: readonly ServerId[], cast: Cast): Cast[] {
     .flatMap((id) => (cast.includes(id) ? [] : castsFor(others, cast.with(role - 1, id))));
 }
 
-/** Tries the shortest ends first. @param positions how many it looks at */
+/** Crosses off the moves of the solution that have been played, which also fixes those servers' roles. */
+function remainderOf(solution: readonly BoardMove[], played: readonly BoardMove[], nobody: Cast) {
+  let [rest, cast] = [solution, nobody];
+  for (const move of played) {
+    const casts = rest.map((known) =>
+      castsFor(serversOf(known), cast).find((one) => formatMoves([recast(known, one)]) === formatMoves([move])),
+    );
+    const index = casts.findIndex((one) => one !== undefined);
+    [rest, cast] = [rest.filter((_, i) => i !== index), casts[index] ?? cast];
+  }
+  return { rest, cast };
+}
+
+/**
+ * Tries the shortest endings first.
+ *
+ * @param positions how many positions to examine
+ * @param played the player's moves, to be counted as part of the solution
+ */
 export function* knownWay(
   start: QuickPosition,
   actions: readonly ServerAction[],
-  solution: readonly BoardMove[],
+  whole: readonly BoardMove[],
   positions: number,
+  played: readonly BoardMove[] = [],
 ): Generator<null, BoardMove[] | null, void> {
+  const nobody = start.hosts.map(() => 0);
+  const { rest: solution, cast: taken } = remainderOf(whole, played, nobody);
   let left = 0;
   function wayFrom(state: QuickPosition, made: number, cast: Cast): BoardMove[] | null {
     const known = solution[made];
@@ -37,10 +60,9 @@ export function* knownWay(
     }
     return null;
   }
-  const nobody = start.hosts.map(() => 0);
   for (let made = solution.length - 1; made >= 0; made--) {
     left = positions / solution.length;
-    const way = wayFrom(start, made, nobody);
+    const way = wayFrom(start, made, taken);
     if (way !== null) return way;
     yield null;
   }

@@ -162,3 +162,15 @@ test.each(['matchIndex', 'nextIndex'] as const)(
     expect(keyWith(1)).not.toBe(keyWith(2));
   },
 );
+
+test.each([
+  ['12', '32'],
+  ['13', '23'],
+  ['21', '31'],
+  ['23', '13'],
+  ['31', '21'],
+  ['32', '12'],
+])('after %s, the suggested move asks the same voter, as the written hint says', (played, suggested) => {
+  const advice = advise(en['two-votes'], played);
+  expect(advice.type === 'way' && formatMoves(advice.moves)).toBe(suggested);
+});
