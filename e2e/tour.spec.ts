@@ -105,17 +105,16 @@ test('it plays by itself, and opens as a text, which can be read @slow', async (
   await expect(page).toHaveURL(/#story=own&run=.*&cue=kept-closing$/);
 });
 
-test('a missed turn is played, taken back, followed by another case, and offered again', async ({ page }) => {
+test('a missed turn is played, corrected, followed by another case, and offered again', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=turn-vote');
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   await expect(page.getByRole('img', { name: 'S1, unknown' })).toBeVisible();
   await press('No');
   await expect(sentence(page)).toContainText('Now there’s no leader.');
-  await press('Replay with the rule on');
+  await press('Show answer');
   await expect(page.getByRole('button', { name: 'No (incorrect)' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
-  await press('Yes');
   await expect(page.getByRole('img', { name: /^S2, leader/ })).toBeVisible();
   await press('Next');
   await expect(sentence(page)).toContainText('You’re S1');

@@ -12,7 +12,7 @@ import {
 } from './step';
 import { elapsedAt, planAnimation, planCut, planRewind, type StepAnimation, sampleAnimation } from './step-animation';
 import { isSameTurn } from './step-position';
-import { isTurnAt, sequelOf, stepsInTurn, turnAfterChoice } from './turns';
+import { isTurnAt, onlyOptionLeft, sequelOf, stepsInTurn, turnAfterChoice } from './turns';
 
 export interface StepPlayer<S extends Step = Step> {
   /** The current steps. During a turn, the question and outcome depend on the reader's choice. */
@@ -61,12 +61,19 @@ export interface StepPlayerOptions {
 
 /**
  * What a reader's press on Next does. During an animation it only finishes that animation, so no question passes unseen.
+ * After a wrong choice that leaves nothing to decide, it plays the correct one.
  *
  * @param isEnd the reader leaves the steps here, although more follow
  */
 export function pressNext(player: StepPlayer, isEnd = false): boolean {
-  if (player.position().goal === null) return !isEnd && player.next();
-  player.finish();
+  const { goal, turn } = player.position();
+  const option = onlyOptionLeft(player.steps, player.position());
+  if (goal !== null) player.finish();
+  else if (turn === undefined || option === null) return !isEnd && player.next();
+  else {
+    player.goTo(turn.index, turn);
+    player.choose(option);
+  }
   return true;
 }
 

@@ -5,7 +5,7 @@ import { createFakeEnvironment } from '../store/fake-environment';
 import { storePlayback } from '../store/playback/store-playback';
 import { clusterFacts, lessonOrThrow } from '../testing/runs/scenario-helpers';
 import { stepsOfLesson } from './scenario-steps';
-import { createStepPlayer, type StepPlayer } from './step-player';
+import { createStepPlayer, pressNext, type StepPlayer } from './step-player';
 import { parseStepPosition } from './step-position';
 import { choiceOfHall } from './turns';
 
@@ -80,6 +80,17 @@ test('a wrong choice is played and taken back, and gets the second case', () => 
     'After. f0 f0 f0',
   ]);
   expect(player.steps.map(({ id }) => id)).toEqual(STEPS.map(({ id }) => id));
+});
+
+test('after a wrong Yes or No, the reader’s Next plays the correct answer and then the second case', () => {
+  const press = () => after(() => pressNext(player));
+  expect([choose(0), press(), press(), choose(1), press()]).toEqual([
+    'Harm. l3 f3 down',
+    'Refused. c3 f3 down',
+    'Asked again. c3 f2 down',
+    'Nobody leads. c3 f3 down',
+    'Granted. l3 f3 down',
+  ]);
 });
 
 test('a choice is played as an animation, on one run', () => {

@@ -79,6 +79,15 @@ export function sequelOf(steps: readonly Step[], { index, goal, turn }: StepPosi
   return turn.phase === 'second' && goesOn ? 'recap' : null;
 }
 
+/** After a wrong choice, the correct option if it's the only one that the reader hasn't tried. Otherwise null. */
+export function onlyOptionLeft(steps: readonly Step[], position: StepPosition): number | null {
+  const { turn } = position;
+  if (turn === undefined || sequelOf(steps, position) !== 'takeBack') return null;
+  const options = steps[turn.index].question?.options ?? [];
+  const left = options.flatMap(({ correct }, i) => (correct || !turn.tried.includes(i) ? i : []));
+  return left.length === 1 ? left[0] : null;
+}
+
 /**
  * The option with the most votes. Ties go to a wrong option, which is more instructive. Returns null if the step isn't
  * a turn, nobody voted, or that option has already been played.

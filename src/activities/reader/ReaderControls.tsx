@@ -7,7 +7,7 @@ import { StepProgress } from '../../steps/StepProgress';
 import { StepQuestion } from '../../steps/StepQuestion';
 import { toldStepIndex } from '../../steps/step';
 import { pressNext, type StepPlayer } from '../../steps/step-player';
-import { sequelOf } from '../../steps/turns';
+import { onlyOptionLeft, sequelOf } from '../../steps/turns';
 import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 
 interface ReaderControlsProps {
@@ -37,9 +37,10 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, children 
   const labels = { next: story.next, back: story.back, ...voice?.labels };
   const sequel = sequelOf(player.steps, position);
   const isLast = isEnd || (index + 1 === player.steps.length && sequel === null);
+  const hasChoice = onlyOptionLeft(player.steps, position) === null;
   const inTurn = voice?.isForeign
-    ? { takeBack: `↶ ${labels.back}`, second: labels.next, recap: labels.next }
-    : { takeBack: texts.takeBack, second: texts.secondCase, recap: labels.next };
+    ? { takeBack: hasChoice ? `↶ ${labels.back}` : labels.next, second: labels.next, recap: labels.next }
+    : { takeBack: hasChoice ? texts.takeBack : texts.showAnswer, second: texts.secondCase, recap: labels.next };
   const skip = voice?.isForeign ? labels.next : texts.skip;
   return (
     <div className="reader__bar" lang={voice?.language}>
