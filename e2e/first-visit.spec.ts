@@ -115,6 +115,22 @@ test('a link that is not prerendered shows the page’s frame until the page is 
   await expect(page.locator('[data-prerendered]')).toHaveCount(0);
 });
 
+test('on a phone, the main pages show their text before any script arrives', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const address of ['#learn', '#games', '#teach', '#summary']) {
+    const release = await holdScripts(page);
+    await page.goto(`./${address}`, { waitUntil: 'commit' });
+    const text = page.locator('main p').first();
+    await expect(text).toBeInViewport();
+    const before = [await text.textContent(), await text.boundingBox()];
+    release();
+    await expect(page.locator('[data-prerendered]')).toHaveCount(0);
+    expect([await text.textContent(), await text.boundingBox()]).toEqual(before);
+    await page.goto('about:blank');
+    await page.unrouteAll();
+  }
+});
+
 test('while the first page is read, the tour is fetched, and needs no compiler', async ({ page }) => {
   const files: string[] = [];
   page.on('request', (request) => files.push(request.url()));

@@ -75,6 +75,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'ScrollRightButton',
       'mark-overflowing-text',
       'stored-keys',
+      'useIsSeen',
     ),
   },
   // Loaded by every page that shows a cluster.

@@ -1,8 +1,10 @@
 /** Renders the first picture of pages as HTML. It runs in a process of its own, because it has the globals of a browser. */
+
 import { builtinEnvironments } from 'vitest/runtime';
 import { BOOK } from '../content/book';
 import { FAQ_QUESTIONS } from '../content/faq';
 import { SCENARIO_PLANS } from '../content/protocols';
+import { PUZZLES } from '../content/puzzles';
 import { listedScenariosOf } from '../content/scenario-registry';
 import { SCENARIOS } from '../content/scenarios';
 import { TOURS } from '../content/tours/catalogue';
@@ -13,7 +15,7 @@ import { createTrace } from '../engine/trace/trace-operations';
 import { LANGUAGES, languageFolder } from '../i18n/language';
 import type { Size } from '../picture/primitives/geometry';
 import type { PrerenderedEmbeds } from '../store/loading/prerendered';
-import { parseRoute, stepAddress } from '../store/route';
+import { parseRoute, puzzleAddress, stepAddress } from '../store/route';
 import { CHAPTER_SYLLABUS } from '../store/texts/syllabus';
 
 const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, height: 800 } };
@@ -25,6 +27,7 @@ const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size
     story: { width: 390, height: 570 },
     '#story=tour': { width: 390, height: 600 },
     questions: { width: 358, height: 360 },
+    puzzle: { width: 390, height: 570 },
     play: { width: 390, height: 570 },
   },
   wide: { home: { width: 728, height: 542 } },
@@ -32,6 +35,9 @@ const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size
 
 /** The book. Like the links below, it is prerendered for phones, where scripts load slowly. */
 const BOOK_LINKS = [...TOURS.map(({ id }) => id), ...BOOK.map(({ key }) => key)].map(stepAddress);
+
+const MAIN_PAGES = ['#home', '#play', '#learn', '#games', '#reference', '#teach', '#summary'];
+const PUZZLE_LINKS = PUZZLES.map(({ id }) => puzzleAddress({ puzzle: id }));
 
 /** Other links that people share. */
 const DEEP_LINKS = [
@@ -86,7 +92,10 @@ function looksNew(run: Run): boolean {
 export async function main([folder, deepLinks]: readonly string[]): Promise<number> {
   const language = LANGUAGES.find((one) => languageFolder(one) === folder) ?? LANGUAGES[0];
   const pages: PrerenderedPage[] = [];
-  const addresses = { narrow: ['#home', '#play', ...BOOK_LINKS, ...(deepLinks ? DEEP_LINKS : [])], wide: ['#home'] };
+  const addresses = {
+    narrow: [...MAIN_PAGES, ...BOOK_LINKS, ...PUZZLE_LINKS, ...(deepLinks ? DEEP_LINKS : [])],
+    wide: ['#home'],
+  };
   let embeds: PrerenderedEmbeds | undefined;
   for (const form of ['narrow', 'wide'] as const) {
     const happyDOM = { url: 'https://localhost/', ...WINDOWS[form] };
@@ -96,7 +105,7 @@ export async function main([folder, deepLinks]: readonly string[]): Promise<numb
     const { prerenderPageHtml } = await import('./prerender-to-html');
     for (const address of addresses[form]) {
       const stage = STAGES[form][address.split('&')[0]] ?? STAGES[form][parseRoute(address)?.page ?? 'home'];
-      const html = await prerenderPageHtml(address, language, stage);
+      const html = await prerenderPageHtml(address, language, stage ?? WINDOWS[form]);
       pages.push({ address, language, form, html });
     }
     if (form === 'narrow') embeds = await renderEmbeds(language);

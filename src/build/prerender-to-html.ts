@@ -104,6 +104,7 @@ export async function prerenderEmbedHtml(options: string, stage: Size): Promise<
 const REMOVED_SELECTORS = [
   '.unseen, .skip, .newer, .probe, canvas, .stage-elsewhere, .hit, .arcs, g:empty, [display=none], [visibility=hidden]',
   '.client, .question__more, .embed__logs > *, .embed__track *',
+  'details:not([open]) > :not(summary), .summary__body ~ *',
   // Narrow frames have no room for these.
   '.embed__menus, .embed__open-text, .embed__address',
 ].join();
