@@ -77,7 +77,7 @@ test('the dark button leads through all parts and their exercises to the summary
     await dark(page).click();
   }
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ of 10 correct$/);
-  await expect(dark(page)).toHaveText('Continue: Puzzles');
+  await expect(dark(page)).toHaveText('Review your mistakes');
   await page.goto('./#learn');
   await expect(page.locator('.contents__mark', { hasText: 'read' })).toHaveCount(19);
 });
@@ -123,7 +123,7 @@ test('the end of a part shows its rule, and all that it offers leads back to it 
   await expect(dark(page)).toHaveText('Try to break it');
 });
 
-test('a puzzle whose moves the hints have dictated is not solved @slow', async ({ page }) => {
+test('a puzzle whose moves the hints have dictated is marked as solved with hints @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#puzzle=two-votes');
   const hint = page.getByRole('button', { name: /hint/i });
@@ -133,5 +133,23 @@ test('a puzzle whose moves the hints have dictated is not solved @slow', async (
   }).toPass();
   await solvePuzzle(page, 'two-votes');
   await page.goto('./#games');
-  await expect(page.getByRole('link', { name: '1 Two votes', exact: true })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^1 Two votes solved with hints/ })).toBeVisible();
+});
+
+test('after a puzzle, the browser’s Back button stays in the book', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#story=tour-2&cue=on-majority-closing');
+  await expect(page.getByText('Part 12 of 19')).toBeVisible();
+  await dark(page).click();
+  await page.getByRole('link', { name: 'Skip', exact: true }).click();
+  await expect(page.getByText('Part 13 of 19')).toBeVisible();
+  await dark(page).click();
+  await page.goBack();
+  await expect(page).toHaveURL(/cue=on-majority-closing$/);
+});
+
+test('the reference opens the tool that reads a cluster’s logs', async ({ page }) => {
+  await page.goto('./#reference');
+  await page.getByRole('link', { name: 'Read your cluster’s logs' }).click();
+  await expect(page.getByRole('dialog')).toContainText('etcd');
 });

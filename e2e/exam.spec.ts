@@ -40,7 +40,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(heading).toHaveText(/^\d of 10 correct$/);
   await expect(page.getByRole('heading', { level: 2 })).toHaveCount(5);
 
-  await page.getByRole('link', { name: 'See why: Raft in 15 minutes' }).first().click();
+  await page.getByRole('link', { name: 'See why: What Raft guarantees' }).first().click();
   await expect(page.locator('#narration')).toContainText('as long as a majority can communicate');
   await page.getByRole('link', { name: 'Continue: Client retries' }).click();
   await expect(page).toHaveURL(/#story=tour-3&cue=no-answer$/);

@@ -21,7 +21,7 @@ const longerLogWins: Belief = (candidate, own) => candidate.index >= own.index;
 const laterTermWins: Belief = (candidate, own) =>
   candidate.term === own.term ? candidate.index >= own.index : candidate.term > own.term;
 
-/** Reads the turn from the picture's description, and votes. After a miss she takes her vote back. */
+/** Reads the turn from the picture's description, and votes. After a miss she watches the correct answer. */
 async function vote(page: Page, belief: Belief): Promise<{ request: string; isRight: boolean }> {
   await expect(button(page, 'Yes')).toBeInViewport({ ratio: 1 });
   const you = /what\s(\w+)\sknows/.exec((await page.locator('.stage-svg').textContent()) ?? '')?.[1];
@@ -31,12 +31,9 @@ async function vote(page: Page, belief: Belief): Promise<{ request: string; isRi
   const terms = (await row.innerText()).match(/(?<=term )\d+/g) ?? [];
   const grants = belief({ index, term }, { index: terms.length, term: Number(terms.at(-1)) });
   await button(page, grants ? 'Yes' : 'No').tap();
-  await expect(button(page, 'Replay with the rule on').or(page.getByText('You were right.'))).toBeVisible();
+  await expect(button(page, 'Show answer').or(page.getByText('You were right.'))).toBeVisible();
   const isRight = await page.getByText('You were right.').isVisible();
-  if (!isRight) {
-    await button(page, 'Replay with the rule on').tap();
-    await button(page, grants ? 'No' : 'Yes').tap();
-  }
+  if (!isRight) await button(page, 'Show answer').tap();
   return { request, isRight };
 }
 
@@ -81,7 +78,7 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
   await beginDay(page, 2, '#learn');
   await expect(link(page, 'Continue: The commit rule')).toBeInViewport();
   const second = await practise(page, longerLogWins);
-  expect(missesIn(second)).toBe(2);
+  expect(missesIn(second)).toBe(1);
   await expect(page.getByRole('heading', { name: 'Done for today.' })).toBeVisible();
   await expect(link(page, 'The election restriction')).toHaveAttribute('href', '#story=tour-2&cue=longest');
   expect(await accessibilityViolations(page)).toEqual([]);

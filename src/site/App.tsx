@@ -277,7 +277,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'sheet':
       return <PAGES.sheet items={route.items} show={route.show} lecture={route.lecture} />;
     case 'quiz':
-      return <PAGES.quiz key={route.items} items={route.items} />;
+      return <PAGES.quiz key={route.items} items={route.items} review={route.review} />;
     case 'class':
       return <PAGES.class code={route.code} desk={route.desk} groups={route.groups} />;
     case 'write':

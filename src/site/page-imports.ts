@@ -94,7 +94,10 @@ export const PAGE_IMPORTS = {
   ),
   explain: page(async () => (await import('./practice/ExplainPage')).ExplainPage, [PROGRESS_TEXTS, TOUR_TEXTS]),
   levels: page(async () => (await import('./be-a-server/LevelsPage')).LevelsPage, [LEVEL_TEXTS]),
-  summary: page(async () => (await import('./summary/SummaryPage')).SummaryPage, [SUMMARY_TEXTS, GLOSSARY_TEXTS]),
+  summary: page(
+    async () => (await import('./summary/SummaryPage')).SummaryPage,
+    [SUMMARY_TEXTS, GLOSSARY_TEXTS, CHAPTER_LIST_TEXTS],
+  ),
   embed: page(async () => {
     // The builder opens with a scenario selected, so it needs the scenarios at once.
     const [{ EmbedBuilderPage }] = await Promise.all([import('./embed-builder/EmbedBuilderPage'), loadAllScenarios()]);
@@ -105,8 +108,8 @@ export const PAGE_IMPORTS = {
   course: teach,
   handout: page(async () => (await import('./teach/HandoutPage')).HandoutPage, [TEACH_PAGE_TEXTS, LECTURE_TEXTS]),
   quiz: page(
-    async () => (await import('./teach/WorksheetQuizPage')).WorksheetQuizPage,
-    [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PROGRESS_TEXTS],
+    async () => (await import('./quiz/QuizPage')).QuizPage,
+    [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, TOUR_TEXTS],
   ),
   sheet: page(
     async () => (await import('./teach/WorksheetPage')).WorksheetPage,
@@ -126,6 +129,9 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
     const { CHAPTERS_PAGE_CACHE, chaptersPageKey } = await import('./chapters/load-chapters');
     return CHAPTERS_PAGE_CACHE.load(language, chaptersPageKey(route));
   }
+  // A link into the summary scrolls to its place, so the figures above that place need their final height.
+  if (route.page === 'summary' && route.place !== '')
+    return (await import('./summary/lazy-figures')).loadFigures(language);
   if (route.page === 'questions') {
     const { FAQ_PAGE_CACHE, faqPageKey } = await import('./questions/load-faq-content');
     return FAQ_PAGE_CACHE.load(language, faqPageKey(route.question));

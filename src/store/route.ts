@@ -95,8 +95,8 @@ export type Route =
   | { readonly page: 'handout'; readonly lecture: string; readonly notes: boolean; readonly slides: boolean }
   /** A worksheet to print. `items`: its exercises; null: a default selection. `show`: the parts to print. `lecture`: the address of one whose written questions it has, too. */
   | { readonly page: 'sheet'; readonly items: string | null; readonly show: string | null; readonly lecture?: string }
-  /** A worksheet's exercises as an online quiz. */
-  | { readonly page: 'quiz'; readonly items: string }
+  /** A worksheet's exercises as an online quiz. `review` is the id of a missed question, or `done`. */
+  | { readonly page: 'quiz'; readonly items: string; readonly review?: string | undefined }
   /** A class. `desk`: the lecturer key, empty if saved in the browser; null on phones. `groups`: a class cluster. */
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
   /** `id`: the function to write; null for the list. `code`: a text that the link holds, packed. */
@@ -164,7 +164,7 @@ export function parseRoute(hash: string): Route | null {
   const course = fields.get('course');
   if (course !== null) return { page: 'course', course };
   const quiz = fields.get('quiz');
-  if (quiz !== null) return { page: 'quiz', items: quiz };
+  if (quiz !== null) return { page: 'quiz', items: quiz, review: fields.get('review') ?? undefined };
   const chapter = fields.get('story');
   if (fields.has('lab')) return { page: 'lab', address: `#${text}` };
   if (fields.has('lecture')) return { page: 'lecture', address: `#${text}` };

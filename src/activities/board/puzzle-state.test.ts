@@ -58,6 +58,12 @@ describe('the hints', () => {
   });
 });
 
+test('a hint says why a move helps even though it will be rejected', () => {
+  const state = openPuzzle(puzzleIn(en['figure-8']), movesOf('w1-32-w3'));
+  const hint = { type: 'move', move: movesOf('12')[0] } as const;
+  expect(asideOf({ ...state, hint }, null, true, texts)).toContain(texts.learnsTerm('S1', 'S2', 2));
+});
+
 test('the preview names the term, also between two taps', () => {
   const puzzle = puzzleIn(en['forgotten-vote']);
   const { hosts } = positionOf(puzzle, play(puzzle, '12-32-c2'));

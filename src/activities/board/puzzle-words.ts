@@ -7,6 +7,7 @@ import {
   positionOf,
   talkKindOf,
   termOfTalk,
+  withMove,
 } from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Sentence } from '../../engine/scenario-text';
@@ -70,14 +71,27 @@ const playedIn = ({ game, win, pick }: PuzzleState): Game =>
 export const movesShown = (state: PuzzleState, { index }: ClipPlace, texts: BoardTexts): string[] =>
   playedIn(state).flatMap(({ time, outcome }) => (time <= state.clip.steps[index].time ? texts.outcome(outcome) : []));
 
-function hintInWords(hint: Hint, hosts: readonly ServerHost[], texts: BoardTexts): string {
+/** Explains why a suggested move helps even though it will be rejected. Empty for any other move. */
+function purposeOf(move: BoardMove, { puzzle, game }: PuzzleState, texts: BoardTexts): string {
+  const outcome = withMove(puzzle, game, move)?.at(-1)?.outcome;
+  if (outcome?.type !== 'noVote' && outcome?.type !== 'notTaken') return '';
+  const { refusal, term } = outcome;
+  const [from, to] = [serverName(outcome.from), serverName(outcome.to)];
+  if (refusal.type === 'laterTerm') return texts.learnsTerm(from, to, refusal.term);
+  return outcome.type === 'noVote' && refusal.type !== 'silent' ? texts.raisesTerm(to, term) : '';
+}
+
+function hintInWords(hint: Hint, state: PuzzleState, texts: BoardTexts): string {
   switch (hint.type) {
     case 'words':
       return hint.text;
     case 'distance':
       return texts.distance(hint.moves);
     case 'move':
-      return texts.tryMove(moveInWords(hint.move, hosts, texts));
+      return texts.tryMove(
+        moveInWords(hint.move, positionOf(state.puzzle, state.game).hosts, texts),
+        purposeOf(hint.move, state, texts),
+      );
     case 'none':
       return texts.noWin(hint.covered);
     default:
@@ -90,7 +104,7 @@ export function asideOf(state: PuzzleState, guide: BoardMove | null, isOver: boo
   const { puzzle, game, hint } = state;
   const { hosts } = positionOf(puzzle, game);
   if (game.length >= MAX_MOVES) return texts.full(MAX_MOVES);
-  if (hint !== null) return hintInWords(hint, hosts, texts);
+  if (hint !== null) return hintInWords(hint, state, texts);
   if (guide?.type === 'talk') return texts.firstGesture(serverName(guide.from), serverName(guide.to));
   const outcome = game.at(-1)?.outcome;
   if (isOver && outcome?.type === 'notTaken' && outcome.refusal.type === 'laterTerm')

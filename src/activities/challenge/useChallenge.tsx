@@ -1,5 +1,5 @@
 /** A challenge as an exercise: its parts are asked one by one, then the run plays, and the sentence explains it. */
-import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { ANSWER_CONFIDENCES, type AnswerConfidence, type ChosenAnswerIndexes } from '../../content/challenges';
 import { isSameAnswer, type RunSegment } from '../../content/challenges/challenge-builders';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -44,12 +44,18 @@ export interface ChallengePoll {
   readonly given: ChallengeAnswers | null;
 }
 
+export interface ChallengeReview {
+  readonly lessonLink: ReactNode;
+}
+
 interface ChallengeOptions {
   readonly posed: PosedChallenge;
   readonly variant: number;
   readonly words: ChallengeTexts;
   readonly player: ChallengePlayer;
   readonly poll?: ChallengePoll | undefined;
+  /** Set when the reader returns to a missed question. */
+  readonly review?: ChallengeReview | undefined;
   /** The buttons after the result. */
   readonly end?: ExerciseAction | undefined;
   readonly another?: ExerciseAction | undefined;
@@ -217,7 +223,8 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     ...scene,
     sentence: (
       <>
-        {isRuleOpen ? why : firstSentenceOf(why)} <WhyButton isOpen={isRuleOpen} onToggle={setRuleOpen} />
+        {isRuleOpen || options.review ? why : firstSentenceOf(why)}{' '}
+        <WhyButton isOpen={isRuleOpen} onToggle={setRuleOpen} />
       </>
     ),
     aside: isRuleOpen ? (
@@ -232,6 +239,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
         {missed.map((one) => (
           <PartResult key={one.id} {...said} part={one} chosen={isAnswered ? answers[parts.indexOf(one)] : undefined} />
         ))}
+        {options.review?.lessonLink}
       </>
     ),
     next: isExample ? { label: contents.backToLogs, go: () => leaveExample() } : options.end,

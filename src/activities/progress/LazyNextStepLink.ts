@@ -5,3 +5,5 @@ import type { NextStepLinkProps } from './NextStepLink';
 export const LazyNextStepLink = lazyComponent<NextStepLinkProps>(
   async () => (await import('./NextStepLink')).NextStepLink,
 );
+
+export const LazyMainLinks = lazyComponent<object>(async () => (await import('./MainLinks')).MainLinks);

@@ -34,7 +34,7 @@ function next(numbers: readonly number[], stops: readonly string[], answers: Sav
   }).address;
 }
 
-test('the way leads through the parts, the summary and the test to the puzzles', () => {
+test('the path leads through the parts, the summary, the test, and its mistakes to the puzzles', () => {
   expect(next([], [])).toBe('#story=tour');
   expect(next([1], ['tour/timer'])).toBe('#story=tour&cue=timer');
   expect(next(range(1, 8), ['tour/end'])).toBe('#story=tour-2&cue=entries');
@@ -43,7 +43,18 @@ test('the way leads through the parts, the summary and the test to the puzzles',
   expect(next(range(1, 20), ['tour-3/end'], answer({}, selfTest(0, {}).slice(0, 4)))).toBe('#quiz=core');
   const tested = answer({}, selfTest(0, {}), ['long-log', 'stale-read']);
   expect(currentSelfTest(tested)).toEqual(selfTest(1, {}));
-  expect(next(range(1, 20), ['tour-3/end'], tested)).toBe('#games');
+  const afterReview = (...ids: string[]) =>
+    next(
+      range(1, 20),
+      ['tour-3/end'],
+      answer(
+        tested,
+        selfTest(0, {}).filter(({ id }) => ids.includes(id)),
+      ),
+    );
+  expect(afterReview()).toMatch(/^#quiz=four-or-five\.99,.*&review=long-log$/);
+  expect(afterReview('long-log')).toMatch(/&review=stale-read$/);
+  expect(afterReview('long-log', 'stale-read')).toBe('#games');
   expect(next(range(2, 20), ['tour-3/end'], tested)).toBe('#story=tour&cue=server');
 });
 

@@ -1,14 +1,21 @@
-/** Where the reader goes on: through the parts of the book, to the summary and the test, and then to the puzzles. */
+/** The reader's path: the parts of the book, the summary, the test, and a review of the missed questions. */
 
 import { BOOK, type BookPart, partWithStep } from '../../content/book';
-import { answerTo, currentSelfTest, finishedSelfTests } from '../../content/challenges/self-test';
+import {
+  answerTo,
+  currentSelfTest,
+  finishedSelfTests,
+  nextToReview,
+  selfTest,
+} from '../../content/challenges/self-test';
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
+import { quizReviewAddress } from '../../content/challenges/worksheet-items';
 import { isTour, TOURS } from '../../content/tours/catalogue';
 import { chapterAddress, SELF_TEST_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
 import type { Progress } from './progress';
 
 export type NextStep = { readonly address: string } & (
-  | { readonly type: 'begin' | 'summary' | 'games' }
+  | { readonly type: 'begin' | 'summary' | 'review' | 'finished' }
   | { readonly type: 'part'; readonly part: BookPart }
   | { readonly type: 'test'; readonly answered: number }
 );
@@ -29,5 +36,10 @@ export function nextStepOf({ reading, answers, practice }: Omit<Progress, 'puzzl
   // A part that she has skipped waits until after the test.
   const part = unread.find(({ number }) => number > (here?.number ?? 0)) ?? (tests > 0 ? unread.at(0) : undefined);
   if (part !== undefined) return { type: 'part', part, address: stepAddress(part.key) };
-  return tests === 0 ? { type: 'summary', address: summaryAddress() } : { type: 'games', address: '#games' };
+  if (tests === 0) return { type: 'summary', address: summaryAddress() };
+  const questions = selfTest(tests - 1, answers);
+  const missed = nextToReview(questions, answers);
+  return missed
+    ? { type: 'review', address: quizReviewAddress(questions, missed.id) }
+    : { type: 'finished', address: '#games' };
 }

@@ -2,13 +2,13 @@
 import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { BOOK } from '../../content/book';
-import { exerciseKeysOf, PRACTICE_RULES, ruleOfExercise } from '../../content/practice-rules';
+import { caseKeysOf, exerciseKeysOf, PRACTICE_RULES, ruleOfExercise } from '../../content/practice-rules';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { giveEachTestADevice, goToDay, readParts } from '../../testing/teaching/reader-device';
 import { loadTurnCase } from '../practice/load-case';
 import { BOOK_EXERCISES, type BookExercise } from './exercises';
 import { loadPractice, saveAttempt, saveFinishedRound } from './practice-record';
-import { drawExercise, dueRules, todaysRound } from './practice-round';
+import { drawExercise, dueRules, isPracticeFirst, todaysRound } from './practice-round';
 import { loadProgress } from './progress';
 import { saveSolvedPuzzle } from './solved-puzzles';
 
@@ -56,8 +56,32 @@ test('whoever misses Figure 8 meets it first until she was right on two later da
   expect(dueRules(loadProgress())).toHaveLength(15);
   const [second, fourth, eighth] = [2, 4, 8].map(practise);
   expect([second, fourth, eighth].map((round) => rulesIn(round)[0] === 'own-term')).toEqual([true, true, false]);
-  expect([second[0].id, fourth[0].id].sort()).toEqual(['tour-2/turn-count', 'tour-2/turn-count-2']);
+  for (const [{ id }] of [second, fourth]) expect(id).toMatch(/^tour-2\/turn-count/);
   expect(new Set(rulesIn([...second, ...fourth, ...eighth])).size).toBe(15);
+});
+
+test('the previous case of a rule doesn’t predict the next one', () => {
+  readAll();
+  for (const rule of PRACTICE_RULES.filter((one) => caseKeysOf(one).length === 2)) {
+    const drawn = range(2, 102).map((day) => {
+      goToDay(day);
+      const key = drawExercise(rule, loadProgress())?.key ?? '';
+      saveAttempt(key, 'wrong');
+      return key;
+    });
+    const repeats = drawn.filter((key, i) => key === drawn[i - 1]).length;
+    expect(Math.abs(repeats - 50), rule.id).toBeLessThan(25);
+  }
+});
+
+test('practice comes before reading from the day after a mistake until the round is done', () => {
+  readAll(['tour-2/turn-count-2']);
+  expect(todaysRound(loadProgress())).toHaveLength(1);
+  expect(isPracticeFirst(loadProgress())).toBe(false);
+  goToDay(2);
+  expect(isPracticeFirst(loadProgress())).toBe(true);
+  practise(2);
+  expect(isPracticeFirst(loadProgress())).toBe(false);
 });
 
 test('a round takes five minutes, and there is one a day', () => {

@@ -1,6 +1,8 @@
 /** Which rules are due, and which exercise asks for each of them. */
+
 import { latestAnswerOf } from '../../content/challenges/challenge-progress';
 import { caseKeysOf, exerciseKeysOf, PRACTICE_RULES, type PracticeRule } from '../../content/practice-rules';
+import { seededRandomBetween } from '../../engine/utils';
 import { type BookExercise, findExercise } from './exercises';
 import { attemptsOfRule } from './practice-record';
 import type { Progress } from './progress';
@@ -60,18 +62,23 @@ export function daysToNextRound(progress: Progress, now = Date.now()): number | 
 }
 
 /**
- * The exercise that asks for a rule next: the one that she has not met for longest. Its cases take turns with its other
- * exercises, and a missed rule gets a case.
+ * The next exercise for a rule. Its Yes/No cases alternate with its other exercises, and a missed rule gets a case.
+ * Cases are drawn at random, because any fixed order would give away the answer. The others come oldest first.
  */
 export function drawExercise(rule: PracticeRule, progress: Progress): BookExercise | undefined {
-  const { attempts } = progress.practice;
+  const { attempts, read } = progress.practice;
   const all = exercisesFor(rule, progress);
   const own = attemptsOf(rule, progress);
   const wantsCase = own === undefined || isMissed(own) || own.rights === 0 || own.rights % 2 === 1;
   const wanted = all.filter(({ key }) => caseKeysOf(rule).includes(key) === wantsCase);
   const pool = wanted.length > 0 ? wanted : all;
+  const number = PRACTICE_RULES.findIndex(({ id }) => id === rule.id);
+  // Seeding with a saved time keeps the round the same after a reload.
+  const seed = (own?.at ?? Math.max(0, ...Object.values(read))) >>> 0;
+  if (pool.every(({ key }) => caseKeysOf(rule).includes(key)))
+    return pool.at(seededRandomBetween(seed, number, own?.count ?? 0, 0, pool.length - 1));
   // Of those that she has never met, each rule begins with another, so that a round is not all challenges.
-  const shift = PRACTICE_RULES.findIndex(({ id }) => id === rule.id) % Math.max(1, pool.length);
+  const shift = number % pool.length;
   const metAt = ({ key }: BookExercise) => attempts[key]?.at ?? -1;
   return [...pool.slice(shift), ...pool.slice(0, shift)].sort((a, b) => metAt(a) - metAt(b)).at(0);
 }
@@ -94,3 +101,7 @@ export function todaysRound(progress: Progress, now = Date.now()): readonly Book
     return exercise;
   });
 }
+
+/** Whether practice was already due when the day began. A mistake made today doesn't interrupt today's reading. */
+export const isPracticeFirst = (progress: Progress, now = Date.now()): boolean =>
+  todaysRound(progress, daysAfter(now, 0)).length > 0;

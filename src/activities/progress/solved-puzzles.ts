@@ -1,6 +1,8 @@
 /** The puzzles that the reader has solved, each with her fewest moves. Kept in localStorage if available. */
+
 import { isRecord } from '../../engine/utils';
 import { loadFromStorage, saveToStorage } from '../../store/browser-storage';
+import { wonGames } from '../board/won-games';
 
 const KEY = 'raftarium.puzzles';
 
@@ -15,4 +17,10 @@ export const solvedPuzzles = (): Readonly<Record<string, number>> => solvedPuzzl
 export function saveSolvedPuzzle(id: string, moves: number): void {
   const solved = solvedPuzzles();
   saveToStorage('localStorage', KEY, JSON.stringify({ ...solved, [id]: Math.min(moves, solved[id] ?? moves) }));
+}
+
+/** A game that was won with moves from the hints is saved, but it doesn't count as solved. */
+export function puzzleStatusOf(id: string): 'solved' | 'hinted' | undefined {
+  if (id in solvedPuzzles()) return 'solved';
+  return wonGames([id])[id] === '' ? undefined : 'hinted';
 }

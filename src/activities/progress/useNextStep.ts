@@ -18,8 +18,10 @@ export function useNextStep(): { readonly label: string; readonly address: strin
         return words.goOn(pages.summary);
       case 'test':
         return words.finishTest(next.answered + 1);
-      case 'games':
-        return words.goOn(pages.puzzles);
+      case 'review':
+        return words.review;
+      case 'finished':
+        return words.puzzles;
     }
   };
   return { label: labelOf(), address: next.address };

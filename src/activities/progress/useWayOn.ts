@@ -1,15 +1,29 @@
+import type { MouseEvent } from 'react';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { placeAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { wayOnAfter } from './way-on';
 
-interface Link {
+export interface WayOnLink {
   readonly label: string;
   readonly address: string;
+  go(): void;
+  onClick(event: MouseEvent): void;
+}
+
+/** Replaces the exercise in the browser's history, so that Back stays in the book. */
+function leavingTo(label: string, address: string): WayOnLink {
+  const go = () => window.location.replace(address);
+  const onClick = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    go();
+  };
+  return { label, address, go, onClick };
 }
 
 /** For an exercise that was opened from the book: where it leads when it is done, and when she skips it. */
-export function useWayOn(key: string, from: string | undefined): { readonly end: Link; readonly skip: Link } | null {
+export function useWayOn(key: string, from: string | undefined): Readonly<Record<'end' | 'skip', WayOnLink>> | null {
   const { language, pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS).next;
   if (from === undefined) return null;
@@ -17,7 +31,7 @@ export function useWayOn(key: string, from: string | undefined): { readonly end:
   const title = part === undefined ? pages.summary : titleOfPart(part, language);
   const back = part === undefined ? pages.backToStory : words.backTo(title);
   return {
-    end: { label: isBack ? back : isExercise ? words.oneMore : words.goOn(title), address },
-    skip: { label: isBack ? pages.story.back : words.skip, address: placeAddress(from) },
+    end: leavingTo(isBack ? back : isExercise ? words.oneMore : words.goOn(title), address),
+    skip: leavingTo(isBack ? pages.story.back : words.skip, placeAddress(from)),
   };
 }

@@ -40,6 +40,10 @@ function tellingFirst(id: string, variants: readonly number[]): readonly number[
 export const answerTo = ({ id, variant }: WorksheetItem, answers: SavedAnswers): SavedAnswers[string] | undefined =>
   answers[`${id}.${variant}`];
 
+/** The first missed question that the reader hasn't answered a second time. */
+export const nextToReview = (items: readonly WorksheetItem[], answers: SavedAnswers): WorksheetItem | undefined =>
+  items.find((item) => answerTo(item, answers)?.right === false && answerTo(item, answers)?.times === 1);
+
 /** The variant in which a reader of the tours practises a challenge next. */
 export const variantToPractise = (id: string, answers: SavedAnswers): number =>
   tellingFirst(id, ASCENDING).find((variant) => !answerTo({ id, variant }, answers)) ?? MAX_CHALLENGE_VARIANTS;

@@ -36,6 +36,10 @@ export const serializeWorksheet = (items: readonly WorksheetItem[]): string =>
 /** The same questions online. */
 export const worksheetQuizAddress = (items: readonly WorksheetItem[]): string => `#quiz=${serializeWorksheet(items)}`;
 
+/** @param place the id of a missed question, or `done` for the screen that follows the review */
+export const quizReviewAddress = (items: readonly WorksheetItem[], place: string): string =>
+  `${worksheetQuizAddress(items)}&review=${place}`;
+
 /** How many variants are searched for a different answer before the neighbour gets the same one. */
 const MAX_VARIANTS_TRIED = 12;
 

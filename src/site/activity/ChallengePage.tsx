@@ -1,5 +1,5 @@
 /** A challenge on a page of its own, or within another page. */
-import { useEffect, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
 import { type ChallengePlayer, createChallengePlayer } from '../../activities/challenge/challenge-player';
 import type { PosedChallenge } from '../../activities/challenge/challenge-steps';
@@ -7,6 +7,7 @@ import { getChallengeProgressStore, useChallengeProgress } from '../../activitie
 import {
   type ChallengeAnswers,
   type ChallengePoll,
+  type ChallengeReview,
   type Prediction,
   useChallenge,
 } from '../../activities/challenge/useChallenge';
@@ -15,6 +16,7 @@ import {
   ExerciseControls,
   ExerciseMenu,
   ExerciseScene,
+  type ExerciseView,
   linkTo,
 } from '../../activities/exercise/ExerciseFrame';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
@@ -103,7 +105,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
   const { answers } = useChallengeProgress();
   const exercise = useChallenge({
     ...props,
-    end: wayOn ? linkTo(wayOn.end.label, wayOn.end.address) : end,
+    end: wayOn?.end ?? end,
     another: from ? linkTo(another.label, exerciseAddress(`challenge/${id}`, from, answers)) : another,
     onResult: (prediction) => saveAnswer(props, prediction),
   });
@@ -134,6 +136,10 @@ export interface InlineChallengeProps extends ChallengeProps {
   readonly end?: ExerciseAction;
   /** Called once, when the outcome is known and the answer is saved. */
   readonly onAnswered?: (isRight: boolean) => void;
+  /** Shows the whole explanation with the result, along with a link to the step that teaches it. */
+  readonly review?: ChallengeReview;
+  /** Replaces the default layout, for a challenge that fills its page. */
+  readonly layOut?: (exercise: ExerciseView) => ReactNode;
   /** Set in a class poll, to which the answer is sent. */
   readonly asked?: ChallengePoll & { readonly onAnswer: (answers: ChallengeAnswers) => void };
 }
@@ -143,7 +149,7 @@ export function InlineChallenge(props: InlineChallengeProps) {
   return played && <PlayedBlock {...props} {...played} />;
 }
 
-function PlayedBlock({ end, asked, onAnswered, ...props }: InlineChallengeProps & Played) {
+function PlayedBlock({ end, asked, onAnswered, layOut, ...props }: InlineChallengeProps & Played) {
   const { title, ...usual } = useSurroundings(props);
   const exercise = useChallenge({
     ...props,
@@ -157,8 +163,10 @@ function PlayedBlock({ end, asked, onAnswered, ...props }: InlineChallengeProps 
     },
   });
   usePresentAsLectureShortcut({ challenge: props.challenge.id, variant: props.variant });
+  const layout = usePageLayout();
+  if (layOut) return layOut(exercise);
   return (
-    <div className={`${layoutClassNames(usePageLayout(), 'reader')} exercise-inline`}>
+    <div className={`${layoutClassNames(layout, 'reader')} exercise-inline`}>
       <h2 className="unseen">{title}</h2>
       <ExerciseScene exercise={exercise} />
       <ExerciseControls exercise={exercise}>

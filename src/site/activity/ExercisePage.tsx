@@ -1,5 +1,5 @@
 /** The page of an exercise, with the header of the reader. */
-import type { ComponentProps, ReactNode } from 'react';
+import type { ComponentProps, MouseEventHandler, ReactNode } from 'react';
 import { ExerciseControls, ExerciseScene, type ExerciseView } from '../../activities/exercise/ExerciseFrame';
 import { useTexts } from '../../i18n';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
@@ -13,7 +13,7 @@ import { type ChallengeVariant, useLectureItems } from './useLectureItems';
 interface ExerciseHeaderProps extends Omit<ComponentProps<typeof HeaderFrame>, 'children'> {
   readonly title: string;
   /** Where the exercise stands in its list, and the address of that list. */
-  readonly list: { readonly label: string; readonly address: string };
+  readonly list: { readonly label: string; readonly address: string; readonly onClick?: MouseEventHandler };
   /** Its name in a lecture. */
   readonly place: ChallengeVariant;
   readonly items: readonly MenuItem[];
@@ -27,7 +27,12 @@ export function ExerciseHeader({ title, list, place, items, ...frame }: Exercise
   const all = (): MenuItem[] => [...own, ...(own.length > 0 ? [{ type: 'rule' } as const] : []), ...siteItems()];
   return (
     <HeaderFrame content="narration" {...frame}>
-      <a className="button button--plain reader__place" href={list.address} aria-label={`${list.label} / ${title}`}>
+      <a
+        className="button button--plain reader__place"
+        href={list.address}
+        onClick={list.onClick}
+        aria-label={`${list.label} / ${title}`}
+      >
         <Icon name="previous" size={12} />
         <span className="reader__title">{`${list.label} / `}</span>
         <span>{title}</span>

@@ -1,21 +1,20 @@
 /** The contents of the book. */
-import './contents.css';
 import type { ReactNode } from 'react';
-import { NextStepLink } from '../../activities/progress/NextStepLink';
+import { MainLinks } from '../../activities/progress/MainLinks';
+import { nextStepOf } from '../../activities/progress/next-step';
 import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
-import { todaysRound } from '../../activities/progress/practice-round';
 import { type Progress, useProgress } from '../../activities/progress/progress';
 import { isLastChapterStep } from '../../activities/progress/reading-progress';
 import { BOOK, type BookPart, readingMinutesOf } from '../../content/book';
 import { isTour, TOURS } from '../../content/tours/catalogue';
 import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { chapterAddress, practiceAddress, stepAddress, summaryAddress } from '../../store/route';
+import { chapterAddress, stepAddress, summaryAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
-import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ArticleLink } from '../shell/ArticleLink';
+import { PictureCard } from '../shell/contents/PictureCard';
+import { PART_THUMBNAILS } from '../shell/contents/Thumbnail';
 import { PageShell } from '../shell/PageShell';
-import { PartThumbnail } from './PartThumbnail';
 
 export function ContentsPage() {
   const { pages } = useTexts();
@@ -28,15 +27,10 @@ export function ContentsPage() {
           <div className="intro">
             <PageHeading>{words.book.title}</PageHeading>
             <p>
-              {words.book.about} <ArticleLink />
+              {nextStepOf(progress).type === 'finished' ? words.ending.title : words.book.about} <ArticleLink />
             </p>
           </div>
-          <NextStepLink className="button button--primary" />
-          {todaysRound(progress).length > 0 && (
-            <a className="button button--plain" href={practiceAddress()}>
-              {words.practice.offer}
-            </a>
-          )}
+          <MainLinks />
         </div>
         {TOURS.map(({ id }, i) => (
           <Tour key={id} id={id} number={i + 1} progress={progress}>
@@ -93,19 +87,17 @@ function Part({ part, isRead }: { readonly part: BookPart; readonly isRead: bool
   const { language } = useTexts();
   const { book } = useTexts(PROGRESS_TEXTS);
   return (
-    <a className="contents__part" href={stepAddress(part.key)}>
-      <PartThumbnail part={part} />
-      <h3 className="voice">
-        <span className="quiet">{part.number}</span> {titleOfPart(part, language)}
-      </h3>
-      <span className="contents__mark">
-        {isRead && <Icon name="check" size={18} />}
-        <span className={isRead ? 'unseen' : undefined}>
-          {isRead ? book.read : book.minutes(readingMinutesOf([part]))}
-        </span>
-      </span>
-      <p>{book.parts[part.key]}</p>
-    </a>
+    <PictureCard
+      href={stepAddress(part.key)}
+      pictures={PART_THUMBNAILS}
+      id={part.key}
+      number={part.number}
+      title={titleOfPart(part, language)}
+      mark={isRead ? book.read : book.minutes(readingMinutesOf([part]))}
+      isDone={isRead}
+    >
+      {book.parts[part.key]}
+    </PictureCard>
   );
 }
 

@@ -1,7 +1,7 @@
 /** The header of the reader: where the reader is, Take over, and one menu for all else. */
 import { useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
-import { partWithStep } from '../../content/book';
+import { BOOK, partWithStep } from '../../content/book';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddChapterStepToLecture, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
@@ -41,7 +41,7 @@ export function StoryHeader(props: StoryHeaderProps) {
 }
 
 /** The name of the part, which opens the list of parts. */
-function PartMenu({ story, player }: StoryHeaderProps) {
+function PartMenu({ story, link, player }: StoryHeaderProps) {
   const { story: texts, reference } = useTexts().pages;
   const parts = partItems(player);
   const part = parts.find(({ checked }) => checked)?.label;
@@ -51,11 +51,16 @@ function PartMenu({ story, player }: StoryHeaderProps) {
     linkItem('contents', texts.contents, '#learn'),
     ...(story.lesson ? [] : [linkItem('reference', reference, '#reference')]),
   ];
-  const label = [story.title, part].filter(Boolean).join(' / ') || texts.contents;
+  const { partOf } = useTexts(TOUR_TEXTS);
+  const inBook = partWithStep(link.chapter, link.stepId);
+  const count = inBook && partOf(inBook.number, BOOK.length);
+  const label = [story.title, part, count].filter(Boolean).join(' / ') || texts.contents;
   return (
     <MenuButton className="button button--plain reader__place" label={label} items={items}>
       {story.title && part && <span className="reader__title">{`${story.title} / `}</span>}
-      <span>{part ?? label}</span>
+      <span>
+        {part ?? label} {count && <span className="reader__count">{count}</span>}
+      </span>
     </MenuButton>
   );
 }

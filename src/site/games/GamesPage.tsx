@@ -1,36 +1,77 @@
-/** The section Play: free play, the puzzles, and one's own example. */
+/** The Play section: the sandbox, the editor, and the puzzles. */
 import './games.css';
-import { PuzzleRow } from '../../activities/progress/PuzzleRow';
-import { PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
+import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
+import { PUZZLES, type PuzzleId } from '../../content/puzzles';
+import { createLazyCache, PROGRESS_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
+import { puzzleAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { Card, PlayFigure, TextFigure } from '../shell/Card';
+import { PictureCard } from '../shell/contents/PictureCard';
+import { PART_THUMBNAILS } from '../shell/contents/Thumbnail';
 import { PageShell } from '../shell/PageShell';
+
+const PUZZLE_THUMBNAILS = createLazyCache(async (language, id = '') =>
+  (await import('./load-puzzle-thumbnail')).loadPuzzleThumbnail(language, id),
+);
 
 export function GamesPage() {
   const { pages } = useTexts();
   const { games } = useTexts(PROGRESS_TEXTS);
   usePageTitle(pages.titles.story(pages.games));
   return (
-    <PageShell page="games">
-      <main className="page-body games">
-        <PageHeading>{pages.games}</PageHeading>
-        <div className="games__cards">
-          <Card href="#play" title={pages.play} about={games.play}>
-            <PlayFigure />
-          </Card>
-          <Card href="#example" title={pages.example} about={games.example}>
-            <TextFigure />
-          </Card>
-        </div>
-        <section className="sections">
-          <div>
-            <h2>{pages.puzzles}</h2>
-            <p className="quiet">{games.puzzles}</p>
+    <PageShell page="games" className="contents-page">
+      <main className="page-body contents games">
+        <div className="contents__head">
+          <div className="intro">
+            <PageHeading>{pages.games}</PageHeading>
+            <p>{games.about}</p>
           </div>
-          <PuzzleRow />
+          <a className="button button--primary" href="#play">
+            {games.open}
+          </a>
+        </div>
+        <div className="contents__tour games__tools">
+          <PictureCard href="#play" pictures={PART_THUMBNAILS} id="tour/five" heading="h2" title={pages.play}>
+            {games.play}
+          </PictureCard>
+          <PictureCard href="#example" pictures={PART_THUMBNAILS} id="tour/lacks" heading="h2" title={pages.example}>
+            {games.example}
+          </PictureCard>
+        </div>
+        <section className="contents__tour">
+          <header className="contents__tile">
+            <p>{games.order}</p>
+            <h2 className="voice">{pages.puzzles}</h2>
+            <p>{games.puzzles}</p>
+          </header>
+          {PUZZLES.map(({ id }, i) => (
+            <PuzzleCard key={id} id={id} number={i + 1} />
+          ))}
         </section>
       </main>
     </PageShell>
+  );
+}
+
+/** A puzzle's first caption, up to its goal in bold. */
+const premiseOf = (text: string) => /^> ([^*\n]*)/m.exec(text)?.[1].trim();
+
+function PuzzleCard({ id, number }: { readonly id: PuzzleId; readonly number: number }) {
+  const text = useTexts(PUZZLE_TEXTS)[id];
+  const { statuses } = useTexts(PROGRESS_TEXTS).games;
+  const status = puzzleStatusOf(id);
+  return (
+    <PictureCard
+      href={puzzleAddress({ puzzle: id })}
+      pictures={PUZZLE_THUMBNAILS}
+      id={id}
+      number={number}
+      title={puzzleTitleOf(text)}
+      mark={status && statuses[status]}
+      isDone={status === 'solved'}
+    >
+      {premiseOf(text)}
+    </PictureCard>
   );
 }

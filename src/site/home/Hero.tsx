@@ -1,5 +1,5 @@
 import { type FormEvent, type ReactNode, type RefObject, useCallback, useRef, useState } from 'react';
-import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
+import { LazyMainLinks } from '../../activities/progress/LazyNextStepLink';
 import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { minorityPartition } from '../../engine/trace/minority-partition';
@@ -116,7 +116,7 @@ function WaysOn() {
   return (
     <div className="hero__ways">
       {hasProgress() ? (
-        <LazyNextStepLink className="button button--primary" />
+        <LazyMainLinks />
       ) : (
         <a className="button button--primary" href={TOUR_ADDRESS}>
           {tour.title}

@@ -6,7 +6,7 @@ import { findPart } from '../../content/book';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { titleOfPart } from '../../store/texts/part-title';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { PracticeFrame } from './PracticeFrame';
+import { PracticeFrame } from '../activity/PracticeFrame';
 import { WrittenQuestion } from './WrittenQuestion';
 
 interface ExplainPageProps {
@@ -21,8 +21,7 @@ export function ExplainPage({ part: key, from }: ExplainPageProps) {
   const texts = useTexts(PROGRESS_TEXTS).explain;
   const part = findPart(key);
   const wayOn = useWayOn(`written/${key}`, from);
-  const nextStep = useNextStep();
-  const { label, address } = wayOn?.end ?? nextStep;
+  const { label, address } = useNextStep();
   return (
     <PracticeFrame page="explain" title={texts.title} place={part && titleOfPart(part, language)}>
       {part === undefined ? (
@@ -31,8 +30,8 @@ export function ExplainPage({ part: key, from }: ExplainPageProps) {
           <a href="#learn">{pages.story.contents}</a>
         </main>
       ) : (
-        <WrittenQuestion part={part} end={{ label, go: () => window.location.assign(address) }}>
-          <a className="button button--plain" href={wayOn?.skip.address ?? '#learn'}>
+        <WrittenQuestion part={part} end={wayOn?.end ?? { label, go: () => window.location.assign(address) }}>
+          <a className="button button--plain" href={wayOn?.skip.address ?? '#learn'} onClick={wayOn?.skip.onClick}>
             {texts.later}
           </a>
         </WrittenQuestion>

@@ -2,22 +2,16 @@
 import { useEffect, useState } from 'react';
 import { type BookExercise, findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
-import {
-  daysToNextRound,
-  drawExercise,
-  hasPractisedToday,
-  todaysRound,
-} from '../../activities/progress/practice-round';
+import { daysToNextRound, hasPractisedToday, todaysRound } from '../../activities/progress/practice-round';
 import { loadProgress, useProgress } from '../../activities/progress/progress';
 import type { AttemptResult } from '../../activities/progress/schedule';
 import { useNextStep } from '../../activities/progress/useNextStep';
-import { ruleOfExercise } from '../../content/practice-rules';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { type PracticeLink, practiceAddress, replaceAddressUnlessNavigated, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Button } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
-import { Buttons, PracticeFrame } from './PracticeFrame';
+import { Buttons, PracticeFrame } from '../activity/PracticeFrame';
 import { PractisedExercise } from './PractisedExercise';
 
 interface Round {
@@ -29,15 +23,9 @@ interface Round {
   readonly isNamed: boolean;
 }
 
-/** A missed rule comes once more at the end, in another case if it has one. After a second miss, it waits. */
-function withResult(round: Round, result: AttemptResult, again?: BookExercise): Round {
-  const { queue, results, place } = round;
-  if (place < results.length) return round;
-  const rule = ruleOfExercise(queue[place].key);
-  const isAskedOnce = queue.filter(({ key }) => ruleOfExercise(key) === rule).length === 1;
-  const returns = result === 'wrong' && isAskedOnce && again?.kind === 'turn';
-  return { ...round, results: [...results, result], queue: returns ? [...queue, again] : queue };
-}
+/** Only the first result of an exercise counts. */
+const withResult = (round: Round, result: AttemptResult): Round =>
+  round.place < round.results.length ? round : { ...round, results: [...round.results, result] };
 
 /** Each link begins a round. If it names no exercise that exists, the round has what is due. */
 export function PracticePage({ link }: { readonly link: PracticeLink }) {
@@ -57,11 +45,7 @@ function PracticeRound({ exercises }: PracticeLink) {
   const { queue, results, place } = round;
   const exercise = queue.at(place);
   const isOpen = exercise !== undefined && place === results.length;
-  const onResult = (result: AttemptResult) => {
-    const rule = ruleOfExercise(queue[place].key);
-    const again = rule && drawExercise(rule, loadProgress());
-    setRound((before) => withResult(before, result, again));
-  };
+  const onResult = (result: AttemptResult) => setRound((before) => withResult(before, result));
   const goOn = () => setRound((before) => ({ ...withResult(before, 'skipped'), place: before.place + 1 }));
   const skip = () => {
     if (isOpen) saveAttempt(exercise.key, 'skipped');

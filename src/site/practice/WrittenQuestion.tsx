@@ -10,7 +10,7 @@ import { stillOfStep } from '../../steps/step-stage';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Button, Checkbox } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { Buttons } from './PracticeFrame';
+import { Buttons } from '../activity/PracticeFrame';
 
 interface WrittenQuestionProps {
   readonly part: BookPart;

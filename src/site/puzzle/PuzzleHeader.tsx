@@ -1,11 +1,13 @@
 /** The header of a puzzle: its name, which opens the list of all, and one menu for taking the game elsewhere. */
+
 import type { PuzzleState } from '../../activities/board/puzzle-state';
 import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
-import { solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
+import type { WayOnLink } from '../../activities/progress/useWayOn';
 import { PUZZLES } from '../../content/puzzles';
 import { positionOf, textOfGame } from '../../engine/board';
 import { encodeRun } from '../../engine/share/run-link';
-import { BOARD_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
+import { BOARD_TEXTS, PROGRESS_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { exampleAddress, type PuzzleLink, puzzleAddress } from '../../store/route';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
@@ -20,7 +22,7 @@ interface PuzzleHeaderProps {
   readonly state: PuzzleState;
   readonly title: string;
   /** Leads back into the book, if she came from there. */
-  readonly skip?: { readonly label: string; readonly address: string } | undefined;
+  readonly skip?: WayOnLink | undefined;
   readonly onStartOver: () => void;
 }
 
@@ -28,15 +30,15 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onSta
   const texts = useTexts(BOARD_TEXTS);
   const tour = useTexts(TOUR_TEXTS);
   const all = useTexts(PUZZLE_TEXTS);
+  const { statuses } = useTexts(PROGRESS_TEXTS).games;
   const siteItems = useSiteMenuItems();
   const isNarrow = usePageLayout().form === 'narrow';
-  const puzzles = (): MenuItem[] => {
-    const solved = solvedPuzzles();
-    return PUZZLES.map(({ id }, i) => ({
-      ...linkItem(id, texts.listed(i + 1, puzzleTitleOf(all[id]), id in solved), puzzleAddress({ puzzle: id })),
-      checked: id === link.puzzle,
-    }));
-  };
+  const puzzles = (): MenuItem[] =>
+    PUZZLES.map(({ id }, i) => {
+      const status = puzzleStatusOf(id);
+      const label = texts.listed(i + 1, puzzleTitleOf(all[id]), status && statuses[status]);
+      return { ...linkItem(id, label, puzzleAddress({ puzzle: id })), checked: id === link.puzzle };
+    });
   const item = (label: string, onSelect: () => void, disabled = false): MenuItem => ({
     type: 'item',
     id: label,
@@ -66,7 +68,7 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onSta
       </MenuButton>
       <div className="head__space" />
       {skip && (
-        <a className="button button--plain" href={skip.address}>
+        <a className="button button--plain" href={skip.address} onClick={skip.onClick}>
           {skip.label}
         </a>
       )}

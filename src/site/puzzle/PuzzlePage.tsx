@@ -90,7 +90,9 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
   }, [win, ownId, game]);
   const wayOn = useWayOn(`puzzle/${link.puzzle}`, link.from);
   const next = link.run === undefined ? nextPuzzleOf(solvedPuzzles(), link.puzzle) : undefined;
-  const end = wayOn?.end ?? (next && { label: texts.nextPuzzle, address: puzzleAddress({ puzzle: next }) });
+  const end =
+    wayOn?.end ??
+    (next && { label: texts.nextPuzzle, go: () => window.location.assign(puzzleAddress({ puzzle: next })) });
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
@@ -108,7 +110,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
           notice={isFromLink && first.isCutShort ? texts.cutShort(game.length + 1) : undefined}
           lessonAddress={puzzle.chapter === null ? undefined : stepAddress(puzzle.chapter)}
           wins={puzzle.isDare ? wonGames(Object.keys(solvedPuzzles())) : undefined}
-          end={end && { label: end.label, go: () => window.location.assign(end.address) }}
+          end={end}
           layOut={(scene, controls) => (
             <>
               <main>

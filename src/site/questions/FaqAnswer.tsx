@@ -12,23 +12,41 @@ interface AnsweredProps extends LoadedFaqAnswer {
   readonly onTakeOver: () => void;
   /** The run has put a question that the answer would give away. */
   readonly isAsking?: boolean;
+  /** The run fills the first screen, and the written answer follows it. */
+  readonly isRunFirst?: boolean;
   /** The run. */
   readonly children: ReactNode;
 }
 
 /** The answer, the run that shows it, what to try, and where to read on. */
-export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, children }: AnsweredProps) {
+export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, isRunFirst, children }: AnsweredProps) {
   const sources = question.sources ?? [];
   const answer = (
     <p className="question__answer">
       <GlossaryText>{words.answer}</GlossaryText>
     </p>
   );
+  const heading = (
+    <>
+      <BackToListLink href="#questions">{contents.all}</BackToListLink>
+      <PageHeading className="question__ask">{words.ask}</PageHeading>
+    </>
+  );
+  const run = (
+    <section className="question__run" aria-label={contents.see}>
+      {children}
+    </section>
+  );
   return (
     <main className="page-body question">
+      {isRunFirst && (
+        <div className="question__first">
+          {heading}
+          {run}
+        </div>
+      )}
       <div className="question__said">
-        <BackToListLink href="#questions">{contents.all}</BackToListLink>
-        <PageHeading className="question__ask">{words.ask}</PageHeading>
+        {!isRunFirst && heading}
         {isAsking ? (
           <details className="question__folded">
             <summary>{contents.decideFirst}</summary>
@@ -65,9 +83,7 @@ export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, chi
           </dl>
         )}
       </div>
-      <section className="question__run" aria-label={contents.see}>
-        {children}
-      </section>
+      {!isRunFirst && run}
       <div className="question__more">
         <section className="question__try">
           <h2>{contents.tryIt}</h2>

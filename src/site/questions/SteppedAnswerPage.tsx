@@ -41,14 +41,16 @@ interface SteppedAnswerProps extends Omit<AnswerPageProps, 'safeWay'> {
 
 function SteppedAnswer({ found, player, ways, ...answered }: SteppedAnswerProps) {
   const store = useAppStore();
-  const isAsking = useToldIndex(player) <= ways[0].steps.findIndex(({ question }) => question?.turn);
+  const turn = ways[0].steps.findIndex(({ question }) => question?.turn);
+  const isAsking = useToldIndex(player) <= turn;
+  const isNarrow = usePageLayout().form === 'narrow';
   const onTakeOver = () => {
     store.pause();
     const { run, time } = found.release(player.steps[player.position().index]);
     continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
   };
   return (
-    <FaqAnswer {...answered} onTakeOver={onTakeOver} isAsking={isAsking}>
+    <FaqAnswer {...answered} onTakeOver={onTakeOver} isAsking={isAsking} isRunFirst={isNarrow && turn >= 0}>
       <Runs player={player} ways={ways} />
     </FaqAnswer>
   );

@@ -14,7 +14,7 @@ import { ArticleLink } from '../shell/ArticleLink';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 import { useBugTitles } from './useBugTitles';
 
-interface SummaryFigureProps {
+export interface SummaryFigureProps {
   readonly line: KnownLine;
   /** The reader has not chosen this line, so the figure does not start playing. */
   readonly isStill?: boolean;
@@ -80,6 +80,16 @@ function BrokenFigure({ rule }: { readonly rule: SummarySwitch }) {
   return (
     <ShadowHost portal={createPortal}>
       <LessonFigure key={language} lesson={lesson} texts={figureTextsIn(language)} />
+    </ShadowHost>
+  );
+}
+
+export function RolesFigure() {
+  const { roles } = useTexts(SUMMARY_TEXTS).figures;
+  const texts = figureTextsIn(useTexts().language);
+  return (
+    <ShadowHost portal={createPortal}>
+      <FigureView text={`${summaryFigureText('roles', roles)}\nfigure steps`} texts={texts} base="" />
     </ShadowHost>
   );
 }

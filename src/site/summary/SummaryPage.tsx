@@ -14,8 +14,8 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { PageShell } from '../shell/PageShell';
+import { LazySummaryFigure } from './lazy-figures';
 import { OwnRaft } from './OwnRaft';
-import { SummaryFigure } from './SummaryFigure';
 import { SummaryParts } from './SummaryParts';
 import { SummaryRoles } from './SummaryRoles';
 
@@ -60,7 +60,7 @@ function Summary({ link }: SummaryPageProps) {
     sandbox().showPanel('summary');
   };
   const figure = (
-    <SummaryFigure key={chosen?.id} line={chosen ?? SUMMARY_PARTS.messages[1]} isStill={chosen === undefined} />
+    <LazySummaryFigure key={chosen?.id} line={chosen ?? SUMMARY_PARTS.messages[1]} isStill={chosen === undefined} />
   );
   return (
     <main className="page-body summary" data-paper>
@@ -85,7 +85,7 @@ function Summary({ link }: SummaryPageProps) {
         </div>
         {isNarrow ? null : figure}
       </div>
-      <SummaryRoles />
+      <SummaryRoles isEager={link.place !== ''} />
       <Glossary />
       <SummaryParts />
       <OwnRaft />

@@ -1,22 +1,34 @@
-import { byTour, TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { SUMMARY_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { chapterAddress } from '../../store/route';
+import { useRef } from 'react';
+import { BOOK } from '../../content/book';
+import { TOURS } from '../../content/tours/catalogue';
+import { CHAPTER_LIST_TEXTS, createLazyCache, SUMMARY_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { stepAddress } from '../../store/route';
+import { titleOfPart } from '../../store/texts/part-title';
+import { useIsSeen } from '../../ui/useIsSeen';
 
-/** Where the paper says what each part of the tours shows. */
+const PARTS = createLazyCache(async (language) =>
+  (await import('../../activities/chapter/tour-parts')).TOUR_PARTS.load(language),
+);
+
+/** The paper's section for each part of the book. Those come from the tours, which load once the list is in view. */
 export function SummaryParts() {
+  const { language } = useTexts();
   const words = useTexts(SUMMARY_TEXTS);
-  const parts = useLocalizedResource(TOUR_PARTS).data ?? [];
+  const tours = useTexts(CHAPTER_LIST_TEXTS);
+  const box = useRef<HTMLElement>(null);
+  const loaded = useLocalizedResource(useIsSeen(box) ? PARTS : null).data;
   return (
-    <section id="line-paper" className="summary-part summary__paper">
+    <section ref={box} id="line-paper" className="summary-part summary__paper">
       <h2>{words.inThePaper}</h2>
       <ul className="summary__glossary">
-        {byTour(parts).map((ofTour) => (
-          <li key={ofTour[0].tour.id}>
-            <strong>{ofTour[0].tour.title}</strong>
+        {TOURS.map(({ id }) => (
+          <li key={id}>
+            <strong>{tours[id].title}</strong>
             <ul>
-              {ofTour.map(({ key, id, tour, title, section }) => (
-                <li key={key} className="summary-line">
-                  <a href={chapterAddress({ chapter: tour.id, stepId: id })}>{title}</a> {section}
+              {BOOK.filter(({ tour }) => tour === id).map((part) => (
+                <li key={part.key} className="summary-line">
+                  <a href={stepAddress(part.key)}>{titleOfPart(part, language)}</a>{' '}
+                  {loaded?.find(({ key }) => key === part.key)?.section}
                 </li>
               ))}
             </ul>

@@ -1,20 +1,17 @@
-import { createPortal } from 'react-dom';
-import { summaryFigureText } from '../../content/summary/summary-figures';
-import { FigureView } from '../../figure/FigureView';
-import { ShadowHost } from '../../figure/ShadowFigure';
+import { useRef } from 'react';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
-import { figureTextsIn } from '../../i18n/figure-texts';
+import { useIsSeen } from '../../ui/useIsSeen';
+import { LazyRolesFigure } from './lazy-figures';
 
-/** The state diagram, with a run that takes each of its arrows. */
-export function SummaryRoles() {
+/** The state diagram, with a run that takes each of its arrows. Unless `isEager`, it waits until it's in view. */
+export function SummaryRoles({ isEager }: { readonly isEager: boolean }) {
   const words = useTexts(SUMMARY_TEXTS);
-  const texts = figureTextsIn(useTexts().language);
+  const section = useRef<HTMLElement>(null);
+  const isSeen = useIsSeen(section);
   return (
-    <section id="line-roles" className="summary-part summary__roles">
+    <section ref={section} id="line-roles" className="summary-part summary__roles">
       <h2>{words.roles}</h2>
-      <ShadowHost portal={createPortal}>
-        <FigureView text={`${summaryFigureText('roles', words.figures.roles)}\nfigure steps`} texts={texts} base="" />
-      </ShadowHost>
+      {(isEager || isSeen) && <LazyRolesFigure />}
     </section>
   );
 }

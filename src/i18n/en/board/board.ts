@@ -30,7 +30,11 @@ export const boardTexts = {
   hint: 'Hint',
   nextHint: 'Next hint',
   startOver: 'Start over',
-  tryMove: (move: string): string => `Try this: ${move}.`,
+  tryMove: (move: string, purpose: string): string => `Try this: ${move}. ${purpose}`.trim(),
+  learnsTerm: (from: string, to: string, term: number): string =>
+    `${to} will reject it, but that’s how ${from} learns about term ${term}. Then ${from} can run in term ${term + 1}.`,
+  raisesTerm: (to: string, term: number): string =>
+    `${to} will vote no, but both servers end up in term ${term}, so the next election gets a higher term.`,
   searching: 'Searching…',
   failed: 'Couldn’t load the solver.',
   distance: (count: number): string => `From here, you can win in ${moves(count)}.`,
@@ -58,8 +62,8 @@ export const boardTexts = {
   saveMoves: 'Save your moves as text',
   openInEditor: 'Open in the editor',
   openInFreePlay: 'Open in the sandbox',
-  listed: (number: number, title: string, isSolved: boolean): string =>
-    `${number}. ${title}${isSolved ? ' (solved)' : ''}`,
+  listed: (number: number, title: string, status?: string): string =>
+    `${number}. ${title}${status ? ` (${status})` : ''}`,
   /** What the editor tells the author of a puzzle. */
   check: {
     searching: 'Searching for a solution…',

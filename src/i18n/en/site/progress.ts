@@ -51,6 +51,9 @@ const cases: Readonly<Record<string, readonly [says: string, asks: string] | und
 /** What the reference says below a title, where the title alone would not do. */
 const notes: Readonly<Record<string, string | undefined>> = {
   summary: 'The paper’s Figure 2, plus a glossary',
+  article: 'All 19 parts, to skim, search, or print',
+  logs: 'Open log files to see why the leader changed',
+  debug: 'Find the message that broke a rule',
   questions: 'Short answers with live examples',
   lab: 'Experiments with a thousand clusters',
   write: 'Implement one of Raft’s functions yourself',
@@ -79,12 +82,19 @@ export const progressTexts = {
     begun: 'Chapters you’ve started:',
   },
   games: {
+    about: 'Experiment with a running cluster, or try to break one.',
+    open: 'Open the sandbox',
+    order: 'From easiest to hardest',
+    statuses: { solved: 'solved', hinted: 'solved with hints' },
     play: 'Crash servers, partition the network, and rewind time.',
     puzzles: 'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
     example: 'Enter logs from an exam, or make up your own. See who can win an election and which entries are safe.',
   },
   reference: {
     search: 'Search for a question or term',
+    article: 'The book as an article',
+    logs: 'Read your cluster’s logs',
+    debug: 'Debug your Raft lab',
     subjects: {
       raft: 'Raft in brief',
       deeper: 'Raft in depth',
@@ -99,6 +109,8 @@ export const progressTexts = {
     backTo: (part: string) => `Back to “${part}”`,
     oneMore: 'Try another puzzle',
     skip: 'Skip',
+    review: 'Review your mistakes',
+    puzzles: 'Play the puzzles',
     finishTest: (question: number) => `Continue your test: question ${question}`,
   },
   cases,
@@ -141,9 +153,21 @@ export const progressTexts = {
     newer: 'This file was saved by a newer version of Raftarium. Reload the page and try again.',
     notSaved: 'This browser couldn’t save the imported progress.',
   },
+  ending: {
+    title: 'You’ve finished the book.',
+    about:
+      'You’ve seen how Raft elects a leader, replicates a log, and keeps committed entries safe when servers fail.',
+    comeBack: (days: number) =>
+      `To make it stick, come back ${days === 1 ? 'tomorrow' : `in ${days} days`} for five minutes of practice.`,
+  },
   result: {
     about:
-      'Each question you missed links to the step that explains it. Review those, then try again with new numbers.',
+      'Take another look at the questions you missed. Each one comes with an explanation, and your score won’t change.',
+    reviewing: (number: number, count: number) => `Review ${number} of ${count}`,
+    nextMistake: 'Next question',
+    results: 'Results',
+    back: 'Back to your results',
+    finish: 'Finish',
     teaches: (chapter: string) => `See why: ${chapter}`,
     progress: 'Contents',
   },

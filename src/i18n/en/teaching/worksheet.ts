@@ -43,7 +43,7 @@ export const worksheetTexts = {
   watchHere: 'Watch the run',
   source: 'Raftarium, MIT license',
   quiz: {
-    pageTitle: 'Quiz · Raftarium',
+    title: 'Quiz',
     step: (number: number, count: number) => `Question ${number} of ${count}`,
     next: 'Next question',
     end: 'See your score',

@@ -24,7 +24,10 @@ export const boardTexts: typeof english = {
   hint: '提示',
   nextHint: '再提示',
   startOver: '重来',
-  tryMove: (move) => `试试这一步：${move}。`,
+  tryMove: (move, purpose) => `试试这一步：${move}。${purpose}`,
+  learnsTerm: (from, to, term) =>
+    `${to} 会拒绝，但 ${from} 能由此得知任期 ${term}，之后就可以在任期 ${term + 1} 竞选。`,
+  raisesTerm: (to, term) => `${to} 不会投票，但两个节点都会处在任期 ${term}，下一次选举就能用更大的任期。`,
   searching: '正在搜索……',
   failed: '搜索程序没能加载。',
   distance: (count) => `从这里再走 ${count} 步就能赢。`,
@@ -46,7 +49,7 @@ export const boardTexts: typeof english = {
   saveMoves: '把走法存为文本',
   openInEditor: '在编辑器中打开',
   openInFreePlay: '在沙盒中打开',
-  listed: (number, title, isSolved) => `${number}. ${title}${isSolved ? '（已解出）' : ''}`,
+  listed: (number, title, status) => `${number}. ${title}${status ? `（${status}）` : ''}`,
   check: {
     searching: '正在搜索赢法……',
     fewest: (count) => `这道题能赢，最少要 ${count} 步。`,

@@ -41,7 +41,7 @@ export const worksheetTexts: typeof english = {
   watchHere: '观看运行过程',
   source: 'Raftarium，MIT 许可证',
   quiz: {
-    pageTitle: '测验 · Raftarium',
+    title: '测验',
     step: (number: number, count: number) => `第 ${number} 题，共 ${count} 题`,
     next: '下一题',
     end: '看结果',

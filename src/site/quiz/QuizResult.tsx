@@ -1,24 +1,16 @@
 import { useChallengeProgress } from '../../activities/challenge/progress-store';
 import { NextStepLink } from '../../activities/progress/NextStepLink';
-import { BOOK } from '../../content/book';
 import { findChallenge, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
 import { answerTo } from '../../content/challenges/self-test';
 import { type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
-import { CHAPTERS } from '../../content/chapters/catalogue';
 import { coreTopicOf } from '../../content/core-topics';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts, WORKSHEET_TEXTS } from '../../i18n';
-import { type ChapterLink, challengeAddress, chapterAddress } from '../../store/route';
+import { CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS, useTexts, WORKSHEET_TEXTS } from '../../i18n';
+import { challengeAddress } from '../../store/route';
 import { hasReadChapters } from '../../store/stored-keys';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
-
-/** The step that teaches a challenge; beyond the core, the part or the chapter that offers it. */
-function lessonOf(challenge: string): ChapterLink | undefined {
-  const part = BOOK.find(({ offered }) => offered?.includes(`challenge/${challenge}`));
-  const chapter = part?.tour ?? CHAPTERS.findLast(({ challenges }) => challenges?.includes(challenge))?.id;
-  const offeredAt = chapter === undefined ? undefined : { chapter, stepId: part?.ending ?? null };
-  return coreTopicOf(challenge)?.challenges[challenge] ?? offeredAt;
-}
+import { LessonLink } from './LessonLink';
+import { useReview } from './useReview';
 
 /** The score by topic, where to learn each mistake, and what to do next. */
 export function QuizResult({ questions }: { readonly questions: readonly WorksheetItem[] }) {
@@ -26,6 +18,7 @@ export function QuizResult({ questions }: { readonly questions: readonly Workshe
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const words = useTexts(PROGRESS_TEXTS);
   const { answers } = useChallengeProgress();
+  const { next } = useReview(questions);
   const isRight = (item: WorksheetItem) => answerTo(item, answers)?.right === true;
   const topicOf = ({ id }: WorksheetItem) => {
     const core = coreTopicOf(id);
@@ -34,13 +27,19 @@ export function QuizResult({ questions }: { readonly questions: readonly Workshe
   const willReturn = questions.some((question) => !isRight(question) && coreTopicOf(question.id));
   const others = questions.map(({ id, variant }) => ({ id, variant: (variant % MAX_CHALLENGE_VARIANTS) + 1 }));
   return (
-    <main className="page-body quiz">
+    <main className="page-body">
       <div className="intro">
         <PageHeading>{texts.result(questions.filter(isRight).length, questions.length)}</PageHeading>
-        <p>{questions.every(isRight) ? texts.resultAbout : words.result.about}</p>
+        <p>{next?.isEnd === false ? words.result.about : texts.resultAbout}</p>
       </div>
       <div className="wrap">
-        {(willReturn || hasReadChapters()) && <NextStepLink className="button button--primary" />}
+        {next ? (
+          <a className="button button--primary next-step" href={next.address}>
+            {next.isEnd ? words.result.finish : words.next.review}
+          </a>
+        ) : (
+          (willReturn || hasReadChapters()) && <NextStepLink className="button button--primary" />
+        )}
         <a className="button next-step" href={worksheetQuizAddress(others)}>
           {texts.again}
         </a>
@@ -70,19 +69,12 @@ export function QuizResult({ questions }: { readonly questions: readonly Workshe
 function Answered({ id, variant, isRight }: WorksheetItem & { readonly isRight: boolean }) {
   const texts = useTexts(WORKSHEET_TEXTS).quiz;
   const titles: Readonly<Record<string, string>> = useTexts(CHALLENGE_LIST_TEXTS).titles;
-  const chapters = useTexts(CHAPTER_LIST_TEXTS);
-  const { teaches } = useTexts(PROGRESS_TEXTS).result;
-  const lesson = isRight ? undefined : lessonOf(id);
   return (
     <li className={isRight ? undefined : 'is-wrong'}>
       <Icon name={isRight ? 'check' : 'close'} size={16} />
       <span className="unseen">{isRight ? texts.right : texts.wrong}: </span>
       <a href={challengeAddress({ challenge: id, variant })}>{titles[id]}</a>
-      {lesson === undefined ? null : (
-        <a className="quiz__lesson" href={chapterAddress(lesson)}>
-          {teaches(chapters[lesson.chapter].title)}
-        </a>
-      )}
+      {!isRight && <LessonLink challenge={id} />}
     </li>
   );
 }

@@ -1,7 +1,7 @@
 import './practice.css';
 import type { ReactNode } from 'react';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import { Icon, MenuButton } from '../../ui';
+import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { HeaderFrame } from '../shell/PageHeader';
@@ -9,21 +9,25 @@ import { LanguageButton } from '../shell/PreferenceButtons';
 import { useSiteMenuItems } from '../shell/site-menu';
 
 interface PracticeFrameProps {
-  readonly page: 'practise' | 'explain';
+  readonly page: 'practise' | 'explain' | 'quiz';
   readonly title: string;
   /** Beside the title. */
   readonly place?: string;
   /** At the end of the header. */
   readonly action?: ReactNode;
+  /** Listed first in the menu. */
+  readonly items?: readonly MenuItem[];
   /** A `main`, and a `footer` with the controls. */
   readonly children: ReactNode;
 }
 
 /** The reader's frame, with a header whose title leads back to the contents. */
-export function PracticeFrame({ page, title, place, action, children }: PracticeFrameProps) {
+export function PracticeFrame({ page, title, place, action, items = [], children }: PracticeFrameProps) {
   const layout = useMeasuredPageLayout();
   const { more } = useTexts(TOUR_TEXTS);
   const siteItems = useSiteMenuItems();
+  const allItems = (): MenuItem[] =>
+    items.length > 0 ? [...items, { type: 'rule' }, ...siteItems()] : [...siteItems()];
   usePageTitle(`${title} · Raftarium`);
   return (
     <PageLayoutProvider value={layout}>
@@ -36,7 +40,7 @@ export function PracticeFrame({ page, title, place, action, children }: Practice
           <div className="head__space" />
           {action}
           {layout.form !== 'narrow' && <LanguageButton />}
-          <MenuButton className="button button--plain button--icon" label={more} items={siteItems} hideArrow>
+          <MenuButton className="button button--plain button--icon" label={more} items={allItems} hideArrow>
             <Icon name="more" size={18} />
           </MenuButton>
         </HeaderFrame>

@@ -1,12 +1,12 @@
-import { COMPILED_TOURS } from '../../activities/chapter/load-lesson';
-import { findPart } from '../../content/book';
-import type { StagePart } from '../../engine/trace/step-subject';
-import type { Language } from '../../i18n';
-import { StageDrawing } from '../../picture/stage/Stage';
-import type { StageTexts } from '../../picture/stage/stage-types';
-import { stepsOfLesson } from '../../steps/scenario-steps';
-import type { Step } from '../../steps/step';
-import { stillOfStep } from '../../steps/step-stage';
+import { COMPILED_TOURS } from '../../../activities/chapter/load-lesson';
+import { findPart } from '../../../content/book';
+import type { StagePart } from '../../../engine/trace/step-subject';
+import type { Language } from '../../../i18n';
+import { StageDrawing } from '../../../picture/stage/Stage';
+import type { StageTexts } from '../../../picture/stage/stage-types';
+import { stepsOfLesson } from '../../../steps/scenario-steps';
+import type { Step } from '../../../steps/step';
+import { stillOfStep } from '../../../steps/step-stage';
 
 /** A ring needs a desktop's width to put each log beside its server. */
 const SIZES = { ringWithLogs: { width: 1000, height: 520 }, other: { width: 640, height: 360 } };
@@ -21,8 +21,14 @@ export async function loadThumbnail(language: Language, key: string) {
   const lesson = await COMPILED_TOURS.load(language, tour);
   const scenes = lesson.scenes.filter(({ steps }) => steps.some(({ name }) => name === stepId));
   const step = stepsOfLesson({ ...lesson, scenes }).find(({ id }) => id === stepId);
-  if (step?.picture === undefined) throw new Error(`There is no step ${tour}/${stepId}.`);
+  if (step === undefined) throw new Error(`There is no step ${tour}/${stepId}.`);
+  return thumbnailOf(step, servers);
+}
+
+/** @param servers the only ones to draw, or empty for all */
+export function thumbnailOf(step: Step, servers: readonly number[] = []) {
   const { picture, about } = step;
+  if (picture === undefined) throw new Error(`The step ${step.id} has no picture.`);
   // Only a close-up has room for the client.
   const client = servers.length > 0 && about?.client === true;
   const without: StagePart[] = [...(picture.without ?? []), ...LEFT_OUT, ...(client ? [] : (['client'] as const))];

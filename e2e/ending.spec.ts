@@ -1,0 +1,83 @@
+/** The end of the book on a small phone: the test, its review, and practice on a later day. */
+import { BOOK } from '../src/content/book.ts';
+import { progressTexts as texts } from '../src/i18n/en/site/progress.ts';
+import { accessibilityViolations } from './axe.ts';
+import { answersIn, guess } from './exercises.ts';
+import { emulateReducedMotion, expect, test } from './helpers.ts';
+
+test.use({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true });
+
+test('the main button leads through the test and its mistakes to the end, and later to practice', async ({ page }) => {
+  test.slow();
+  const main = page.locator('#root .button--primary');
+  const heading = page.getByRole('heading', { level: 1 });
+  const follow = async (label: string | RegExp) => {
+    await expect(main).toHaveText(label);
+    await expect(main).toBeInViewport({ ratio: 1 });
+    await main.tap();
+  };
+  const today = new Date(2027, 0, 11, 19);
+  await emulateReducedMotion(page);
+  await page.clock.setFixedTime(today);
+  await page.goto('./#reference');
+  await page.evaluate(
+    (read) => localStorage.setItem('raftarium.practice', JSON.stringify({ version: 1, read })),
+    Object.fromEntries(BOOK.map(({ key }) => [key, today.getTime()])),
+  );
+  await page.goto('./#learn');
+  await follow(/Raft on one page/);
+  await follow('Test yourself');
+  for (let number = 1; number <= 10; number++) {
+    await expect(heading).toHaveText(`Question ${number} of 10`);
+    await expect(answersIn(page).last()).toBeInViewport({ ratio: 1 });
+    await guess(page);
+    await follow(/Next question|See your score/);
+  }
+  await expect(heading).toHaveText(/^[0-7] of 10 correct$/);
+  const score = await heading.innerText();
+  const missed = 10 - Number.parseInt(score, 10);
+
+  await follow(texts.next.review);
+  for (let number = 1; number <= missed; number++) {
+    await expect(heading).toHaveText(texts.result.reviewing(number, missed));
+    await guess(page);
+    await expect(page.getByRole('link', { name: /^See why/ })).toBeInViewport();
+    if (number === 1) {
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await page.getByRole('link', { name: texts.result.results }).tap();
+      await expect(heading).toHaveText(score);
+      await page.goto('./#learn');
+      await page.reload();
+      await follow(texts.next.review);
+    } else await follow(number < missed ? texts.result.nextMistake : texts.result.finish);
+  }
+  await expect(heading).toHaveText(texts.ending.title);
+  await follow(texts.next.puzzles);
+  await expect(page).toHaveURL(/#games$/);
+
+  await page.clock.setFixedTime(new Date(2027, 0, 13, 19));
+  await page.goto('./#home');
+  await expect(main).toHaveText(texts.practice.offer);
+  await page.goto('./#learn');
+  await expect(page.getByText(texts.ending.title)).toBeVisible();
+  await follow(texts.practice.offer);
+  await expect(page.getByRole('link', { name: /^Practice \/ 1 of/ })).toBeVisible();
+});
+
+test('questions that depend on terms label them as the book does', async ({ page }) => {
+  for (const [question, term] of [
+    ['figure-8.98', 5],
+    ['safe-read.99', 2],
+    ['wrong-next-index.99', 3],
+  ]) {
+    await page.goto(`./#quiz=${question}`);
+    await expect(page.locator('.stage-svg')).toContainText(new RegExp(`term\\s${term}`));
+    await expect(page.locator('.entry__tab')).toHaveCount(0);
+    await page.goto('about:blank');
+  }
+});
+
+test('a real bug asks its question on the first screen', async ({ page }) => {
+  await page.goto('./#question=bug-vote-cleared');
+  await expect(answersIn(page).last()).toBeInViewport({ ratio: 1 });
+});

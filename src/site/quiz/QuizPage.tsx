@@ -1,0 +1,162 @@
+import '../../activities/chapter/chapter.css';
+import '../../activities/challenge/challenges.css';
+import '../../activities/challenge/list.css';
+import './quiz.css';
+import { type ReactNode, useEffect, useState } from 'react';
+import { loadChallenge } from '../../activities/challenge/load-challenge';
+import { useChallengeProgress } from '../../activities/challenge/progress-store';
+import { ExerciseControls, ExerciseScene, linkTo } from '../../activities/exercise/ExerciseFrame';
+import { findChallenge } from '../../content/challenges';
+import { answerTo, currentSelfTest } from '../../content/challenges/self-test';
+import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
+import {
+  CHALLENGE_LIST_TEXTS,
+  type Language,
+  PROGRESS_TEXTS,
+  useLocalizedResource,
+  useTexts,
+  WORKSHEET_TEXTS,
+} from '../../i18n';
+import { PageLoadingFallback } from '../../store/loading/lazy-component';
+import { SELF_TEST_ADDRESS } from '../../store/route';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
+import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
+import { PracticeFrame } from '../activity/PracticeFrame';
+import { PageShell } from '../shell/PageShell';
+import { BookEnd } from './BookEnd';
+import { LessonLink } from './LessonLink';
+import { QuizResult } from './QuizResult';
+import { REVIEW_DONE, useReview } from './useReview';
+
+type QuizQuestion = WorksheetItem & InlineChallengeProps;
+
+async function loadQuestion(language: Language, { id, variant }: WorksheetItem): Promise<readonly QuizQuestion[]> {
+  const entry = findChallenge(id);
+  if (entry === null) return [];
+  return [{ id, ...(await loadChallenge(entry, language)), variant }];
+}
+
+const loadQuestions = async (language: Language, items: string): Promise<readonly QuizQuestion[]> =>
+  (await Promise.all(parseWorksheet(items).map((item) => loadQuestion(language, item)))).flat();
+
+interface QuizPageProps {
+  readonly items: string;
+  readonly review: string | undefined;
+}
+
+/** A series of challenges, the score, and a review of the ones that the reader missed. */
+export function QuizPage(props: QuizPageProps) {
+  const { answers } = useChallengeProgress();
+  usePageTitle(`${useTexts(WORKSHEET_TEXTS).quiz.title} · Raftarium`);
+  return `#quiz=${props.items}` === SELF_TEST_ADDRESS ? (
+    <OwnQuiz items={currentSelfTest(answers)} />
+  ) : (
+    <LoadedQuiz {...props} />
+  );
+}
+
+/** Puts the questions into the address, so that a reload or Back returns to the same ones. */
+function OwnQuiz({ items }: { readonly items: readonly WorksheetItem[] }) {
+  const address = worksheetQuizAddress(items);
+  useEffect(() => window.location.replace(address), [address]);
+  return null;
+}
+
+function LoadedQuiz({ items, review }: QuizPageProps) {
+  const texts = useTexts(WORKSHEET_TEXTS).quiz;
+  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const { data: questions, failed, retry } = useLocalizedResource(loadQuestions, items);
+  if (questions?.length) {
+    // Each screen's heading takes the focus, because the focused button has disappeared.
+    return (
+      <HasNavigatedProvider value={true}>
+        <Quiz questions={questions} review={review} />
+      </HasNavigatedProvider>
+    );
+  }
+  return (
+    <PageShell page="quiz">
+      {questions === undefined ? (
+        <PageLoadingFallback failed={failed} retry={retry} />
+      ) : (
+        <main className="page-body">
+          <PageHeading>{texts.none}</PageHeading>
+          <a href="#challenges">{contents.all}</a>
+        </main>
+      )}
+    </PageShell>
+  );
+}
+
+interface QuizProps extends Pick<QuizPageProps, 'review'> {
+  readonly questions: readonly QuizQuestion[];
+}
+
+function Quiz({ questions, review }: QuizProps) {
+  const texts = useTexts(WORKSHEET_TEXTS).quiz;
+  const { answers } = useChallengeProgress();
+  const count = questions.length;
+  // After a reload, the quiz resumes at the first unanswered question.
+  const [place, setPlace] = useState(() => {
+    const open = questions.findIndex((item) => answerTo(item, answers) === undefined);
+    return open < 0 ? count : open;
+  });
+  if (place === count) return <AnsweredQuiz questions={questions} review={review} />;
+  const end = { label: place + 1 < count ? texts.next : texts.end, go: () => setPlace(place + 1) };
+  return <Question {...questions[place]} heading={texts.step(place + 1, count)} end={end} />;
+}
+
+function AnsweredQuiz({ questions, review }: QuizProps) {
+  const texts = useTexts(PROGRESS_TEXTS).result;
+  const { missed, next, isBookFinished } = useReview(questions);
+  const place = missed.findIndex(({ id }) => id === review);
+  const address = worksheetQuizAddress(questions);
+  const toResults = (
+    <a className="button button--plain" href={address}>
+      {texts.results}
+    </a>
+  );
+  if (review === REVIEW_DONE && isBookFinished) return <BookEnd action={toResults} />;
+  if (place < 0) {
+    return (
+      <PageShell page="quiz">
+        <QuizResult questions={questions} />
+      </PageShell>
+    );
+  }
+  return (
+    <Question
+      {...missed[place]}
+      heading={texts.reviewing(place + 1, missed.length)}
+      action={toResults}
+      review={{ lessonLink: <LessonLink challenge={missed[place].id} /> }}
+      end={next ? linkTo(next.isEnd ? texts.finish : texts.nextMistake, next.address) : linkTo(texts.back, address)}
+    />
+  );
+}
+
+function Question({
+  heading,
+  action,
+  ...question
+}: QuizQuestion & { readonly heading: string; readonly action?: ReactNode }) {
+  const { title } = useTexts(WORKSHEET_TEXTS).quiz;
+  return (
+    <InlineChallenge
+      key={question.id}
+      {...question}
+      layOut={(exercise) => (
+        <PracticeFrame page="quiz" title={title} place={heading} action={action} items={exercise.items}>
+          <main>
+            <PageHeading className="unseen">{heading}</PageHeading>
+            <ExerciseScene exercise={exercise} />
+          </main>
+          <footer>
+            <ExerciseControls exercise={exercise} />
+          </footer>
+        </PracticeFrame>
+      )}
+    />
+  );
+}

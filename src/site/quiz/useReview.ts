@@ -1,0 +1,18 @@
+import { nextStepOf } from '../../activities/progress/next-step';
+import { useProgress } from '../../activities/progress/progress';
+import { answerTo, nextToReview } from '../../content/challenges/self-test';
+import { quizReviewAddress, type WorksheetItem } from '../../content/challenges/worksheet-items';
+
+export const REVIEW_DONE = 'done';
+
+/** The missed questions of a quiz. `next` leads to one that still needs review, or else to the end of the book. */
+export function useReview<Item extends WorksheetItem>(questions: readonly Item[]) {
+  const progress = useProgress();
+  const isBookFinished = nextStepOf(progress).type === 'finished';
+  const place = nextToReview(questions, progress.answers)?.id ?? (isBookFinished ? REVIEW_DONE : null);
+  return {
+    isBookFinished,
+    missed: questions.filter((item) => answerTo(item, progress.answers)?.right === false),
+    next: place === null ? null : { address: quizReviewAddress(questions, place), isEnd: place === REVIEW_DONE },
+  };
+}

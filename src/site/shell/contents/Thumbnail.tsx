@@ -1,0 +1,32 @@
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { createLazyCache, type LazyCache, useLocalizedResource, useTexts } from '../../../i18n';
+import type { StageTexts } from '../../../picture/stage/stage-types';
+import { useIsSeen } from '../../../ui/useIsSeen';
+
+/** The contents appear without it, and without the tours. */
+export const PART_THUMBNAILS = createLazyCache(async (language, key = '') =>
+  (await import('./load-thumbnail')).loadThumbnail(language, key),
+);
+
+export interface ThumbnailProps {
+  readonly pictures: LazyCache<(texts: StageTexts) => ReactNode>;
+  readonly id: string;
+}
+
+/** A card's picture, which loads once it comes into view. The card works without it. */
+export function Thumbnail({ pictures, id }: ThumbnailProps) {
+  const { stage } = useTexts();
+  const box = useRef<HTMLDivElement>(null);
+  const { data: draw } = useLocalizedResource(useIsSeen(box) ? pictures : null, id);
+  // The stage leaves room for what later steps add, which a thumbnail has no use for.
+  useLayoutEffect(() => {
+    const svg = draw && box.current?.querySelector('svg');
+    const { x, y, width, height } = svg?.getBBox() ?? {};
+    svg?.setAttribute('viewBox', [x, y, width, height].join(' '));
+  });
+  return (
+    <div ref={box} className="contents__picture" aria-hidden="true" inert>
+      {draw?.(stage)}
+    </div>
+  );
+}
