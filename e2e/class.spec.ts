@@ -60,7 +60,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('Can S1 win?,1,1,,B. Never,yes');
   // Phones follow the lecture, whatever the protocol.
   await projector.goto(new URL('#lecture=paxos&cue=end', forYou).href);
-  await expect(phone.getByText(/^ballot \d/).first()).toBeVisible();
+  await expect(phone.getByRole('button', { name: /leader, ballot \d/ })).toBeVisible();
   // A prediction of the tour is a poll, below the projector's picture and sentence.
   await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
   await expect(phone.locator('.class__sentence')).toContainText('S3 wants your vote, but it’s missing “milk”');

@@ -159,6 +159,10 @@ test('the windows of lecturer and audience follow each other, even while one is 
   expect(timeInAddress(hall)).toBe(timeInAddress(page));
 
   await hall.keyboard.press('PageUp');
+  await expect(step(page)).toHaveText(/^20 of/);
+  // Jumping to the slide ends the rewind, so the crash comes at a known moment.
+  await page.getByRole('navigation').getByRole('button', { name: /^20 / }).click();
+  await expect(others).toHaveAttribute('data-others', 'same');
   await hall.keyboard.press('2');
   await hall.keyboard.press('c');
   await expect(page.locator('.slide__step em')).toBeVisible();
@@ -291,7 +295,7 @@ test('a slide is drawn once all it shows is there', async ({ page }) => {
   });
   await page.goto('./#teach');
   await page.getByText('Chapters', { exact: true }).click();
-  await page.getByRole('button', { name: 'Download “Four protocols, the same trouble”' }).click();
+  await page.getByRole('button', { name: /^Download “Four protocols/ }).click();
   const slides = page.getByRole('dialog');
   const download = page.waitForEvent('download');
   await slides.getByRole('button', { name: 'Images' }).click();

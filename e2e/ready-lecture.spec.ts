@@ -4,12 +4,22 @@ import { lectureTexts } from '../src/i18n/en/teaching/lecture';
 import { accessibilityViolations } from './axe.ts';
 import { emulateReducedMotion, expect, test } from './helpers.ts';
 
+// A widescreen slide has the least room for text.
+test.use({ viewport: { width: 1280, height: 720 } });
+
 const { whatIf } = lectureTexts;
 const caption = (page: Page) => page.locator('.slide__caption, .text-slide');
 const counter = (page: Page) => page.locator('.slide__step strong');
 const hint = (page: Page) => page.locator('.slide__hint');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first().click();
 const countSlides = async (page: Page) => Number((await counter(page).innerText()).split(' ').at(-1));
+
+/** How far the text extends below the area that the slide has for it, in pixels. */
+const overflow = (page: Page) =>
+  caption(page).evaluate(
+    (text) =>
+      text.lastElementChild!.getBoundingClientRect().bottom - text.parentElement!.getBoundingClientRect().bottom,
+  );
 
 async function openSlide(page: Page, id: string) {
   await page.goto(`./#lecture=45-minutes&cue=${id}`);
@@ -21,7 +31,7 @@ async function next(page: Page, text: string | RegExp) {
   await expect(caption(page)).toContainText(text);
 }
 
-test('a clicker goes through the whole lecture, and no caption is clipped', { tag: '@slow' }, async ({ page }) => {
+test('a clicker goes through the whole lecture, and no caption is clipped', async ({ page }) => {
   test.slow();
   await emulateReducedMotion(page);
   await page.goto('./#teach');
@@ -29,11 +39,15 @@ test('a clicker goes through the whole lecture, and no caption is clipped', { ta
   const count = await countSlides(page);
   for (let slide = 1; slide <= count; slide++) {
     await expect(counter(page)).toHaveText(lectureTexts.step(slide, count));
-    const fits = await caption(page).evaluate((one) => one.scrollHeight <= (one.parentElement?.clientHeight ?? 0) + 1);
-    expect(fits, `slide ${slide}`).toBe(true);
+    expect(await overflow(page), `slide ${slide}`).toBeLessThan(1);
     await page.keyboard.press('PageDown');
   }
   await expect(caption(page)).toContainText('Figure 2');
+});
+
+test('the longest rules fit on their summary slide', async ({ page }) => {
+  await page.goto('./#lecture=tour-3&cue=rules-1');
+  expect(await overflow(page)).toBeLessThan(1);
 });
 
 test('after the leader crashes, Next plays the consequences and then returns to the slide', async ({ page }) => {

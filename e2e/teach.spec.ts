@@ -43,7 +43,7 @@ test('a copy of a tour’s text follows the preview, and a step can be skipped o
   await button(page, 'The commit rule').click();
   await button(page, 'Next').click();
   await expect(page.locator('.cm-activeLine')).toBeInViewport();
-  await expect(page.locator('.cm-activeLine')).toContainText('S1 appends “tea” in term 1');
+  await expect(page.locator('.cm-activeLine')).toContainText('S1 appends “{word}” in term 1');
   await button(page, 'Skip this step').click();
   await expect(page.locator('.example__sentence')).toContainText('S3 wins term 2');
   await page.locator('.cm-content').focus();

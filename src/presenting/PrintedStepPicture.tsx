@@ -32,7 +32,7 @@ interface PrintedStepPictureProps {
 const WIDTH = 330;
 /** A smaller picture is laid out at this width, and then reduced. In a handout, its smallest words keep 7.5 points. */
 const LEAST_WIDTH = 390;
-/** The state diagram stacks three boxes, which need this much. */
+/** The state diagram overlaps itself if it is laid out any lower than this. */
 const ROLES_HEIGHT = 310;
 const HEIGHT_BY_WIDTH = 0.82;
 

@@ -136,3 +136,7 @@ export function getSavedLectureStore(): SavedLectureStore {
   shared ??= createSavedLectureStore(browserStorage('localStorage'));
   return shared;
 }
+
+/** The lecture view of a lecture, from `#` on. */
+export const lectureAddress = (lecture: Lecture, step = 0): string =>
+  `#lecture=named&steps=${encodeLecture(lecture)}${step === 0 ? '' : `&cue=${step + 1}`}`;

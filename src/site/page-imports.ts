@@ -136,8 +136,7 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
     const { FAQ_PAGE_CACHE, faqPageKey } = await import('./questions/load-faq-content');
     return FAQ_PAGE_CACHE.load(language, faqPageKey(route.question));
   }
-  if (route.page === 'teach' || route.page === 'course')
-    return (await import('../activities/chapter/tour-parts')).TOUR_PARTS.load(language);
+  if (route.page === 'course') return (await import('../activities/chapter/tour-parts')).TOUR_PARTS.load(language);
   // Otherwise Raft's wording would show first.
   return NON_RAFT_ADDRESS_PATTERN.test(hash) ? LAZY_PROTOCOL_TEXT_ADAPTER.load(language) : undefined;
 }

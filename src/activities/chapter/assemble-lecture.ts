@@ -31,14 +31,14 @@ function scenesOfSection(section: LectureSection, tour: Lesson, text: ReadyLectu
     return step;
   };
   const parts = section.parts.map(stepNamed);
-  const exercises = (section.exercises ?? section.parts).map((name) => stepNamed(name).teaching);
+  const examined = section.exercises?.map(stepNamed) ?? parts;
   const slides = new Map<ScenarioStep, ScenarioStep>();
   for (const [i, { id, steps }] of slidesOfSection(section).entries()) {
     const merged = steps.map(stepNamed);
     const last = merged[merged.length - 1];
     const caption = text.captions[id];
-    // A step holds one written question, so a section's second question goes on its second slide.
-    const { exercise, marking, section: paper } = exercises[i] ?? {};
+    const startedPart = i === 0 ? parts[0] : last;
+    const { exercise, marking, section: paper } = (examined.includes(startedPart) && startedPart.teaching) || {};
     const slide: ScenarioStep = {
       ...withoutPart(last),
       name: id,
@@ -54,7 +54,7 @@ function scenesOfSection(section: LectureSection, tour: Lesson, text: ReadyLectu
         section: parts[0].teaching?.section,
         minutes: section.minutes,
         opening: text.openings[id],
-        rule: parts.map(({ teaching }) => teaching?.rule).join('\n'),
+        rule: parts.map(({ teaching }) => teaching?.rule).join('\n\n'),
       },
     };
     slides.set(last, { ...slide, ...heading });

@@ -13,15 +13,15 @@ import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace
 import { LANGUAGES, type Language } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
+import { EXAMPLE_LECTURE } from '../../testing/teaching/saved-lecture';
+import { USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import {
   lectureStepToMove,
   moveLectureStep,
   parseMinutes,
   plannedLectureMinutes,
   withEditedLectureStep,
-} from '../../site/teach/lecture-edits';
-import { EXAMPLE_LECTURE } from '../../testing/teaching/saved-lecture';
-import { USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
+} from '../lecture-edits';
 import { createSavedLectureStore } from '../saved-lectures';
 import {
   lectureStepOfRun,

@@ -60,8 +60,8 @@ export const withFrameSlides = (slides: readonly SlideStep[], ruleHeading: strin
     notes: (type === 'opening' && at.inPart?.notes) || '',
   }));
 
-/** More rules do not fit on one slide. */
-const RULES_ON_A_SLIDE = 5;
+/** A rule can take three lines, and PowerPoint has room for ten. */
+const RULES_ON_A_SLIDE = 3;
 
 /**
  * Puts each part between its opening and its rule. Several parts get a title slide, and end with their rules.

@@ -20,5 +20,5 @@ export function captionOfMoment({ says }: Moment, { picture }: Step, texts: Lect
     };
     return texts.says[one.type](named as never);
   });
-  return sentences.join(texts.separator);
+  return texts.join(sentences);
 }

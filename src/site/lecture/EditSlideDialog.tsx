@@ -8,15 +8,14 @@ import {
   type LectureStep,
 } from '../../engine/share/lecture-file';
 import { type Language, LECTURE_EDITOR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { withEditedLectureStep, withoutLectureSlide } from '../../presenting/lecture-edits';
 import { useLectureSession } from '../../presenting/lecture-hooks';
 import type { LectureSession } from '../../presenting/lecture-session';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { isolateSlide, isolateStorySlide, lectureOfStory } from '../../presenting/plan/slide-edits';
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
-import { getSavedLectureStore, saveLectureFromLink } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, lectureAddress, saveLectureFromLink } from '../../presenting/saved-lectures';
 import { Button, Dialog, PanelBody, TextField } from '../../ui';
-import { withEditedLectureStep, withoutLectureSlide } from '../teach/lecture-edits';
-import { lectureAddress } from '../teach/useLectureFileActions';
 
 async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep, language: Language) {
   if (source.type === 'chapter') {

@@ -8,12 +8,12 @@ import { COURSES, COURSES_OF_CHAPTERS, type CourseItem, courseItemAddress } from
 import { escapeHtml } from '../../engine/share/text-encoding';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { PublicUrlPrompt } from '../../presenting/qr/CurrentStateQrCode';
+import { lectureAddress } from '../../presenting/saved-lectures';
 import { publicPageUrl } from '../../store/address/public-url';
 import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { lectureOfParts } from './chosen-parts';
-import { lectureAddress } from './useLectureFileActions';
 
 interface CourseProps {
   readonly id: keyof typeof COURSES;

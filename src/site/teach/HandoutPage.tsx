@@ -12,7 +12,7 @@ import {
   useLocalizedResource,
 } from '../../i18n';
 import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
-import { PrintedStepPicture, stillOfSlide } from '../../presenting/PrintedStepPicture';
+import { PrintedStepPicture, type StepStill, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import {
   countLectureSteps,
   keyStepsOf,
@@ -123,7 +123,7 @@ function Handout(props: HandoutProps) {
     <li key={step.id} className={classOf(step, steps[i - 1], isSmall)} lang={step.voice?.language}>
       <PrintedStepPicture
         step={step}
-        still={stills[i]}
+        still={withoutReservedRoom(stills[i])}
         {...(isSmall ? { width: 216, height: 140 } : { width: 334, height: 208 })}
       />
       <SlideWords
@@ -196,6 +196,9 @@ function Handout(props: HandoutProps) {
     </main>
   );
 }
+
+/** Nothing moves on paper, so a small picture doesn't need to leave room for what other steps show. */
+const withoutReservedRoom = (still: StepStill): StepStill => ({ ...still, view: { ...still.view, room: undefined } });
 
 function classOf(step: SlideStep, before: SlideStep | undefined, isSmall: boolean): string | undefined {
   if (opensPart(step)) return 'is-wide is-heading';

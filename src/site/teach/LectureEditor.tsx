@@ -17,16 +17,6 @@ import {
   useTexts,
 } from '../../i18n';
 import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
-import { createLectureStepLoader, splitLecturePart } from '../../presenting/plan/custom-lecture-plan';
-import type { SlideStep } from '../../presenting/plan/lecture-plan';
-import { getSavedLectureStore } from '../../presenting/saved-lectures';
-import { importLinkCodec } from '../../store';
-import { lazyComponent } from '../../store/loading/lazy-component';
-import { exampleAddress } from '../../store/route';
-import { Button, Icon, IconButton, TextField, useStoreSelector } from '../../ui';
-import { PageHeading } from '../../views/layout/PageHeading';
-import { BackToListLink } from '../shell/BackToListLink';
-import { AddLectureSteps } from './AddLectureSteps';
 import {
   type LectureStepMove,
   lectureStepToMove,
@@ -36,10 +26,20 @@ import {
   type StepWords,
   withEditedLectureStep,
   withoutLectureStep,
-} from './lecture-edits';
+} from '../../presenting/lecture-edits';
+import { createLectureStepLoader, splitLecturePart } from '../../presenting/plan/custom-lecture-plan';
+import type { SlideStep } from '../../presenting/plan/lecture-plan';
+import { getSavedLectureStore, lectureAddress } from '../../presenting/saved-lectures';
+import { importLinkCodec } from '../../store';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { exampleAddress } from '../../store/route';
+import { Button, Icon, IconButton, TextField, useStoreSelector } from '../../ui';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { BackToListLink } from '../shell/BackToListLink';
+import { AddLectureSteps } from './AddLectureSteps';
 import type { ScenarioStepEditorProps } from './ScenarioStepEditor';
 import { StepThumbnail } from './StepThumbnail';
-import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
+import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
 import { isTour } from '../../content/tours/catalogue';

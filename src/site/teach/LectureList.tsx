@@ -12,14 +12,14 @@ import { compileScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { plannedLectureMinutes } from '../../presenting/lecture-edits';
 import { lectureStepsOfFile } from '../../presenting/plan/create-lecture-steps';
-import { getSavedLectureStore, type SavedLecture } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, lectureAddress, type SavedLecture } from '../../presenting/saved-lectures';
 import { exampleAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { LectureOutlets } from './LectureOutlets';
-import { plannedLectureMinutes } from './lecture-edits';
-import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
+import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 
 const openEditor = (id: string) => {

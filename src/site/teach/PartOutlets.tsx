@@ -2,9 +2,9 @@ import type { TourPart } from '../../activities/chapter/tour-parts';
 import type { PuzzleId } from '../../content/puzzles';
 import { lectureToJson } from '../../engine/share/lecture-file';
 import { PUZZLE_TEXTS, useTexts } from '../../i18n';
+import { lectureAddress } from '../../presenting/saved-lectures';
 import { embedAddressOfParts, lectureOfParts } from './chosen-parts';
 import { LectureOutlets } from './LectureOutlets';
-import { lectureAddress } from './useLectureFileActions';
 
 interface PartOutletsProps {
   readonly name: string;

@@ -1,9 +1,9 @@
 import { Suspense } from 'react';
+import { LECTURE_OUTLINES, slidesOfSection } from '../../content/ready-lectures';
 import type { ReadyLectureId } from '../../content/tours/catalogue';
 import { lectureToJson } from '../../engine/share/lecture-file';
 import { CHAPTER_LIST_TEXTS, createLazyCache, useLocalizedResource, useTexts } from '../../i18n';
 import { PrintedStepPicture, stillOfSlide } from '../../presenting/PrintedStepPicture';
-import { lectureOfStory } from '../../presenting/plan/slide-edits';
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { SentenceText } from '../../steps/SentenceText';
 import { LectureOutlets } from './LectureOutlets';
@@ -18,8 +18,14 @@ interface ReadyLectureProps {
 
 export function ReadyLecture({ id, previews }: ReadyLectureProps) {
   const { title, about } = useTexts(CHAPTER_LIST_TEXTS)[id];
-  const steps = useLocalizedResource(PLANS, id).data?.steps ?? [];
-  const lecture = lectureOfStory(id, { title, steps });
+  const steps = useLocalizedResource(previews ? PLANS : null, id).data?.steps ?? [];
+  const lecture = {
+    name: title,
+    steps: LECTURE_OUTLINES[id].map(
+      (section) =>
+        ({ type: 'part', chapter: id, cue: slidesOfSection(section)[0].id, minutes: section.minutes }) as const,
+    ),
+  };
   const address = `#lecture=${id}`;
   return (
     <section className={previews && 'teach__core'}>
@@ -28,7 +34,6 @@ export function ReadyLecture({ id, previews }: ReadyLectureProps) {
         <p className="quiet">{about}</p>
         <LectureOutlets
           name={title}
-          isEmpty={steps.length === 0}
           hasOurNotes
           isMain={previews !== undefined}
           open={() => ({ address, embedAddress: () => `#embed&story=${id}` })}

@@ -1,20 +1,25 @@
 import '../../activities/chapter/chapter.css';
 import './teach.css';
-import type { ReactNode } from 'react';
+import { type ReactNode, Suspense, useState } from 'react';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { COURSES } from '../../content/courses';
 import { PREVIEW_SLIDES } from '../../content/ready-lectures';
-import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { TEACH_PAGE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { LoadErrorFallback } from '../../store/loading/LoadBoundary';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
 import { ChapterOutlets } from './ChapterOutlets';
 import { CiteThisProject } from './CiteThisProject';
 import { CourseOutline } from './CourseOutline';
-import { LectureEditor } from './LectureEditor';
 import { LectureList } from './LectureList';
 import { PartList } from './PartList';
 import { ReadyLecture } from './ReadyLecture';
+
+const LectureEditor = lazyComponent<{ readonly id: string }>(
+  async () => (await import('./LectureEditor')).LectureEditor,
+);
 
 interface TeachPageProps {
   /** The lecture to edit. */
@@ -59,7 +64,7 @@ const isCourse = (id: string | null): id is keyof typeof COURSES => id !== null 
 
 function Teach() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
-  const parts = useTexts(TOUR_PARTS);
+  const parts = useLocalizedResource(TOUR_PARTS);
   return (
     <main className="teach page-body">
       <PageHeading>{texts.title}</PageHeading>
@@ -68,7 +73,7 @@ function Teach() {
         <ReadyLecture id="second-lecture" />
         <LectureList />
       </div>
-      <PartList parts={parts} />
+      {parts.data ? <PartList parts={parts.data} /> : parts.failed && <LoadErrorFallback onRetry={parts.retry} />}
       <div>
         <Fold title={texts.chapters}>
           <ChapterOutlets />
@@ -122,9 +127,15 @@ function Teach() {
   );
 }
 
-const Fold = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
-  <details className="teach__fold">
-    <summary>{title}</summary>
-    <div className="stack">{children}</div>
-  </details>
-);
+/** Its content loads when it's opened. */
+function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const [wasOpened, setOpened] = useState(false);
+  return (
+    <details className="teach__fold" onToggle={() => setOpened(true)}>
+      <summary>{title}</summary>
+      <div className="stack">
+        <Suspense fallback={null}>{wasOpened && children}</Suspense>
+      </div>
+    </details>
+  );
+}

@@ -1,14 +1,10 @@
 /** What one can do with a lecture beside editing it: copy its link, save it, download it. */
 import { useState } from 'react';
-import { encodeLecture, type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
+import { type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
-import { getSavedLectureStore } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, lectureAddress } from '../../presenting/saved-lectures';
 import { downloadBlobWithSafeName } from '../../ui/download';
-
-/** The lecture view of a lecture, from `#` on. */
-export const lectureAddress = (lecture: Lecture, step = 0): string =>
-  `#lecture=named&steps=${encodeLecture(lecture)}${step === 0 ? '' : `&cue=${step + 1}`}`;
 
 export interface LectureFileActions {
   /** The status message of the latest action; empty: none. */

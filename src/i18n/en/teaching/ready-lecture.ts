@@ -40,7 +40,7 @@ const first: ReadyLectureText = {
     'tour-steps-down':
       'The network heals. Every message carries a term, and when S2 sees a higher one, it knows there’s been a newer election and steps down.',
     'tour-2-commit-index':
-      'S1 commits “{word}” at position 1, or **index** 1. The bar under a log ends at its **commitIndex**, the highest index that server knows is committed.',
+      'An entry’s position is its **index**. S1 commits “{word}” at index 1, so its **commitIndex** is now 1. The followers will find out in the next message.',
     'tour-2-append-again':
       'Logs can diverge. Here S1 appended “jam” in term 1 but never replicated it. The next leader, S2, put “cake” at the same index in term 2.',
     'tour-2-no-holes':

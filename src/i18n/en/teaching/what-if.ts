@@ -53,7 +53,7 @@ const says: ConsequenceTexts = {
 
 export const whatIfTexts = {
   says,
-  separator: ' ',
+  join: (sentences: readonly string[]) => sentences.join(' '),
   entry: (index: number) => `entry ${index}`,
   /** Values for the write that commits an inherited entry. */
   words: ['cake', 'rice', 'soup', 'pie'],

@@ -21,7 +21,7 @@ export const readyLectureTexts: typeof english = {
       'tour-commits': '你把“{word}”发给 S5，五个里有三个存下，它提交了。**最多只有一边**能过半，所以不会脑裂。',
       'tour-steps-down': '网络恢复了。每条消息都带着任期，S2 见到更高的任期，知道后来又有过选举，于是退位。',
       'tour-2-commit-index':
-        'S1 提交了“{word}”，它的位置即**索引**（index）是 1。日志下的横线画到 **commitIndex**，也就是该节点所知已提交的最大索引。',
+        '条目的位置叫**索引**（index）。S1 提交了索引 1 的“{word}”，它的 **commitIndex** 随之变为 1。跟随者要等下一条消息才知道。',
       'tour-2-append-again':
         '日志可能分叉。S1 在任期 1 追加了“果酱”，却没复制出去。任期 2 的领导者 S2 在同一索引写下了“蛋糕”。',
       'tour-2-no-holes': '心跳就是不带条目的 AppendEntries，同样要做一致性检查。S1 没有条目 3，于是拒绝。',

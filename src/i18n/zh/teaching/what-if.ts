@@ -45,7 +45,7 @@ export const whatIfTexts: typeof english = {
     noMajority: () => '哪一边运行着的节点都不够多数派。只要这样下去，新的写入就无法提交。',
     noLeader: () => '选举接连失败。选出领导者之前，写入都无法提交。',
   },
-  separator: '',
+  join: (sentences) => sentences.join(''),
   entry: (index) => `条目 ${index}`,
   words: ['蛋糕', '米饭', '汤', '饺子'],
   next: { consequence: '下一步：看看会怎样', write: '下一步：再写入一次', lecture: '下一步：撤销改动，回到讲稿' },

@@ -1,5 +1,5 @@
 /** Edits of a saved lecture. */
-import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
+import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../engine/share/lecture-file';
 
 export interface StepWords {
   /** Of a text step. */
