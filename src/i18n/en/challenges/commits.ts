@@ -20,7 +20,7 @@ export const challengeTexts = {
       some: 'Every server that can win has the entries through index {safe}. But {server} is missing entry {lost} and can win with votes from {voters}, so that entry can be lost.',
       none: '{server} has none of these entries and can win with votes from {voters}. That means all of them can be lost.',
     },
-    change: { ask: 'Partition off {server} with {voters} and try it' },
+    change: { ask: 'Isolate {server} with its voters ({voters})' },
   },
   'figure-8': {
     ask: {
@@ -28,7 +28,7 @@ export const challengeTexts = {
         'Entry {entry}, from term {old}, is on {holders} servers. The leader, {leader}, crashes before replicating anything else, and {last} times out first.',
       committed:
         'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} replicates a new entry to a majority and crashes. {last} times out first.',
-      off: 'A rule is off, so replicas of old entries count. Entry {entry} is on {holders} servers. {leader} crashes before replicating more, and {last} times out first.',
+      off: 'With one rule disabled, replicas of old entries count. Entry {entry} is on {holders} servers. {leader} crashes before replicating more, and {last} times out first.',
     },
     parts: {
       committed: 'Does {leader} consider entry {entry} committed right now',
@@ -80,8 +80,8 @@ export const challengeTexts = {
   },
   'lost-tail': {
     ask: {
-      off: 'A rule is off, so {slow} acknowledged entry {entry} before persisting it. After it committed, {leader} crashed and {two} restarted.',
-      on: '{two} persisted entry {entry} and acknowledged it. After it committed, {leader} crashed and {two} restarted.',
+      off: 'With one rule disabled, {slow} acknowledged entry {entry} before persisting it. The entry committed, then {leader} crashed and {two} restarted.',
+      on: '{two} persisted entry {entry} and acknowledged it. The entry committed, then {leader} crashed and {two} restarted.',
     },
     parts: { leader: 'Who is the next leader', survives: 'Does the next leader have entry {entry}' },
     why: {
@@ -120,11 +120,11 @@ export const challengeTexts = {
       plain:
         'Only the term, vote, and log are on disk, so everything else is lost. {first} had to commit its no-op from term {term} before it could tell that the earlier entries were committed.',
       plainQuiet:
-        'Only the term, vote, and log are on disk, so everything else is lost. New leaders don’t append a no-op here, so {first} had to wait for the first write in term {term}, {write}.',
+        'Only the term, vote, and log are on disk, so everything else is lost. New leaders don’t append a no-op here, so {first} had to wait for {write}, the first write in term {term}.',
       snapshot:
         'The term, vote, log, and snapshot are on disk, so commitIndex starts at {base}. A snapshot covers only committed entries. The rest had to wait for an entry from term {term} to commit.',
       snapshotQuiet:
-        'A snapshot covers only committed entries, so commitIndex starts at {base}. New leaders don’t append a no-op here, so {first} had to wait for the first write in term {term}, {write}.',
+        'A snapshot covers only committed entries, so commitIndex starts at {base}. New leaders don’t append a no-op here, so {first} had to wait for {write}, the first write in term {term}.',
     },
     change: {
       plain: 'Replay without no-op entries',

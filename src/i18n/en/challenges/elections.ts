@@ -45,7 +45,7 @@ export const challengeTexts = {
   },
   'forgotten-vote': {
     ask: {
-      off: 'A rule is off, so votes aren’t persisted. {forget} voted for {leader} and restarted. Now {second} asks for votes in the same term.',
+      off: 'With one rule disabled, votes aren’t persisted. {forget} voted for {leader} and restarted. Now {second} asks for votes in the same term.',
       on: '{forget} voted for {leader} and restarted. Now {second} asks for votes in the same term.',
     },
     parts: {

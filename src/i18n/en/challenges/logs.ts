@@ -37,7 +37,7 @@ export const challengeTexts = {
   'repeated-network': {
     ask: {
       on: '{follower}’s log ends at entry {last}. A delayed request now arrives with entries that only go up to {upTo}.',
-      off: 'A rule is off, so followers delete everything after a request’s last entry. A delayed request that ends at entry {upTo} reaches {follower}.',
+      off: 'With one rule disabled, followers delete everything after a request’s last entry. A delayed request that ends at entry {upTo} reaches {follower}.',
     },
     parts: { length: 'What is {follower}’s last index afterward' },
     why: {

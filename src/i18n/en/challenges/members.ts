@@ -4,13 +4,13 @@ export const challengeTexts = {
       joint:
         '{oldOnes} are growing to five servers using joint consensus. {informed} have the joint entry when the network splits.',
       single: '{newOnes} is joining {oldOnes}. {informed} have the new configuration when the network splits.',
-      jump: 'A rule is off, so {oldOnes} grow to five servers in one step. {informed} have the new configuration when the network splits.',
+      jump: 'With one rule disabled, {oldOnes} grow to five servers in one step. {informed} have the new configuration when the network splits.',
     },
     parts: { commit: 'Which sides can elect a leader and commit' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },
     why: {
       joint:
-        'During joint consensus, {leader} needs a majority of both the old and new configurations. Only one side has a majority of {oldOnes}, so the two sides can’t make conflicting decisions.',
+        'During joint consensus, {leader} needs separate majorities of the old and new configurations. Only one side has a majority of {oldOnes}, so the two sides can’t make conflicting decisions.',
       single:
         'Old and new majorities overlap when only one server joins. Any majority of {oldOnes} shares a server with any majority of the new configuration, so no joint step is needed.',
       both: 'Each side thinks it has a majority. {sideA} use the old configuration, while {sideB} use the new one. Both sides commit, and their logs diverge permanently.',
@@ -23,9 +23,9 @@ export const challengeTexts = {
   },
   'leaving-early': {
     ask: {
-      off: 'A rule is off, so {leader} removes itself and leaves before the change commits. Its first messages about the change are lost.',
+      off: 'With one rule disabled, {leader} removes itself and leaves before the change commits. Its first messages about the change are lost.',
       offCrashed:
-        'A rule is off, so {leader} removes itself and leaves before the change commits. Its first messages are lost, and {down} is down.',
+        'With one rule disabled, {leader} removes itself and leaves before the change commits. Its first messages are lost, and {down} is down.',
       on: 'The leader, {leader}, removes itself. Its first messages about the change are lost.',
       onCrashed:
         'The leader, {leader}, removes itself. Its first messages about the change are lost, and {down} is down.',

@@ -40,9 +40,9 @@ export const challengeTexts = {
   'stale-read': {
     ask: {
       stale:
-        'A rule is off, so leaders answer reads without checking. {next} has committed {fresh}. A client reads x from {leader}.',
+        'With one rule disabled, leaders answer reads without checking. {next} has committed {fresh}. A client reads x from {leader}.',
       staleEarly:
-        'A rule is off, so leaders answer reads without checking. {leader} has only just been cut off. A client reads x from it.',
+        'With one rule disabled, leaders answer reads without checking. {leader} has only just been cut off. A client reads x from it.',
       readIndex: '{leader} is cut off, and {next} has committed {fresh}. A client reads x from {leader}.',
       lease:
         '{next} has committed {fresh}. A client sends {leader} a lease read for x. Servers ignore candidates while they can hear a leader.',
@@ -105,7 +105,7 @@ export const challengeTexts = {
   twice: {
     ask: {
       on: 'x was {before}. {leader} committed the increment “x++” but crashed before replying. The client retries.',
-      off: 'A rule is off, so retries aren’t detected. x was {before}. A client sent the increment “x++”, and then {leader} crashed. The client retries.',
+      off: 'With one rule disabled, retries aren’t detected. x was {before}. A client sent the increment “x++”, and then {leader} crashed. The client retries.',
     },
     parts: { value: 'What is x after the client gets its reply' },
     why: {

@@ -91,7 +91,7 @@ export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
     'Share this moment as a link, QR code, text, iframe, or Markdown. You can also save an image (SVG, PNG) or video, or export the run or its trace.',
   saveRun: 'Download the run as JSON, including its seed, configuration, and actions.',
   saveTrace: 'Download all transitions so far as JSON Lines, for checkers and notebooks.',
-  open: 'Open a run, a link, or the trace or logs of your own Raft.',
+  open: 'Open a run, a link, or a trace or logs from your own Raft implementation.',
   goTo: 'Jump to a specific time.',
   traceFormat: 'Learn how to record a trace of your own Raft implementation and open it here.',
 };

@@ -80,7 +80,7 @@ export const spacetimeDiagramTexts = {
   },
   noEvents: 'Nothing happened here.',
   chosen: 'Selected event',
-  choose: 'Select a message or an event, here or in the list, to see its causes and messages.',
+  choose: 'Select a message or an event, here or in the list, to see what led to it and which messages were involved.',
   because: 'What led to this',
   received: 'Received',
   sent: 'Sent',

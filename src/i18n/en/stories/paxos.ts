@@ -24,7 +24,7 @@ export const chapterCaptions = {
       say: 'x=5 was chosen the moment the third server accepted it, even before S1 knew. Nothing can change it now.',
     },
     crash: {
-      say: 'Let’s test that. Again, {holders} servers accept x=5, but {dead} crashes before it can count them. No running server knows that it’s chosen.',
+      say: 'Let’s test that. Again, {holders} servers accept x=5, but {dead} crashes before it can count their replies. No running server knows that the value is chosen.',
     },
     late: {
       say: 'A client asks {late} for x=7. It picks a higher ballot, {number}, and asks the others for their promises.',

@@ -58,7 +58,7 @@ export const chapterCaptions = {
     },
     tail: {
       say: '{other}’s replies keep getting lost, so {leader} thinks it’s behind and sends a snapshot through entry {index}. In fact, {other} already has entry {has}.',
-      ask: 'Ask whether the follower should discard its whole log or keep the end. It should keep it, because a commit may depend on those replicas.',
+      ask: 'Ask whether the follower should discard its whole log or keep the entries after the snapshot. It should keep them, because a commit may depend on those replicas.',
     },
     stays: {
       say: '{actor}’s log contains the snapshot’s last entry, {index}, so it discards only what the snapshot covers and keeps entry {kept}.',

@@ -167,7 +167,7 @@ export const userFunctionTexts = {
       reasons: {
         takeSnapshot: 'A snapshot can replace only committed entries.',
         tooFew:
-          'More entries are committed. A smaller snapshot is safe, but this exercise expects you to replace all of them.',
+          'Your snapshot doesn’t cover all the committed entries. A smaller snapshot is safe, but this exercise expects you to replace all of them.',
       },
     },
   },
