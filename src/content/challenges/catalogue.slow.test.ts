@@ -81,7 +81,7 @@ for (const challenge of challenges) {
         const isOff = run.config.options.off.length > 0;
         if (!isOff) expect(await findProtocolViolations(play.run, play.until)).toEqual([]);
         const asked = (language: Language) => words.get(language)?.[challenge.id]?.ask[ask] ?? '';
-        expect(asked('en').startsWith('A rule is off')).toBe(isOff);
+        expect(asked('en').startsWith('With one rule disabled')).toBe(isOff);
         expect(asked('zh-CN').startsWith('有一条规则被关闭')).toBe(isOff);
       }
     });

@@ -4,7 +4,7 @@ import { ShadowFigure } from '../../figure/ShadowFigure';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import type { TextStep } from '../../steps/scenario-steps';
 import { ArticleStage } from './ArticleStage';
-import type { FigureProps } from './figure-props';
+import type { ArticleFigureProps } from './figure-props';
 
 /** The live cluster that bloggers embed. A still holds its place until the reader starts it. */
 export function ClusterFigure({
@@ -12,7 +12,7 @@ export function ClusterFigure({
   caption,
   language,
   words,
-}: FigureProps & { readonly poster: readonly TextStep[] }) {
+}: ArticleFigureProps & { readonly poster: readonly TextStep[] }) {
   const box = useRef<HTMLDivElement>(null);
   const [isStarted, setStarted] = useState(false);
   const start = () => {

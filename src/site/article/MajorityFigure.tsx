@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { FigureProps } from './figure-props';
+import type { ArticleFigureProps } from './figure-props';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const WITH_ENTRY = ['S1', 'S3', 'S4'];
 const MAJORITY = 3;
 
 /** The reader picks a majority and finds that it overlaps the one that stores an entry. */
-export function MajorityFigure({ caption, language, words: { majorities: words } }: FigureProps) {
+export function MajorityFigure({ caption, language, words: { majorities: words } }: ArticleFigureProps) {
   const [picked, setPicked] = useState<readonly string[]>([]);
   const shared = picked.filter((server) => WITH_ENTRY.includes(server));
   return (

@@ -5,7 +5,7 @@ import { figureTextsIn } from '../../i18n/figure-texts';
 import type { TextStep } from '../../steps/scenario-steps';
 import { ruleOffNoteOf } from '../../steps/step-stage';
 import { ArticleStage } from './ArticleStage';
-import type { FigureProps } from './figure-props';
+import type { ArticleFigureProps } from './figure-props';
 
 /** Shows the last of its steps, and plays through all of them once when the reader asks. */
 export function StepsFigure({
@@ -13,7 +13,7 @@ export function StepsFigure({
   caption,
   language,
   words,
-}: FigureProps & { readonly steps: readonly TextStep[] }) {
+}: ArticleFigureProps & { readonly steps: readonly TextStep[] }) {
   const [player, setPlayer] = useState<FigurePlayer | null>(null);
   const [, redraw] = useReducer((frames: number) => frames + 1, 0);
   useEffect(() => {

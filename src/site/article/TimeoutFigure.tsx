@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { FigureProps } from './figure-props';
+import type { ArticleFigureProps } from './figure-props';
 import { isVoteSplit } from './split-votes';
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1);
 const TIMEOUT_MS = { min: 150, initial: 160, max: 300 };
 
 /** The reader widens the range of election timeouts, and the same elections are simulated again. */
-export function TimeoutFigure({ caption, words: { timeouts: words } }: FigureProps) {
+export function TimeoutFigure({ caption, words: { timeouts: words } }: ArticleFigureProps) {
   const [longest, setLongest] = useState(TIMEOUT_MS.initial);
   const splits = SEEDS.filter((seed) => isVoteSplit(seed, TIMEOUT_MS.min, longest));
   return (

@@ -1,7 +1,7 @@
 import type { Language } from '../../i18n';
 import type { articleTexts } from '../../i18n/en/site/article';
 
-export interface FigureProps {
+export interface ArticleFigureProps {
   readonly caption: string;
   readonly language: Language;
   readonly words: typeof articleTexts;

@@ -51,7 +51,10 @@ export const summaryTexts: typeof en = {
       name: '先落盘，再发送',
       says: '节点先把 `currentTerm`、`votedFor` 和日志持久化，再发出依赖它们的消息。',
     },
-    volatile: { name: 'commitIndex、lastApplied', says: '已知提交到哪里，已经应用到哪里。只在内存里，重启后从 0 或快照处开始。' },
+    volatile: {
+      name: 'commitIndex、lastApplied',
+      says: '已知提交到哪里，已经应用到哪里。只在内存里，重启后从 0 或快照处开始。',
+    },
     'leader-state': {
       name: 'nextIndex、matchIndex',
       says: '领导者为每个跟随者记的两个数：下次从哪里发，确知一致到哪里。每次当选，分别重置为自己最后的索引加 1，以及 0。',

@@ -44,7 +44,8 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
 export const userFunctionTexts: typeof en = {
   title: '自己写一条 Raft 规则',
   pageTitle: '自己写规则 · Raftarium',
-  about: '你来写节点的一个函数，其余部分由我们提供。先让它在集群里运行，再用一千个会出故障的集群找出你的错误。代码只保存在当前浏览器中，要长期保留请存为文件。',
+  about:
+    '你来写节点的一个函数，其余部分由我们提供。先让它在集群里运行，再用一千个会出故障的集群找出你的错误。代码只保存在当前浏览器中，要长期保留请存为文件。',
   exercises: {
     grantVote: {
       title: '投票',
