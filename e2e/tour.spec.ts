@@ -113,7 +113,7 @@ test('a missed turn is played, corrected, followed by another case, and offered 
   await press('No');
   await expect(sentence(page)).toContainText('Now there’s no leader.');
   await press('Show answer');
-  await expect(page.getByRole('button', { name: 'No (incorrect)' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Yes (correct)' })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await expect(page.getByRole('img', { name: /^S2, leader/ })).toBeVisible();
   await press('Next');

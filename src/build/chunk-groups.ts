@@ -76,6 +76,9 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'mark-overflowing-text',
       'stored-keys',
       'useIsSeen',
+      'ArticleLink',
+      'LazyNextStepLink',
+      'continue-in-sandbox',
     ),
   },
   // Loaded by every page that shows a cluster.
@@ -98,6 +101,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'marks/badges',
       'time-axis',
       'caption-mentions',
+      'minority-partition',
     ),
   },
   // Loaded by several pages.
@@ -107,7 +111,6 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'hide-unintroduced-symbols',
       'lazy-pictures',
       'GlossaryText',
-      'continue-in-sandbox',
       'syllabus',
       'part-title',
       'reading-progress',
@@ -116,8 +119,6 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'solved-puzzles',
       'content/puzzles',
       'lazy-lecture-components',
-      'LazyNextStepLink',
-      'OpeningPicture',
       'StoryPage',
     ),
   },
@@ -175,6 +176,8 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'passed-levels',
       'worksheet-items',
       'levels/catalogue',
+      'useWayOn',
+      'MainLinks',
     ),
   },
   // Loaded after the first picture. `e2e/weight.spec.ts` fails if one of these takes a module that the first picture

@@ -9,5 +9,7 @@ export async function loadPuzzleThumbnail(language: Language, id: string) {
   const puzzle = builtInPuzzle(id, await PUZZLE_TEXTS.load(language), language);
   if (puzzle === null) throw new Error(`There is no puzzle ${id}.`);
   const goal = positionOf(puzzle, replay(puzzle, puzzle.solution ?? []));
-  return thumbnailOf(stepsOfPositions([goal], pictureOfPuzzle(puzzle))[0]);
+  const picture = pictureOfPuzzle(puzzle);
+  const size = picture.arrangement === 'rows' ? { width: 440, height: 70 * goal.hosts.length } : undefined;
+  return thumbnailOf(stepsOfPositions([goal], picture)[0], { size });
 }

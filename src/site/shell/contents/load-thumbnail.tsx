@@ -2,6 +2,7 @@ import { COMPILED_TOURS } from '../../../activities/chapter/load-lesson';
 import { findPart } from '../../../content/book';
 import type { StagePart } from '../../../engine/trace/step-subject';
 import type { Language } from '../../../i18n';
+import type { Size } from '../../../picture/primitives/geometry';
 import { StageDrawing } from '../../../picture/stage/Stage';
 import type { StageTexts } from '../../../picture/stage/stage-types';
 import { stepsOfLesson } from '../../../steps/scenario-steps';
@@ -22,11 +23,16 @@ export async function loadThumbnail(language: Language, key: string) {
   const scenes = lesson.scenes.filter(({ steps }) => steps.some(({ name }) => name === stepId));
   const step = stepsOfLesson({ ...lesson, scenes }).find(({ id }) => id === stepId);
   if (step === undefined) throw new Error(`There is no step ${tour}/${stepId}.`);
-  return thumbnailOf(step, servers);
+  return thumbnailOf(step, { servers });
 }
 
-/** @param servers the only ones to draw, or empty for all */
-export function thumbnailOf(step: Step, servers: readonly number[] = []) {
+interface ThumbnailOptions {
+  /** The only servers to draw. By default, all of them are drawn. */
+  readonly servers?: readonly number[];
+  readonly size?: Size | undefined;
+}
+
+export function thumbnailOf(step: Step, { servers = [], size }: ThumbnailOptions) {
   const { picture, about } = step;
   if (picture === undefined) throw new Error(`The step ${step.id} has no picture.`);
   // Only a close-up has room for the client.
@@ -38,6 +44,6 @@ export function thumbnailOf(step: Step, servers: readonly number[] = []) {
     picture: { ...picture, without, focus: servers.length > 0 ? { servers, client } : null },
   };
   const still = stillOfStep(plain, [plain]);
-  const size = picture.arrangement === 'ring' && !without.includes('logs') ? SIZES.ringWithLogs : SIZES.other;
-  return (texts: StageTexts) => <StageDrawing {...still} texts={texts} size={size} />;
+  const usual = picture.arrangement === 'ring' && !without.includes('logs') ? SIZES.ringWithLogs : SIZES.other;
+  return (texts: StageTexts) => <StageDrawing {...still} texts={texts} size={size ?? usual} />;
 }
