@@ -64,3 +64,7 @@ export const ROUNDING_FUNCTION_BY_BOUND_KIND = {
   atMost: (value: number) => Math.ceil(value - 1e-9),
   atLeast: (value: number) => Math.floor(value + 1e-9),
 } as const;
+
+/** Takes microseconds and returns, for example, "150–300 ms". */
+export const formatMillisecondRange = (min: number, max: number): string =>
+  `${formatNumber(min / 1000)}–${formatNumber(max / 1000)}\u00a0ms`;

@@ -1,5 +1,5 @@
 import type { MessageSymbol, ServerId, Term } from '../engine/cluster-model';
-import type { Action } from '../engine/sim';
+import type { Action, Microseconds, RunConfig } from '../engine/sim';
 
 interface Leader {
   readonly id: ServerId;
@@ -111,11 +111,11 @@ interface SituationFacts {
   /** `ahead`: the voters whose logs are more up to date. */
   staleCandidate: { readonly server: ServerId; readonly term: Term; readonly ahead: readonly ServerId[] } & Deposing;
   splitVote: { readonly term: Term; readonly candidates: readonly ServerId[] };
-  /** `again`: the index that it got when its client sent it again. */
+  /** `retried`: the writes that are back in a log because their client sent them again. */
   lostWrite: {
-    readonly write: string;
+    readonly writes: readonly string[];
+    readonly retried: readonly string[];
     readonly by: ServerId;
-    readonly again: number | null;
     readonly remedy?: Action;
   };
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };
@@ -162,6 +162,31 @@ export const situationText = (
   says: situationSentence(sentences, situation, isOwn),
   ...details[situation.type]?.(situation as never),
 });
+
+type Timed = Pick<RunConfig, 'timing'>;
+
+/** The causes of trouble that lasts. Figures have no sliders, so they don't load these. */
+interface TroubleFacts {
+  totalLoss: { readonly leader: ServerId | null };
+  /** In millionths. */
+  heavyLoss: { readonly loss: number };
+  slowMessages: Timed & { readonly roundTrip: Microseconds; readonly remedy?: Action };
+  rareHeartbeats: Timed;
+  similarTimeouts: Timed;
+  shakyLeader: { readonly leader: ServerId };
+  deafLeader: { readonly leader: ServerId };
+  muteFollowers: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
+  oneWayLinks: unknown;
+}
+
+export type Trouble = {
+  [Cause in keyof TroubleFacts]: { readonly type: 'trouble'; readonly cause: Cause } & TroubleFacts[Cause];
+}[keyof TroubleFacts];
+
+export type TroubleTexts = { readonly [Cause in keyof TroubleFacts]: (facts: TroubleFacts[Cause]) => SituationText };
+
+export const troubleText = (texts: TroubleTexts, trouble: Trouble): SituationText =>
+  texts[trouble.cause](trouble as never);
 
 export type ProposalId =
   | 'cutLeader'

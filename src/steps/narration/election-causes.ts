@@ -10,9 +10,17 @@ import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 import type { ElectionCause, Situation } from '../../i18n/situation-text-params';
 import { frameBeforeSpan } from './per-action';
 
-/** Whether a request and its answer take longer, on average, than the shortest timeout. */
-export const isSlow = ({ network, timing }: Frame): boolean =>
-  network.quality.latency.min + network.quality.latency.max >= timing.electionMin;
+/** A timeout that's short but not rare. In a very wide range, hardly any server draws the minimum. */
+export const shortTimeoutOf = ({ timing }: Frame): Microseconds => Math.max(timing.electionMin, timing.electionMax / 4);
+
+/** Whether an average round trip takes longer than a short timeout. */
+export function isSlow(frame: Frame): boolean {
+  const { min, max } = frame.network.quality.latency;
+  return min + max >= shortTimeoutOf(frame);
+}
+
+export const losesEverything = ({ network }: Frame): boolean =>
+  [network.quality, ...Object.values(network.links)].every((link) => link == null || link.loss === 1_000_000);
 
 /** Those who have had a role in a term, in order of time. */
 export const spansIn = ({ spans }: Trace, { time }: Frame, role: ServerRolePeriod['role'], term: Term) =>
@@ -44,6 +52,7 @@ export function failureOf(trace: Trace, frame: Frame, term: Term): 'split' | 'sl
   if (able.length === 0) return null;
   const { from } = able[0];
   const then = frameBeforeSpan(trace, able[0]);
+  if (losesEverything(then)) return 'lostVotes';
   if (isSlow(then) || isSlow(frame)) return isSlow(then) && isSlow(frame) ? 'slow' : null;
   const counted = Math.min(frame.time, from + then.timing.electionMin);
   const isVote = (mark: string) => mark === 'vote' || mark === 'granted';

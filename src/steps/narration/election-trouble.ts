@@ -123,7 +123,7 @@ export function election(trace: Trace, frame: Frame): Situation | null {
 }
 
 /** Gives messages their usual speed back, unless the timeouts are too short for that, too. */
-function usualNetwork(frame: Frame): Action | undefined {
+export function usualNetwork(frame: Frame): Action | undefined {
   const quality = { ...frame.network.quality, latency: defaultRunConfig().network.latency };
   return isSlow({ ...frame, network: { ...frame.network, quality } }) ? undefined : { type: 'setNetwork', quality };
 }

@@ -37,7 +37,10 @@ export function holdSentence(
   const roles = rolesIn(frame);
   if (held?.trace === trace && held.roles === roles) {
     const situation = held.told?.situation;
-    const isTrue = situation !== undefined && (situation.type === 'event' || isTrueOf(situation, frame));
+    const isTrue =
+      situation !== undefined &&
+      situation.type !== 'trouble' &&
+      (situation.type === 'event' || isTrueOf(situation, frame));
     if (held.told === present || (now < held.until && isTrue)) return held;
   }
   const isSame = held !== null && held.told?.says === present?.says;

@@ -2,15 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { entryAt } from '../../engine/cluster-model';
 import { decodeRun } from '../../engine/share/run-link';
-import {
-  type Action,
-  createRaftRun,
-  defaultRunConfig,
-  MILLISECOND,
-  type Run,
-  SECOND,
-  withRecordedAction,
-} from '../../engine/sim';
+import { defaultRunConfig, MILLISECOND, type Run, SECOND } from '../../engine/sim';
 import { becameLeader, commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -21,20 +13,12 @@ import { situationTexts as en } from '../../i18n/en/explanations/situations';
 import { type Situation, situationText } from '../../i18n/situation-text-params';
 import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
 import { runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
+import { ledTrace, type TimedAction } from '../../testing/runs/led-trace';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { isTrueOf } from './conditions';
 import { type HeldSentence, holdSentence } from './hold-sentence';
 import { situationAt } from './situation';
-
-type Step = readonly [milliseconds: number, action: Action];
-
-/** S1 leads five servers from about 50 ms on. */
-function traceOf(...steps: Step[]): Trace {
-  const all: Step[] = [[20, { type: 'expireTimer', server: 1 }], ...steps];
-  const start = createRaftRun(3, defaultRunConfig(5));
-  return createTrace(all.reduce((run, [at, action]) => withRecordedAction(run, at * MILLISECOND, action), start));
-}
 
 function said(trace: Trace, milliseconds: number, texts = en): string {
   const situation = situationAt(trace, frameAt(trace, milliseconds * MILLISECOND));
@@ -52,24 +36,24 @@ function typesOf(trace: Trace, from: number, to: number): string[] {
   return all.filter((type, i) => type !== all[i - 1]);
 }
 
-const crash = (at: number, server: number): Step => [at, { type: 'crash', server }];
-const write = (at: number, to: number | null): Step => [
+const crash = (at: number, server: number): TimedAction => [at, { type: 'crash', server }];
+const write = (at: number, to: number | null): TimedAction => [
   at,
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '8' }, to },
 ];
 /** A partition cuts S1 and S2 off, and S3 is elected by the other three. */
-const CUT: Step[] = [
+const CUT: TimedAction[] = [
   [200, { type: 'partition', groups: [[1, 2]] }],
   [260, { type: 'expireTimer', server: 3 }],
 ];
 
-const once = (at: number, value: string, to: number): Step => [
+const once = (at: number, value: string, to: number): TimedAction => [
   at,
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value }, to, once: true },
 ];
 
 test('an election, a write and a crash are told as they go on', () => {
-  const trace = traceOf(write(300, 1), crash(600, 1), [700, { type: 'expireTimer', server: 2 }]);
+  const trace = ledTrace(write(300, 1), crash(600, 1), [700, { type: 'expireTimer', server: 2 }]);
   expect(typesOf(trace, 0, 1500).join(' ')).toBe(
     'leaderless election elected heartbeats sending copying committed heartbeats leaderless election elected away',
   );
@@ -78,20 +62,20 @@ test('an election, a write and a crash are told as they go on', () => {
 });
 
 test('a restarted follower catches up', () => {
-  const trace = traceOf(crash(200, 3), write(300, 1), [600, { type: 'restart', server: 3 }]);
+  const trace = ledTrace(crash(200, 3), write(300, 1), [600, { type: 'restart', server: 3 }]);
   expect(typesOf(trace, 590, 1200)).toEqual(['away', 'catchingUp', 'caughtUp', 'heartbeats']);
   expect(said(trace, 601)).toBe('S3 is back and catching up. S1 sends the missing entries.');
 });
 
 test('only a server that had crashed is back after a restart', () => {
-  const restart: Step = [600, { type: 'restart', server: 3 }];
-  expect(typesOf(traceOf(crash(590, 3), restart), 600, 700)).toContain('back');
-  expect(typesOf(traceOf([590, { type: 'pause', server: 3 }], restart), 600, 700)).not.toContain('back');
-  expect(typesOf(traceOf(restart), 600, 700)).not.toContain('back');
+  const restart: TimedAction = [600, { type: 'restart', server: 3 }];
+  expect(typesOf(ledTrace(crash(590, 3), restart), 600, 700)).toContain('back');
+  expect(typesOf(ledTrace([590, { type: 'pause', server: 3 }], restart), 600, 700)).not.toContain('back');
+  expect(typesOf(ledTrace(restart), 600, 700)).not.toContain('back');
 });
 
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
-  const trace = traceOf(...CUT, [5000, { type: 'heal' }]);
+  const trace = ledTrace(...CUT, [5000, { type: 'heal' }]);
   expect(said(trace, 210)).toMatch(/^S1 can’t reach a majority/);
   for (const at of [350, 4999])
     expect(said(trace, at)).toMatch(/^There are two leaders, S1 and S3\..* Only S3 can commit/);
@@ -100,32 +84,32 @@ test('a leader is cut off, then there are two, for as long as the cut lasts', ()
 });
 
 test('a write that was sent once stays lost, until the reader sends it again', () => {
-  const demo: Step[] = [...CUT, once(400, '2', 1), once(600, '7', 3), [800, { type: 'heal' }]];
+  const demo: TimedAction[] = [...CUT, once(400, '2', 1), once(600, '7', 3), [800, { type: 'heal' }]];
   const valuesOf = (trace: Trace) => frameAt(trace, 6 * SECOND).servers.map(({ values }) => values.get('x'));
-  const trace = traceOf(...demo);
+  const trace = ledTrace(...demo);
   expect(said(trace, 450)).toMatch(/^x←2 stays uncommitted because S1 can’t reach a majority/);
   expect(valuesOf(trace)).toEqual(Array(5).fill('7'));
   expect(said(trace, 1200)).toMatch(/^Your write x←2 was lost before it committed, but the client has no way to know/);
   const lost = situationAt(trace, frameAt(trace, 1200 * MILLISECOND));
   assert(lost.type === 'lostWrite' && lost.remedy !== undefined, 'it offers to send it again');
-  expect(valuesOf(traceOf(...demo, [1200, lost.remedy]))).toEqual(Array(5).fill('2'));
+  expect(valuesOf(ledTrace(...demo, [1200, lost.remedy]))).toEqual(Array(5).fill('2'));
 });
 
 test('a write whose leader has crashed can be sent again, and is executed once', () => {
-  const add: Step = [
+  const add: TimedAction = [
     300,
     { type: 'clientRequest', client: 1, operation: { type: 'inc', key: 'x' }, to: 1, once: true },
   ];
-  const steps: Step[] = [add, crash(328, 1), [400, { type: 'expireTimer', server: 2 }]];
-  const open = situationAt(traceOf(...steps), frameAt(traceOf(...steps), SECOND));
+  const steps: TimedAction[] = [add, crash(328, 1), [400, { type: 'expireTimer', server: 2 }]];
+  const open = situationAt(ledTrace(...steps), frameAt(ledTrace(...steps), SECOND));
   assert(open.type === 'unanswered', 'it says so');
-  const { servers, clients } = frameAt(traceOf(...steps, [1000, open.remedy]), 2 * SECOND);
+  const { servers, clients } = frameAt(ledTrace(...steps, [1000, open.remedy]), 2 * SECOND);
   expect([servers[1].values.get('x'), clients[0].recent[0].status]).toEqual(['1', 'ok']);
 });
 
 test('with a rule off there is a sentence, and it names the harm', () => {
   const options = { ...defaultRunConfig(5).options, off: ['noElectionRestriction'] } as const;
-  const trace = traceOf(
+  const trace = ledTrace(
     [100, { type: 'setOptions', options }],
     crash(200, 3),
     write(300, 1),
@@ -137,49 +121,60 @@ test('with a rule off there is a sentence, and it names the harm', () => {
 });
 
 test('too few servers are told from too few links', () => {
-  expect(said(traceOf(crash(200, 1), crash(201, 2)), 320)).toMatch(/^S1 is down/);
-  expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five servers are down/);
-  expect(said(traceOf(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(
+  expect(said(ledTrace(crash(200, 1), crash(201, 2)), 320)).toMatch(/^S1 is down/);
+  expect(said(ledTrace(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five servers are down/);
+  expect(said(ledTrace(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(
     /^No server can reach/,
   );
 });
 
 test('a split vote is named, also behind a cut, and so is its end', () => {
-  expect(said(traceOf([200, { type: 'alignTimers' }]), 260)).toMatch(/^The vote is split.* in term 2/);
-  const trace = traceOf(CUT[0], [260, { type: 'alignTimers' }]);
+  expect(said(ledTrace([200, { type: 'alignTimers' }]), 260)).toMatch(/^The vote is split.* in term 2/);
+  const trace = ledTrace(CUT[0], [260, { type: 'alignTimers' }]);
   expect(typesOf(trace, 250, 1500).slice(0, 3)).toEqual(['leaderCutOff', 'splitVote', 'election']);
   const times = Array.from({ length: 100 }, (_, i) => 300 + 5 * i);
   expect(times.map((at) => said(trace, at))).toContainEqual(expect.stringMatching(/^After the split vote, S\d/));
 });
 
 test('candidates in a minority are no split vote', () => {
-  const trace = traceOf([200, { type: 'partition', groups: [[4, 5]] }]);
+  const trace = ledTrace([200, { type: 'partition', groups: [[4, 5]] }]);
   expect(typesOf(trace, 200, 3000)).toEqual(['away', 'termClimbs']);
 });
 
 test('a write is lost once it is overwritten, and not before', () => {
-  const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
+  const trace = ledTrace(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
   expect(said(trace, 8999)).toMatch(/^There are two leaders/);
   expect(said(trace, 9300)).toMatch(/^Your write x←8 was lost before it committed.* S3 overwrote it\./);
   expect(said(trace, 11_999)).toMatch(/^S3 is the leader/);
   expect(said(trace, 12_100)).toMatch(/^S5 is down/);
 });
 
-test('a write that its client has sent again names its new entry', () => {
-  const trace = traceOf(...CUT, write(400, 1), [500, { type: 'heal' }]);
-  expect(said(trace, 900)).toBe('S3 overwrote x←8. The client retried, and it became entry 3.');
+test('a write that its client has sent again is explained when it reappears', () => {
+  const trace = ledTrace(...CUT, write(400, 1), [500, { type: 'heal' }]);
+  expect(said(trace, 900)).toMatch(/^S3 overwrote x←8, but the client got no reply and retried, so x←8 is back/);
+});
+
+test('an automatic client’s retry is explained too', () => {
+  const trace = ledTrace([60, { type: 'setClients', interval: 50 * MILLISECOND }], ...CUT, [1500, { type: 'heal' }]);
+  expect(said(trace, 1700)).toMatch(/^S3 overwrote .* retried/);
+});
+
+test('every write that healing discards is mentioned, even past the end of the new leader’s log', () => {
+  const trace = ledTrace(...CUT, once(400, '2', 1), once(450, '3', 1), [800, { type: 'heal' }]);
+  expect(said(trace, 1000)).toMatch(/^S3 overwrote x←2 and x←3 before they committed/);
+  expect(said(trace, 1000, zh)).toContain('x←2、x←3');
 });
 
 test('a lost message is named with its sender and its receiver', () => {
-  const { key, to } = frameAt(traceOf(), 25 * MILLISECOND).messages[0];
-  const trace = traceOf([25, { type: 'drop', message: key }]);
+  const { key, to } = frameAt(ledTrace(), 25 * MILLISECOND).messages[0];
+  const trace = ledTrace([25, { type: 'drop', message: key }]);
   expect(said(trace, 100)).toBe(`S1’s vote request to S${to} was lost. S1 needs a majority, not every vote.`);
   expect(said(trace, 900)).toMatch(/^S1 is the leader/);
 });
 
 test('a sixth server waits, joins and has joined', () => {
   const voters = [1, 2, 3, 4, 5, 6];
-  const trace = traceOf(
+  const trace = ledTrace(
     [200, { type: 'addServer' }],
     [300, { type: 'changeMembers', server: 1, voters, joint: false }],
   );
@@ -211,7 +206,7 @@ test.each([
 });
 
 test('a removed server is named with the leader that it deposed, and never with a term that is over', () => {
-  const trace = traceOf([300, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4], joint: false }]);
+  const trace = ledTrace([300, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4], joint: false }]);
   const times = Array.from({ length: 200 }, (_, i) => 400 + 10 * i);
   expect(times.map((at) => said(trace, at))).toContainEqual(
     expect.stringMatching(/^S5 doesn’t know it was removed.* forced S1 to step down\./),
@@ -223,14 +218,14 @@ test('a removed server is named with the leader that it deposed, and never with 
 });
 
 test('an action that changes no situation is told itself', () => {
-  const trace = traceOf(...CUT, crash(600, 2));
+  const trace = ledTrace(...CUT, crash(600, 2));
   expect(said(trace, 610)).toBe('crash');
   expect(said(trace, 800)).toMatch(/^There are two leaders/);
 });
 
 test('one broken link is named, with whom it leaves without heartbeats', () => {
-  const cut = (at: number, from: number, to: number): Step => [at, { type: 'cut', from, to }];
-  const trace = traceOf(cut(200, 3, 1), cut(300, 1, 3));
+  const cut = (at: number, from: number, to: number): TimedAction => [at, { type: 'cut', from, to }];
+  const trace = ledTrace(cut(200, 3, 1), cut(300, 1, 3));
   expect(said(trace, 250)).toBe('The link from S3 to S1 is broken. A leader only needs to reach a majority.');
   expect(said(trace, 310)).toBe(
     'The link between S1 and S3 is broken. S3 gets no heartbeats. Without them, S3 times out.',
@@ -239,25 +234,25 @@ test('one broken link is named, with whom it leaves without heartbeats', () => {
 
 test('slow messages and a healed cut are no split vote', () => {
   const quality = { ...defaultRunConfig().network, latency: { min: 300_000, max: 400_000 } };
-  const slow = typesOf(traceOf([200, { type: 'setNetwork', quality }]), 200, 2000);
+  const slow = typesOf(ledTrace([200, { type: 'setNetwork', quality }]), 200, 2000);
   expect(slow).toContain('tooSlow');
   expect(slow).not.toContain('splitVote');
-  const healed = typesOf(traceOf([200, { type: 'isolate', server: 4 }], [1200, { type: 'heal' }]), 1190, 1400);
+  const healed = typesOf(ledTrace([200, { type: 'isolate', server: 4 }], [1200, { type: 'heal' }]), 1190, 1400);
   expect(healed.slice(0, 3)).toEqual(['termClimbs', 'returning', 'disrupted']);
 });
 
 test('a read gets its answer, and a stale one is named', () => {
-  const read = (to: number): Step => [
+  const read = (to: number): TimedAction => [
     700,
     { type: 'clientRequest', client: 1, operation: { type: 'read', key: 'x', mode: 'stale' }, to },
   ];
   const steps = [once(100, '2', 1), ...CUT, once(400, '7', 3)];
-  expect(said(traceOf(...steps, read(1)), 760)).toMatch(/stale read. S1 answered x = 2, but 7 was already/);
-  expect(said(traceOf(...steps, read(3)), 760)).toMatch(/^S3 answered x = 7/);
+  expect(said(ledTrace(...steps, read(1)), 760)).toMatch(/stale read. S1 answered x = 2, but 7 was already/);
+  expect(said(ledTrace(...steps, read(3)), 760)).toMatch(/^S3 answered x = 7/);
 });
 
 test('an earlier write that arrives later is named', () => {
-  const trace = traceOf(crash(200, 1), [210, { type: 'expireTimer', server: 2 }], write(220, 1), once(300, '5', 2), [
+  const trace = ledTrace(crash(200, 1), [210, { type: 'expireTimer', server: 2 }], write(220, 1), once(300, '5', 2), [
     400,
     { type: 'restart', server: 1 },
   ]);
@@ -283,7 +278,8 @@ function falseSentences(trace: Trace, hold: typeof holdSentence): string[] {
     const says = situation.type === 'event' ? 'An event.' : situationText(en, situation, true).says;
     held = hold(held, { situation, says }, trace, frame, (25 * time) / MILLISECOND);
     const shown = held.told?.situation;
-    if (shown && shown.type !== 'event' && !isTrueOf(shown, frame)) found.add(`${held.told?.says} at ${time}`);
+    if (shown && shown.type !== 'event' && shown.type !== 'trouble' && !isTrueOf(shown, frame))
+      found.add(`${held.told?.says} at ${time}`);
   }
   return [...found];
 }
@@ -298,7 +294,7 @@ test('no sentence stands while it is false', () => {
 test('a sentence that is held for its reading time alone is caught', () => {
   const blindly: typeof holdSentence = (held, present, trace, frame, now) =>
     held !== null && now < held.until ? held : holdSentence(null, present, trace, frame, now);
-  const trace = traceOf([200, { type: 'alignTimers' }]);
+  const trace = ledTrace([200, { type: 'alignTimers' }]);
   expect(falseSentences(trace, blindly)).not.toEqual([]);
   expect(falseSentences(trace, holdSentence)).toEqual([]);
 });
@@ -377,7 +373,7 @@ test('what a sentence says cannot happen does not', () => {
     }
   });
   const examples = [CUT, [crash(200, 1), crash(201, 2), crash(202, 3)]].map((steps): [Run] => [
-    traceOf(...steps).run as Run,
+    ledTrace(...steps).run as Run,
   ]);
   fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 7, examples });
   expect([...seen]).toEqual(expect.arrayContaining(['tooFewUp', 'leaderCutOff', 'twoLeaders']));

@@ -31,6 +31,10 @@ const AFTERMATH = 6;
 /** The same for a reader who jumps by whole seconds, and would miss it. */
 const LONG_AFTERMATH = 64;
 
+/** The oldest instant that is still news. Stretching the heartbeat interval must not keep old news on the screen. */
+export const newsSince = ({ keyframes: [start] }: Trace, { time, timing }: Frame, heartbeats = NEWS): Microseconds =>
+  time - heartbeats * Math.min(timing.heartbeat, start.timing.heartbeat, timing.electionMin);
+
 /**
  * The most important thing to say, in this order: a violation, the reader's last action, what is in progress, what that
  * action came to, and the steady state.
@@ -40,8 +44,7 @@ const LONG_AFTERMATH = 64;
 export function situationAt(trace: Trace, frame: Frame, jumps = false): Situation | RecentEvent {
   const action = readersActions(trace, frame.time).at(-1);
   const now = situationAfter(action, trace, frame, jumps, recentEvent);
-  if (action === undefined || action.at < frame.time - NEWS * frame.timing.heartbeat || now.type === 'event')
-    return now;
+  if (action === undefined || action.at < newsSince(trace, frame) || now.type === 'event') return now;
   // A sentence that an action leaves as it was would look as if nothing had happened.
   const isUnmoved =
     !TOLD_BY_EFFECT.includes(action.action.type) &&
@@ -79,7 +82,7 @@ function situationAfter<Event extends RecentEvent>(
   jumps: boolean,
   findEvent: (...args: Parameters<typeof recentEvent>) => Event | null,
 ): Situation | Event {
-  const ago = (heartbeats: number) => frame.time - heartbeats * frame.timing.heartbeat;
+  const ago = (heartbeats: number) => newsSince(trace, frame, heartbeats);
   const afterAction = (time: Microseconds) => Math.max(time, (action?.at ?? 0) - 1);
   const since = ago(NEWS);
   const isByRules = frame.options.off.length === 0;

@@ -1,9 +1,9 @@
 import type { Action } from '../../engine/sim';
-import type { Situation, SituationText } from '../../i18n/situation-text-params';
+import type { Situation, SituationText, Trouble } from '../../i18n/situation-text-params';
 import type { RecentEvent } from './situation';
 
 export interface ToldSituation extends SituationText {
-  readonly situation: Situation | RecentEvent;
+  readonly situation: Situation | RecentEvent | Trouble;
   /** What its button does. */
   readonly remedy?: Action;
 }
@@ -11,5 +11,8 @@ export interface ToldSituation extends SituationText {
 /** For a picture that shows a written word without its key. */
 export const asWord = (write: string): string => write.replace(/^x←(.*)/s, '“$1”');
 
-export const withWord = (situation: Situation): Situation =>
-  'write' in situation && situation.write ? { ...situation, write: asWord(situation.write) } : situation;
+export function withWord(situation: Situation): Situation {
+  if (situation.type === 'lostWrite')
+    return { ...situation, writes: situation.writes.map(asWord), retried: situation.retried.map(asWord) };
+  return 'write' in situation && situation.write ? { ...situation, write: asWord(situation.write) } : situation;
+}

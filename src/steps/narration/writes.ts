@@ -1,8 +1,7 @@
 /** What becomes of writes: those that the reader sends, and those that were committed. */
-import type { Entry, Log, Operation, ServerId } from '../../engine/cluster-model';
+import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
 import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
-import { findTransitionAfter } from '../../engine/trace/find-transitions';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
@@ -141,52 +140,48 @@ const wasOverwritten = (trace: Trace, entry: Entry, since: Microseconds, time: M
     ({ before, after }) => before?.log && after?.log && holds(before.log, entry) && !holds(after.log, entry),
   );
 
-/** The first entry that a leader made of a request by hand, and that leader. */
-const entryOfRequest = perAction((trace, { at }) => {
-  const asked = transitionAt(trace, at)?.events.find((event) => event.type === 'invoke');
-  if (asked === undefined) return null;
-  const isIt = ({ command }: Entry) =>
-    command.type === 'client' && command.client === asked.client && command.serial === asked.serial;
-  const until = at + trace.run.config.clients.patience;
-  const found = findTransitionAfter(
-    trace,
-    at,
-    (one) => one.at > until || (one.after?.log ? isIt(one.after.log) : false),
-  );
-  const entry = found?.after?.log;
-  return found?.server && entry && isIt(entry) ? { entry, server: found.server, at: found.at } : null;
-});
+const invocationOf = perAction((trace, { at }) => transitionAt(trace, at)?.events.find((one) => one.type === 'invoke'));
 
-/** How many of the latest requests are checked. The reader has probably forgotten older ones. */
-const REQUESTS = 4;
+function isByHand(trace: Trace, { time }: Frame, client: number, serial: number): boolean {
+  return trace.run.actions.some((one) => {
+    const asked = one.at <= time && one.action.type === 'clientRequest' ? invocationOf(trace, one) : undefined;
+    return asked?.client === client && asked.serial === serial;
+  });
+}
 
-/** A write by hand whose entry has been overwritten since an instant, so that it can never commit. */
+const leaderOfTerm = ({ spans }: Trace, term: number) =>
+  spans.flat().find((one) => one.role === 'leader' && one.term === term)?.server;
+
+/** The entries that any server has overwritten since an instant, each with the term of the leader that made it do so. */
+const overwrittenSince = (trace: Trace, since: Microseconds, time: Microseconds) =>
+  transitionsBetween(trace, since, time).flatMap(({ before, after }) => {
+    if (!before?.log || !after?.log || holds(after.log, before.log)) return [];
+    const entries = entriesBetween(before.log, lastMatchingIndex(before.log, after.log) + 1, before.log.index);
+    return entries.map((entry) => ({ entry, term: after.currentTerm }));
+  });
+
+/**
+ * The writes that have been overwritten since an instant and can never commit. An automatic client's write is mentioned
+ * only if a retry has brought it back.
+ */
 export function lostWrite(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
-  const requests = trace.run.actions.filter(({ at, action }) => at <= frame.time && action.type === 'clientRequest');
-  for (const request of requests.slice(-REQUESTS).reverse()) {
-    const stored = entryOfRequest(trace, request);
-    if (stored === null || stored.at > frame.time) continue;
-    const { entry, server } = stored;
-    const termIn = (log: Entry) => entryAtIndex(log, entry.index)?.term;
-    const isLost =
-      termIn(frame.servers[server - 1].log) !== entry.term &&
-      committedEntries(trace, frame).some((last) => last.index >= entry.index && termIn(last) !== entry.term);
-    if (entry.command.type !== 'client' || !isLost || !wasOverwritten(trace, entry, since, frame.time)) continue;
-    const { log, leader } = frame.servers[server - 1];
-    const { client, serial, operation } = entry.command;
-    if (operation.type === 'get') continue;
-    const by = trace.spans.flat().find(({ role, term }) => role === 'leader' && term === log.term)?.server ?? leader;
-    const again = frame.servers.map((one) => indexOfRequest(one.log, client, serial, entry)).find((index) => index > 0);
-    const remedy = again === undefined ? sendAgain(trace, frame, client, serial, operation) : undefined;
-    return {
-      type: 'lostWrite',
-      write: formatOperation(operation),
-      by: by ?? server,
-      again: again ?? null,
-      remedy,
-    };
-  }
-  return null;
+  const copies = overwrittenSince(trace, since, frame.time).flatMap(({ entry, term }) => {
+    const { command, index } = entry;
+    const [author, by] = [entry.term, term].map((one) => leaderOfTerm(trace, one));
+    if (command.type !== 'client' || isRead(command.operation) || author === undefined || by === undefined) return [];
+    const rulesOut = (last: Entry) => !holds(last, entry) && (last.index >= index || last.term > entry.term);
+    if (holds(frame.servers[author - 1].log, entry) || !committedEntries(trace, frame).some(rulesOut)) return [];
+    const { client, serial, operation } = command;
+    const isBack = frame.servers.some(({ log }) => indexOfRequest(log, client, serial, entry) > 0);
+    return isBack || isByHand(trace, frame, client, serial) ? { client, serial, operation, by, isBack } : [];
+  });
+  const lost = [...new Map(copies.map((one) => [`${one.client} ${one.serial}`, one])).values()];
+  if (lost.length === 0) return null;
+  const { client, serial, operation, by } = lost[lost.length - 1];
+  const writes = lost.map((one) => formatOperation(one.operation));
+  const retried = writes.filter((_, i) => lost[i].isBack);
+  const remedy = retried.length === 0 ? sendAgain(trace, frame, client, serial, operation) : undefined;
+  return { type: 'lostWrite', writes, retried, by, remedy };
 }
 
 /** Sends a lost write to the leader. Undefined if there is none, or if its client is going to retry by itself. */

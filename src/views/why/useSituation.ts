@@ -4,8 +4,8 @@ import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
-import { situationText } from '../../i18n/situation-text-params';
-import { situationAt } from '../../steps/narration/situation';
+import { situationText, troubleText } from '../../i18n/situation-text-params';
+import { troubleOrSituationAt } from '../../steps/narration/lasting-trouble';
 import { type ToldSituation, withWord } from '../../steps/narration/told-situation';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
@@ -17,7 +17,7 @@ import { useNarrator } from '../explain/load-narrator';
  */
 export function useSituation(inWords = false): ToldSituation | null {
   const store = useAppStore();
-  const { situations, pane } = useTexts(EXPLANATION_TEXTS);
+  const { situations, troubles, pane } = useTexts(EXPLANATION_TEXTS);
   const narrator = useNarrator();
   const trace = useAppState(({ session }) => session.trace);
   const isOwn = useAppState(({ session }) => session.scenario === null || session.undoable);
@@ -25,10 +25,13 @@ export function useSituation(inWords = false): ToldSituation | null {
     (frame: Frame): ToldSituation | null => {
       if (isNarratedInRounds(trace.kit) || trace.source.origin !== null) return null;
       const tell = (one: Frame): ToldSituation => {
-        const situation = situationAt(trace, one, store.isMotionReduced());
+        const situation = troubleOrSituationAt(trace, one, store.isMotionReduced());
         if (situation.type === 'event')
           return { situation, says: pane.sentence(narrator.step(trace, situation.transition)) };
-        const { says, more, button } = situationText(situations, inWords ? withWord(situation) : situation, isOwn);
+        const { says, more, button } =
+          situation.type === 'trouble'
+            ? troubleText(troubles, situation)
+            : situationText(situations, inWords ? withWord(situation) : situation, isOwn);
         const remedy = 'remedy' in situation ? situation.remedy : undefined;
         return { situation, says, more: one.options.off.length === 0 ? more : undefined, button, remedy };
       };
@@ -39,7 +42,7 @@ export function useSituation(inWords = false): ToldSituation | null {
         return told;
       return { ...told, says: pane.sentence(narrator.step(trace, event)) };
     },
-    [store, trace, narrator, situations, pane, isOwn, inWords],
+    [store, trace, narrator, situations, troubles, pane, isOwn, inWords],
   );
   return useFrameSelector(select, isSame);
 }

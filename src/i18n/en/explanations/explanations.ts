@@ -9,6 +9,7 @@ import { recordedEventExplanations } from './recorded-events';
 import { ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
 import { situationTexts } from './situations';
+import { troubleTexts } from './troubles';
 
 export const explanationTexts = {
   rules: ruleExplanations,
@@ -17,6 +18,7 @@ export const explanationTexts = {
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
   situations: situationTexts,
+  troubles: troubleTexts,
   marks: markTexts,
   proposals: proposalTexts,
   pane: {

@@ -77,6 +77,9 @@ const are = (ids: readonly number[]): string => `${servers(ids)} ${ids.length ==
 const few = (ids: readonly number[]): string =>
   ids.length > 3 ? `${capital(number(ids.length))} servers are` : are(ids);
 
+const fewWrites = (writes: readonly string[]): string =>
+  writes.length > 3 ? `${number(writes.length)} writes` : list(writes);
+
 const CAUSES: Readonly<Record<ElectionCause, string>> = {
   split: 'After the split vote,',
   lostVotes: 'Votes were lost, so',
@@ -183,10 +186,13 @@ export const situationSentences: SituationTexts['sentences'] = {
   staleCandidate: ({ server: id, term, deposed }) =>
     `${server(id)} ${deposed === undefined ? '' : `forced ${server(deposed)} to step down but `}can’t win term ${term} because its log is behind.`,
   splitVote: ({ term }) => `The vote is split, so no candidate gets a majority in term ${term}.`,
-  lostWrite: ({ write, by, again }, isOwn) =>
-    again === null
-      ? `${isOwn ? 'Your write ' : ''}${write} was lost before it committed, but the client has no way to know.`
-      : `${server(by)} overwrote ${write}. The client retried, and it became entry ${again}.`,
+  lostWrite: ({ writes, retried, by }, isOwn) => {
+    if (retried.length > 0)
+      return `${server(by)} overwrote ${fewWrites(writes)}, but the client got no reply and retried, so ${fewWrites(retried)} ${retried.length === 1 ? 'is' : 'are'} back.`;
+    return writes.length === 1
+      ? `${isOwn ? 'Your write ' : ''}${writes[0]} was lost before it committed, but the client has no way to know.`
+      : `${server(by)} overwrote ${fewWrites(writes)} before they committed, but the client has no way to know.`;
+  },
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => `${server(id)} isn’t a member yet. Only a leader can add it.`,
   joining: ({ server: id }) => `${server(id)} is joining. It has to catch up before it becomes a voter.`,
@@ -236,13 +242,13 @@ const details: SituationTexts['details'] = {
   splitVote: ({ candidates }) => ({
     more: `${servers(candidates)} became candidates at about the same time. Random timeouts will break the tie.`,
   }),
-  lostWrite: ({ by, again }) =>
-    again === null
-      ? {
-          more: `${server(by)} overwrote it. To the client, that looks the same as a slow reply.`,
-          button: 'Send again',
-        }
-      : {},
+  lostWrite: ({ writes, retried, by }) => {
+    if (retried.length > 0) return { more: 'The new leader appended the retry as a new entry in its own term.' };
+    const more = 'To the client, that looks the same as a slow reply.';
+    return writes.length === 1
+      ? { more: `${server(by)} overwrote it. ${more}`, button: 'Send again' }
+      : { more, button: `Send ${writes.at(-1)} again` };
+  },
   lostMessage: ({ symbol, from, to }) => ({ more: afterLostMessage(symbol, server(from), server(to)) }),
 };
 

@@ -8,6 +8,7 @@ import { recordedEventExplanations } from './recorded-events';
 import { ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
 import { situationTexts } from './situations';
+import { troubleTexts } from './troubles';
 
 export const explanationTexts: typeof en = {
   rules: ruleExplanations,
@@ -15,6 +16,7 @@ export const explanationTexts: typeof en = {
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
   situations: situationTexts,
+  troubles: troubleTexts,
   marks: markTexts,
   proposals: proposalTexts,
   pane: {

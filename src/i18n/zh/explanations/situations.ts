@@ -73,6 +73,9 @@ function afterLostMessage(symbol: MessageSymbol, from: string, to: string): stri
 
 const few = (ids: readonly number[]): string => (ids.length > 3 ? `${number(ids.length)}个节点` : `${servers(ids)} `);
 
+const fewWrites = (writes: readonly string[]): string =>
+  writes.length > 3 ? `${writes[0]} 到 ${writes.at(-1)}` : writes.join('、');
+
 const CAUSES: Readonly<Record<ElectionCause, string>> = {
   split: '上一轮票分散了，',
   lostVotes: '上一轮有选票丢了，',
@@ -160,10 +163,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   staleCandidate: ({ server: id, term, deposed }) =>
     `${server(id)} ${deposed === undefined ? '' : `把 ${server(deposed)} 拉下了台，自己却`}赢不了任期 ${term}：它的日志落后。`,
   splitVote: ({ term }) => `选票被瓜分了：任期 ${term} 谁也过不了半数。`,
-  lostWrite: ({ write, by, again }, isOwn) =>
-    again === null
-      ? `${isOwn ? '你写的 ' : ''}${write} 没提交就丢了。客户端没有答复，无从知道。`
-      : `${server(by)} 覆盖了 ${write}。重发之后，它成了条目 ${again}。`,
+  lostWrite: ({ writes, retried, by }, isOwn) =>
+    retried.length === 0
+      ? `${isOwn ? '你写的 ' : ''}${fewWrites(writes)} 没提交就丢了。客户端没有答复，无从知道。`
+      : `${server(by)} 覆盖了 ${fewWrites(writes)}。客户端没等到答复就重发，所以 ${fewWrites(retried)} 又回来了。`,
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => `${server(id)} 还不是成员，只有领导者能接纳它。`,
   joining: ({ server: id }) => `${server(id)} 正在加入：先追上日志，然后才有投票权。`,
@@ -201,10 +204,13 @@ const details: SituationTexts['details'] = {
   }),
   staleCandidate: ({ ahead }) => ({ more: `所以 ${servers(ahead)} 不投给它。` }),
   splitVote: ({ candidates }) => ({ more: `${servers(candidates)} 同时参选。随机的超时会打破僵局。` }),
-  lostWrite: ({ by, again }) =>
-    again === null
-      ? { more: `它被 ${server(by)} 覆盖了。在客户端看来，这和答复来得慢没有区别。`, button: '再发一次' }
-      : {},
+  lostWrite: ({ writes, retried, by }) =>
+    retried.length === 0
+      ? {
+          more: `写入被 ${server(by)} 覆盖了。在客户端看来，这和答复来得慢没有区别。`,
+          button: writes.length === 1 ? '再发一次' : `重发 ${writes.at(-1)}`,
+        }
+      : { more: '新领导者把重发的请求追加成了自己任期里的新条目。' },
   lostMessage: ({ symbol, from, to }) => ({ more: afterLostMessage(symbol, server(from), server(to)) }),
 };
 

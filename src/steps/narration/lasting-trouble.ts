@@ -1,0 +1,136 @@
+/** When trouble persists, the sandbox names its cause instead of narrating one failed election after another. */
+import { isLinkCut, isServerToServerPacket } from '../../engine/sim';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
+import { clusterAt } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { Situation, Trouble } from '../../i18n/situation-text-params';
+import { failureOf, isSlow, losesEverything, shortTimeoutOf, spansIn } from './election-causes';
+import { troublemaker, usualNetwork } from './election-trouble';
+import { readersActions } from './per-action';
+import { newsSince, type RecentEvent, situationAt } from './situation';
+
+type Usual = Situation | RecentEvent;
+
+/** These come and go while a cluster struggles, and don't say why it does. */
+const SYMPTOMS: readonly Usual['type'][] = [
+  'leaderless',
+  'outdatedLeader',
+  'election',
+  'tooSlow',
+  'splitVote',
+  'staleCandidate',
+  'elected',
+  'deposed',
+  'twoLeaders',
+  'heartbeats',
+  'stream',
+  'away',
+  'brokenLink',
+  'catchingUp',
+  'seeksLeader',
+  'copying',
+  'reading',
+  'event',
+];
+
+/** In millionths: the loss that explains repeated elections, and the loss that no leader survives for long. */
+const LOSS = { harmful: 200_000, crippling: 500_000 };
+
+/** @param jumps the reader doesn't watch the run play */
+export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false): Usual | Trouble {
+  const usual = situationAt(trace, frame, jumps);
+  if (usual.type === 'event' && usual.transition.action !== null) return usual;
+  if (frame.options.off.length > 0) return usual;
+  const lasting = SYMPTOMS.includes(usual.type) ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;
+  return lasting ?? lostReplies(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
+}
+
+/** Nobody has timed out yet, but it would be wrong to say that heartbeats keep resetting the timers. */
+function shakyLeader(frame: Frame, usual: Usual): Trouble | null {
+  const { latency, loss } = frame.network.quality;
+  const longestGap = frame.timing.heartbeat + latency.max - latency.min;
+  const isShaky = usual.type === 'heartbeats' && (loss >= LOSS.harmful || longestGap > shortTimeoutOf(frame));
+  return isShaky ? { type: 'trouble', cause: 'shakyLeader', leader: usual.leader } : null;
+}
+
+function totalLoss(trace: Trace, frame: Frame): Trouble | null {
+  const isSilent =
+    losesEverything(frame) &&
+    clusterAt(trace, frame.time).flights.every(
+      ({ packet, dropReason }) => dropReason !== null || !isServerToServerPacket(packet),
+    );
+  if (!isSilent || frame.servers.some(({ majority }) => majority === 1)) return null;
+  return { type: 'trouble', cause: 'totalLoss', leader: leadersOf(frame).find(isUp)?.id ?? null };
+}
+
+/** With one-way links, "can't reach" would contradict the messages that the reader sees arriving. */
+function lostReplies(frame: Frame, usual: Usual): Trouble | null {
+  const hears = (from: number) => (to: ServerView) =>
+    isUp(to) && (to.id === from || !isLinkCut(frame.network, from, to.id));
+  const isHeard = (one: ServerView) => isUp(one) && hasMajority(frame, one, hears(one.id));
+  const deafLeader = (leader: number): Trouble | null =>
+    isHeard(frame.servers[leader - 1]) ? { type: 'trouble', cause: 'deafLeader', leader } : null;
+  if (losesEverything(frame)) return null;
+  switch (usual.type) {
+    case 'leaderCutOff':
+      return deafLeader(usual.leader);
+    case 'stuck':
+    case 'readWaits':
+      return deafLeader(usual.server);
+    case 'noMajority':
+      return frame.servers.some(isHeard) ? { type: 'trouble', cause: 'oneWayLinks' } : null;
+    case 'away': {
+      const { servers, leader } = usual;
+      const isOneWay = servers.some((id) => hears(leader)(frame.servers[id - 1]));
+      return isOneWay ? { type: 'trouble', cause: 'muteFollowers', servers, leader } : null;
+    }
+    default:
+      return null;
+  }
+}
+
+/** Why there is one election after another. */
+function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
+  const { timing, network, time } = frame;
+  const { latency, loss } = network.quality;
+  const actions = readersActions(trace, time);
+  const last = actions.at(-1);
+  if (last !== undefined && !last.action.type.startsWith('set') && last.at >= newsSince(trace, frame)) return null;
+  const leader = ableLeaderOf(frame);
+  const [reign] = leader === undefined ? [] : spansIn(trace, frame, 'leader', leader.term);
+  if (reign !== undefined && time - reign.from > 2 * (timing.electionMax + latency.max)) return null;
+  const roundTrip = latency.min + latency.max;
+  const changedAt = actions.findLast(({ action }) => action.type !== 'clientRequest')?.at ?? 0;
+  const since = Math.max(changedAt, time - 4 * (timing.electionMax + roundTrip));
+  const able = frame.servers.filter((one) => reachesMajority(frame, one));
+  if (usual.type === 'tooSlow' || keepsElecting(trace, frame, able, since)) {
+    if (loss >= LOSS.crippling) return { type: 'trouble', cause: 'heavyLoss', loss };
+    if (leader === undefined && isSlow(frame))
+      return { type: 'trouble', cause: 'slowMessages', roundTrip, timing, remedy: usualNetwork(frame) };
+    if (timing.heartbeat > shortTimeoutOf(frame) && hasHadLeader(trace, since, time))
+      return { type: 'trouble', cause: 'rareHeartbeats', timing };
+    if (leader === undefined && loss >= LOSS.harmful) return { type: 'trouble', cause: 'heavyLoss', loss };
+    const culprit = troublemaker(trace, frame);
+    if (culprit?.type === 'deaf' && culprit.remedy !== undefined) return culprit;
+  }
+  if (leader !== undefined || timing.electionMax - timing.electionMin > roundTrip) return null;
+  const term = Math.max(...able.map((one) => one.term));
+  const isTied =
+    spansIn(trace, frame, 'leader', term).length === 0 &&
+    (usual.type === 'splitVote' || failureOf(trace, frame, term - 1) === 'split');
+  return isTied ? { type: 'trouble', cause: 'similarTimeouts', timing } : null;
+}
+
+const hasHadLeader = ({ spans }: Trace, since: number, time: number): boolean =>
+  spans.some((own) => own.some(({ role, from }) => role === 'leader' && since < from && from <= time));
+
+function keepsElecting({ spans }: Trace, { time, timing }: Frame, servers: readonly ServerView[], since: number) {
+  const recent = servers.map(({ id }) => spans[id - 1].filter(({ from }) => since < from && from <= time));
+  const terms = new Set(recent.flat().flatMap(({ role, term }) => (role === 'candidate' ? term : [])));
+  // With PreVote, a failed attempt doesn't start a new term.
+  const isStuck = ({ id, role }: ServerView) =>
+    role === 'precandidate' &&
+    time - timing.electionMax > Math.max(since, spans[id - 1].findLast(({ from }) => from <= time)?.from ?? 0);
+  return terms.size > 1 || servers.some(isStuck);
+}
