@@ -45,7 +45,7 @@ async function rendersInASecond(rate: number | null): Promise<number> {
   return renders;
 }
 
-test('a busy second at the automatic speed is drawn a few times, and a slow one in each frame', async () => {
-  expect(await rendersInASecond(null)).toBeLessThanOrEqual(10);
-  expect(await rendersInASecond(1 / 20)).toBe(60);
+test('a busy second is drawn a few times in real time, and in every frame at the automatic speed', async () => {
+  expect(await rendersInASecond(1)).toBeLessThanOrEqual(10);
+  expect(await rendersInASecond(null)).toBe(60);
 });

@@ -29,7 +29,7 @@ export function useStagePlayhead<S extends Step>(player: StepPlayer<S> | null | 
       const [time, speed] = [store.time(), store.speed()];
       const motion = player?.progress.getSnapshot().motion ?? null;
       // A step's animation always has full detail, because it is fast only where nothing happens.
-      const detail = motion === null && speed > 0 ? detailAt(trace, speed) : 'all';
+      const detail = motion === null && speed > 0 ? detailAt(trace, time, speed) : 'all';
       if (speed > 0) waited += Math.abs(time - seen) / MILLISECOND / speed;
       seen = time;
       if (shown?.trace === trace && shown.motion === motion && shown.detail === detail) {

@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND, withRecordedAction } from '../sim';
+import {
+  type Action,
+  createRaftRun,
+  defaultRunConfig,
+  MILLISECOND,
+  type Run,
+  SECOND,
+  withRecordedAction,
+} from '../sim';
 import { autoSpeedAt, autoSpeedSlowdownWeight, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from './auto-speed';
 import { createTrace, extendTrace, transitionsBetween } from './trace-operations';
 import type { Trace } from './trace-types';
@@ -68,11 +76,26 @@ describe('automatic speed', () => {
     expect(autoSpeedAt(whole, crash?.at ?? 0)).toBeLessThan(1 / 75);
   });
 
-  test('is fast only while clients keep writing', () => {
-    const loaded = withRecordedAction(createRaftRun(3), SECOND, { type: 'setClients', interval: 350 * MS });
-    const trace = seen(3 * SECOND, withRecordedAction(loaded, 2 * SECOND, { type: 'setClients', interval: 0 }));
-    expect(watched(trace, SECOND, 2 * SECOND)).toBeLessThan(4000);
-    expect(watched(trace, 2 * SECOND, 3 * SECOND)).toBeGreaterThan(24_000);
+  const withLatency = (mean: number): Action => ({
+    type: 'setNetwork',
+    quality: { ...config.network, latency: { min: (mean * MS * 2) / 3, max: (mean * MS * 4) / 3 } },
+  });
+  test.each<[string, Action, number]>([
+    ['a light load', { type: 'setClients', interval: SECOND }, 15],
+    ['a heavy load', { type: 'setClients', interval: 50 * MS }, 15],
+    ['low latency', withLatency(3), 3],
+    ['high latency', withLatency(900), 900],
+    ['total loss', { type: 'setNetwork', quality: { ...config.network, loss: 1_000_000 } }, 15],
+    [
+      'short timeouts',
+      { type: 'setTiming', timing: { ...config.timing, electionMin: 15 * MS, electionMax: 16 * MS } },
+      15,
+    ],
+  ])('is steady and keeps messages visible with %s', (_, action, latency) => {
+    const trace = seen(3 * SECOND, withRecordedAction(createRaftRun(3), 500 * MS, action));
+    const speeds = Array.from({ length: 100 }, (_, i) => autoSpeedAt(trace, (1200 + 13 * i) * MS));
+    expect(latency / Math.max(...speeds)).toBeGreaterThanOrEqual(200);
+    expect(Math.max(...speeds) / Math.min(...speeds)).toBeLessThan(1.1);
   });
 
   test('brakes over several frames', () => {

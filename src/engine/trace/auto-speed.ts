@@ -46,6 +46,8 @@ interface Gear {
 
 const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100, request: 3200 };
 const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50, request: 2400 };
+/** Used under client load, and for repeated elections after the settings have changed. */
+const BUSY: Gear = { ...WATCHING, calm: 1 / 16 };
 /** Used from the end of a split vote until somebody wins. */
 const TIED: Gear = { ...WATCHING, calm: 1 / 3, inVain: 1 / 20 };
 const MIN_SPEED = 1 / 200;
@@ -126,10 +128,78 @@ function hasSteadyLoad({ run }: Trace, time: Microseconds): boolean {
   return interval > 0 && interval < OCCASIONAL;
 }
 
-/** Runs with a steady load, recordings and protocols narrated in rounds play fast between events. */
-function gearAt(trace: Trace, time: Microseconds): Gear {
-  if (hasSteadyLoad(trace, time) || isImportedRecording(trace) || isNarratedInRounds(trace.kit)) return HURRYING;
-  return isTiedAt(trace, time) ? TIED : WATCHING;
+/** How to play at an instant. */
+interface Pacing {
+  readonly gear: Gear;
+  /** The speed far from all decisive moments. */
+  readonly fast: number;
+  /** The latency relative to the default. Slowdowns are scaled by it. */
+  readonly grain: number;
+  /** Picks the moments to slow down for. */
+  select(moments: readonly DecisiveMoment[]): readonly DecisiveMoment[];
+}
+
+/** Recordings and protocols narrated in rounds play fast between events. */
+function pacingAt(trace: Trace, time: Microseconds, hurries = false): Pacing {
+  const inGear = (gear: Gear): Pacing => ({
+    gear,
+    fast: clamp(gear.calm * tempoOf(trace, isLedAt(trace, time)), MIN_SPEED, MAX_SPEED),
+    grain: grainOf(trace),
+    select: (moments) => moments,
+  });
+  if (hurries || isImportedRecording(trace) || isNarratedInRounds(trace.kit)) return inGear(HURRYING);
+  const [hasLoad, isTied] = [hasSteadyLoad(trace, time), isTiedAt(trace, time)];
+  const [start] = trace.keyframes;
+  const { timing, quality } = settingsAt(trace, time);
+  const isTuned = JSON.stringify([timing, quality]) !== JSON.stringify([start.timing, start.network.quality]);
+  if (!hasLoad && !isTuned) return inGear(isTied ? TIED : WATCHING);
+  return steadied(inGear(hasLoad || isTied ? BUSY : WATCHING), trace, time);
+}
+
+/** Reads the actions instead of the cluster, so that it never extends the trace. */
+function settingsAt({ run, keyframes: [start] }: Trace, time: Microseconds) {
+  const settings = { timing: start.timing, quality: start.network.quality };
+  for (const { at, action } of run.actions) {
+    if (at <= time && action.type === 'setTiming') settings.timing = action.timing;
+    if (at <= time && action.type === 'setNetwork') settings.quality = action.quality;
+  }
+  return settings;
+}
+
+/** The least real time for an average flight, a heartbeat interval, and the longest timeout, in milliseconds. */
+const SHORTEST = { flight: 200, heartbeat: 150, timeout: 2000 };
+/** Limits how far a slow network makes us simulate ahead. */
+const MAX_GRAIN_GROWTH = 4;
+/** A busy or struggling cluster has these all the time, so slowing down for them would make playback stutter. */
+const EVERYDAY: readonly DecisiveMoment['mark'][] = [null, 'vote', 'refusal', 'commitAlone'];
+
+/** An even speed at which messages stay visible, for a cluster under load or with changed settings. */
+function steadied(usual: Pacing, trace: Trace, time: Microseconds): Pacing {
+  const { timing, quality } = settingsAt(trace, time);
+  const [start] = trace.keyframes;
+  const latency = (quality.latency.min + quality.latency.max) / 2;
+  const grain = clamp(latency / LATENCY, 1 / 20, MAX_GRAIN_GROWTH * usual.grain);
+  const isLed = isLedAt(trace, time);
+  const wait = Math.min(
+    timing.electionMin / start.timing.electionMin,
+    isLed ? timing.heartbeat / start.timing.heartbeat : Infinity,
+  );
+  // Playback makes up for only part of a longer delay, so that the delay still looks longer.
+  const wanted = usual.fast * Math.sqrt(Math.max(1, wait, latency / LATENCY / usual.grain));
+  const visible =
+    Math.min(latency / SHORTEST.flight, timing.heartbeat / SHORTEST.heartbeat, timing.electionMax / SHORTEST.timeout) /
+    MILLISECOND;
+  const isSilent =
+    wait > 1 && !isLed && !hasSteadyLoad(trace, time) && !hasRoleAt(trace, time, ['candidate', 'precandidate']);
+  return {
+    gear: { ...usual.gear, inVain: visible / grain },
+    fast: clamp(isSilent ? wanted : Math.min(wanted, visible), leastOf(grain), MAX_SPEED),
+    grain,
+    select: (moments) => {
+      const watchesElections = isSilent || moments.some(({ mark }) => mark === 'leader');
+      return moments.filter(({ mark }) => (mark === 'election' ? watchesElections : !EVERYDAY.includes(mark)));
+    },
+  };
 }
 
 /**
@@ -157,10 +227,12 @@ function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
 }
 
 /** Whether a running server believes at an instant that it leads. */
-function isLedAt({ spans }: Trace, time: Microseconds): boolean {
+const isLedAt = (trace: Trace, time: Microseconds): boolean => hasRoleAt(trace, time, ['leader']);
+
+function hasRoleAt({ spans }: Trace, time: Microseconds, roles: readonly string[]): boolean {
   return spans.some((all) => {
     const span = rolePeriodAt(all, time);
-    return span?.role === 'leader' && span.status === 'up';
+    return span?.status === 'up' && roles.includes(span.role);
   });
 }
 
@@ -171,8 +243,7 @@ function grainOf({ run }: Trace): number {
 }
 
 /** How far around an instant moments influence its speed. */
-function reachOf(trace: Trace): { readonly before: Microseconds; readonly after: Microseconds } {
-  const grain = grainOf(trace);
+function reachOf(trace: Trace, { grain }: Pacing): { readonly before: Microseconds; readonly after: Microseconds } {
   const told = isNarratedInRounds(trace.kit) ? LONG : 0;
   return {
     before: Math.max(told, Math.ceil((LEFT + MAX_REQUEST) * grain)),
@@ -185,11 +256,8 @@ function paceOf(
   moments: readonly DecisiveMoment[],
   time: Microseconds,
   trace: Trace,
-  isLed: boolean,
-  gear: Gear,
+  { gear, fast, grain }: Pacing,
 ): number {
-  const grain = grainOf(trace);
-  const fast = clamp(gear.calm * tempoOf(trace, isLed), MIN_SPEED, MAX_SPEED);
   let pace = fast;
   for (const moment of moments) {
     if (moment.weight === 0) continue;
@@ -316,14 +384,9 @@ export function autoSpeedAt(
   time: Microseconds,
   lookout: AutoSpeedLookahead = createAutoSpeedLookahead(trace),
 ): number {
-  const { before, after } = reachOf(trace);
-  return paceOf(
-    lookout.between(time - before - 1, time + after),
-    time,
-    trace,
-    isLedAt(trace, time),
-    gearAt(trace, time),
-  );
+  const pacing = pacingAt(trace, time);
+  const { before, after } = reachOf(trace, pacing);
+  return paceOf(pacing.select(lookout.between(time - before - 1, time + after)), time, trace, pacing);
 }
 
 /** The speed is recomputed after this many real milliseconds, or sooner if playback would otherwise skip a slowdown. */
@@ -342,15 +405,14 @@ export function virtualTimeAtAutoSpeed(
   lookout: AutoSpeedLookahead,
   hurries = false,
 ): number {
-  const gear = hurries ? HURRYING : gearAt(trace, time);
-  const { before, after } = reachOf(trace);
-  const isLed = isLedAt(trace, time);
-  const most = elapsed * MILLISECOND * gear.calm * tempoOf(trace, isLed);
-  const moments = lookout.between(time - before - 1, Math.ceil(time + after + most));
-  const stride = STRIDE * grainOf(trace);
+  const pacing = pacingAt(trace, time, hurries);
+  const { before, after } = reachOf(trace, pacing);
+  const most = elapsed * MILLISECOND * pacing.fast;
+  const moments = pacing.select(lookout.between(time - before - 1, Math.ceil(time + after + most)));
+  const stride = STRIDE * pacing.grain;
   let passed = 0;
   for (let left = elapsed; left > 0; ) {
-    const pace = paceOf(moments, time + passed, trace, isLed, gear);
+    const pace = paceOf(moments, time + passed, trace, pacing);
     const step = Math.min(STEP, left, stride / MILLISECOND / pace);
     passed += step * MILLISECOND * pace;
     left -= step;

@@ -14,7 +14,9 @@ import { outlineMarks } from '../../table/log-marks';
 import { wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
 import type { LogCellPosition } from '../scene/decision-to-show';
 import type { Journey } from '../scene/recent-history';
+import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
+import { crowdingOf, isThinnedOut, smallParcel } from './crowded-messages';
 import {
   clientPart,
   comparesLogs,
@@ -36,10 +38,12 @@ export function messageMarks(scene: StageScene): Mark[] {
   return scene.history.journeys.flatMap((journey) => {
     const { end, flight } = journey;
     if (end !== undefined && scene.effect(end.at + (end.isLost || wasRefused(journey) ? STAYS : 0)) === 1) return [];
-    const left = scene.emphasis.atRest(journey);
-    const light = left && left * scene.emphasis.message(journey);
-    if (light === 0) return [];
     const { packet } = flight;
+    const crowding = isServerToServerPacket<AnyProtocolTypes>(packet) ? crowdingOf(scene, journey) : 0;
+    if (isThinnedOut(scene, journey, crowding)) return [];
+    const left = scene.emphasis.atRest(journey);
+    const light = crowding > 0 ? left : left && left * scene.emphasis.message(journey);
+    if (light === 0) return [];
     if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return clientMessageMarks(scene, journey, packet, light);
     return scene.shows('messages') && scene.isSeated(packet.from) && scene.isSeated(packet.to)
       ? serverMessageMarks(scene, journey, packet, light)
@@ -113,7 +117,10 @@ function clientMessageMarks(
 function serverMessageMarks(scene: StageScene, journey: Journey, message: Message, light: number): Mark[] {
   const { kit, texts } = scene;
   const { flight, end } = journey;
-  const parcel = parcelOf(scene, journey, message);
+  const isSmall = crowdingOf(scene, journey) > 0;
+  const draw = () => (isSmall ? smallParcel : parcelOf)(scene, journey, message);
+  // Without effects, a message's look changes only with a transition, and each transition makes new journeys.
+  const parcel = scene.detail === 'all' ? draw() : remember(journey, `${scene.selects(flight.key)} ${scene.id}`, draw);
   const { mark, terms } = kit.appearanceOf(message);
   const term = 'term' in message ? Number(message.term) : 0;
   const description = texts.describeMessage({
@@ -125,9 +132,9 @@ function serverMessageMarks(scene: StageScene, journey: Journey, message: Messag
   });
   const [first, ...rest] = parcel.parts;
   const parts = end === undefined ? [{ ...first, message: { key: flight.key, description } }, ...rest] : parcel.parts;
-  const isFaint = first.type === 'pill' && first.look === 'echo';
+  const isFaint = parcel.isFaint || (first.type === 'pill' && first.look === 'echo');
   const marks = travel(scene, journey, { ...parcel, parts, isFaint }, light);
-  const outlines = (light < 0.5 ? [] : comparedCells(scene, journey, message)).flatMap((cell) =>
+  const outlines = (light < 0.5 || isSmall ? [] : comparedCells(scene, journey, message)).flatMap((cell) =>
     outlineMarks(scene, `check ${flight.key} outline`, cell, 'named'),
   );
   return [...marks, ...outlines.map((one) => ({ ...one, opacity: marks[0].opacity }))];

@@ -101,9 +101,11 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
   const arrived = shareOf(scene, journey, way, reach);
   const share = lingers || way.staysOnArrival ? arrived : mix(arrived, 1, ended);
   const point = pointOnCurve(curve, share);
+  // At higher speeds, arrows and fades would only flicker, and they're expensive to paint.
+  const isFast = scene.detail !== 'all';
   // A message comes out of its sender gradually.
   const flown = (scene.time - flight.sentAt) / (flight.arrivesAt - flight.sentAt + 1);
-  const emerged = hadLeft(scene, journey) ? 1 : clamp((flown + scene.progress.settle) / EMERGES);
+  const emerged = isFast || hadLeft(scene, journey) ? 1 : clamp((flown + scene.progress.settle) / EMERGES);
   const opacity = light * left * emerged;
   const boxes = parts.flatMap((part) => boxOfMark(part) ?? []);
   const x = clamp(
@@ -121,7 +123,7 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
     }),
   );
   const line = { layer: LAYER.ways, x: 0, y: 0, term: parts[0].term };
-  if (!isFaint) {
+  if (!isFaint && !isFast) {
     const d =
       reach === null ? (way.line ?? curvePath(curve) + arrowHeadPath(curve)) : curvePath(subCurve(curve, 0, reach));
     marks.push({

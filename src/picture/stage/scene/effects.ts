@@ -4,6 +4,7 @@
 
 import { easeSinInOut } from 'd3';
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
+import { clusterAt } from '../../../engine/trace/trace-operations';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import type { Hold } from '../stage-view';
@@ -23,8 +24,8 @@ const LEAST_FLIGHT_MS = 140;
 export type Detail = 'all' | 'messages' | 'states';
 
 /** @param speed virtual time per real time */
-export function detailAt({ run }: Trace, speed: number): Detail {
-  const { min, max } = run.config.network.latency;
+export function detailAt(trace: Trace, time: Microseconds, speed: number): Detail {
+  const { min, max } = clusterAt(trace, time).network.quality.latency;
   const realMs = (length: Microseconds) => length / MILLISECOND / speed;
   if (realMs(EFFECT) >= LEAST_EFFECT_MS) return 'all';
   return realMs((min + max) / 2) >= LEAST_FLIGHT_MS ? 'messages' : 'states';

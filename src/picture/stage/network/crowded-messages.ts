@@ -1,0 +1,38 @@
+/** When servers send faster than the network delivers, there are too many messages to label, so they're drawn small. */
+import type { AnyProtocolTypes } from '../../../engine/sim';
+import type { Journey } from '../scene/recent-history';
+import type { StageScene } from '../scene/stage-scene';
+import { lookOfSymbol, pillMark } from './message-parts';
+import { type Parcel, wayAlong } from './travel';
+
+/** More messages than this are a crowd even if the network has sped up since they were sent. */
+const CROWD = 60;
+/** While the run plays, about this many of one server's requests to another are drawn at once. */
+const MAX_PER_LINK = 2;
+const SCALE = 0.75;
+
+/**
+ * About how many messages share this one's link, or 0 if it isn't part of a crowd. That's estimated from the timing,
+ * because a count would make messages change their look in flight.
+ */
+export function crowdingOf(scene: StageScene, { flight }: Journey): number {
+  const { view, kit, frame } = scene;
+  if (view.subject !== undefined || view.isQuestion || !kit.hasRoles || scene.selects(flight.key)) return 0;
+  const interval = Math.min(frame.timing.heartbeat, frame.timing.electionMax);
+  const isCrowded = frame.network.quality.latency.min > interval || frame.messages.length > CROWD;
+  return isCrowded ? (flight.arrivesAt - flight.sentAt) / interval : 0;
+}
+
+/** Multiples of the golden ratio pick messages evenly, whatever the size of a broadcast. */
+export const isThinnedOut = ({ progress }: StageScene, { flight }: Journey, crowding: number): boolean =>
+  progress.until === null && crowding > 2 * MAX_PER_LINK && ((flight.key * 0.618034) % 1) * crowding > MAX_PER_LINK;
+
+export function smallParcel(scene: StageScene, { flight }: Journey, message: AnyProtocolTypes['message']): Parcel {
+  const { layout, kit } = scene;
+  const { mark } = kit.appearanceOf(message);
+  const look = mark === 'success' ? { look: 'echo' as const } : lookOfSymbol(mark);
+  const term = scene.hueOf('term' in message ? Number(message.term) : 0);
+  const sign = Math.min(layout.sizes.sign * SCALE, layout.r / 4) * (mark === 'append' ? 2 : 1);
+  const part = pillMark(`message ${flight.key}`, { ...look, term }, [], { ...layout.sizes, sign });
+  return { way: wayAlong(layout.wayBetween(message.from, message.to, part), part), parts: [part], isFaint: true };
+}
