@@ -9,6 +9,7 @@ import { LiveStage, type LiveStageProps } from './LiveStage';
 import { NetworkSign } from './NetworkSign';
 import { RaftGroupChooser } from './raft/RaftGroupChooser';
 import { useRaftGroups } from './raft/useRaftGroups';
+import { useStageExtras } from './raft/useStageExtras';
 import { CurrentViolationBadge } from './safety/CurrentViolationBadge';
 import { useCurrentClimaxTexts } from './useCurrentClimaxTexts';
 import { useStageMenu } from './useStageMenu';
@@ -27,6 +28,7 @@ export function StagePane({ onPoint, view, tellsViolations = true }: StagePanePr
   const climax = useCurrentClimaxTexts();
   const named = useMemo(() => (climax?.sees == null ? undefined : mentionsInCaption(climax.sees)), [climax]);
   const { handlers, menu } = useStageMenu(onPoint);
+  const extras = useStageExtras(view);
   const picture = useRef<HTMLDivElement>(null);
   // The browser would take a quick cut for a fling, and swallow the next tap.
   useEffect(() => preventTouchScroll(picture.current, true), []);
@@ -37,12 +39,13 @@ export function StagePane({ onPoint, view, tellsViolations = true }: StagePanePr
       <div ref={picture} className="stage-pane__picture">
         {tellsViolations && <CurrentViolationBadge />}
         <LiveStage
-          view={{ subject: named, ...view }}
+          view={{ subject: named, ...extras, ...view }}
           onDragCut={(groups) => store.act({ type: 'partition', groups })}
           {...handlers}
           {...(!tellsViolations && { broken: null })}
         />
       </div>
+      {extras.tracked && <p className="pointer-key">{texts.app.hints.pointers(extras.tracked.leader)}</p>}
       {menu}
     </section>
   );

@@ -35,6 +35,10 @@ export interface StageView {
   readonly room?: SceneRoom;
   /** Shows from where the leader sends entries to each follower. */
   readonly showsNext?: boolean;
+  /** Shows one leader's nextIndex and matchIndex for these followers only. */
+  readonly tracked?: { readonly leader: ServerId; readonly followers: readonly ServerId[] };
+  /** Shows the milliseconds left on each election timer, without the clock of `isTimed`. */
+  readonly showsTimeLeft?: boolean;
   /** Shows just one of the leader's two numbers for a follower, and names it in every row. */
   readonly onlyPointer?: 'nextIndex' | 'matchIndex';
   /** Every follower says whom it has voted for in its term, also after the election. */

@@ -1,5 +1,6 @@
 /** Shares the width of a table. The newest entries and those that matter get room for their words; the others shrink. */
 import { range, sum } from 'd3';
+import { clamp } from '../../engine/utils';
 
 /** Neighbouring columns of one width. A wide column is a span by itself. */
 export interface Span {
@@ -24,18 +25,32 @@ export interface ColumnNeeds {
   readonly usual: number;
   /** A narrow column needs no more: it holds the number of a term. */
   readonly narrow: number;
+  /** How many of the newest columns stay readable, even if that squeezes the older ones into a sliver. */
+  readonly recent?: number;
 }
 
 /** No stage has room for more. */
 const MAX_WIDE = 32;
 /** The part of the room that narrow columns may claim. */
-const NARROW_SHARE = 0.55;
+const NARROW_SHARE = { least: 0.08, most: 0.55 };
 
 /** The last span is the empty column after the longest log. */
-export function columnSpans({ first, last, kept, widthOf, room, spare, usual, narrow }: ColumnNeeds): Span[] {
+export function columnSpans({
+  first,
+  last,
+  kept,
+  widthOf,
+  room,
+  spare,
+  usual,
+  narrow,
+  recent = 0,
+}: ColumnNeeds): Span[] {
   const count = last + 1 - first;
   const shared = room - spare;
-  const least = Math.min(narrow, (shared * NARROW_SHARE) / Math.max(1, count));
+  const unclaimed = shared - sum(range(Math.max(first, last + 1 - recent), last + 1), widthOf);
+  const forNarrow = clamp(unclaimed, shared * NARROW_SHARE.least, shared * NARROW_SHARE.most);
+  const least = Math.min(narrow, forNarrow / Math.max(1, count));
   const wide = new Map<number, number>();
   let used = count * least;
   for (const column of new Set([...kept, ...range(last, Math.max(first - 1, last - MAX_WIDE), -1)])) {

@@ -16,6 +16,8 @@ import { columnSpans, type Span } from './column-spans';
 const MAX_COMMAND = 11;
 /** In a log longer than this, older entries are only sampled. */
 const MAX_SAMPLES = 80;
+/** How many of the newest entries the sandbox tries to keep readable. */
+const RECENT_ENTRIES = 6;
 
 /** Between two cells. */
 const gapOf = (width: number): number => clamp(width * 0.07, 2, 8);
@@ -87,6 +89,7 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
       room: layout.logs?.width ?? 0,
       spare: layout.logs?.spare ?? 0,
       usual: layout.logs?.column ?? 0,
+      recent: scene.view.expectsClient ? RECENT_ENTRIES : 0,
       narrow: layout.sizes.note * 1.5,
     });
   });

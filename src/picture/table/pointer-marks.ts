@@ -24,12 +24,14 @@ export function pointerMarks(scene: StageScene): Mark[] {
 
 function below(scene: StageScene, id: ServerId, index: number): Point {
   const { x, y } = scene.slot(id, Math.max(index, scene.frame.firstIndex - 0.5));
+  // Between tightly packed rows, a pointer would seem to belong to the next log.
+  const least = scene.view.tracked === undefined ? 6 : 0;
   return {
     x,
     y:
       y +
       (scene.layout.logs?.cellHeight ?? 0) / 2 +
-      clamp((scene.layout.logs?.table?.gap ?? 0) / 2 - 4, 6, scene.layout.sizes.note * 0.5 + 7 + dropOfBar(scene)),
+      clamp((scene.layout.logs?.table?.gap ?? 0) / 2 - 4, least, scene.layout.sizes.note * 0.5 + 7 + dropOfBar(scene)),
   };
 }
 
@@ -109,11 +111,14 @@ function progressMarks(scene: StageScene): Mark[] {
   const { view, frame, subject, texts, layout } = scene;
   const isShown =
     view.showsNext ||
+    view.tracked !== undefined ||
     view.onlyPointer !== undefined ||
     (view.isQuestion && layout.arrangement === 'rows' && scene.shows('tallies') && view.subject === undefined);
-  const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, null) : null;
+  const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, view.tracked?.leader ?? null) : null;
   if (leader?.nextIndex == null) return [];
-  const followers = scene.servers.map(({ id }) => id).filter((id) => id !== leader.id);
+  const followers = scene.servers
+    .map(({ id }) => id)
+    .filter((id) => id !== leader.id && (view.showsNext || view.tracked?.followers.includes(id) !== false));
   const named = followers.filter((id) => subject.servers?.includes(id));
   const term = scene.hueOf(leader.term);
   const hasNext = view.onlyPointer !== 'matchIndex';

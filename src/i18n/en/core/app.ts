@@ -41,6 +41,7 @@ export const appTexts = {
   hints: {
     loss: (millionths: number) => `${formatPercent(millionths)} of messages are lost`,
     delay: (min: number, max: number) => `messages take ${formatDuration(min)} to ${formatDuration(max)}`,
+    pointers: (leader: number) => `${server(leader)} tracks ▲ matchIndex and △ nextIndex`,
     cut: 'Drag a line across the cluster to partition it.',
   },
 

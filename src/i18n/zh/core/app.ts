@@ -40,6 +40,7 @@ export const appTexts: typeof en = {
   hints: {
     loss: (millionths: number) => `${formatPercent(millionths)} 的消息会丢失`,
     delay: (min: number, max: number) => `消息要走 ${formatDuration(min)} 至 ${formatDuration(max)}`,
+    pointers: (leader) => `${server(leader)} 记录的 ▲ matchIndex 和 △ nextIndex`,
     cut: '在节点之间拖出一条线，想切哪里就切哪里。',
   },
 

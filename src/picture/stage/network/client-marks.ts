@@ -79,7 +79,10 @@ export function clientMarks(scene: StageScene): Mark[] {
     const outcome =
       scene.view.isHarm && isAnswered && !isRead && isLost(frame, id, done)
         ? say('result', words.doneYetLost, 'fault', 2)
-        : say('result', status, isAnswered ? 'strong' : 'quiet', 2);
+        : {
+            ...say('result', status, isAnswered ? 'strong' : 'quiet', 2),
+            brief: isAnswered ? (isRead ? undefined : '✓') : '',
+          };
     // A request and what became of it stay together, so that none stands beside the result of another.
     const lists = groups(open, waits).map(([state, requests], i): Statement => {
       const list = requests.map((one) => scene.requestLabel(one.operation as Operation, one.serial)).join(', ');

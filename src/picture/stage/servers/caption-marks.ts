@@ -142,13 +142,16 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
   const isLit = role !== 'follower' && status === 'up';
   return [
     ...own,
-    say(
-      'state',
-      isShownByDisc && (hasBeat || !isAtDisc) ? '' : text,
-      isLit ? 'plain' : 'quiet',
-      isShownByDisc ? RANK.role : RANK.own,
-    ),
-    say('standing', special, 'quiet', RANK.standing),
+    {
+      ...say(
+        'state',
+        isShownByDisc && (hasBeat || !isAtDisc) ? '' : text,
+        isLit ? 'plain' : 'quiet',
+        isShownByDisc ? RANK.role : RANK.own,
+      ),
+      brief: isShownByDisc ? '' : undefined,
+    },
+    { ...say('standing', special, 'quiet', RANK.standing), brief: special === vote ? '' : undefined },
   ];
 }
 
@@ -163,5 +166,6 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
   return words.map(({ isLoud, ...one }, i) => ({
     parts: [{ ...one, font: isLoud ? scene.layout.sizes.word : undefined, key: `waits ${server.id} ${i}` }],
     rank: RANK.count - i / 10,
+    brief: scene.view.showsTimeLeft ? '' : undefined,
   }));
 }

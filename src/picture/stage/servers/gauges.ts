@@ -28,7 +28,9 @@ const promisesEarly = ({ subject, frame }: StageInstant): boolean =>
 export const countsDown = (scene: StageInstant): boolean =>
   scene.shows('clock') &&
   scene.shows('timers') &&
-  (scene.view.isTimed === true || (scene.subject.timers === true && scene.view.arrangement === 'ring'));
+  (scene.view.isTimed === true ||
+    scene.view.showsTimeLeft === true ||
+    (scene.subject.timers === true && scene.view.arrangement === 'ring'));
 
 const hasGauges = ({ view, kit }: StageInstant) => !view.isQuestion && kit.hasRoles && view.keyPrefix === undefined;
 
