@@ -1,7 +1,18 @@
 /** Off the classic demo: open requests, reads, marks that answer, and proposals. */
 import type { Locator, Page } from '@playwright/test';
 import { type Action, MILLISECOND, type Run, withRecordedAction } from '../src/engine/sim/index.ts';
-import { actOnServer, expect, letSecondsPass, openAt, openPage, quietRun, serverLocator, test } from './helpers.ts';
+import {
+  actOnServer,
+  chooseFromMenu,
+  expect,
+  letSecondsPass,
+  openAt,
+  openPage,
+  quietRun,
+  serverLocator,
+  test,
+  waitForPaint,
+} from './helpers.ts';
 
 type Timed = readonly [milliseconds: number, action: Action];
 
@@ -67,7 +78,7 @@ test('one drag narrows the timeouts, and is one action; then the votes split', a
   await page.getByRole('button', { name: 'Timing and loss' }).click();
   const longest = page.getByRole('slider', { name: 'Maximum election timeout' });
   const drag = async () => {
-    await longest.hover({ position: { x: 230, y: 16 } });
+    await longest.hover({ position: { x: 170, y: 16 } });
     const { x, y, width } = (await longest.boundingBox()) ?? { x: 0, y: 0, width: 0 };
     await page.mouse.down();
     await page.mouse.move(x + width * 0.45, y + 16, { steps: 8 });
@@ -79,9 +90,35 @@ test('one drag narrows the timeouts, and is one action; then the votes split', a
   await expect(longest).toHaveAttribute('aria-valuetext', /^150–300/);
   await drag();
   await page.getByRole('dialog').getByRole('button', { name: 'Crash S1' }).click();
-  await page.waitForFunction(() =>
-    /vote is split|split vote/.test(document.querySelector('.why__sentence')?.textContent ?? ''),
-  );
+  await page.waitForFunction(() => document.querySelector('.why__sentence')?.textContent?.includes('too similar'));
+});
+
+test('a laptop has room for six recent entries, or for the diagram, next to the sliders', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openAt(page, runWith([100, { type: 'setClients', interval: 100 * MILLISECOND }]), 5000);
+  await page.getByRole('button', { name: 'Timing and loss' }).click();
+  await expect(page.getByRole('slider', { name: 'Latency' })).toBeVisible();
+  await waitForPaint(page);
+  const readable = page.locator('[data-cell] .entry__command').filter({ hasNotText: '…' });
+  await expect.poll(async () => Math.ceil((await readable.count()) / 5)).toBeGreaterThanOrEqual(6);
+  await chooseFromMenu(page, /^Views/, 'Diagram');
+  await page.locator('.drawer--diagram').click({ trial: true });
+  await expect(page.getByRole('slider', { name: 'Latency' })).toBeVisible();
+});
+
+test('selecting the leader draws both pointers for every follower', async ({ page }) => {
+  await openAt(page, runWith(write(100, '2', 1)), 400);
+  const pointers = page.locator('.stage-svg path[class*="pointer"]');
+  await expect(pointers).toHaveCount(0);
+  await serverLocator(page, 1).click();
+  await expect(pointers).toHaveCount(8);
+});
+
+test('the syntax hint stays below the narration', async ({ page }) => {
+  await openAt(page, runWith(), 400);
+  await send(page, '= =');
+  const hint = await page.locator('.field__fault:not(:empty)').evaluate((one) => one.getBoundingClientRect().top);
+  expect(await sentenceOf(page).evaluate((one) => one.getBoundingClientRect().bottom)).toBeLessThanOrEqual(hint);
 });
 
 test('after a crash its button restarts that server, and offers no bystander', async ({ page }) => {
@@ -164,5 +201,20 @@ test.describe('on a phone', () => {
     await expectAbove(page.getByRole('dialog'));
     for (const slider of await page.getByRole('dialog').getByRole('slider').all())
       await expect(slider).toBeInViewport();
+    for (const name of [/^Send$/, /^(Play|Pause)$/]) await page.getByRole('button', { name }).tap({ trial: true });
+  });
+
+  test('the buttons fit at 320 px, even with one for a restart', async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 568 });
+    await openAt(page, runWith([200, { type: 'crash', server: 3 }]), 400);
+    await expect(page.getByRole('button', { name: 'Restart S3' })).toBeVisible();
+    const overflowing = await page
+      .locator('.few, .few__faults, .few .button')
+      .evaluateAll((all) =>
+        all
+          .filter((one) => one.scrollWidth > one.clientWidth || one.getBoundingClientRect().left < 16)
+          .map((one) => one.textContent),
+      );
+    expect(overflowing).toEqual([]);
   });
 });

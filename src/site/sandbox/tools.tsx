@@ -48,18 +48,22 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
   const [latest, setLatest] = useState<Tool | null>(null);
   const [chosen, arrange] = useState<Arrangement | null>(null);
   const hasRoles = useHasRoles();
+  const isWide = usePageLayout().form === 'wide';
   const wanted = chosen ?? usualArrangement;
   const arrangement = wanted === 'roles' && !hasRoles ? 'ring' : wanted;
   const value = useMemo((): Tools => {
     const drawers = startsClosed && !hasOpened ? [] : stored;
     const toggle = (tool: Tool) => {
       setLatest(tool);
+      // A panel would cover the new tool. Only a wide page has room for a panel next to the diagram.
+      const isCovered = tool === 'diagram' ? !diagram && !isWide : tool !== 'timeline' && !drawers.includes(tool);
+      if (isCovered) store.showPanel(null);
       if (tool === 'diagram') return store.showDiagram(!diagram);
       setOpened(true);
       store.setSettings({ drawers: DRAWERS.filter((one) => drawers.includes(one) !== (one === tool)) });
     };
     return { open: diagram ? [...drawers, 'diagram'] : drawers, latest, toggle, arrangement, arrange };
-  }, [startsClosed, hasOpened, latest, stored, diagram, arrangement, store]);
+  }, [startsClosed, hasOpened, latest, stored, diagram, arrangement, isWide, store]);
   return <ToolsContext.Provider value={value}>{children}</ToolsContext.Provider>;
 }
 

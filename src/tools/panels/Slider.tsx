@@ -19,6 +19,9 @@ interface SliderProps {
 /** In real milliseconds: a key pressed within this time goes on with the same change. */
 const SETTLE_MS = 250;
 
+/** A thumb that ends where it started fires no `change`, even though it may have pushed the other thumb. */
+const ENDS = ['change', 'pointerup', 'touchend', 'touchcancel'];
+
 export function Slider({ label, stops, values, names = [label], format, onCommit }: SliderProps) {
   const box = useRef<HTMLDivElement>(null);
   const [draft, setDraft] = useState<readonly number[] | null>(null);
@@ -30,12 +33,13 @@ export function Slider({ label, stops, values, names = [label], format, onCommit
   useEffect(() => {
     // React's onChange fires all along a drag; the browser's own event only at its end.
     const onEnd = () => {
+      clearTimeout(timer.current);
       timer.current = window.setTimeout(() => commit.current(), SETTLE_MS);
     };
     const { current } = box;
-    current?.addEventListener('change', onEnd);
+    for (const type of ENDS) current?.addEventListener(type, onEnd);
     return () => {
-      current?.removeEventListener('change', onEnd);
+      for (const type of ENDS) current?.removeEventListener(type, onEnd);
       clearTimeout(timer.current);
       commit.current();
     };
@@ -49,7 +53,7 @@ export function Slider({ label, stops, values, names = [label], format, onCommit
   };
   const [to, from = 0] = places.map((place) => place / (stops.length - 1)).reverse();
   return (
-    <div className="slider">
+    <div className={shown.length > 1 ? 'slider slider--range' : 'slider'}>
       <span>{label}</span>
       <b>{format(shown)}</b>
       <div

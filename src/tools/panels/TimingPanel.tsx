@@ -1,12 +1,12 @@
 import { range } from 'd3';
 import { type AnyAction, MILLISECOND, SECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
-import { DIALOG_TEXTS, formatDuration, formatNumber, useTexts } from '../../i18n';
-import { formatPercent } from '../../i18n/format-numbers';
+import { ableLeaderOf } from '../../engine/trace/reach';
+import { DIALOG_TEXTS, formatDuration, useTexts } from '../../i18n';
+import { formatMillisecondRange, formatPercent } from '../../i18n/format-numbers';
 import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Button } from '../../ui';
-import { leaderOrCandidate } from '../../views/inspector/default-inspected-server';
 import { CrashButton } from '../../views/QuickActions';
 import { Slider } from './Slider';
 
@@ -16,19 +16,18 @@ const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 175, 200, 225, 250, 300, 400
 );
 /** In millionths. */
 const LOSSES = [...range(0, 50, 5), ...range(50, 101, 10)].map((percent) => percent * 10_000);
-/** Requests a second. */
-const LOADS = [0, 1, 2, 3, 5, 10, 20, 30, 50];
+/** Requests per second. A client waits for each reply, so higher values make little difference. */
+const LOADS = [0, 1, 2, 3, 5, 7, 10, 20];
+/** From the client to the leader, on to the followers, and all the way back. */
+const FLIGHTS_PER_REQUEST = 4;
 
 const settingsOf = (frame: Frame) => ({
   timing: frame.timing,
   quality: frame.network.quality,
   interval: frame.clients[0]?.interval,
   mode: frame.options.mode ?? '',
-  leader: leaderOrCandidate(frame),
+  leader: ableLeaderOf(frame)?.id,
 });
-
-const formatRange = (min: number, max: number): string =>
-  `${formatNumber(min / MILLISECOND)}–${formatNumber(max / MILLISECOND)}\u00a0ms`;
 
 function latencyAround(mean: number) {
   const third = Math.round(mean / 3 / MILLISECOND) * MILLISECOND;
@@ -57,10 +56,17 @@ export function TimingPanel() {
   return (
     <div className="sliders">
       <Slider
+        label={words.loss}
+        stops={LOSSES}
+        values={[quality.loss]}
+        format={([value]) => formatPercent(value)}
+        onCommit={([loss]) => act({ type: 'setNetwork', quality: { ...quality, loss } })}
+      />
+      <Slider
         label={words.latency}
         stops={TIMES}
         values={[mean]}
-        format={([value]) => formatRange(latencyOf(value).min, latencyOf(value).max)}
+        format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
         onCommit={([value]) => act({ type: 'setNetwork', quality: { ...quality, latency: latencyOf(value) } })}
       />
       {hasTimers && (
@@ -70,7 +76,7 @@ export function TimingPanel() {
             names={[texts.timing.electionMin, texts.timing.electionMax]}
             stops={TIMES}
             values={[timing.electionMin, timing.electionMax]}
-            format={(values) => formatRange(values[0], timeoutsOf(values).electionMax)}
+            format={(values) => formatMillisecondRange(values[0], timeoutsOf(values).electionMax)}
             onCommit={(values) => act({ type: 'setTiming', timing: { ...timing, ...timeoutsOf(values) } })}
           />
           <Slider
@@ -82,13 +88,6 @@ export function TimingPanel() {
           />
         </>
       )}
-      <Slider
-        label={words.loss}
-        stops={LOSSES}
-        values={[quality.loss]}
-        format={([value]) => formatPercent(value)}
-        onCommit={([loss]) => act({ type: 'setNetwork', quality: { ...quality, loss } })}
-      />
       {interval !== undefined && (
         <Slider
           label={words.load}
@@ -98,7 +97,8 @@ export function TimingPanel() {
           onCommit={([value]) => act({ type: 'setClients', interval: value && Math.round(SECOND / value) })}
         />
       )}
-      {isNarrow && (
+      {interval > 0 && interval < FLIGHTS_PER_REQUEST * mean && <p className="quiet">{words.waitsForReplies}</p>}
+      {isNarrow && leader !== undefined && (
         <p className="row apart">
           {words.needsElection} <CrashButton id={leader} />
         </p>

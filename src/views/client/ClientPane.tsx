@@ -91,6 +91,7 @@ export function OperationInput() {
     if (chosen === null ? sendInOrder(meant) : sendByHand(store, meant, chosen)) setText('');
   };
   const read = () => {
+    setFaulty(false);
     const chosen = requestTargetOf(target);
     // A follower would only send the client on to the leader.
     const isFollower = chosen !== null && store.frame().servers[chosen - 1].role !== 'leader';
