@@ -3,32 +3,32 @@ import { expect, test } from 'vitest';
 import { defaultRunConfig, MILLISECOND as MS } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Trace } from '../../engine/trace/trace-types';
-import { ledTrace, type TimedAction } from '../../testing/runs/led-trace';
+import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
 import { troubleOrSituationAt } from './lasting-trouble';
 
 const { network, timing } = defaultRunConfig();
-const withNetwork = (change: Partial<typeof network>, at = 200): TimedAction => [
+const withNetwork = (change: Partial<typeof network>, at = 200): ActionAt => [
   at,
   { type: 'setNetwork', quality: { ...network, ...change } },
 ];
-const withTiming = (change: Partial<typeof timing>, at = 200): TimedAction => [
+const withTiming = (change: Partial<typeof timing>, at = 200): ActionAt => [
   at,
   { type: 'setTiming', timing: { ...timing, ...change } },
 ];
 const cutTo = (to: number, ...senders: number[]) =>
-  senders.map((from): TimedAction => [200 + from, { type: 'cut', from, to }]);
+  senders.map((from): ActionAt => [200 + from, { type: 'cut', from, to }]);
 
 function toldBetween(trace: Trace, from: number, to: number): string[] {
   const told = range(from, to, 17).map((at) => troubleOrSituationAt(trace, frameAt(trace, at * MS)));
   return [...new Set(told.map((one) => (one.type === 'trouble' ? one.cause : one.type)))];
 }
 
-const WRITE: TimedAction = [
+const WRITE: ActionAt = [
   1150,
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '8' }, to: 1, once: true },
 ];
 
-test.each<[string, TimedAction[]]>([
+test.each<[string, ActionAt[]]>([
   ['totalLoss', [withNetwork({ loss: 1_000_000 })]],
   ['heavyLoss', [withNetwork({ loss: 800_000 })]],
   ['slowMessages', [withNetwork({ latency: { min: 300 * MS, max: 500 * MS } })]],

@@ -13,7 +13,7 @@ import { situationTexts as en } from '../../i18n/en/explanations/situations';
 import { type Situation, situationText } from '../../i18n/situation-text-params';
 import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
 import { runArbitrary } from '../../testing/arbitrary/arbitrary-actions';
-import { ledTrace, type TimedAction } from '../../testing/runs/led-trace';
+import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { isTrueOf } from './conditions';
@@ -36,18 +36,18 @@ function typesOf(trace: Trace, from: number, to: number): string[] {
   return all.filter((type, i) => type !== all[i - 1]);
 }
 
-const crash = (at: number, server: number): TimedAction => [at, { type: 'crash', server }];
-const write = (at: number, to: number | null): TimedAction => [
+const crash = (at: number, server: number): ActionAt => [at, { type: 'crash', server }];
+const write = (at: number, to: number | null): ActionAt => [
   at,
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '8' }, to },
 ];
 /** A partition cuts S1 and S2 off, and S3 is elected by the other three. */
-const CUT: TimedAction[] = [
+const CUT: ActionAt[] = [
   [200, { type: 'partition', groups: [[1, 2]] }],
   [260, { type: 'expireTimer', server: 3 }],
 ];
 
-const once = (at: number, value: string, to: number): TimedAction => [
+const once = (at: number, value: string, to: number): ActionAt => [
   at,
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value }, to, once: true },
 ];
@@ -68,7 +68,7 @@ test('a restarted follower catches up', () => {
 });
 
 test('only a server that had crashed is back after a restart', () => {
-  const restart: TimedAction = [600, { type: 'restart', server: 3 }];
+  const restart: ActionAt = [600, { type: 'restart', server: 3 }];
   expect(typesOf(ledTrace(crash(590, 3), restart), 600, 700)).toContain('back');
   expect(typesOf(ledTrace([590, { type: 'pause', server: 3 }], restart), 600, 700)).not.toContain('back');
   expect(typesOf(ledTrace(restart), 600, 700)).not.toContain('back');
@@ -84,7 +84,7 @@ test('a leader is cut off, then there are two, for as long as the cut lasts', ()
 });
 
 test('a write that was sent once stays lost, until the reader sends it again', () => {
-  const demo: TimedAction[] = [...CUT, once(400, '2', 1), once(600, '7', 3), [800, { type: 'heal' }]];
+  const demo: ActionAt[] = [...CUT, once(400, '2', 1), once(600, '7', 3), [800, { type: 'heal' }]];
   const valuesOf = (trace: Trace) => frameAt(trace, 6 * SECOND).servers.map(({ values }) => values.get('x'));
   const trace = ledTrace(...demo);
   expect(said(trace, 450)).toMatch(/^x←2 stays uncommitted because S1 can’t reach a majority/);
@@ -96,11 +96,11 @@ test('a write that was sent once stays lost, until the reader sends it again', (
 });
 
 test('a write whose leader has crashed can be sent again, and is executed once', () => {
-  const add: TimedAction = [
+  const add: ActionAt = [
     300,
     { type: 'clientRequest', client: 1, operation: { type: 'inc', key: 'x' }, to: 1, once: true },
   ];
-  const steps: TimedAction[] = [add, crash(328, 1), [400, { type: 'expireTimer', server: 2 }]];
+  const steps: ActionAt[] = [add, crash(328, 1), [400, { type: 'expireTimer', server: 2 }]];
   const open = situationAt(ledTrace(...steps), frameAt(ledTrace(...steps), SECOND));
   assert(open.type === 'unanswered', 'it says so');
   const { servers, clients } = frameAt(ledTrace(...steps, [1000, open.remedy]), 2 * SECOND);
@@ -224,7 +224,7 @@ test('an action that changes no situation is told itself', () => {
 });
 
 test('one broken link is named, with whom it leaves without heartbeats', () => {
-  const cut = (at: number, from: number, to: number): TimedAction => [at, { type: 'cut', from, to }];
+  const cut = (at: number, from: number, to: number): ActionAt => [at, { type: 'cut', from, to }];
   const trace = ledTrace(cut(200, 3, 1), cut(300, 1, 3));
   expect(said(trace, 250)).toBe('The link from S3 to S1 is broken. A leader only needs to reach a majority.');
   expect(said(trace, 310)).toBe(
@@ -242,7 +242,7 @@ test('slow messages and a healed cut are no split vote', () => {
 });
 
 test('a read gets its answer, and a stale one is named', () => {
-  const read = (to: number): TimedAction => [
+  const read = (to: number): ActionAt => [
     700,
     { type: 'clientRequest', client: 1, operation: { type: 'read', key: 'x', mode: 'stale' }, to },
   ];

@@ -2,11 +2,11 @@ import { type Action, createRaftRun, defaultRunConfig, MILLISECOND, withRecorded
 import { createTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 
-export type TimedAction = readonly [milliseconds: number, action: Action];
+export type ActionAt = readonly [milliseconds: number, action: Action];
 
 /** Five servers, of which S1 is the leader from about 50 ms on. */
-export function ledTrace(...actions: TimedAction[]): Trace {
-  const all: TimedAction[] = [[20, { type: 'expireTimer', server: 1 }], ...actions];
+export function ledTrace(...actions: ActionAt[]): Trace {
+  const all: ActionAt[] = [[20, { type: 'expireTimer', server: 1 }], ...actions];
   const start = createRaftRun(3, defaultRunConfig(5));
   return createTrace(all.reduce((run, [at, action]) => withRecordedAction(run, at * MILLISECOND, action), start));
 }

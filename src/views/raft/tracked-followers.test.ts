@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { MILLISECOND as MS } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Trace } from '../../engine/trace/trace-types';
-import { ledTrace, type TimedAction } from '../../testing/runs/led-trace';
+import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
 import { trackedFollowers } from './tracked-followers';
 
-const LOAD: TimedAction = [100, { type: 'setClients', interval: 50 * MS }];
+const LOAD: ActionAt = [100, { type: 'setClients', interval: 50 * MS }];
 
 const trackedAt = (trace: Trace, at: number, selected: number | null = null) =>
   trackedFollowers(trace, frameAt(trace, at * MS), selected)?.followers ?? [];
