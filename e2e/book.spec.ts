@@ -57,6 +57,9 @@ test('the dark button leads through all parts and their exercises to the summary
       await page.getByRole('textbox').fill('Because majorities overlap.');
       await dark(page).click();
     }
+    // A wrong answer and the correct one share an address.
+    const correction = page.getByRole('button', { name: 'Show answer' });
+    if (await correction.isVisible()) await correction.click();
     const place = hashOf(page);
     await goOn(page);
     await expect.poll(() => hashOf(page), { intervals: [20] }).not.toBe(place);

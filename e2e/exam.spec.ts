@@ -95,7 +95,7 @@ test('a citation leads to its line, which plays with and without its rule; rules
   const said = page.locator('.summary__figure figcaption [aria-live]');
   await expect(said).toHaveText('S2 votes for S1 in term 1.');
   await page.getByRole('button', { name: 'Without the rule' }).click();
-  await expect(said).toContainText('Term 1 has two leaders.');
+  await expect(said).toContainText('term 1 has two leaders.');
   await expect(page.getByRole('link', { name: 'See it in the tour' })).toHaveAttribute('href', '#story=tour&cue=votes');
   for (const format of ['A4', 'Letter'])
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
@@ -106,7 +106,7 @@ test('a line leads to the bug that a library had, where the reader decides for a
   await page.locator('.summary__bug').getByRole('link').click();
   await expect(page.getByText('Camunda (Zeebe) had this bug in 2020 and fixed it.')).toBeVisible();
   await page.getByRole('button', { name: 'Yes' }).click();
-  await expect(page.locator('.tour__sentence')).toContainText('Term 1 has two leaders.');
+  await expect(page.locator('.tour__sentence')).toContainText('term 1 has two leaders.');
   await page.getByRole('button', { name: 'With the bug' }).first().click();
   await expect(page.locator('.tour__off')).toContainText('Not Raft');
   await page.getByRole('button', { name: 'Take over this cluster' }).click();

@@ -112,25 +112,26 @@ test('a puzzle that she has solved never returns, unless the hints dictated its 
 });
 
 test.runIf(IS_FULL_TEST)(
-  'whoever repeats her last right answer for a sentence is caught in at least ten rules',
+  'neither repeating nor flipping the previous answer to a question gets a reader through practice',
   async () => {
     readAll();
     const remembered = new Map<string, string | undefined>();
-    const caught = new Set<string | undefined>();
+    const caught = { repeating: new Set(), flipping: new Set() };
     for (const day of range(2, 40)) {
       goToDay(day);
       for (const exercise of todaysRound(loadProgress())) {
         const rule = ruleOfExercise(exercise.key)?.id;
-        if (exercise.kind === 'turn' && !caught.has(rule)) {
+        if (exercise.kind === 'turn') {
           const [{ sentence, question }] = await loadTurnCase('en', exercise, 1);
           const asked = `${sentence.text} ${question?.sentence?.text}`;
           const right = question?.options.find(({ correct }) => correct)?.text;
-          if ((remembered.get(asked) ?? right) !== right) caught.add(rule);
+          if (remembered.has(asked)) caught[remembered.get(asked) === right ? 'flipping' : 'repeating'].add(rule);
           remembered.set(asked, right);
         }
         saveAttempt(exercise.key, 'right');
       }
     }
-    expect(caught.size).toBeGreaterThanOrEqual(10);
+    // A rule's cases come up about twice, so each strategy fails in about half of the 13 rules that have cases.
+    for (const rules of Object.values(caught)) expect(rules.size).toBeGreaterThanOrEqual(4);
   },
 );
