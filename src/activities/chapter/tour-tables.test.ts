@@ -1,6 +1,8 @@
 /** What the log table must get right in the steps where Raft gets hard. */
 import { describe, expect, test } from 'vitest';
 import type { Mark } from '../../picture/marks/mark-types';
+import { crownHeight } from '../../picture/marks/sizes';
+import { distance } from '../../picture/primitives/geometry';
 import { withRules } from '../../steps/parts';
 import { viewOfStep } from '../../steps/step-stage';
 import { LAPTOP_STAGE, PHONE_STAGE, stepsOfChapter, stillOfChapter } from '../../testing/pictures/chapter-films';
@@ -63,6 +65,47 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
     const marks = await marksAt('tour-2', 'steps-back');
     expect(matching(marks, /^progress 1 /)).toMatchObject([{ opacity: 1 }]);
     expect(matching(marks, /^check \d+$/)[0].x).toBeLessThan(spanOf(marks, /^cell 1 1 /).right);
+  });
+
+  test.each([
+    ['tour-2', 'entry-term'],
+    ['tour-2', 'tells-apart'],
+    ['tour-2', 'through-later'],
+    ['tour-3', 'at-once'],
+  ])('at %s/%s, the last row is about centered', async (tour, step) => {
+    const { marks, layout, viewBox } = await stillOfChapter(tour, step, {}, size);
+    const { x, y } = layout.seats[layout.seating.length - 1];
+    const right = Math.max(...marks.map((mark) => (mark.y === y && 'width' in mark ? mark.x + mark.width / 2 : 0)));
+    expect(((x - layout.r + right) / 2 - viewBox.x) / viewBox.width).toBeCloseTo(0.5, 0.9);
+  });
+
+  test('a label stays in the column of its entry', async () => {
+    const marks = await marksAt('tour-2', 'index');
+    expect(matching(marks, /^beat /)).toMatchObject([{ x: matching(marks, /^cell 1 1 /)[0].x }]);
+  });
+
+  test('a joint entry keeps its words while it commits', async () => {
+    expect(matching(await marksAt('tour-3', 'turn-members-answer'), /^cell 1 2 /)).toMatchObject([
+      { label: expect.stringMatching(/./) },
+    ]);
+  });
+
+  test('both AppendEntries requests show the consistency check', async () => {
+    expect(matching(await marksAt('tour-2', 'append-entries'), /^check \d+$/)).toHaveLength(2);
+  });
+
+  test('a stale read shows which client asked and which server answered', async () => {
+    expect(matching(await marksAt('tour-3', 'stale'), /^(client name 2|reply 2 from 2)/)).toHaveLength(2);
+  });
+
+  test('two clients of the top server are equally close to it', async () => {
+    const { clients, seats } = (await stillOfChapter('tour-3', 'no-answer', {}, size)).layout;
+    expect(distance(clients[1], seats[0])).toBeCloseTo(distance(clients[0], seats[0]));
+  });
+
+  test('an arrow from above stops before the crown', async () => {
+    const { layout } = await stillOfChapter('tour-2', 'two-leaders', {}, size);
+    expect(distance(layout.wayBetween(1, 3).b, layout.seats[2])).toBeGreaterThan(layout.r + crownHeight(layout.r));
   });
 
   test('a snapshot of three entries is narrower than two', async () => {

@@ -25,6 +25,8 @@ interface LogRowProps extends ServerFacts {
   firstVoters: readonly ServerId[];
   /** The last index that is committed, which the server may not know yet. */
   committedUpTo: number;
+  /** Set only while a rule is off, when a commitIndex can be wrong. */
+  isContradicted?: (entry: Entry) => boolean;
   /** The last index on disk. */
   durable: number;
   /** The leader's matchIndex and nextIndex for this server. */
@@ -54,15 +56,17 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         </td>
       );
     if (entry === null || state === null) return <td key={key} className="log-empty" aria-label={texts.empty} />;
+    const isContradicted = props.isContradicted?.(entry);
     return (
       <LogCell
         key={key}
         {...state}
+        look={isContradicted ? 'open' : state.look}
         entry={entry}
         layout={layout}
         firstVoters={props.firstVoters}
         beginsRun={i === first || states[i - 1]?.note !== state.note}
-        isCommitted={entry.index <= props.committedUpTo}
+        isCommitted={!isContradicted && entry.index <= props.committedUpTo}
         durable={entry.index <= props.durable}
       />
     );

@@ -10,6 +10,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
+import { stepsOfChapter } from '../../testing/pictures/chapter-films';
 import { enableReactAct } from '../../testing/react-act';
 import { runOfScenario, testRun } from '../../testing/runs/simulator-test-helpers';
 import { createStrictRoot } from '../../testing/strict-root';
@@ -83,6 +84,14 @@ test('an entry is dashed only until it is committed, also if its leader crashes 
   };
   expect(looks(commit - 2000)).toEqual(['open']);
   expect(looks(commit + 1000)).toEqual(['unaware']);
+});
+
+test('with a rule off, a follower’s wrong commitIndex does not make an entry look committed', async () => {
+  const { run, time } = (await stepsOfChapter('tour-2')).find(({ id }) => id === 'appended') ?? expect.fail();
+  const shown = at(run, time);
+  expect(shown.frame.servers[0].commitIndex).toBe(2);
+  const cells = show(logTable(shown)).querySelectorAll('[title^="entry 2,"]');
+  expect([...cells].map((cell) => cell.classList.contains('is-open'))).toEqual([true, false, false]);
 });
 
 test('another protocol speaks neither of roles and terms nor of a commit index', () => {

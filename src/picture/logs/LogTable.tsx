@@ -12,7 +12,7 @@ import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../primitives/geo
 import { POINTER_PATH } from '../primitives/svg-paths';
 import { useTextScale } from '../primitives/useTextScale';
 import { currentLeader, type MembershipStatus, membershipStatusOf } from '../stage/servers/membership-status';
-import { committedEntries } from './committed-entries';
+import { committedEntries, isContradicted } from './committed-entries';
 import { logCommandLabel, withoutDefaultKey } from './entry-labels';
 import { LogRow, tabOf } from './LogRow';
 import { entryStorageStatus, lastMatchingIndex } from './log-lookup';
@@ -97,6 +97,8 @@ export function LogTable({
   const leader = seen?.nextIndex == null ? null : seen;
   const reigning = currentLeader(frame.servers);
   const committed = trace.kit.hasRoles ? committedEntries(trace, frame) : [];
+  const isBroken = trace.kit.hasRoles && !hidesCommits && frame.options.off.length > 0;
+  const earlier = isBroken ? committedEntries(trace, { ...frame, servers: [] }) : undefined;
   return (
     <section
       className="logs"
@@ -149,6 +151,7 @@ export function LogTable({
                     ? server.log.index
                     : Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))
                 }
+                isContradicted={earlier && ((entry) => isContradicted(earlier, frame, entry))}
                 durable={durableIndex(server)}
                 match={leader?.id === server.id ? undefined : leader?.matchIndex?.[server.id]}
                 next={leader?.nextIndex?.[server.id]}

@@ -47,6 +47,18 @@ export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 't
 }
 
 /**
+ * Whether leaders have only committed a different entry at this index. Once a rule is broken, a follower's commitIndex
+ * can cover an entry that no leader ever committed.
+ *
+ * @param earlier the result of `committedEntries` without any servers
+ */
+export function isContradicted(earlier: readonly Entry[], { servers }: Frame, { index, term }: Entry): boolean {
+  const current = servers.flatMap((server) => (server.role === 'leader' && lastCommitted(server)) || []);
+  const terms = [...earlier, ...current].flatMap((log) => entryAtIndex(log, index)?.term ?? []);
+  return terms.length > 0 && !terms.includes(term);
+}
+
+/**
  * Whether more is gone than one server's copy of an entry: another entry has taken its place, the newest leader lacks
  * it, or nobody holds it any more.
  */

@@ -48,12 +48,12 @@ const withWordsBelow = ({ x, y }: Point, width: number, lines: number, { client,
   label: { left: x - width / 2, right: x + width / 2, x, y: y + client + line / 2 + 2, lines, grows: 'down' },
 });
 
-/** Left of the top server, with room for a message between them. */
-function besideTop(ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
+/** Beside the top server, with room for a message between them. */
+function besideTop(side: number, ring: Ring, zone: Box, sizes: Sizes): ClientPlace {
   const { x, y } = pointOnRing(ring, 0);
   const width = Math.min(sizes.clientLabel, (x - ring.r - zone.x) * 0.7);
   const left = Math.max(zone.x + width / 2, x - ring.r - IN_LABELS.distance * sizes.clientLabel);
-  return withWordsBelow({ x: left, y }, width, LINES, sizes);
+  return withWordsBelow({ x: x + side * (x - left), y }, width, LINES, sizes);
 }
 
 /** On a narrow stage, above a lower server and further out. */
@@ -64,7 +64,7 @@ function aboveLower(side: number, ring: Ring, zone: Box, sizes: Sizes): ClientPl
 }
 
 export function placeClients(needs: LayoutNeeds, ring: Ring, zone: Box, sizes: Sizes): ClientPlace[] {
-  const { clients, isCrowded } = needs;
+  const { clients, entries } = needs;
   if (clients.length > MAX_IN_CORNERS) {
     const { pitch, lines, width } = columnOf(clients.length, zone, sizes);
     const x = zone.x + width / 2;
@@ -78,10 +78,13 @@ export function placeClients(needs: LayoutNeeds, ring: Ring, zone: Box, sizes: S
     (near) => mean(near, (id) => directionOf(seating.indexOf(id), seating.length).x) ?? 0,
   );
   const side = first > second && seating.length > 1 ? 1 : -1;
+  // Without logs, three servers leave room on both sides, even for a partition.
+  const isBare = entries === 0 && seating.length === 3;
+  const isCrowded = needs.isCrowded && !isBare;
   return clients.map((near, i) => {
     const own = i === 0 ? side : -side;
-    const isLevel = own < 0 && (seating.length === 1 || (near[0] === seating[0] && !isCrowded));
-    if (isLevel) return besideTop(ring, zone, sizes);
+    const isLevel = (own < 0 || isBare) && (seating.length === 1 || (near[0] === seating[0] && !isCrowded));
+    if (isLevel) return besideTop(own, ring, zone, sizes);
     const isLower = seating.length === 3 && !isCrowded && near.length > 0 && near[0] !== seating[0];
     const isTall = ring.ry >= 2 * LINES * sizes.line;
     return isLower && isTall && !hasRoomForWords(zone, sizes)

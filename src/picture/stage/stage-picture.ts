@@ -21,6 +21,7 @@ import { partitionGroups } from './layout/sides';
 import { clientMarks } from './network/client-marks';
 import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
+import { replyMarks } from './network/reply-marks';
 import { beatMarks } from './notes/beat-marks';
 import { endsWithNote, noteMarks } from './notes/note-marks';
 import { withVeil } from './notes/veil-marks';
@@ -175,7 +176,13 @@ function marksOf(scene: StageScene): Mark[] {
 /** Cuts, clients, servers and logs. Between transitions, they change only while an effect is under way. */
 function bodyMarks(scene: StageScene): readonly Mark[] {
   const { frame, history, detail, id } = scene;
-  const draw = () => [...networkMarks(scene), ...clientMarks(scene), ...serverMarks(scene), ...logMarks(scene)];
+  const draw = () => [
+    ...networkMarks(scene),
+    ...clientMarks(scene),
+    ...replyMarks(scene),
+    ...serverMarks(scene),
+    ...logMarks(scene),
+  ];
   const effects = [
     ...history.events
       .flat()

@@ -113,11 +113,14 @@ function marksOf(
   // After the entry that took its place, a bare "deleted" would seem to mean that one.
   const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
   const place = hasRoom ? wordBeside(scene, fallen, word, y, outward) : wordAfterLog(scene, id, [named, brief]);
-  const said = textMark({ ...words, text: place.text }, place.x, place.y, place.font);
-  return faded(
-    [...cells, ...(place.text === '' ? [] : [{ ...said, layer: LAYER.messages, opacity: pushed }])],
-    opacity,
-  );
+  const said = place.text === '' ? [] : [textMark({ ...words, text: place.text }, place.x, place.y, place.font)];
+  // Left of the deleted entries, the word is next to an entry that stays, and could be taken for its label.
+  const edge = fallen[0].x - fallen[0].width / 2;
+  if (said.length > 0 && hasRoom && place.x < edge)
+    said.push(
+      textMark({ key: `arrow deleted ${id}`, text: '→', says: '', look: 'plain' }, edge - 1.3 * MARGIN, y, MIN_FONT),
+    );
+  return faded([...cells, ...said.map((mark) => ({ ...mark, layer: LAYER.messages, opacity: pushed }))], opacity);
 }
 
 /** Whose message reached a server at an instant. */
@@ -172,7 +175,7 @@ function wordBeside(
   const [first, last] = [cells[0], cells[cells.length - 1]];
   const places = (view.subject === undefined ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
     const half = estimateTextWidth(text, font) / 2;
-    const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2 * MARGIN - half];
+    const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2.6 * MARGIN - half];
     const isFree = (x: number) =>
       servers.every(
         ({ id }) => !boxesOverlap(boxAround({ x, y }, 2 * half, font), boxAround(layout.seats[id - 1], 1.8 * layout.r)),

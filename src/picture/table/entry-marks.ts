@@ -1,6 +1,7 @@
 /** One entry as a mark: its hue, whether it is committed, and what it has room to say. */
 import type { Entry } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
+import { isContradicted } from '../logs/committed-entries';
 import { entryAtIndex, entryStorageStatus } from '../logs/log-lookup';
 import { firstThatFits, fitText } from '../marks/fit-text';
 import { type EntryMark, LAYER } from '../marks/mark-types';
@@ -10,26 +11,14 @@ import type { StageScene } from '../stage/scene/stage-scene';
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 
-/**
- * Whether a leader committed a different entry at this index. Once a rule is broken, a follower's commitIndex can cover
- * an entry that no leader ever committed.
- */
-function isContradicted({ frame, history, view }: StageScene, entry: Entry): boolean {
-  if (frame.options.off.length === 0 && !view.isHarm) return false;
-  const differs = (log: Entry) => (entryAtIndex(log, entry.index)?.term ?? entry.term) !== entry.term;
-  return (
-    history.committed.some(differs) ||
-    frame.servers.some(({ role, log, commitIndex }) => role === 'leader' && commitIndex >= entry.index && differs(log))
-  );
-}
-
 /** Whether an entry is committed, from 0 to 1. Its holder may not know. */
 export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): number {
   if (!scene.shows('commit')) return 1;
   const knows = (server: ServerView) => {
     if (server.stored !== null) return entryStorageStatus(server, entry).look === 'open' ? 0 : 1;
     if (entry.index > server.commitIndex || !has(server.log, entry)) return 0;
-    if (server.role !== 'leader' && isContradicted(scene, entry)) return 0;
+    const isBroken = scene.frame.options.off.length > 0 || scene.view.isHarm;
+    if (isBroken && isContradicted(scene.history.committed, scene.frame, entry)) return 0;
     const event = scene.events('commit', server.id).findLast(({ from, to }) => from < entry.index && entry.index <= to);
     return event === undefined ? 1 : scene.effect(event.at);
   };

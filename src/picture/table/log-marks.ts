@@ -20,11 +20,11 @@ import { commitBarsOf } from './commit-bars';
 import { commandIn, entryMark, termIn, wordsOfEntry } from './entry-marks';
 import { snapshotsOf } from './log-columns';
 import { pointerMarks } from './pointer-marks';
+import { slotMarks } from './slot-marks';
 import { chipsInGap, gapBeside, heightInGap } from './table-ways';
 
 /** Narrower cells of the same look are drawn as one bar. */
 const MIN_CELL_WIDTH = 13;
-const MIN_SLOT_WIDTH = 4;
 
 export function logMarks(scene: StageScene): Mark[] {
   const { logs } = scene.layout;
@@ -33,18 +33,14 @@ export function logMarks(scene: StageScene): Mark[] {
     ...snapshotMarks(scene, server, logs),
     ...cellMarks(scene, server, logs),
     ...commitBarsOf(scene, server),
-    ...(logs.table === null
-      ? []
-      : logs.table.names === null
-        ? slotMarks(scene, server, logs)
-        : rowMarks(scene, server, logs, logs.table.names)),
+    ...(logs.table?.names == null ? [] : rowMarks(scene, server, logs, logs.table.names)),
   ]);
   const named = (scene.subject.cells ?? []).flatMap(({ servers, from, to }) =>
     servers.flatMap((id) => outlineMarks(scene, 'named', { server: id, index: to }, 'named', from)),
   );
   return [
     ...rows,
-    ...vacantRowMarks(scene),
+    ...slotMarks(scene, logs),
     ...named,
     ...(logs.table === null ? [] : [...indexMarks(scene, logs.table), ...pointerMarks(scene)]),
   ];
@@ -250,46 +246,6 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
     };
   });
   return [line, ...replaced, block, ...(title === '' ? [] : [{ ...above, opacity: done }])];
-}
-
-/** In rows, the columns that a log hasn't filled yet. */
-function slotMarks(scene: StageScene, server: ServerView, { cellHeight: height }: LogsLayout): Mark[] {
-  const length = scene.lengthOf(server);
-  const first = Math.max(scene.frame.firstIndex, Math.floor(length) + 1);
-  return range(first, scene.lastSlot + 1).flatMap((column): Mark | [] => {
-    const size = { width: scene.columns.width(column), height };
-    if (size.width < MIN_SLOT_WIDTH) return [];
-    return {
-      ...scene.slot(server.id, column),
-      ...size,
-      type: 'box',
-      key: `row ${server.id} slot ${column}`,
-      layer: LAYER.ground,
-      look: 'ground',
-      r: cornerOfCell(size),
-      opacity: clamp(column - length),
-    };
-  });
-}
-
-/** The places of the servers that a story will add. */
-function vacantRowMarks({ layout: { arrangement, seating, seats, r }, frame, view }: StageScene): Mark[] {
-  const vacant = arrangement === 'rows' && !view.focus ? seating.filter((id) => id > frame.servers.length) : [];
-  return vacant.map((id) => {
-    const { x, y } = seats[id - 1];
-    return {
-      type: 'box',
-      key: `vacant row ${id}`,
-      layer: LAYER.ground,
-      look: 'ground',
-      x,
-      y,
-      r,
-      width: 2 * r,
-      height: 2 * r,
-      opacity: 1,
-    };
-  });
 }
 
 /** Beside a ring, each row has a background and the name of its server. */

@@ -22,7 +22,7 @@ const MARGIN = 2;
 /** Longer logs of a story show their commands only if all have room. */
 const MAX_ENTRIES_WITH_WORDS = 8;
 /** A disc is not made smaller than this for the sake of a caption below it. */
-const MIN_RADIUS_WITH_CAPTION = 19;
+const MIN_RADIUS_WITH_CAPTION = { usual: 19, cramped: 14.5 };
 /** A wide story of short logs has its captions between discs and logs, if discs would be smaller than this. */
 const BESIDE = { radius: 30, width: 960, entries: 4 };
 /**
@@ -40,7 +40,10 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
     needs.width >= BESIDE.width &&
     (needs.entries ?? Infinity) <= BESIDE.entries &&
     needs.caption * sizes.note <= sizes.label;
-  const hasLineBelow = !hasWordsBeside && radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION;
+  // On a phone, captions and counts at the end of the rows would leave too little for the logs.
+  const isCramped = needs.width < WIDTH_FOR_CLIENTS && needs.entries !== null && needs.caption > 0 && needs.strips > 0;
+  const hasLineBelow =
+    !hasWordsBeside && radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION[isCramped ? 'cramped' : 'usual'];
   const r = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
   const cellHeight = clamp(
     pitch * (hasWordsBeside ? 0.52 : 0.44),

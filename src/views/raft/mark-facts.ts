@@ -7,7 +7,7 @@ import { ableLeaderOf, talksTo } from '../../engine/trace/reach';
 import type { StagePart } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { MarkFacts } from '../../i18n/mark-text-params';
-import { committedEntries } from '../../picture/logs/committed-entries';
+import { committedEntries, isContradicted } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { sidesAmong } from '../../picture/stage/layout/sides';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
@@ -66,8 +66,10 @@ export function factsOfMark(
     all: members.length,
   } as const;
   if (hides('commit')) return { ...where, state: 'plain' };
-  if (entry.index <= server.commitIndex) return { ...where, state: 'known' };
-  if (committedEntries(trace, frame).some((last) => holds(last, entry))) return { ...where, state: 'unaware' };
+  if (!isContradicted(committedEntries(trace, { ...frame, servers: [] }), frame, entry)) {
+    if (entry.index <= server.commitIndex) return { ...where, state: 'known' };
+    if (committedEntries(trace, frame).some((last) => holds(last, entry))) return { ...where, state: 'unaware' };
+  }
   return { ...where, state: isQuorum(configuration, holders) ? 'uncounted' : 'minority' };
 }
 

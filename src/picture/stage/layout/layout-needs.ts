@@ -109,6 +109,7 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
   const seating = seatingOf(ids, sides, view.arrangement);
 
   const changesMembers = actions.some(({ type }) => type === 'changeMembers');
+  const isJoint = actions.some((action) => action.type === 'changeMembers' && action.joint);
   const isHubCrossed = seating.length > MAX_SERVERS_AROUND_COUNT || actions.some(({ type }) => type === 'partition');
   const hasRoomForRivals = scene.options.size.width >= RIVALS.width && (view.entries ?? 0) <= RIVALS.entries;
   const claimsOfScene = (view.subject && view.room?.claims) ?? [];
@@ -116,7 +117,7 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
     scene.subject.claim === undefined ? 0 : stripsOfClaim(scene.subject.claim) + Number(countsHalves(scene)),
     ...claimsOfScene.map(stripsOfClaim),
     !scene.shows('tallies') ? 0 : changesMembers || hasRoomForRivals ? 2 : 1,
-    changesMembers && claimsOfScene.some(({ type }) => type === 'members') ? 2 : 0,
+    isJoint && claimsOfScene.some(({ type }) => type === 'members') ? 2 : 0,
   );
   return {
     ...scene.options.size,
@@ -163,7 +164,7 @@ function widthOfValues(scene: StageInstant, labels: readonly string[], values: n
   return widest([...labels, '99'].map((label) => (isBare ? label : texts.holds([label]))));
 }
 
-const stripsOfClaim = (claim: StepClaim): number =>
+export const stripsOfClaim = (claim: StepClaim): number =>
   claim.type === 'lastEntries' ? 0 : claim.type === 'copies' ? 1 : claim.of.length;
 
 /** Whether the step counts the members of a joint configuration, whose second half needs a strip of its own. */

@@ -78,24 +78,35 @@ export function beatMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
     if (opacity === 0) return [];
     const key = `beat ${kind} ${server} ${beat.at}`;
     const text = wordOf(scene, beat);
-    const place = placeOf(scene, beat, estimateTextWidth(text, layout.sizes.word) / 2);
+    const font = layout.sizes.word;
+    const half = estimateTextWidth(text, font) / 2;
+    const place = placeOf(scene, beat, half);
     const entry = index === undefined || !scene.shows('indexes') ? '' : ` ${texts.verdicts.entries(index, index)}`;
     const says = `${scene.nameOf(server)} ${text}${entry}`;
-    const word = place && textMark({ key, text, says, look: 'strong' }, place.x, place.y, layout.sizes.word);
+    const words = place ? [textMark({ key, text, says, look: 'strong' }, place.x, place.y, font)] : [];
+    if (place?.hasArrow)
+      words.push({ ...words[0], key: `${key} arrow`, text: '←', says: '', x: place.x - half - font * 0.6 });
     const isNamed = scene.subject.cells?.some(({ servers }) => servers.includes(server));
     const outline =
       index === undefined || isNamed || !isDecisive(beat)
         ? []
         : outlineMarks(scene, 'outline', { server, index }, 'named');
     return faded(
-      [...outline, ...(word ? [{ ...word, layer: isDecisive(beat) ? LAYER.messages : LAYER.notes }] : [])],
+      [...outline, ...words.map((word) => ({ ...word, layer: isDecisive(beat) ? LAYER.messages : LAYER.notes }))],
       opacity,
     );
   });
 }
 
-/** At the end of the log if that is where the entry is, or else on the free side of its cell. Null if neither has room. */
-function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number): Point | null {
+/**
+ * At the end of the log if that is where the entry is, or else on the free side of its cell. Null if neither has room.
+ * A word in an empty slot would look like its content, so that is the last resort, and an arrow points to the entry.
+ */
+function placeOf(
+  scene: StageScene,
+  { kind, server, index }: Beat,
+  half: number,
+): (Point & { hasArrow?: boolean }) | null {
   const { layout, viewBox } = scene;
   const { logs, sizes } = layout;
   // Where refusals have their crosses after the logs, those say it.
@@ -110,22 +121,27 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
   const { log } = end.frame.servers[server - 1];
   const seat = layout.seats[server - 1];
   const [left, right] = [viewBox.x + half + 2, viewBox.x + viewBox.width - half - 2];
-  const after = end.endOf(server);
+  const isRows = layout.arrangement === 'rows';
+  const length = end.columnAt(log, log.index);
+  const hasArrow = isRows && index !== undefined && (length < end.lastSlot || layout.machines !== undefined);
+  const after = end.endOf(server, isRows && index === undefined ? Math.max(length, end.lastSlot) : undefined);
+  const start = after.x + MARGIN + (hasArrow ? sizes.word * 0.7 : 0);
   const isLast = index === undefined || index === log.index;
-  const hasRoomAfter = after.x + MARGIN + 2 * half <= Math.min(right + half, end.limitOfRow(server));
-  if (isLast && hasRoomAfter && seat.log.align === 0) return { x: after.x + MARGIN + half, y: after.y };
+  const hasRoomAfter = start + 2 * half <= Math.min(right + half, end.limitOfRow(server));
+  const inRow = isLast && hasRoomAfter && seat.log.align === 0 ? { x: start + half, y: after.y, hasArrow } : null;
+  if (inRow && !hasArrow) return inRow;
   // Only a decisive word may hide the terms of the next row.
-  const lines = logs.table?.hasTermsAbove && !isDecisive({ kind }) ? 2.4 : 1.25;
+  const lines = inRow || (logs.table?.hasTermsAbove && !isDecisive({ kind })) ? 2.4 : 1.25;
   const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
   if (
     index === undefined ||
     hasPointers ||
     (logs.table !== null && logs.table.gap < lines * sizes.line + dropOfBar(scene))
   )
-    return null;
+    return inRow;
   const { x, y } = scene.slotOfIndex(server, index);
   const line = y + (seat.log.free ?? 1) * (logs.cellHeight / 2 + sizes.line * 0.8 + dropOfBar(scene) * 0.8);
-  const isOnCut = layout.arrangement === 'rows' && scene.cuts.some(({ a }) => Math.abs(a.y - line) < sizes.line * 0.7);
+  const isOnCut = isRows && scene.cuts.some(({ a }) => Math.abs(a.y - line) < sizes.line * 0.7);
   // A word that is wider than its cell grows away from the server.
   const away =
     seat.log.align === 1
@@ -133,5 +149,5 @@ function placeOf(scene: StageScene, { kind, server, index }: Beat, half: number)
       : seat.log.align === 0
         ? Math.max(x, seat.log.x + half)
         : x;
-  return isOnCut ? null : { x: clamp(away, left, right), y: line };
+  return isOnCut ? inRow : { x: clamp(away, left, right), y: line };
 }

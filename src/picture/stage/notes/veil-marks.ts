@@ -14,7 +14,7 @@ export function withVeil(scene: StageScene, marks: readonly Mark[]): readonly Ma
   const others = scene.servers.filter(({ id }) => id !== scene.view.you);
   const kept = marks.flatMap((mark): Mark | Mark[] => {
     const server = others.find(({ id }) => new RegExp(`^(server|state|row|value) ${id}\\b`).test(mark.key));
-    if (server === undefined) return mark;
+    if (server === undefined || / slot \D/.test(mark.key)) return mark;
     if (mark.key.startsWith('value'))
       return [
         mark,

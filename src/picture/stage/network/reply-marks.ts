@@ -1,0 +1,28 @@
+/** In a ring without logs, the path of a reply stays until the step ends, to show which server answered. */
+import { LAYER, type Mark } from '../../marks/mark-types';
+import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
+import type { StageScene } from '../scene/stage-scene';
+
+export function replyMarks(scene: StageScene): Mark[] {
+  const { layout, frame, view, subject } = scene;
+  if (layout.arrangement !== 'ring' || !subject.client || scene.shows('logs') || !scene.shows('roles')) return [];
+  return scene.clients.flatMap((id, i): Mark | [] => {
+    const done = frame.clients[id - 1].recent.at(-1);
+    const isNews = done?.status === 'ok' && done.finishedAt > (view.playedFrom ?? Infinity);
+    if (!isNews || !scene.isSeated(done.target)) return [];
+    const way = layout.wayOfClient(layout.clients[i], done.target, false);
+    const d = curvePath(way) + arrowHeadPath(way);
+    const term = scene.hueOf(frame.servers[done.target - 1].term);
+    return {
+      type: 'path',
+      key: `reply ${id} from ${done.target}`,
+      layer: LAYER.ways,
+      look: 'way',
+      term,
+      x: 0,
+      y: 0,
+      d,
+      opacity: 1,
+    };
+  });
+}
