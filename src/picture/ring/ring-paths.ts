@@ -59,18 +59,18 @@ export function ringPaths(
   const count = seating.length;
   const seatOf = (id: ServerId) => pointOnRing(ring, seating.indexOf(id));
   /** Where a path meets a server. One that comes from above stops short, or a crown would hide its arrowhead. */
-  const edgeOf = (seat: Point, control: Point): Point =>
+  const edgeOf = (seat: Point, control: Point, gap = 4): Point =>
     towards(
       seat,
       control,
-      r + 4 + crownHeight(r) * clamp(((seat.y - control.y) / distance(seat, control) - 0.88) * 20),
+      r + gap + crownHeight(r) * clamp(((seat.y - control.y) / distance(seat, control) - 0.88) * 20),
     );
   /** The path bends to its right, so that a message and its answer pass each other. */
   const bent = (from: Point, to: Point, pull: number): QuadraticCurve => {
     const { x, y } = interpolatePoint(interpolatePoint(from, to), hub, pull);
     const right = Math.min(40, r * 0.7) / distance(from, to);
     const control = { x: x - (to.y - from.y) * right, y: y + (to.x - from.x) * right };
-    return { a: edgeOf(from, control), control, b: edgeOf(to, control) };
+    return { a: edgeOf(from, control, 3), control, b: edgeOf(to, control) };
   };
   const bottom = Math.max(...seating.map((id) => seatOf(id).y)) + r;
   /** The end of a cut, in the middle of the gap before a seat. It avoids crowns, and the words below the ring. */

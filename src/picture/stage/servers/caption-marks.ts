@@ -139,13 +139,18 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
   const place = layout.seats[id - 1].label;
   // A role that the disc shows is not repeated at the far end of its row.
   const isAtDisc = place?.grows !== 'both';
+  // Under a small disc, two words would reach into the message lane and the log.
+  const isTaken =
+    layout.arrangement === 'rows' &&
+    layout.r < 2 * layout.sizes.note &&
+    (view.you === id || (status === 'crashed' && special !== ''));
   const isLit = role !== 'follower' && status === 'up';
   return [
     ...own,
     {
       ...say(
         'state',
-        isShownByDisc && (hasBeat || !isAtDisc) ? '' : text,
+        isShownByDisc && (hasBeat || isTaken || !isAtDisc) ? '' : text,
         isLit ? 'plain' : 'quiet',
         isShownByDisc ? RANK.role : RANK.own,
       ),
