@@ -65,7 +65,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await projector.goto(new URL('#lecture=tour&cue=lacks', forYou).href);
   await expect(phone.locator('.class__sentence')).toContainText('S3 wants your vote, but it’s missing “milk”');
   await projector.getByRole('button', { name: 'Ask the class' }).click();
-  await expect(phone.getByRole('heading', { name: 'Do you vote for it?' })).toBeVisible();
+  await expect(phone.getByRole('heading', { name: 'Do you vote for S3?' })).toBeVisible();
   await projector.goto(forYou);
   await projector.getByRole('link', { name: 'Have students play the servers' }).click();
   await expect(projector.getByRole('button', { name: 'Start', exact: true })).toBeVisible();

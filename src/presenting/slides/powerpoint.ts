@@ -48,7 +48,8 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
   if (step.isList)
     return step.sentence.text.split('\n').flatMap((line) => lineOf(line, { bullet: true, fontSize: 22 }));
   const length = [step.sentence.text, step.asks?.text, step.lines].join().replace(/\p{sc=Han}/gu, '  ').length;
-  const fontSize = step.heading === undefined ? (length > 220 || stepNeedsFullWidth(step) ? 20 : 26) : 28;
+  const isLong = length > 220;
+  const fontSize = step.heading === undefined ? (isLong || stepNeedsFullWidth(step) ? 20 : 26) : isLong ? 24 : 28;
   const sentence = paragraphOf(step.heading === undefined ? printedSentenceOf(step) : step.sentence, {
     lang,
     fontSize,

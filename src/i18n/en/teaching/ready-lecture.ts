@@ -27,7 +27,7 @@ const first: ReadyLectureText = {
     'tour-confirm':
       'A dashed entry isn’t safe yet. The leader replicates it, and each follower appends it and sends back an acknowledgment.',
     'tour-answer':
-      'Now S1 **applies** the entry by running its command, and tells you that the write succeeded. It had to wait, because neither can be undone.',
+      'Now S1 **applies** the entry by running its command. Then it tells you that the write succeeded. Neither can be undone, so both had to wait.',
     'tour-enough':
       'Your next write, “milk”, doesn’t reach S3, but two out of three is enough to commit it. One slow server can’t stall the cluster.',
     'tour-silence': 'S1 crashes, and nobody tells the followers. The heartbeats just stop, and their timers run down.',
@@ -44,9 +44,9 @@ const first: ReadyLectureText = {
     'tour-2-append-again':
       'Logs can diverge. Here S1 appended “jam” in term 1 but never replicated it. The next leader, S2, put “cake” at the same index in term 2.',
     'tour-2-no-holes':
-      'A heartbeat is an empty AppendEntries, so it runs the consistency check too. S1 has no entry 3 and rejects it.',
+      'A heartbeat is an empty AppendEntries, so it runs the consistency check too. This one has prevLogIndex 3, so S1 rejects it.',
     'tour-2-only-conflict':
-      'Why delete only on a conflict? Requests can arrive late. If an old one made S2 delete everything after entry 1, it would lose “{word}”.',
+      'Why delete only on a conflict? Requests can arrive late. Here, a follower that let an old one cut its log back to entry 1 would lose “{word}”.',
     'tour-2-longest-again':
       'What does it mean for a log to be behind? The leader, S2, has crashed. S1 has the longest log, but S3 has the committed “{word}”.',
     'tour-2-disk-first':
@@ -75,7 +75,7 @@ const first: ReadyLectureText = {
       id: 'figure-2',
       heading: 'Summary: the rules (Figure 2)',
       lines: [
-        'A server adopts any higher term it sees, and rejects requests from lower ones.',
+        'A server adopts any higher term it sees and rejects requests from lower ones.',
         'A candidate needs votes from a majority to become the leader.',
         'A server votes once per term, and never for a candidate whose log is behind.',
         'A follower accepts new entries only if the preceding entry matches.',
@@ -92,7 +92,7 @@ const second: ReadyLectureText = {
   sectionTitles: {},
   openings: {
     'tour-2-disk':
-      'Our proof assumed that servers remember their entries and their votes. So does Election Safety, the guarantee that each term has at most one leader.',
+      'Our proof assumed that servers remember their entries. They also have to remember their votes, so that each term has at most one leader. That property is called Election Safety.',
     'tour-3-no-answer':
       'To its clients, the cluster should look like a single server, where each request takes effect exactly once, sometime between the call and the reply. This property is called linearizability.',
     'tour-3-swap':

@@ -26,7 +26,7 @@ export const readyLectureTexts: typeof english = {
         '日志可能分叉。S1 在任期 1 追加了“果酱”，却没复制出去。任期 2 的领导者 S2 在同一索引写下了“蛋糕”。',
       'tour-2-no-holes': '心跳就是不带条目的 AppendEntries，同样要做一致性检查。S1 没有条目 3，于是拒绝。',
       'tour-2-only-conflict':
-        '为什么只在冲突时才删除？因为请求可能迟到。要是旧请求让 S2 删掉条目 1 之后的内容，它就会丢掉“{word}”。',
+        '为什么只在冲突时才删除？因为请求可能迟到。在这个例子里，要是旧请求让跟随者删掉条目 1 之后的内容，它就会丢掉“{word}”。',
       'tour-2-longest-again': '怎样才算日志落后？领导者 S2 宕机了。S1 的日志最长，可已提交的“{word}”在 S3 那里。',
       'tour-2-disk-first':
         '节点要把任期（**currentTerm**）、投票（**votedFor**）和日志**持久化**（persist）。否则宕机后，它可能重复投票或丢失条目。',
