@@ -22,7 +22,7 @@ async function solvePuzzle(page: Page, id: string): Promise<void> {
     if (kind === 'w') await press(`Write to S${server}`);
     else if (kind === 'r')
       for (const name of [new RegExp(`^Have S${server} `), `Read from S${server}`]) await press(name);
-    else for (const name of [`^Have S${kind} `, `^S${kind} .* S${server}`]) await press(new RegExp(name));
+    else for (const name of [`^Have S${kind} `, `^S${kind},? .* S${server}`]) await press(new RegExp(name));
     await expect(page).toHaveURL(new RegExp(`moves=(\\w+-){${i}}\\w+`));
   }
   await dark(page).click();

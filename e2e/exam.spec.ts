@@ -95,7 +95,7 @@ test('a citation leads to its line, which plays with and without its rule; rules
   const said = page.locator('.summary__figure figcaption [aria-live]');
   await expect(said).toHaveText('S2 votes for S1 in term 1.');
   await page.getByRole('button', { name: 'Without the rule' }).click();
-  await expect(said).toContainText('term 1 has two leaders.');
+  await expect(said).toContainText('Term 1 has two leaders.');
   await expect(page.getByRole('link', { name: 'See it in the tour' })).toHaveAttribute('href', '#story=tour&cue=votes');
   for (const format of ['A4', 'Letter'])
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
@@ -130,6 +130,7 @@ test('only somebody who has a lecture is offered to add to it', async ({ page })
   await expect(add).toHaveCount(0);
   await page.goto('./#teach');
   await page.getByRole('button', { name: 'New lecture' }).click();
+  await expect(page).toHaveURL(/#teach=/);
   await page.goto('./#challenge=near-tie&v=1');
   await page.getByRole('button', { name: 'More' }).click();
   await expect(add).toBeVisible();

@@ -6,6 +6,7 @@ import { CHAPTER_LIST_TEXTS, createLazyCache, useLocalizedResource, useTexts } f
 import { PrintedStepPicture, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { SentenceText } from '../../steps/SentenceText';
+import { usePageLayout } from '../../views/layout/layout-hooks';
 import { LectureOutlets } from './LectureOutlets';
 
 const PLANS = createLazyCache((language, id = '') => loadStoryPlan(id, language));
@@ -18,7 +19,10 @@ interface ReadyLectureProps {
 
 export function ReadyLecture({ id, previews }: ReadyLectureProps) {
   const { title, about } = useTexts(CHAPTER_LIST_TEXTS)[id];
-  const steps = useLocalizedResource(previews ? PLANS : null, id).data?.steps ?? [];
+  const { data: plan, failed } = useLocalizedResource(previews ? PLANS : null, id);
+  const steps = plan?.steps ?? [];
+  // A phone's prerendered page already shows the slides, and it stays up as long as anything is busy.
+  const isBusy = usePageLayout().form === 'narrow' && plan === undefined && !failed;
   const lecture = {
     name: title,
     steps: LECTURE_OUTLINES[id].map(
@@ -42,7 +46,7 @@ export function ReadyLecture({ id, previews }: ReadyLectureProps) {
         />
       </div>
       {previews && (
-        <div className="teach__slides">
+        <div className="teach__slides" aria-busy={isBusy}>
           {steps.map(
             (step) =>
               previews.includes(step.id) && (
