@@ -124,3 +124,10 @@ test('the lecture can be embedded', async ({ page }) => {
   await expect(page.locator('.builder__text')).toContainText('story=45-minutes');
   await expect(page.frameLocator('iframe').locator('.tour__sentence')).toContainText('replication');
 });
+
+test('the PDF has exactly one page for each slide', async ({ page }) => {
+  await page.goto('./#handout=45-minutes&slides=1');
+  await expect(page.locator('.stage-svg').last()).toBeVisible();
+  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
+  expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(await page.locator('.slide-picture').count());
+});

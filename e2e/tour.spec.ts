@@ -70,7 +70,7 @@ for (const width of [680, 358]) {
     await page.goto('./embed.html#story=tour');
     await doTheTour(page, ['page-has-heading-one']);
     await page.getByRole('button', { name: 'Take over' }).click();
-    await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Crash the leader' })).toBeVisible();
     await page.getByRole('button', { name: 'Back to the lesson' }).click();
     await expect(sentence(page)).toContainText('That’s the core of Raft.');
   });
