@@ -46,7 +46,8 @@ test('a copy of a tour’s text follows the preview, and a step can be skipped o
   await expect(page.locator('.cm-activeLine')).toContainText('S1 appends “{word}” in term 1');
   await button(page, 'Skip this step').click();
   await expect(page.locator('.example__sentence')).toContainText('S3 wins term 2');
-  await page.locator('.cm-content').focus();
+  await page.locator('.cm-activeLine').click();
+  await page.keyboard.press('End');
   await page.keyboard.type(' Watch!');
   await expect(page.locator('.example__sentence')).toContainText('Watch!');
 });
