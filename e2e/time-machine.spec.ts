@@ -88,7 +88,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await panel.getByRole('button', { name: 'Show side by side' }).click();
   const both = page.getByRole('region', { name: 'Two branches side by side' });
   await expect(both).toContainText('First difference at 52 ms');
-  await expect(both).toContainText('Branch A: S1 held back entry 1 from term 1');
+  await expect(both).toContainText('Branch A: S1 held off on committing entry 1 from term 1');
   await expect(both).toContainText('S1 committed entry 1');
   await expect(both).toContainText('S2, S3, S4, and S5 differ now.');
   await expect(both.getByRole('button', { name: /^S5, leader/ })).toHaveCount(2);

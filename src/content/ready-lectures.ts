@@ -47,7 +47,7 @@ export const LECTURE_OUTLINES: Readonly<Record<ReadyLectureId, readonly LectureS
       parts: ['append', 'repair'],
       exercises: ['repair'],
       slides:
-        'entries index+commit-index append-again append-entries prev-log check chain log-matching repair next-index heartbeat-check+no-holes second-try steps-back conflict match-index only-conflict turn-delete? turn-delete-answer?',
+        'entries index+commit-index append-again append-entries prev-log check same-word chain log-matching repair next-index heartbeat-check+no-holes second-try steps-back conflict match-index only-conflict turn-delete? turn-delete-answer?',
     },
     {
       minutes: 4,

@@ -28,7 +28,7 @@ export const challengeTexts = {
         'Entry {entry}, from term {old}, is on {holders} servers. The leader, {leader}, crashes before replicating anything else, and {last} times out first.',
       committed:
         'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} replicates a new entry to a majority and crashes. {last} times out first.',
-      off: 'With one rule disabled, replicas of old entries count. Entry {entry} is on {holders} servers. {leader} crashes before replicating more, and {last} times out first.',
+      off: 'With one rule disabled, any majority commits an entry. Entry {entry} is on {holders} servers. {leader} crashes before replicating more, and {last} times out first.',
     },
     parts: {
       committed: 'Does {leader} consider entry {entry} committed right now',
@@ -122,7 +122,7 @@ export const challengeTexts = {
       plainQuiet:
         'Only the term, vote, and log are on disk, so everything else is lost. New leaders don’t append a no-op here, so {first} had to wait for {write}, the first write in term {term}.',
       snapshot:
-        'The term, vote, log, and snapshot are on disk, so commitIndex starts at {base}. A snapshot covers only committed entries. The rest had to wait for an entry from term {term} to commit.',
+        'The term, vote, log, and snapshot are on disk. A snapshot covers only committed entries, so commitIndex starts at {base}. Later entries had to wait for an entry from term {term} to commit.',
       snapshotQuiet:
         'A snapshot covers only committed entries, so commitIndex starts at {base}. New leaders don’t append a no-op here, so {first} had to wait for {write}, the first write in term {term}.',
     },

@@ -2,9 +2,9 @@ export const challengeTexts = {
   'joint-majority': {
     ask: {
       joint:
-        '{oldOnes} are growing to five servers using joint consensus. {informed} have the joint entry when the network splits.',
+        'Two servers are joining {oldOnes} using joint consensus. {informed} have the joint entry when the network splits.',
       single: '{newOnes} is joining {oldOnes}. {informed} have the new configuration when the network splits.',
-      jump: 'With one rule disabled, {oldOnes} grow to five servers in one step. {informed} have the new configuration when the network splits.',
+      jump: 'With one rule disabled, two servers join {oldOnes} in one step. {informed} have the new configuration when the network splits.',
     },
     parts: { commit: 'Which sides can elect a leader and commit' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },

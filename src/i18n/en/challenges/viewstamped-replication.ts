@@ -25,7 +25,7 @@ export const challengeTexts = {
     parts: { survives: 'Will {value} survive' },
     why: {
       kept: '{holder} has the longest log, so {value} survives. The new primary, {next}, needs logs from a majority, which has to include {holder}. The write survives even though it was never committed.',
-      lost: 'No running server has seen {value}, and {holder} will restart with an empty memory. That’s safe, because no client was told that {value} succeeded.',
+      lost: 'No running server has seen {value}, and {holder} will restart with no state. That’s safe, because no client was told that {value} succeeded.',
     },
     rule: 'A new primary collects logs from a majority and continues with the most recent one.',
     change: { ask: 'Replay with {next} keeping its own log' },

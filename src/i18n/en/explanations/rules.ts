@@ -311,7 +311,7 @@ export const ruleExplanations = {
     (f) => `Why isn’t entry ${f.index} committed?`,
     (f) =>
       `A majority has acknowledged entry ${f.index}, but it’s from term ${f.otherTerm}, and ${actingServerName(f)} is the leader in term ${f.term}. Counting replicas isn’t enough for an older entry, because a later leader could still overwrite it.`,
-    (f) => `${actingServerName(f)} held back entry ${f.index} from term ${f.otherTerm}`,
+    (f) => `${actingServerName(f)} held off on committing entry ${f.index} from term ${f.otherTerm}`,
     'A leader never commits an entry from an earlier term by counting replicas.',
   ),
   commitEarlier: defineExplanation(

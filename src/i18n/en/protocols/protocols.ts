@@ -405,11 +405,11 @@ export const nonRaftProtocolTexts = {
     doViewChange: ({ s, n }) => `A majority has called for view ${n}. ${s} sends its log to the next primary.`,
     joinViewChange: ({ s, n }) => `${s} joins the change to view ${n}.`,
     startViewChange: ({ s, n }) => `${s} times out and calls for view ${n}, whose primary is the next server in line.`,
-    askRecovery: ({ s }) => `${s} restarts with an empty memory and asks the others for the current state.`,
+    askRecovery: ({ s }) => `${s} restarts with no state and asks the others for the current state.`,
     awaitPrimary: ({ s }) =>
       `${s} has enough replies, but it also needs the log from the latest view’s primary. It asks again.`,
     repeatRecovery: ({ s }) => `${s} doesn’t have enough replies to recover, so it asks again.`,
-    rejoinEmpty: ({ s }) => `${s} restarts with an empty memory but rejoins without recovering.`,
+    rejoinEmpty: ({ s }) => `${s} restarts with no state but rejoins without recovering.`,
     answerRecovery: ({ s, from }) => `${s} replies to ${from}’s recovery request.`,
     getState: ({ s }) => `${s} has missed some entries and asks the primary for them.`,
     newState: ({ s, from }) => `${s} sends ${from} the entries it missed.`,
@@ -690,7 +690,7 @@ export const nonRaftProtocolTexts = {
     },
     'empty-handed': {
       title: 'Rejoining without recovering',
-      see: 'S2 had x=5, crashed, and rejoined with an empty memory. Now it’s the primary, and x=5 is gone.',
+      see: 'S2 had x=5, crashed, and rejoined with no state. Now it’s the primary, and x=5 is gone.',
       tryIt: 'Under Rules, turn the rule back on. Why is there no primary now?',
     },
     'forgotten-word': {

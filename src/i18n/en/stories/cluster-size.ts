@@ -22,7 +22,7 @@ export const chapterCaptions = {
       say: 'In return, {dead} can all crash and writes still commit: x is {value}. Most clusters, including Kafka’s controllers, use {few} or {some} servers.',
     },
     first: {
-      say: 'Raft tolerates crashes, but not lies. With a rule off, {liar} cheats by voting for itself and also for {leader}.',
+      say: 'Raft tolerates crashes, but not lies. With one rule disabled, {liar} cheats by voting for itself and also for {leader}.',
       ask: 'Ask what could make a server lie in a real cluster, such as a bug, a bad clock, or an attacker with the keys.',
     },
     liar: {

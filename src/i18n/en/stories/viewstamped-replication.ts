@@ -30,7 +30,7 @@ export const chapterCaptions = {
     },
     kept: { say: 'The backups have copied that log too. {next} picks up where the old primary left off.' },
     blank: {
-      say: '{back} restarts with an empty memory. It can’t participate yet, because it might contradict something it said before the crash.',
+      say: '{back} restarts with no state. It can’t participate yet, because it might contradict something it said before the crash.',
       ask: 'Ask what could go wrong if S1 rejoined right away. It may have promised something that it has forgotten.',
     },
     told: { say: 'The others tell it the current view. The primary, {next}, also sends its log.' },

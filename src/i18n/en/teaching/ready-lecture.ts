@@ -27,30 +27,30 @@ const first: ReadyLectureText = {
     'tour-confirm':
       'A dashed entry isn’t safe yet. The leader replicates it, and each follower appends it and sends back an acknowledgment.',
     'tour-answer':
-      'Now S1 **applies** the entry by running its command. Then it tells you that the write succeeded. Neither can be undone, so both had to wait.',
+      'Now S1 **applies** the entry by running its command, and tells you that the write succeeded. It waited for the commit because neither can be undone.',
     'tour-enough':
       'Your next write, “milk”, doesn’t reach S3, but two out of three is enough to commit it. One slow server can’t stall the cluster.',
     'tour-silence': 'S1 crashes, and nobody tells the followers. The heartbeats just stop, and their timers run down.',
     'tour-first':
-      'To avoid another tie, each server picks a new **random** timeout. This time S3 gets a head start and begins term 3.',
+      'Servers pick a **random** timeout every time, so another tie is unlikely. This time S3 gets a head start and begins term 3.',
     'tour-stuck':
       'A client sends “milk” to the old leader, S2, which can reach only S3. Two out of five isn’t a majority, so the entry stays uncommitted.',
     'tour-commits':
       'You send “{word}” to S5, and it commits with three out of five. **Only one side** can have a majority, and that prevents a split brain.',
     'tour-steps-down':
-      'The network heals. Every message carries a term, and when S2 sees a higher one, it knows there’s been a newer election and steps down.',
+      'The network heals. Servers reject requests from an older term, and when S2 sees the higher term in a reply, it steps down.',
     'tour-2-commit-index':
       'An entry’s position is its **index**. S1 commits “{word}” at index 1, so its **commitIndex** is now 1. The followers will find out in the next message.',
     'tour-2-append-again':
       'Logs can diverge. Here S1 appended “jam” in term 1 but never replicated it. The next leader, S2, put “cake” at the same index in term 2.',
     'tour-2-no-holes':
-      'A heartbeat is an empty AppendEntries, so it runs the consistency check too. This one has prevLogIndex 3, so S1 rejects it.',
+      'A heartbeat is an empty AppendEntries, so it runs the consistency check too. It asks about entry 3, which S1 doesn’t have, so S1 rejects it.',
     'tour-2-only-conflict':
-      'Why delete only on a conflict? Requests can arrive late. Here, a follower that let an old one cut its log back to entry 1 would lose “{word}”.',
+      'Why delete only on a conflict? If a late request made S2 delete everything after entry 1, S2 would lose the committed “{word}”.',
     'tour-2-longest-again':
       'What does it mean for a log to be behind? The leader, S2, has crashed. S1 has the longest log, but S3 has the committed “{word}”.',
     'tour-2-disk-first':
-      'A server **persists** its term (**currentTerm**), its vote (**votedFor**), and its log. Otherwise, after a crash it could vote twice or lose an entry.',
+      'All of this assumes that servers remember their promises after a crash. So each one **persists** its **currentTerm**, **votedFor**, and log to disk.',
   },
   sectionTitles: { 'tour-2-entries': 'Log consistency and repair' },
   openings: {
