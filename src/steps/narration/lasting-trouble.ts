@@ -96,7 +96,8 @@ function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble |
   const { latency, loss } = network.quality;
   const actions = readersActions(trace, time);
   const last = actions.at(-1);
-  if (last !== undefined && !last.action.type.startsWith('set') && last.at >= newsSince(trace, frame)) return null;
+  const hasJustActed = last !== undefined && !last.action.type.startsWith('set') && last.at >= newsSince(trace, frame);
+  if (hasJustActed && usual.type !== 'tooSlow') return null;
   const leader = ableLeaderOf(frame);
   const [reign] = leader === undefined ? [] : spansIn(trace, frame, 'leader', leader.term);
   if (reign !== undefined && time - reign.from > 2 * (timing.electionMax + latency.max)) return null;
@@ -104,7 +105,8 @@ function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble |
   const changedAt = actions.findLast(({ action }) => action.type !== 'clientRequest')?.at ?? 0;
   const since = Math.max(changedAt, time - 4 * (timing.electionMax + roundTrip));
   const able = frame.servers.filter((one) => reachesMajority(frame, one));
-  if (usual.type === 'tooSlow' || keepsElecting(trace, frame, able, since)) {
+  const hasFailed = usual.type === 'tooSlow' || (usual.type === 'splitVote' && loss >= LOSS.crippling);
+  if (hasFailed || keepsElecting(trace, frame, able, since)) {
     if (loss >= LOSS.crippling) return { type: 'trouble', cause: 'heavyLoss', loss };
     if (leader === undefined && isSlow(frame))
       return { type: 'trouble', cause: 'slowMessages', roundTrip, timing, remedy: usualNetwork(frame) };

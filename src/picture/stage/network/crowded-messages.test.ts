@@ -24,3 +24,12 @@ test('a crowd of messages has no labels, and is thinned out only while it moves'
   expect(playing.length).toBeGreaterThan(20);
   expect(playing.length).toBeLessThan(paused.length / 2);
 });
+
+test('on a lossy network, a loss stays marked until about the next heartbeat', () => {
+  const lossy = ledTrace([200, { type: 'setNetwork', quality: { ...defaultRunConfig().network, loss: 1_000_000 } }]);
+  const options = { size: { width: 960, height: 560 }, texts: loadAllTextsSync('en').stage };
+  for (const time of [300_000, 320_000, 340_000]) {
+    const { marks } = stagePicture({ ...moment, trace: lossy, time }, null, options);
+    expect(marks.filter(({ key }) => key.startsWith('lost ')).length).toBeGreaterThanOrEqual(4);
+  }
+});

@@ -26,7 +26,7 @@ import {
   partsInColumns,
   partsOfMessage,
 } from './message-parts';
-import { type Parcel, STAYS, travel, wasRefused, wayAlong } from './travel';
+import { type Parcel, staysOf, travel, wasRefused, wayAlong } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
@@ -37,7 +37,8 @@ export function messageMarks(scene: StageScene): Mark[] {
   if (scene.detail === 'states') return linkMarks(scene);
   return scene.history.journeys.flatMap((journey) => {
     const { end, flight } = journey;
-    if (end !== undefined && scene.effect(end.at + (end.isLost || wasRefused(journey) ? STAYS : 0)) === 1) return [];
+    const stays = end?.isLost || wasRefused(journey) ? staysOf(scene, journey) : 0;
+    if (end !== undefined && scene.effect(end.at + stays) === 1) return [];
     const { packet } = flight;
     const crowding = isServerToServerPacket<AnyProtocolTypes>(packet) ? crowdingOf(scene, journey) : 0;
     if (isThinnedOut(scene, journey, crowding)) return [];

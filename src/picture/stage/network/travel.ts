@@ -52,7 +52,11 @@ export interface Parcel {
 const EMERGES = 0.1;
 
 /** How long a message that was lost or refused stays. */
-export const STAYS = LINGER * 0.7;
+const STAYS = LINGER * 0.7;
+
+/** Without a caption to point it out, a random loss stays longer, so that a lossy network looks lossy. */
+export const staysOf = ({ view, frame }: StageScene, { flight }: Journey): Microseconds =>
+  view.subject === undefined && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, 5 * LINGER) : STAYS;
 
 /** Whether its receiver did not take the entries that it carried. */
 export const wasRefused = ({ end }: Journey): boolean =>
@@ -140,7 +144,7 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
     const box = boxes[boxes.length - 1];
     const hasWords = box.height > 2.2 * scene.layout.sizes.sign;
     const corner = hasWords ? { x: x + box.x + box.width, y: point.y + box.y } : { x, y: point.y };
-    const shown = Math.min(1, light * 1.5) * scene.during(end.at, end.at + STAYS);
+    const shown = Math.min(1, light * 1.5) * scene.during(end.at, end.at + staysOf(scene, journey));
     marks.push({
       ...corner,
       type: 'path',
