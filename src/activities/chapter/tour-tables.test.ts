@@ -85,7 +85,7 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
   });
 
   test('a joint entry keeps its words while it commits', async () => {
-    expect(matching(await marksAt('tour-3', 'turn-members-answer'), /^cell 1 2 /)).toMatchObject([
+    expect(matching(await marksAt('tour-3', 'joint-commits'), /^cell 1 2 /)).toMatchObject([
       { label: expect.stringMatching(/./) },
     ]);
   });
