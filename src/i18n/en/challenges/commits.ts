@@ -36,7 +36,7 @@ export const challengeTexts = {
     },
     why: {
       overwritten:
-        'Counting replicas can’t commit an entry from an earlier term. {last}’s log ends in the later term {between}, so it can win and overwrite the entry. No client was told that the write succeeded.',
+        'Counting replicas can’t commit an entry from an earlier term. {last}’s log ends in a later term ({between}), so it can win and overwrite the entry. No client was told that the write succeeded.',
       committed:
         'The old entry commits only when an entry from term {term} reaches a majority. After that, {last} can no longer win, because its log ends in term {between}.',
       off: '{leader} counted replicas and declared the entry committed, but {last} overwrote it anyway. Being on a majority wasn’t enough, and a committed entry is now lost.',

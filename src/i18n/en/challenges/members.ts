@@ -34,7 +34,7 @@ export const challengeTexts = {
     why: {
       stuck:
         'No server can win without {leader}’s vote. Its log is ahead, so it always votes no, and it no longer starts elections itself. That leaves {alive} of {all} votes, and a winner needs {majority}.',
-      luck: 'Luckily, enough servers were up to elect {winner}. {leader} left before the others learned about the change. With fewer servers running, the cluster could never have elected a leader again.',
+      luck: 'Luckily, enough servers were up to elect {winner}. {leader} left before the others learned about the change. With fewer servers running, no leader could ever have been elected again.',
       stays:
         '{leader} stayed on as the leader and kept retrying until the change was committed. Then it stepped down, and the others elected {winner}.',
     },

@@ -83,9 +83,9 @@ export const challengeTexts = {
       answers:
         '{leader} has committed an entry in its own term, and {side} of {all} servers confirm it’s the leader. It knows about every committed write, so it can safely answer.',
       majority:
-        'Only {side} of {all} servers confirm that {leader} is the leader. The others may have elected a new leader and written a newer value, so it must not answer.',
+        'Only {side} of {all} servers confirm that {leader} is the leader. It must not answer, since the others may have elected a leader and written a newer value.',
       ownTerm:
-        'A majority follows {leader}, but it hasn’t committed an entry from its own term yet. Until it does, it can’t tell which writes are committed, so the read waits.',
+        '{leader} can reach a majority but hasn’t committed an entry from its own term yet. Until it does, it can’t tell which writes are committed, so the read waits.',
     },
     change: { ask: 'Replay without the leadership check' },
   },

@@ -38,7 +38,7 @@ export const challengeTexts = {
       fragile:
         'Heartbeats arrive later but just as often, so {leader} stays the leader. Replacing it would be harder, because votes take {trip}\u00a0ms. Elections succeed with timeouts of {stable}\u00a0ms or more.',
       never:
-        'Followers timed out before the first slow heartbeat arrived. Votes take {trip}\u00a0ms, longer than candidates wait, so there were {elections} elections. Timeouts of {stable}\u00a0ms or more fix this.',
+        'Followers timed out before the first slow heartbeat arrived. Votes take {trip}\u00a0ms and candidates give up first, so there were {elections} elections. Timeouts of {stable}\u00a0ms or more fix this.',
     },
     change: {
       ask: 'Replay with a minimum timeout of {stable}\u00a0ms',
