@@ -17,6 +17,7 @@ import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout
 
 /** On a narrower stage, clients stand below the rows. */
 const WIDTH_FOR_CLIENTS = 600;
+const PHONE_WIDTH = 450;
 /** Between two rows. */
 const MARGIN = 2;
 /** Longer logs of a story show their commands only if all have room. */
@@ -41,7 +42,7 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
     (needs.entries ?? Infinity) <= BESIDE.entries &&
     needs.caption * sizes.note <= sizes.label;
   // On a phone, captions and counts at the end of the rows would leave too little for the logs.
-  const isCramped = needs.width < WIDTH_FOR_CLIENTS && needs.entries !== null && needs.caption > 0 && needs.strips > 0;
+  const isCramped = needs.width < PHONE_WIDTH && needs.entries !== null && needs.caption > 0 && needs.strips > 0;
   const hasLineBelow =
     !hasWordsBeside && radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION[isCramped ? 'cramped' : 'usual'];
   const r = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
