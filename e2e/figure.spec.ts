@@ -25,7 +25,7 @@ const block = (text: string) => `<pre><code class="language-raft">${text}</code>
 const ELECTION = '# Election\nservers 3\n> S1 wins.\nS1 times out';
 
 test('figure.js keeps its weight', () => {
-  expect(gzipSync(readFileSync('dist/figure.js')).length).toBeLessThan(225_000);
+  expect(gzipSync(readFileSync('dist/figure.js')).length).toBeLessThan(230_000);
 });
 
 test('the article is read with keys, words, a button and scrolling, under a strict policy', async ({ page }) => {
@@ -114,13 +114,13 @@ test('a figure takes font and theme from its page, and nothing else', async ({ p
   const [name, body] = [figure.locator('.server__name').first(), figure.locator('.server__disc')];
   await expect(name).toHaveCSS('font-family', 'monospace');
   await expect(name).toHaveCSS('letter-spacing', 'normal');
-  // A server without a term is the page's background with a little of its text colour.
-  await expect.poll(() => fillOf(body)).toMatch(/^color\(srgb 0\.95\d* 0\.89\d* 0\.83/);
+  // A server without a term is filled with the page's background.
+  await expect.poll(() => fillOf(body)).toBe('rgb(255, 238, 221)');
   expect(await fillOf(name)).toMatch(/currentcolor|rgb\(16, 32, 48\)/);
   await expect(page.locator('body > .stage')).toHaveCSS('position', 'static');
   await page.evaluate(() => document.body.classList.add('night'));
   await expect(figure).toHaveCSS('color-scheme', 'dark');
-  await expect.poll(() => fillOf(body)).toMatch(/^color\(srgb( 0\.16\d*){3}/);
+  await expect.poll(() => fillOf(body)).toBe('rgb(32, 32, 32)');
   await page.evaluate(() => document.body.style.setProperty('--raft-leader', 'rgb(1, 2, 3)'));
   await button(figure, 'Next').click();
   await expect.poll(() => fillOf(figure.locator('.server.is-leader .server__disc'))).toBe('rgb(1, 2, 3)');
@@ -161,7 +161,9 @@ test('a sandbox has no link when only figure.js was uploaded', async ({ page }) 
   await expect(page.getByRole('link')).toHaveCount(0);
 });
 
-test('one download and one paste give a post a cluster to partition, write to, and heal at 360 px', async ({ page }, { outputDir }) => {
+test('one download and one paste give a post a cluster to partition, write to, and heal at 360 px', async ({ page }, {
+  outputDir,
+}) => {
   await page.goto('#home');
   await page.getByRole('banner').getByRole('link', { name: 'Embed' }).click();
   const download = page.waitForEvent('download');

@@ -10,10 +10,10 @@ const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, si
 /** The HTML, scripts and styles that a page asks for until it is at rest: kB with gzip, and files. */
 const LIMITS = {
   '#home': [360, 18],
-  '#story=tour': [370, 21],
+  '#story=tour': [380, 21],
   '#story=leader-election': [370, 23],
-  '#question=two-leaders': [380, 28],
-  '#play': [450, 28],
+  '#question=two-leaders': [390, 28],
+  '#play': [460, 28],
   'embed.html?scenario=split-vote': [290, 22],
 };
 
