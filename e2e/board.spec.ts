@@ -59,14 +59,14 @@ test('the dare ends with her win against Raft, and a search that she can stop @s
   await expect(page.getByText('breaking Raft takes at least two moves')).toBeVisible();
 });
 
-test('a sandboxed embed, which can start no worker, gives a hint from her position @slow', async ({ page }) => {
+test('a sandboxed embed, which can start no worker, gives a hint from the current position @slow', async ({ page }) => {
   await page.goto('./#summary');
   await page.evaluate(() => {
     document.body.innerHTML =
       '<iframe sandbox="allow-scripts" src="embed.html?challenge=puzzle-two-votes" width="640" height="580"></iframe>';
   });
   const frame = page.frameLocator('iframe');
-  for (const name of ['Let S2 ask', 'asks S1', 'Hint', 'Next hint', 'Next hint'])
+  for (const name of ['Have S2 ask', 'asks S1', 'Hint', 'Next hint', 'Next hint'])
     await frame.getByRole('button', { name }).click();
   await expect(frame.getByText('From here, you can win in one move.')).toBeVisible();
 });
@@ -95,7 +95,7 @@ test('Figure 8 is solved by keys alone @slow', async ({ page }) => {
   };
   const talk = async (from: number) => {
     await press(new RegExp(`^Have S${from} `));
-    await press(new RegExp(`^S${from} .* S2`));
+    await press(new RegExp(`^S${from}\\b.* S2`));
   };
   await press('Write to S1');
   await talk(3);
@@ -166,7 +166,7 @@ test('an embedded puzzle reports its win @slow', async ({ page }) => {
     });
     document.body.innerHTML = '<iframe src="embed.html?challenge=puzzle-two-votes" width="640" height="580"></iframe>';
   });
-  for (const name of ['Let S1 ask', 'asks S2', 'Let S3 ask', 'asks S2'])
+  for (const name of ['Have S1 ask', 'asks S2', 'Have S3 ask', 'asks S2'])
     await page.frameLocator('iframe').getByRole('button', { name }).click();
   await expect(page).toHaveTitle('puzzle-two-votes true 2 2');
 });

@@ -32,7 +32,7 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
 
   await page.keyboard.press('End');
   await list.evaluate((element) => element.scrollTo(0, element.scrollHeight * 0.55));
-  await list.getByRole('option', { name: 'Third vote arrived: leader' }).click();
+  await list.getByRole('option', { name: 'Third vote arrived, winning' }).click();
   // The list has the focus, because its rows are replaced while scrolling.
   await expect(list).toBeFocused();
   const causes = chosen.getByRole('list', { name: 'What led to this' });

@@ -112,7 +112,13 @@ function marksOf(
   }));
   // After the entry that took its place, a bare "deleted" would seem to mean that one.
   const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
-  const place = hasRoom ? wordBeside(scene, fallen, word, y, outward) : wordAfterLog(scene, id, [named, brief]);
+  // Entries drawn above their row seem to have fallen out of the previous row, so the label names their server.
+  const isAmbiguous = lost === undefined && outward < 0 && logs.table !== null && logs.table.rows[0] !== id;
+  const wordings = isAmbiguous ? [verdicts.deletedBy(scene.nameOf(id)), word] : [word];
+  const beside = wordings.map((text) => wordBeside(scene, fallen, text, y, outward));
+  const place = hasRoom
+    ? (beside.find(({ text }) => text !== '') ?? beside[0])
+    : wordAfterLog(scene, id, [named, brief]);
   const said = place.text === '' ? [] : [textMark({ ...words, text: place.text }, place.x, place.y, place.font)];
   // Left of the deleted entries, the word is next to an entry that stays, and could be taken for its label.
   const edge = fallen[0].x - fallen[0].width / 2;

@@ -195,7 +195,7 @@ test.each([
   // Neither a waiting client, an earlier write nor a setting hides what has become of the leader.
   ['Acm04_1QUutoChfgAN3e', 325, /^S1 is down/],
   ['AcN0Y__Qku3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6APLl', 520, /votes in term 2/],
-  ['AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c', 1299, /so slow/],
+  ['AcN0Y__Q0u3-LO93QE-MBRNv8YCOcs8Wn4Iat-CGq3u6HWwXTHmfkmFQX1c', 1299, /take longer than the timeout/],
   ['AcjJi5oQM128WcyfAFCM', 205, /^S4 wins .* term 1/],
   ['AcjJi5oQc128WcyfAZ-MBRc-8WskyTMnwAgX', 386, /votes in term 2/],
   ['AcjJi5oQs128WcyfAZ-MBRc-8WskyTMnwVwMGgIwOwg', 529, /^S4 is down/],

@@ -17,7 +17,7 @@ export const challengeTexts = {
     why: {
       won: 'Both became candidates, but {winner}’s requests reached enough servers first. It got {votes} votes and needed {majority}.',
       split:
-        'The vote split, and {winner} went on to win term {newTerm}. {both} each got two votes but needed {majority}. New random timeouts broke the tie.',
+        'The vote was split. {both} each got two votes but needed {majority}. New random timeouts broke the tie, and {winner} won term {newTerm}.',
     },
     change: { ask: 'Make {second} time out right now' },
   },

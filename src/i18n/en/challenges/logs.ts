@@ -14,7 +14,7 @@ export const challengeTexts = {
     parts: { followers: 'Could {follower} have it' },
     why: {
       followers:
-        'All the entries from one term come from the same leader. In any log that has them, they start at the same index, after the same entries. Also, term {term} has no entries yet.',
+        'All the entries from one term come from the same leader. Logs that have them must agree on where they start and on everything before that. Also, term {term} has no entries yet.',
     },
     change: { ask: 'See how the first valid log can happen' },
   },

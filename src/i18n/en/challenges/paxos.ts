@@ -10,7 +10,7 @@ export const challengeTexts = {
       low: 'Ballot {number} is lower than {before}, so any server that promised {before} rejects it. That includes {early}. The others make the promise.',
       high: 'Ballot {number} is the highest so far. Every server promises, including the ones that already promised {before}.',
     },
-    rule: 'A server promises any ballot that’s higher than every ballot it has promised before, and it rejects lower ones.',
+    rule: 'When a ballot is higher than any it has seen, a server promises to reject all lower ballots.',
     change: { ask: 'Replay with servers ignoring their promises' },
   },
   'which-value': {

@@ -193,6 +193,7 @@ export const decisionCardTexts = {
   decided: (decision: DecisionView): string => `${server(decision.server)} ${decided(decision)}`,
   /** In the words of the server that decided. */
   reason,
+  deletedBy: (server: string): string => `deleted by ${server}`,
   withReason: (decided: string, why: string): string => `${decided}: ${why}`,
   twoLeaders: (term: number): string => `Two leaders in term ${term}`,
   votedForBoth: (ids: readonly number[]): string => `${servers(ids)} voted for both`,

@@ -84,7 +84,7 @@ const CAUSES: Readonly<Record<ElectionCause, string>> = {
   split: 'After the split vote,',
   lostVotes: 'Votes were lost, so',
   lostHeartbeats: 'Heartbeats were lost, so',
-  lateHeartbeats: 'Heartbeats came too late, so',
+  lateHeartbeats: 'No heartbeat arrived in time, so',
   cutLink: 'Cut off from the leader,',
 };
 
@@ -118,7 +118,7 @@ export const situationSentences: SituationTexts['sentences'] = {
     if (deposed !== undefined) return `${server(deposed)} has stepped down. ${capital(asks)}`;
     return cause === null ? capital(asks) : `${CAUSES[cause]} ${asks}`;
   },
-  tooSlow: () => 'Messages are so slow that servers time out before an election can finish.',
+  tooSlow: () => 'Messages take longer than the timeouts allow, so no election can finish.',
   elected: ({ leader: { id, term }, isAfterTie }) =>
     isAfterTie
       ? `Random timeouts broke the tie, and ${server(id)} won term ${term}.`
@@ -180,7 +180,7 @@ export const situationSentences: SituationTexts['sentences'] = {
   removed: ({ server: id, deposed }) =>
     `${server(id)} doesn’t know it was removed. ${deposed === undefined ? 'Its elections keep disrupting the leader' : `Its election forced ${server(deposed)} to step down`}.`,
   deaf: ({ server: id, remedy }) =>
-    `${server(id)} can’t receive messages${remedy ? ', and its elections disrupt the leader. PreVote fixes this.' : '. It keeps asking for votes but never hears back.'}`,
+    `${server(id)} can’t receive messages${remedy ? ', so it starts elections it can’t win. PreVote fixes this.' : '. It keeps asking for votes but never hears back.'}`,
   brokenLink: ({ from, to, isOneWay, unled }) =>
     `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.${unled === null ? '' : ` ${server(unled)} gets no heartbeats.`}`,
   staleCandidate: ({ server: id, term, deposed }) =>

@@ -401,7 +401,7 @@ export const nonRaftProtocolTexts = {
     recovered: ({ s }) => `${s} has copied the primary’s log and can participate again.`,
     takeState: ({ s }) => `${s} receives the entries it missed.`,
     ignoreForgotten: ({ s }) =>
-      `A server has crashed and lost its state since it sent its message. ${s} stops counting that message and waits.`,
+      `A server sent a message, then crashed and lost its state. ${s} stops counting that message and waits.`,
     doViewChange: ({ s, n }) => `A majority has called for view ${n}. ${s} sends its log to the next primary.`,
     joinViewChange: ({ s, n }) => `${s} joins the change to view ${n}.`,
     startViewChange: ({ s, n }) => `${s} times out and calls for view ${n}, whose primary is the next server in line.`,

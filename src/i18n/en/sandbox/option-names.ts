@@ -27,7 +27,7 @@ export const ruleNames = {
   leaseDrift: 'Leases allow for clock drift',
   noDedup: 'Retried commands run only once',
   noPreVote: 'Returning servers don’t disrupt the leader',
-  timerOnAnyRpc: 'Only leaders and granted votes reset the timer',
+  timerOnAnyRpc: 'Only leader messages and granted votes reset the timer',
   snapshotRules: 'Snapshots only move forward',
   preVoteIgnoresLowerTerm: 'Outdated pre-votes get a reply',
   removeSelfEarly: 'Stay until the removal is committed',

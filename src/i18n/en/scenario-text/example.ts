@@ -83,7 +83,7 @@ export const exampleTexts = {
     pause: 'Pause and analyze the logs',
     messagesLost: 'These answers assume that messages in flight are lost.',
     outdated: 'Fix the highlighted line to update the picture and see the answers.',
-    edit: 'Edit these logs as your own example',
+    edit: 'Edit a copy of these logs',
   },
   grammar: {
     title: 'Syntax reference',

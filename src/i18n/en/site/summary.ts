@@ -28,7 +28,8 @@ export const summaryTexts = {
   inThePaper: 'The tours and the paper',
   roles: 'The three roles',
   glossary: 'Glossary',
-  source: 'Adapted from Figures 2 and 3 and sections 5 to 8 of the Raft paper by Ongaro and Ousterhout.',
+  source:
+    'Adapted from Ongaro and Ousterhout’s Raft paper (Figures 2 and 3, sections 5 to 8) and Ongaro’s dissertation.',
   onlyRaft: 'These are Raft’s rules, but this cluster runs a different protocol.',
   parts: {
     state: 'Server state',
@@ -176,7 +177,7 @@ export const summaryTexts = {
     },
     leave: {
       name: 'Removing the leader',
-      says: 'A leader that isn’t in the new configuration stays until it commits, without counting itself in that majority.',
+      says: 'A leader that isn’t in the new configuration stays until that change commits, without counting itself in that majority.',
     },
     'election-safety': { name: 'Election Safety', says: 'Each term has at most one leader.' },
     'append-only': { name: 'Leader Append-Only', says: 'A leader only adds to the end of its log.' },

@@ -27,7 +27,7 @@ export const chapterCaptions = {
       say: 'Let’s test that. Again, {holders} servers accept x=5, but {dead} crashes before it can count their replies. No running server knows that the value is chosen.',
     },
     late: {
-      say: 'A client asks {late} for x=7. It picks a higher ballot, {number}, and asks the others for their promises.',
+      say: 'A client asks {late} to propose x=7. {late} picks a higher ballot, {number}, and asks the others for their promises.',
       ask: 'Ask who knows that x=5 is chosen. No running server does. Then ask how S5 is going to find out.',
     },
     report: { say: 'They promise, and each tells {late} that it has already accepted x=5.' },

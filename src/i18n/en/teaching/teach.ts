@@ -60,7 +60,7 @@ export const teachPageTexts = {
   cite: 'How to cite',
   copyLine: 'Copy',
   citation: (year: number, address: string) =>
-    `The Raftarium authors. Raftarium: an interactive picture of the Raft consensus algorithm. ${year}. ${address}`,
+    `The Raftarium authors. Raftarium: an interactive visualization of the Raft consensus algorithm. ${year}. ${address}`,
   licence: 'License and citation',
   notices: 'Third-party licenses',
   licenceAbout:

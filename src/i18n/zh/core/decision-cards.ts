@@ -185,6 +185,7 @@ const BROKEN: Readonly<Record<string, string>> = {
 export const decisionCardTexts: DecisionCardTexts = {
   decided: (decision) => `${server(decision.server)} ${decided(decision)}`,
   reason,
+  deletedBy: (server) => `${server} 已删除`,
   withReason: (decided, why) => `${decided}：${why}`,
   twoLeaders: (term) => `任期 ${term} 有两个领导者`,
   votedForBoth: (ids) => `${ids.map(server).join('、')} 给两边都投了票`,

@@ -101,7 +101,7 @@ export const situationSentences: SituationTexts['sentences'] = {
       ? startupTexts.app.quiet
       : `${server(fallen)} ${isPaused ? '暂停' : '停'}了。没有心跳，外圈的定时器越走越短。`,
   outdatedLeader: ({ leader, term }) => `${server(leader)} 还戴着王冠，别人却已进入任期 ${term}。`,
-  tooSlow: () => '消息太慢：选举还没结束，定时器就走完了。',
+  tooSlow: () => '相对于超时，消息太慢：选举还没结束，定时器就走完了。',
   election: ({ candidates, term, isPreVote, cause, deposed, fallen }) => {
     if (isPreVote) return `${few(candidates)}先打听：参选的话能不能赢？`;
     const asks = `${few(candidates)}在任期 ${term} 拉票。`;
@@ -157,7 +157,7 @@ export const situationSentences: SituationTexts['sentences'] = {
   removed: ({ server: id, deposed }) =>
     `${server(id)} 不知道自己已被移除，${deposed === undefined ? '不停把领导者拉下台' : `把 ${server(deposed)} 拉下了台`}。`,
   deaf: ({ server: id, remedy }) =>
-    `${server(id)} 收不到消息，${remedy ? '不停把领导者拉下台。对策是 PreVote。' : '一遍遍拉票，都是白费。'}`,
+    `${server(id)} 收不到消息，${remedy ? '不停发起赢不了的选举。对策是 PreVote。' : '一遍遍拉票，都是白费。'}`,
   brokenLink: ({ from, to, isOneWay, unled }) =>
     `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
   staleCandidate: ({ server: id, term, deposed }) =>

@@ -29,7 +29,7 @@ export const summaryTexts: typeof en = {
   inThePaper: '导览与论文的对应',
   roles: '三种角色',
   glossary: '术语表',
-  source: '依据 Ongaro 和 Ousterhout 的 Raft 论文图 2、图 3 和第 5 至 8 节，由 Raftarium 重新表述。',
+  source: '依据 Ongaro 和 Ousterhout 的 Raft 论文图 2、图 3 和第 5 至 8 节，以及 Ongaro 的博士论文改写。',
   onlyRaft: '这些是 Raft 的规则，而这个集群运行的是别的协议。',
   parts: {
     state: '节点的状态',

@@ -60,7 +60,7 @@ export const teachPageTexts: typeof english = {
   cite: '如何引用',
   copyLine: '复制',
   citation: (year: number, address: string) =>
-    `The Raftarium authors. Raftarium: an interactive picture of the Raft consensus algorithm. ${year}. ${address}`,
+    `The Raftarium authors. Raftarium: an interactive visualization of the Raft consensus algorithm. ${year}. ${address}`,
   licence: '许可与引用',
   notices: '所用库和字体的许可声明',
   licenceAbout:
