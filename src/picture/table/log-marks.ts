@@ -343,7 +343,8 @@ export function outlineMarks(
     scene.columnAt(log, one),
   );
   const length = scene.lengthOf(holder);
-  const end = isNamed ? clamp(length, from, to) : to;
+  // An installed snapshot is already in place while the drawn log is still growing toward it.
+  const end = isNamed ? clamp(length, first <= base ? scene.columnAt(log, base) : from, to) : to;
   const snapshot = first <= base ? boxOfSnapshot(scene, holder, logs) : null;
   const { x: right, y } = scene.endOf(server, end);
   const width = snapshot === null ? scene.columns.width(from, end) : right - snapshot.x + snapshot.width / 2;
