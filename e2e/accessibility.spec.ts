@@ -39,8 +39,8 @@ const PAGES = [
   '#lab',
   '#lab=figure-16&trials=3',
   '#embed',
-  '#embed&scenario=split-vote',
   '#example',
+  '#embed&scenario=split-vote',
   '#scenario=two-leaders&t=1400',
 ];
 

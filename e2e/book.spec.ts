@@ -104,7 +104,7 @@ test('the end of a part shows its rule, and all that it offers leads back to it 
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.getByRole('link', { name: 'Aside: two close calls' }).click();
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuemax', '4');
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuemax', '3');
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Back to “Leader completeness”' }).click();
   await expect(sentence(page)).toHaveText(rule);

@@ -22,15 +22,15 @@ const inWords = (decision: DecisionView): string =>
 describe('Raft', () => {
   test.each([
     ['election', 'S3 denies S2 its vote: already voted for S1 in term 2'],
-    ['stale-candidate', 'S4 denies S5 its vote: S5’s log ends at entry 1, mine at 3'],
-    ['figure-7', 'S7 votes for S1: S1’s log ends in term 6, mine in 3'],
-    ['figure-7', 'S7 refuses S1’s heartbeat: my entry 10 has term 3, S1’s has term 6'],
-    ['figure-7', 'S7 deletes its entries 4–11: my entry 4 has term 2, S1’s has term 4'],
-    ['lagging-follower', 'S5 refuses entry 7: I have no entry 6'],
-    ['lagging-follower', 'S5 stores entries 2–7: entry 1 matches: term 1'],
-    ['replication', 'S5 sends the client to S1: I do not lead'],
-    ['figure-8', 'S1 cannot commit entry 2: 3 of 5, but term 2 ≠ 4'],
-    ['figure-8-unsafe', 'S1 has committed entry 2: 3 of 5 confirmed'],
+    ['stale-candidate', 'S4 denies S5 its vote: S5’s log ends at index 1, mine at 3'],
+    ['figure-7', 'S7 votes for S1: S1’s log ends in term 6, mine in term 3'],
+    ['figure-7', 'S7 rejects S1’s heartbeat: my entry 10 is from term 3, S1’s from term 6'],
+    ['figure-7', 'S7 deletes entries 4–11: my entry 4 is from term 2, S1’s from term 4'],
+    ['lagging-follower', 'S5 rejects entry 7: I don’t have entry 6'],
+    ['lagging-follower', 'S5 appends entries 2–7: entry 1 matches: term 1'],
+    ['replication', 'S5 redirects the client to S1: I’m not the leader'],
+    ['figure-8', 'S1 can’t commit entry 2: 3 of 5, but term 2 ≠ 4'],
+    ['figure-8-unsafe', 'S1 has committed entry 2: 3 of 5 acknowledged'],
   ])('%s: %s', (scenario, said) => {
     expect(decisionsIn(runOfScenario(scenario), 1200).map(inWords)).toContain(said);
   });
@@ -64,11 +64,11 @@ describe('Raft', () => {
 
 describe('other protocols', () => {
   test.each([
-    ['paxos', /^S\d promises S\d: S\d’s no\. \d+ > my \d+$/],
-    ['paxos', /^S\d has chosen slot 1: (2 of 3|3 of 5) confirmed$/],
+    ['paxos', /^S\d sends S\d a promise: S\d’s ballot \d+ > my \d+$/],
+    ['paxos', /^S\d has chosen slot 1: (2 of 3|3 of 5) acknowledged$/],
     ['two-phase-commit', /^S1 commits: (\d) of \1 votes$/],
-    ['zab', /^S\d promises S\d: S\d’s epoch 1 > my 0$/],
-    ['viewstamped-replication', /^S\d has committed entry 1: (2 of 3|3 of 5) confirmed$/],
+    ['zab', /^S\d sends S\d a promise: S\d’s epoch 1 > my 0$/],
+    ['viewstamped-replication', /^S\d has committed entry 1: (2 of 3|3 of 5) acknowledged$/],
   ] as const)('%s: %s', (protocol, said) => {
     const { run, climax } = nonRaftScenarioById(protocol, scenarioPlansOf(protocol)[0].id);
     expect(decisionsIn(run, climax / 1000 + 300).map(inWords)).toContainEqual(expect.stringMatching(said));
@@ -83,12 +83,12 @@ describe('other protocols', () => {
       expect.arrayContaining([
         'S3 calls for view 1: my timer ran out',
         'S2 calls for view 1: S3’s view 1 > my 0',
-        'S3 hands in its log for view 1: 2 of 3 call for it',
-        'S2 cannot start view 1 yet: 1 of 3, needs 2',
+        'S3 sends its log for view 1: 2 of 3 call for it',
+        'S2 can’t start view 1 yet: 1 of 3, needs 2',
         'S2 starts view 1: 2 of 3 logs',
         'S3 enters view 1: S2’s view 1 = my 1',
-        'S2 may not take part yet: 1 of 3, needs 2',
-        'S2 has recovered: 2 of 3 answers',
+        'S2 can’t participate yet: 1 of 3, needs 2',
+        'S2 has recovered: 2 of 3 replies',
       ]),
     );
   });
@@ -131,7 +131,7 @@ describe('other protocols', () => {
       expect(losses).not.toEqual([]);
       for (const { decision, trace } of losses) {
         const { server, at } = decision;
-        expect(inWords(decision)).toMatch(/^S\d deletes its entr.*: not in S\d’s log$/);
+        expect(inWords(decision)).toMatch(/^S\d deletes entr.*: not in S\d’s log$/);
         const echo = frameAt(trace, at).eventHighlights.findLast(
           (one) => one.type === 'truncate' && one.server === server,
         );

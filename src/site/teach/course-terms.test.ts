@@ -76,6 +76,8 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
     return slides.flatMap((slide, i) => {
       const { id, sentence, origin, heading, isList } = slide;
       if (heading !== undefined && !isList) return [];
+      // A section's opening has no bold text, so it introduces a term by saying what it's called.
+      for (const term of termsIn(slide.teaching?.opening?.split(/is called|这叫/)[1] ?? '')) known.add(term);
       for (const term of sentence.spans.flatMap(({ bold, text }) => (bold ? termsIn(text) : []))) known.add(term);
       for (const [term, { chapter, stepId }] of Object.entries(GLOSSARY_TERMS))
         if ((origin?.story === chapter && origin.stepId === stepId) || id === `${chapter}-${stepId}`) known.add(term);

@@ -73,7 +73,7 @@ export const pageTexts = {
     narration: 'Narration',
     controls: 'Steps',
     progress: 'Step',
-    progressValue: (number: number, count: number, part: string) => `${number} of ${count}, ${part}`,
+    progressValue: (number: number, count: number, part: string) => `${number} of ${count}${part && `, ${part}`}`,
     details: 'Details and sources',
     noChapter: 'This link points to a chapter that doesn’t exist.',
     noSuchStep: 'That step doesn’t exist, so the chapter will start from the beginning.',

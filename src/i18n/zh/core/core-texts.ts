@@ -74,7 +74,7 @@ const pages: typeof enPages = {
     narration: '讲解',
     controls: '步骤',
     progress: '步骤',
-    progressValue: (number, count, part) => `第 ${number} 步，共 ${count} 步，${part}`,
+    progressValue: (number, count, part) => `第 ${number} 步，共 ${count} 步${part && `，${part}`}`,
     details: '详情与出处',
     noChapter: '链接中的章节不存在。',
     noSuchStep: '链接中的步骤在这一章里不存在，所以从头开始。',
