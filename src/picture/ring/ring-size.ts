@@ -34,6 +34,8 @@ const SPACING = { least: 2.4, shared: 9 };
 const MIN_HEIGHT_FOR_LABELS = 150;
 /** A ring of at least this many lines has two for each label. */
 const MIN_LINES_FOR_TWO = 17;
+/** In a blog's column, full-width labels would leave a tiny ring, so they give way down to this width. */
+const MIN_WIDTH = { ring: 250, label: 78 };
 /** Kept free at the edges of the stage. */
 const EDGE = 4;
 
@@ -74,7 +76,8 @@ function tableBeside(needs: LayoutNeeds, sizes: Sizes, height: number) {
 function labelSizeIn(room: Box, { caption, hasNote }: LayoutNeeds, { note, label, line }: Sizes) {
   if ((caption === 0 && !hasNote) || room.height < MIN_HEIGHT_FOR_LABELS) return { width: 0, lines: 0 };
   const hasTwoLines = room.height >= MIN_LINES_FOR_TWO * line || caption * note > 2 * label;
-  return { width: clamp(caption * note, label, Math.max(label, room.width * SHARE.label)), lines: hasTwoLines ? 2 : 1 };
+  const least = Math.min(label, Math.max(MIN_WIDTH.label, (room.width - MIN_WIDTH.ring) / 2));
+  return { width: clamp(caption * note, least, Math.max(label, room.width * SHARE.label)), lines: hasTwoLines ? 2 : 1 };
 }
 
 /** What the words and logs outside the ring need: at each side, above and below. */
