@@ -240,7 +240,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   await expect(slide.locator('.slide__ink path')).toHaveCount(1);
   await page.keyboard.press('Escape');
   await page.keyboard.press('q');
-  await expect(slide.getByRole('textbox', { name: /At which address/ })).toBeVisible();
+  await expect(slide.getByRole('textbox', { name: /Enter the URL/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(slide.locator('.slide__qr')).toHaveCount(0);
   await page.keyboard.press('End');

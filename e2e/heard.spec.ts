@@ -147,8 +147,8 @@ test('a step is told as it is shown: the words that the servers hold, and nothin
 }) => {
   await page.goto('./#story=tour&cue=disagree');
   const words = page.getByRole('region', { name: 'Text description of the cluster' });
-  await expect(words).toContainText('holds tea');
-  await expect(words).toContainText('holds milk');
+  await expect(words).toContainText('stores tea');
+  await expect(words).toContainText('stores milk');
   await expect(words).not.toContainText(/lead|follow|term/);
   await expect(page.locator('#root [data-server="1"] .hit')).toHaveAccessibleName(/^S1, stores \w+$/);
 });

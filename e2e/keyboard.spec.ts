@@ -176,7 +176,7 @@ test('the sentence explains a mark on hover and on focus', async ({ page }) => {
   await openPage(page, '#scenario=split-vote&t=145');
   const sign = page.locator('.sandbox__words');
   await serverLocator(page, 2).focus();
-  await expect(sign).toContainText('S2 is asking for votes');
+  await expect(sign).toContainText('S2 is a candidate');
   await serverLocator(page, 3).hover();
   await expect(sign).toContainText('S3 is a follower');
   await page.mouse.move(5, 300);
@@ -315,7 +315,7 @@ test('whoever reads by Enter stops at a turn, and Tab reaches its first answer',
   await openPage(page, '#story=tour&cue=lacks');
   await page.keyboard.press('ArrowLeft');
   await page.locator('.controls__next').press('Enter');
-  await expect(page.getByRole('group', { name: 'Do you vote for it?' })).toBeFocused();
+  await expect(page.getByRole('group', { name: 'Do you vote for S3?' })).toBeFocused();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
   await expect(page.getByRole('button', { name: 'Yes', exact: true })).toBeFocused();

@@ -287,7 +287,7 @@ test('the end of a chapter is not covered by what is fixed below it, as high as 
 test('what became of requests is in sight beside their clients, however long the sentence is', async ({ page }) => {
   for (const address of ['#story=leader-crashes&cue=some-once', '#story=partition&cue=two']) {
     await page.goto(`./${address}`);
-    const requests = page.locator('.stage-text', { hasText: /^(✓ done|waits)$/ });
+    const requests = page.locator('.stage-text', { hasText: /^(✓ done|waiting)$/ });
     await expect(requests).toHaveCount(1);
     await expectAbove(requests.last(), page.locator('.tour__sentence'), address);
   }

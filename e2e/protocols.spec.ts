@@ -21,14 +21,14 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
   await page.getByRole('button', { name: 'Play', exact: true }).first().click();
   await expect(page.getByRole('button', { name: /^S\d, aborted/ })).toHaveCount(4, { timeout: 20_000 });
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
-  await expect(page.getByRole('cell', { name: 'x=5, called off' })).toHaveCount(5);
+  await expect(page.getByRole('cell', { name: 'x=5, aborted' })).toHaveCount(5);
 
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.getByRole('cell', { name: 'x=5, called off' })).toHaveCount(5);
+  await expect(page.getByRole('cell', { name: 'x=5, aborted' })).toHaveCount(5);
 
   await page.goto('./#challenge=who-waits&v=1');
   await expect(page.getByText(/can’t reach S4, and crashes/)).toBeVisible();

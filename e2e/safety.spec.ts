@@ -28,7 +28,7 @@ test('a violation stops playback; the panel proves it, and each step leads to it
   await page.keyboard.press('Shift+S');
   const board = page.getByRole('dialog', { name: 'Safety checks' });
   await expect(board.getByText('Each server votes for at most one candidate per term (§5.2).')).toBeVisible();
-  await expect(board.getByText('0 candidacies, 0 leaders')).toBeVisible();
+  await expect(board.getByText('0 elections, 0 leaders')).toBeVisible();
   await page.keyboard.press('Escape');
 
   await playAtRealSpeed(page);
@@ -41,7 +41,7 @@ test('a violation stops playback; the panel proves it, and each step leads to it
 
   await page.getByRole('button', { name: 'Show the proof' }).click();
   await expect(board.getByText(/^violated at \d+/)).toHaveCount(1);
-  await expect(board.getByText('2 candidacies, 2 leaders')).toBeVisible();
+  await expect(board.getByText('2 elections, 2 leaders')).toBeVisible();
   const parts = board.getByRole('list', { name: 'Proof' }).getByRole('button');
   await expect(parts).toHaveCount(broken.proof.length);
   for (const [i, { at }] of broken.proof.entries()) {

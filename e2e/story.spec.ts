@@ -242,17 +242,17 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.mouse.click(box.x + 4, box.y + box.height / 2);
     await expectStep(page, said[0], 0);
     await chooseFromMenu(page, /^Split votes/, 'Reference');
-    await page.getByRole('link', { name: /^Log replication/ }).click();
-    await expectStep(page, (await saidIn('log-replication', 'en'))[0], 0);
+    await page.getByRole('link', { name: /^Snapshots and log/ }).click();
+    await expectStep(page, (await saidIn('snapshots', 'en'))[0], 0);
     await page.getByRole('button', { name: '中文界面' }).click();
-    const [first] = await saidIn('log-replication', 'zh-CN');
+    const [first] = await saidIn('snapshots', 'zh-CN');
     await expectStep(page, first, 0);
     // A large screen is often a projector, but only lecturers are offered the lecture.
     await page.setViewportSize({ width: 1920, height: 1080 });
     await expect(page.getByRole('link', { name: '讲课' })).toHaveCount(0);
     expect(await layoutFaults(page)).toEqual([]);
     await page.keyboard.press('s');
-    await expect(page).toHaveURL(new RegExp(`#lecture=log-replication&cue=${first.id}`));
+    await expect(page).toHaveURL(new RegExp(`#lecture=snapshots&cue=${first.id}`));
     await expect(page.locator('.slide__caption')).toContainText(first.caption);
   });
 
