@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { articleSectionsIn } from '../content/article/sections';
+import { articleSectionsIn } from '../activities/chapter/article-sections';
 import { BOOK } from '../content/book';
 import { SUMMARY_TEXTS } from '../i18n';
 import { parseRoute } from '../store/route';

@@ -1,9 +1,9 @@
 /** Turns the article's Markdown into a complete page, with a still of every figure. */
 import { Marked, type Token } from 'marked';
 import { renderToStaticMarkup } from 'react-dom/server';
+import { type ArticleSection, articleSectionsIn } from '../activities/chapter/article-sections';
 import { loadTour } from '../activities/chapter/load-lesson';
 import { exerciseAddress } from '../activities/progress/way-on';
-import { type ArticleSection, articleSectionsIn } from '../content/article/sections';
 import { placeAfter, writtenKeyOf } from '../content/book';
 import { escapeHtml } from '../engine/share/text-encoding';
 import { ARTICLE_TEXTS, LANGUAGES, type Language, languageInfo, loadTexts } from '../i18n';

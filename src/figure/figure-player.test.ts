@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { compileLesson } from '../engine/scenario-text';
 import { frameAt } from '../engine/trace/frame-at';
-import { stepsOfFigure } from './figure-content';
 import { minorityPartition } from '../engine/trace/minority-partition';
 import { figureTextsIn } from '../i18n/figure-texts';
 import { clusterActionsAt } from '../steps/cluster-actions';
+import { stepsOfFigure } from './figure-content';
+import { FigurePlayer } from './figure-player';
 import { nextWrite } from './live-cluster';
 import { narrate } from './live-narration';
-import { FigurePlayer } from './figure-player';
 
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
 

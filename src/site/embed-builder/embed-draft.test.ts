@@ -34,9 +34,7 @@ beforeAll(() => loadAllScenarios());
 
 const embedOf = (link: string) => {
   const { options, faults } = draftToEmbedOptions(draftFromPageLink(DEFAULT_EMBED_DRAFT, link));
-  return faults.length > 0
-    ? faults
-    : embedRelativeUrl(options).replace('&autoplay=1', '').replace('embed.html#', '');
+  return faults.length > 0 ? faults : embedRelativeUrl(options).replace('&autoplay=1', '').replace('embed.html#', '');
 };
 
 test('a link becomes an embed of its run', () => {

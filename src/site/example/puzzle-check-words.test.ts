@@ -13,7 +13,12 @@ test.each([
   [BROKEN, 500, false, 'The shortest possible solution takes two moves.'],
   [`${BROKEN}S1 times out, only to S2`, 500, true, 'The shortest possible solution takes two moves.'],
   [LONG, 500, false, 'The shortest possible solution takes two moves. Your solution takes three.'],
-  [LONG, 7, false, 'Your solution wins in three moves. The search didn’t find a shorter one. It can’t be solved within one move.'],
+  [
+    LONG,
+    7,
+    false,
+    'Your solution wins in three moves. The search didn’t find a shorter one. It can’t be solved within one move.',
+  ],
   [TASK, 500, false, 'The search didn’t find a solution. It can’t be solved within four moves.'],
 ])('the editor says what the search has found: %#', (text, positions, hasFailedSolution, words) => {
   const puzzle = puzzleIn(text);

@@ -8,8 +8,8 @@ import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code
 import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
 import type { EmbedCodeExerciseContent } from '../content/embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
-import { InteractiveEmbedCluster } from '../views/EmbedCluster';
 import { ActionButtons, hasActionButtons } from '../views/ActionButtons';
+import { InteractiveEmbedCluster } from '../views/EmbedCluster';
 import { EmbedControlBar } from '../views/EmbedControlBar';
 import { ChallengePictures } from './ChallengePictures';
 import { PlainTextEditor } from './PlainTextEditor';

@@ -44,8 +44,11 @@ function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, 
   const y = (top + bottom) / 2;
   // A list of members counts nothing, so its seats have names and not check marks.
   const isRoster = count.isByName && grantedVotersIn(row).length === 0;
-  const seats = voters
-    .map((id) => ({ ...seatOf(scene, count, row, id, isRoster ? r : 0), x: 0, y: layout.seats[id - 1].y - y }));
+  const seats = voters.map((id) => ({
+    ...seatOf(scene, count, row, id, isRoster ? r : 0),
+    x: 0,
+    y: layout.seats[id - 1].y - y,
+  }));
   const size = { width: Math.min(2 * (r + MARGIN), width - 1), height: bottom - top + 2 * (r + MARGIN) };
   // The title keeps clear of a highlighted first row.
   const reach = count.isByName ? Math.max(r, (layout.logs?.cellHeight ?? 0) / 2 - 2) : r;

@@ -1,6 +1,6 @@
 /** Everything that the search finds, in one language. */
 
-import { articleSectionsIn, paragraphsOf } from '../../../content/article/sections';
+import { articleSectionsIn, paragraphsOf } from '../../../activities/chapter/article-sections';
 import { BOOK } from '../../../content/book';
 import { FAQ_TOPICS, findFaqQuestion } from '../../../content/faq';
 import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';

@@ -1,7 +1,7 @@
 /** The text of the article: a section for each part of the book, between an introduction and an ending. */
-import { BOOK, type BookPart } from '../book';
+import { BOOK, type BookPart } from '../../content/book';
 
-const FILES = import.meta.glob<string>('./*.md', { query: '?raw', import: 'default', eager: true });
+const FILES = import.meta.glob<string>('../../content/article/*.md', { query: '?raw', import: 'default', eager: true });
 
 export interface ArticleSection {
   readonly anchor: string;
@@ -12,7 +12,8 @@ export interface ArticleSection {
 
 /** @param folder the language's folder in `src/i18n`. A section that hasn't been translated appears in English. */
 export function articleSectionsIn(folder: string): readonly ArticleSection[] {
-  const textOf = (anchor: string) => FILES[`./${anchor}.${folder}.md`] ?? FILES[`./${anchor}.en.md`];
+  const textOf = (anchor: string) =>
+    FILES[`../../content/article/${anchor}.${folder}.md`] ?? FILES[`../../content/article/${anchor}.en.md`];
   const withOwnTitle = (anchor: string) => {
     const [heading, ...lines] = textOf(anchor).split('\n');
     return { anchor, title: heading.replace('# ', ''), markdown: lines.join('\n') };
