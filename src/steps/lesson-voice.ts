@@ -88,6 +88,7 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     doneYetLost: '✓ → ✕',
     lost: `${committed} ✕`,
     deletedCopy: `${committed} ✕`,
+    deletedBy: (server) => `${server} ✕`,
     stalls: { noLeader: `${leader} ✕`, clientWaits: `${client} …`, noCommit: `${committed} ✕` },
     beats: {
       leads: leader,
