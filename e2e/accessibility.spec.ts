@@ -57,11 +57,11 @@ async function enter(page: Page, hash: string): Promise<void> {
   await goTo(page, hash);
   await expect(page.locator('[data-before]')).toHaveCount(0);
   await expect(
-    /story=|scenario=|challenge=|server=|lecture=/.test(hash)
+    /^#(story|scenario|challenge|server|lecture)=/.test(hash)
       ? page.locator('[data-server="1"]')
       : page.getByRole('heading', { level: 1 }).first(),
   ).toBeVisible();
-  if (hash.includes('scenario=')) await expect(page.locator('.why__sentence')).toHaveText(/S\d/);
+  if (hash.startsWith('#scenario=')) await expect(page.locator('.why__sentence')).toHaveText(/S\d/);
   await waitForPaint(page);
 }
 
