@@ -12,7 +12,7 @@ async function centreOf(page: Page, id: number): Promise<[number, number]> {
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-/** @param words what the page says before she lets go */
+/** @param words the preview of the move, shown before the mouse button is released */
 async function drag(page: Page, from: number, to: number, words: string): Promise<void> {
   await page.mouse.move(...(await centreOf(page, from)));
   await page.mouse.down();
@@ -21,7 +21,7 @@ async function drag(page: Page, from: number, to: number, words: string): Promis
   await page.mouse.up();
 }
 
-test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticked', async ({ page }) => {
+test('the first puzzle is won by dragging, replayed with the rule on, and marked solved', async ({ page }) => {
   await openPage(page, '#puzzle=two-votes');
   await drag(page, 1, 2, 'S1 starts term 1 and asks S2 for its vote');
   await expect(sentence(page)).toHaveText('S1 wins term 1 with S2’s vote.');
@@ -38,7 +38,7 @@ test('the first puzzle is won by dragging, replayed by Raft’s rules, and ticke
   await expect(page.getByText('1. Two votes (solved)')).toBeVisible();
 });
 
-test('the dare ends with her win against Raft, and a search that she can stop @slow', async ({ page }) => {
+test('giving up on the last puzzle replays a win, then offers a search that can be stopped @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#puzzle=forgotten-vote&moves=12-32-c1');
   await drag(page, 3, 1, 'S3 also asks S1 for its vote in term 1');

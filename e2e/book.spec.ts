@@ -1,4 +1,4 @@
-/** The book: its contents, the dark button, and what the end of a part offers. */
+/** The book: its table of contents, the primary button, and the options at the end of each part. */
 import type { Page } from '@playwright/test';
 import { BOOK } from '../src/content/book.ts';
 import { accessibilityViolations } from './axe.ts';
@@ -29,7 +29,7 @@ async function solvePuzzle(page: Page, id: string): Promise<void> {
   await page.getByRole('button', { name: /^1\. / }).click();
 }
 
-/** Takes the first answer that she has not found wrong, or else presses the dark button. */
+/** Clicks the first answer that isn't marked wrong, or the primary button if there's no question. */
 async function goOn(page: Page): Promise<void> {
   const answer = answersIn(page).and(page.locator(':not(.is-wrong)'));
   await answer.or(dark(page)).first().click();
@@ -57,7 +57,7 @@ test('the dark button leads through all parts and their exercises to the summary
       await page.getByRole('textbox').fill('Because majorities overlap.');
       await dark(page).click();
     }
-    // A wrong answer and the correct one share an address.
+    // Showing the correct answer after a wrong one doesn't change the URL.
     const correction = page.getByRole('button', { name: 'Show answer' });
     if (await correction.isVisible()) await correction.click();
     const place = hashOf(page);

@@ -1,4 +1,4 @@
-/** A student on her phone, over several days. She believes that the longer log wins. */
+/** Follows a student who practices on a phone over several days and starts out believing that the longer log wins. */
 import type { Page } from '@playwright/test';
 import { TOUR_OUTLINE } from '../src/content/tour-outline.ts';
 import { accessibilityViolations } from './axe.ts';
@@ -21,7 +21,7 @@ const longerLogWins: Belief = (candidate, own) => candidate.index >= own.index;
 const laterTermWins: Belief = (candidate, own) =>
   candidate.term === own.term ? candidate.index >= own.index : candidate.term > own.term;
 
-/** Reads the turn from the picture's description, and votes. After a miss she watches the correct answer. */
+/** Reads both logs from the picture's description and votes by `belief`. Taps "Show answer" after a wrong vote. */
 async function vote(page: Page, belief: Belief): Promise<{ request: string; isRight: boolean }> {
   await expect(button(page, 'Yes')).toBeInViewport({ ratio: 1 });
   const you = /what\s(\w+)\sknows/.exec((await page.locator('.stage-svg').textContent()) ?? '')?.[1];
@@ -43,7 +43,7 @@ async function beginDay(page: Page, day: number, address: string): Promise<void>
   await page.goto(`./${address}`);
 }
 
-/** Answers the turns of one session, and puts off the other exercises. */
+/** Answers the voting questions in one practice round and skips the other exercises. */
 async function practise(page: Page, belief: Belief) {
   await link(page, 'Practice for five minutes').tap();
   const votes = [];
@@ -62,7 +62,7 @@ async function practise(page: Page, belief: Belief) {
 
 const missesIn = (votes: readonly { isRight: boolean }[]) => votes.filter(({ isRight }) => !isRight).length;
 
-test('a wrong belief is caught, and comes back in new cases until she is right', async ({ page }) => {
+test('a misconception is caught and retested with new cases until the student gets it right', async ({ page }) => {
   await emulateReducedMotion(page);
   const { steps = [], turns = [] } = TOUR_OUTLINE.find(({ key }) => key === 'tour-2/longest') ?? {};
   await beginDay(page, 1, '#story=tour-2&cue=longest');
@@ -92,12 +92,12 @@ test('a wrong belief is caught, and comes back in new cases until she is right',
   const fourth = await practise(page, laterTermWins);
   expect([third[0].isRight, fourth[0].isRight]).toEqual([true, true]);
   expect(fourth[0].request).not.toBe(third[0].request);
-  // Only the puzzle that she keeps putting off is left.
+  // Only the puzzle that the student keeps skipping is left.
   await beginDay(page, 5, '#learn');
   expect(await practise(page, laterTermWins)).toEqual([]);
 });
 
-test('she explains a part, marks her own answer, and takes it to another device', async ({ page }) => {
+test('a student writes an explanation, grades it, and moves it to another device', async ({ page }) => {
   await page.goto('./#story=tour&cue=end');
   await chooseFromMenu(page, 'Exercises', 'Explain it', 'Why consensus?');
   const field = page.getByRole('textbox', { name: /^Why isn’t it enough to keep copies/ });

@@ -35,7 +35,7 @@ import {
 } from './store-internals';
 import { undoActionOrRewind } from './undo-or-rewind';
 
-/** These panels are about the instant on stage. */
+/** These panels refer to the current moment in the run, so opening one pauses playback. */
 const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share'];
 
 /** The store's methods, as functions of the core; the store binds that first argument. */
@@ -128,7 +128,7 @@ const COMMANDS = {
       : runAddressAt(core, core.playhead.time, core.links),
 
   select: (core: StoreInternals, selection: StageSelection | null) => patchAppState(core, 'view', { selection }),
-  /** A selection made by the reader. Selecting a message pauses, or it would arrive before she could act on it. */
+  /** A selection made by the reader. Selecting a message pauses playback to leave time to act before it arrives. */
   pick: (core: StoreInternals, selection: StageSelection | null) => {
     if (selection?.type === 'message') playback.pause(core);
     patchAppState(core, 'view', { selection });

@@ -1,4 +1,4 @@
-/** A puzzle as it is played: the stage with its handles, what the board says, and one row of controls. */
+/** A puzzle in play: the stage with its drag handles, the caption, and one row of controls. */
 import { type ReactNode, useEffect, useState } from 'react';
 import { actionsIn, MAX_MOVES, positionOf } from '../../engine/board';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
@@ -22,13 +22,13 @@ import { useAdvice, useFewest } from './usePuzzleSearch';
 interface BoardProps {
   readonly state: PuzzleState;
   readonly dispatch: (action: PuzzleAction) => void;
-  /** It shows the first move of its solution, to teach the gesture. */
+  /** The first puzzle shows the first move of its solution to teach the gesture. */
   readonly isFirst?: boolean;
-  /** In place of the line below the sentence. */
+  /** Replaces the help text below the caption. */
   readonly notice?: string;
   /** The address of the step that teaches the rule. */
   readonly lessonAddress?: string;
-  /** For the end of the dare: the puzzles that she has solved, each with its moves if they were kept. */
+  /** The winning moves for each solved puzzle (empty if not saved), replayed after giving up on the last puzzle. */
   readonly wins?: Readonly<Record<string, string>>;
   /** Where the main button leads at the end. By default it starts over. */
   readonly end?: { readonly label: string; go(): void };
@@ -78,7 +78,7 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
       playedOn: win?.playedOn && texts.playedOn(win.playedOn.leader, win.playedOn.words),
     };
   });
-  // The handles go with the win, and would take the focus with them.
+  // Winning removes the drag handles, so move the focus to the primary button.
   useEffect(() => {
     if (isWon && pick !== 'asked' && document.activeElement === document.body && document.hasFocus()) focusNext();
   }, [isWon, pick]);
@@ -94,7 +94,7 @@ function PlayedBoard({ onGiveUp, ...props }: BoardProps & { readonly onGiveUp: (
     <>
       <LiveStage
         player={player}
-        // At rest, a leader's + takes the place of the word that named the latest change.
+        // Once the animation ends, hide the label for the latest change to make room for the leader's + button.
         view={({ entries }) => ({ entries, ...(isOpen && place.isResting && { playedFrom: undefined }) })}
         selection={null}
         onSelect={undefined}

@@ -1,4 +1,4 @@
-/** The moves of a game, in words that the player could hand in. After a win, she picks one of them here. */
+/** Lists a game's moves as sentences. After a win, the player picks the move that the disabled rule would change. */
 import { useEffect, useRef } from 'react';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 

@@ -10,14 +10,14 @@ interface ServerActionsProps {
   readonly gesture: BoardGesture;
 }
 
-/** What a puzzle allows the player to do to the server that she has tapped. */
+/** Buttons for the actions that the puzzle allows on the selected server. */
 export function ServerActions({ actions, hosts, gesture }: ServerActionsProps) {
   const texts = useTexts(BOARD_TEXTS);
   const { from: server } = gesture;
   if (server === null) return null;
   const leads = hosts[server - 1]?.server.role === 'leader';
   const act = (type: ServerAction) => {
-    // This button goes, and would take the focus with it.
+    // This button is about to disappear, so move the keyboard focus to the selected server.
     if (document.activeElement?.matches(':focus-visible'))
       document.querySelector<SVGElement>('.board-handles [aria-pressed="true"]')?.focus({ preventScroll: true });
     gesture.make({ type, server });

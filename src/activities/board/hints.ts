@@ -1,27 +1,27 @@
-/** The hints of a puzzle, in their order: the author's words, how many moves remain, and a move. */
+/** A puzzle's hints, in order: the author's written hints, the number of moves left to win, and a suggested move. */
 import { type Advice, type BoardMove, formatMoves, type Puzzle } from '../../engine/board';
 
 export type Hint =
   | { readonly type: 'words'; readonly text: string }
-  /** She has asked, and the search has not answered yet, or could not be started. */
+  /** The player asked for a hint, but the search is still running or couldn't start. */
   | { readonly type: 'searching' | 'failed' }
   | { readonly type: 'distance'; readonly moves: number }
   | { readonly type: 'move'; readonly move: BoardMove }
   | Extract<Advice, { type: 'none' }>;
 
 export interface Hints {
-  /** What she is told. It stands until the next move. */
+  /** The hint currently on screen. */
   readonly hint: Hint | null;
-  /** How many of the author's hints she has seen. */
+  /** How many of the author's hints the player has seen. */
   readonly seen: number;
-  /** What the search knows about her position; null until it has answered. */
+  /** The search result for the current position; null until the search finishes. */
   readonly advice: Advice | null;
 }
 
 const hintOf = (advice: Advice): Hint =>
   advice.type === 'way' ? { type: 'distance', moves: advice.moves.length } : advice;
 
-/** Where no way is known, the author's hints begin again. */
+/** Advances to the next hint. If no win is known, the author's hints start over. */
 export function nextHint({ hint, seen, advice }: Hints, { task, isDare }: Puzzle): Hints {
   const written = task.hints ?? [];
   const read = hint?.type === 'none' || (isDare && seen === written.length) ? 0 : seen;
@@ -32,7 +32,7 @@ export function nextHint({ hint, seen, advice }: Hints, { task, isDare }: Puzzle
   return { hint: hintOf(advice), seen, advice };
 }
 
-/** The search begins with the first hint, so that it is ready when she has read the author's words. */
+/** The search starts with the first hint so that it can run while the player reads the author's hints. */
 export const needsAdvice = ({ hint, advice }: Hints): boolean =>
   advice === null && (hint?.type === 'words' || hint?.type === 'searching');
 
@@ -42,7 +42,7 @@ export function withAdvice({ hint, seen }: Hints, advice: Advice | null): Hints 
   return { hint: advice === null ? { type: 'failed' } : hintOf(advice), seen, advice };
 }
 
-/** If she has made the move that a hint named, the rest of that way stands. */
+/** Keeps the rest of the winning sequence if the player made the suggested move. Otherwise clears the hint. */
 export function hintsAfter({ hint, seen, advice }: Hints, move: BoardMove | null): Hints {
   const follows = move !== null && hint?.type === 'move' && formatMoves([hint.move]) === formatMoves([move]);
   if (!follows || advice?.type !== 'way' || advice.moves.length === 1) return { hint: null, seen, advice: null };

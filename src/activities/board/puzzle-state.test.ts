@@ -25,7 +25,7 @@ describe('the hints', () => {
     };
   }
 
-  test('give the question, the idea, the distance and a move, and count down while she follows', () => {
+  test('give the question, the idea, the distance, and a move, then count down as the player follows them', () => {
     const { act, ask, answer, state } = begin();
     const [first, second] = movesOf('w1-12');
     expect([ask(), ask()]).toEqual(state().puzzle.task.hints);

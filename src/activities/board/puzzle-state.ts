@@ -1,4 +1,4 @@
-/** A puzzle as it is played: the game, what the stage plays of it, and how far the hints have gone. */
+/** The state of a puzzle in play: the moves so far, the animation on stage, and the hints shown. */
 import {
   type Advice,
   type BoardMove,
@@ -22,7 +22,7 @@ import type { Clip } from './useClip';
 export interface Win {
   readonly harm: Harm;
   readonly playedOn?: PlayedOn;
-  /** Her game with all rules on; null if no move goes differently. */
+  /** The player's game replayed with all rules on; null if no move goes differently. */
   readonly again: RaftsGame | null;
 }
 
@@ -31,7 +31,7 @@ export interface PuzzleState extends Hints {
   readonly game: Game;
   readonly clip: Clip<BoardStep>;
   readonly win: Win | null;
-  /** After a win: whether she is asked which move goes differently, or the number of the move that she has picked. */
+  /** After a win: `asked` while the player is choosing which move goes differently, then the chosen move's number. */
   readonly pick: 'asked' | number | null;
 }
 
@@ -40,7 +40,7 @@ export type PuzzleAction =
   /** Keeps only the first moves. */
   | { readonly type: 'back'; readonly moves: number }
   | { readonly type: 'hint' }
-  /** The search has answered about this game. Null: it could not be started. */
+  /** The search result for `game`. `advice` is null if the search couldn't start. */
   | { readonly type: 'advice'; readonly game: Game; readonly advice: Advice | null }
   | { readonly type: 'pick'; readonly pick: 'asked' | number };
 
@@ -53,7 +53,7 @@ function stateAfter(puzzle: Puzzle, game: Game, hints: Hints, from: readonly Pos
   const before = positionOf(puzzle, game.slice(0, -1));
   const shown = violation && harmOf(violation, before, end, puzzle.spelling);
   const picture = pictureOfPuzzle(puzzle);
-  // A deleted word can be seen only while it goes, so a link to such a win plays its last move.
+  // A deletion is only visible while it's animated, so a link to this kind of win replays the last move.
   const way = from.length === 0 && shown?.harm.type === 'deleted' ? [before] : from;
   const steps = stepsOfPositions([...way, end, ...(shown?.playedOn ? [shown.playedOn.position] : [])], picture);
   if (shown !== null && shown.harm.type !== 'lost' && shown.harm.type !== 'deleted') {

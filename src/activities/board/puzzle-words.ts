@@ -1,4 +1,4 @@
-/** What the board says: one sentence, and a quiet line below it. */
+/** The board's text: a caption and a line of help below it. */
 import {
   actionsIn,
   type BoardMove,
@@ -27,7 +27,7 @@ export const moveInWords = (move: BoardMove, hosts: readonly ServerHost[], texts
       )
     : texts.actions[move.type](move.server);
 
-/** What the gesture will do if she lets go, or what it still needs; null if none has begun. */
+/** Describes the move that the gesture would make, or prompts for a target server. Null if no gesture has started. */
 export function gestureInWords(
   { from, to }: { readonly from: ServerId | null; readonly to: ServerId | null },
   hosts: readonly ServerHost[],
@@ -50,7 +50,7 @@ export interface ClipPlace {
   readonly isOver: boolean;
 }
 
-/** What came of a move is told only once the stage shows it. */
+/** The caption. It doesn't reveal a move's outcome until the stage has shown it. */
 export function sentenceOf(state: PuzzleState, { index, isOver }: ClipPlace, texts: BoardTexts): Sentence {
   const { puzzle, clip, win, pick } = state;
   if (pick === 'asked') return plainSentence(texts.pick);
@@ -63,11 +63,11 @@ export function sentenceOf(state: PuzzleState, { index, isOver }: ClipPlace, tex
   return plainSentence(moveInWords(played[next].move, before.hosts, texts));
 }
 
-/** The game on stage: hers, or the same with all rules on. */
+/** The game on stage: either the player's own or its replay with all rules on. */
 const playedIn = ({ game, win, pick }: PuzzleState): Game =>
   typeof pick === 'number' && win?.again ? win.again.game : game;
 
-/** What came of each move that the stage has played. */
+/** The outcome of each move that the stage has played so far. */
 export const movesShown = (state: PuzzleState, { index }: ClipPlace, texts: BoardTexts): string[] =>
   playedIn(state).flatMap(({ time, outcome }) => (time <= state.clip.steps[index].time ? texts.outcome(outcome) : []));
 

@@ -4,15 +4,15 @@ import type { BoardMove } from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';
 
 export interface BoardGesture {
-  /** The server that will talk; null until she has chosen one. */
+  /** The sending server; null until the player chooses one. */
   readonly from: ServerId | null;
-  /** The other server that she points at. */
+  /** The target server that the player is pointing at. */
   readonly to: ServerId | null;
   begin(from: ServerId | null): void;
   pointAt(to: ServerId | null): void;
   /** Ends the gesture with a move. */
   make(move: BoardMove): void;
-  /** The first tap chooses a server. The second lets it talk, or takes the choice back. */
+  /** The first tap selects the sender. Tapping another server makes the move, and tapping the sender cancels it. */
   tap(id: ServerId): void;
 }
 

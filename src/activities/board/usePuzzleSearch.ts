@@ -1,11 +1,11 @@
-/** What the board asks the search while a puzzle is played. */
+/** Hooks that run the solver during a puzzle. */
 import { useEffect } from 'react';
 import { movesOf } from '../../engine/board';
 import { needsAdvice } from './hints';
 import type { PuzzleAction, PuzzleState } from './puzzle-state';
 import { useBoardTask } from './useBoardTask';
 
-/** Finds a way on from her position, once she has asked for a hint there. */
+/** Searches for a win from the current position once the player asks for a hint. */
 export function useAdvice(state: PuzzleState, dispatch: (action: PuzzleAction) => void): void {
   const { puzzle, game } = state;
   const input = needsAdvice(state) && !puzzle.isDare ? { text: puzzle.lesson.text, moves: movesOf(game) } : null;
@@ -18,7 +18,7 @@ export function useAdvice(state: PuzzleState, dispatch: (action: PuzzleAction) =
 
 const POSITIONS = 50_000;
 
-/** After a win, the fewest moves that are known to win; null if no way but hers is known. */
+/** After a win, the length of the shortest solution from the search or the author; null if neither has one. */
 export function useFewest({ puzzle, game, win }: PuzzleState): number | null {
   const known = puzzle.solution?.length ?? null;
   const bounds = { positions: POSITIONS, moves: Math.min(game.length, known ?? game.length) };

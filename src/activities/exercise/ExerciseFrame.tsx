@@ -19,7 +19,7 @@ export interface ExerciseView {
   readonly moment: string;
   readonly picture: ReactNode;
   readonly sentence: ReactNode;
-  /** The longest of its sentences, which sets the size of the type. */
+  /** The exercise's longest caption, which determines the font size. */
   readonly longest: string;
   /** Secondary text below the caption. */
   readonly aside?: ReactNode;
@@ -75,7 +75,7 @@ export function ExerciseControls({
   const { moment, answers, next, other, onBack } = exercise;
   const main = useRef<HTMLDivElement>(null);
   const shown = useRef(moment);
-  // The button that had the focus is gone. In an iframe, the host page may have the focus, and keeps it.
+  // Restore the focus when the focused button disappears, but never take it from an iframe's host page.
   useEffect(() => {
     const isLost = document.hasFocus() && document.activeElement?.matches('body, .controls__next');
     if (shown.current !== moment && isLost)
@@ -91,7 +91,7 @@ export function ExerciseControls({
           <IconButton icon={<Icon name="previous" size={18} />} label={story.back} tip="above-start" onClick={onBack} />
         )}
       </div>
-      {/* The second click of a double click would answer a question that she has not read. */}
+      {/* Ignore the second click of a double click, which would answer the next question before it's been read. */}
       <div
         ref={main}
         className="controls__main"
@@ -132,7 +132,7 @@ interface OpenQuestionProps {
   readonly children?: ReactNode;
 }
 
-/** A question with its answers, as a turn has it. */
+/** A question and its answer buttons, styled like the questions in a tour. */
 export function OpenQuestion({ label, isSaid = false, confirm, children }: OpenQuestionProps) {
   return (
     <fieldset tabIndex={-1} className="step-question is-open" aria-label={label}>

@@ -21,7 +21,7 @@ const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: r
     { ...EMPTY_CHALLENGE_PROGRESS, answers },
   ).answers;
 
-/** Where she goes on who has read the parts with these numbers, and has stopped at these places, the last one latest. */
+/** The URL of the next step, given the numbers of the finished parts and where the reader stopped (latest last). */
 function next(numbers: readonly number[], stops: readonly string[], answers: SavedAnswers = {}): string {
   const places = stops.map((stop) => stop.split('/'));
   return nextStepOf({
@@ -58,7 +58,7 @@ test('the path leads through the parts, the summary, the test, and its mistakes 
   expect(next(range(2, 20), ['tour-3/end'], tested)).toBe('#story=tour&cue=server');
 });
 
-test('a chapter that she has looked up does not move her place in the book', () => {
+test('looking up a chapter doesn’t change the reader’s place in the book', () => {
   expect(next(range(1, 8), ['tour/end', 'tour-2/alone', 'split-votes/tie'])).toBe('#story=tour-2&cue=alone');
 });
 

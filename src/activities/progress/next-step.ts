@@ -33,7 +33,7 @@ export function nextStepOf({ reading, answers, practice }: Omit<Progress, 'puzzl
     return { type: 'part', part: here, address: chapterAddress({ chapter: tour, stepId }) };
   if (unread.length === BOOK.length)
     return { type: 'begin', address: chapterAddress({ chapter: TOURS[0].id, stepId: null }) };
-  // A part that she has skipped waits until after the test.
+  // Skipped parts aren't suggested until after the test.
   const part = unread.find(({ number }) => number > (here?.number ?? 0)) ?? (tests > 0 ? unread.at(0) : undefined);
   if (part !== undefined) return { type: 'part', part, address: stepAddress(part.key) };
   if (tests === 0) return { type: 'summary', address: summaryAddress() };

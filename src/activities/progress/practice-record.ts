@@ -9,26 +9,26 @@ import { PRACTICE_KEY as KEY } from '../../store/stored-keys';
 import { isLastChapterStep, loadReadingProgress, type ReadingProgress } from './reading-progress';
 import { type AttemptResult, type Attempts, RESULTS, withAttempt } from './schedule';
 
-/** Only read, for the migration: a list of `TOUR/STEP`. */
+/** A legacy key that holds a list of `TOUR/STEP`. It's read for the migration and never written. */
 const MISSED_TURNS_KEY = 'raftarium.missed-turns';
 export const PRACTICE_VERSION = 1;
 
-/** Her answer to the written question of a part. */
+/** The reader's answer to a part's written question. */
 export interface Explanation {
   readonly text: string;
-  /** The indexes of the marking points that she has ticked; null until she has seen them. */
+  /** The indexes of the rubric points that the reader checked; null until the rubric has been shown. */
   readonly ticked: readonly number[] | null;
   readonly at: number;
 }
 
 export interface PracticeRecord {
-  /** When she first finished each part, by `TOUR/STEP` of its first step; 0 if that is not known. */
+  /** When the reader first finished each part, keyed by its first step's `TOUR/STEP`; 0 if the time is unknown. */
   readonly read: Readonly<Record<string, number>>;
   /** By the key of an exercise, or by `rule/ID`. */
   readonly attempts: Readonly<Record<string, Attempts>>;
   /** By part. */
   readonly explanations: Readonly<Record<string, Explanation>>;
-  /** When she last finished a round of practice. */
+  /** When the reader last finished a practice round. */
   readonly practisedAt?: number;
 }
 
@@ -44,8 +44,8 @@ export function changePractice(change: (record: PracticeRecord) => PracticeRecor
 }
 
 /**
- * How she has fared with a rule. Older records and files know only exercises: then a miss stands for the rule, or else
- * the exercise that is due first.
+ * The reader's attempts at a rule. Older records and files only track exercises, so this prefers an exercise missed
+ * since the rule's last attempt, then the rule's own record, then the exercise that's due first.
  */
 export function attemptsOfRule(rule: PracticeRule, { attempts }: PracticeRecord): Attempts | undefined {
   const own: Attempts | undefined = attempts[`rule/${rule.id}`];
@@ -54,7 +54,7 @@ export function attemptsOfRule(rule: PracticeRule, { attempts }: PracticeRecord)
   return miss ?? own ?? tried.sort((a, b) => (a.due ?? Infinity) - (b.due ?? Infinity) || 0).at(0);
 }
 
-/** Counts for the exercise, and for its rule. */
+/** Records an attempt for both the exercise and its rule. */
 export function saveAttempt(exercise: string, result: AttemptResult): void {
   const [rule, now] = [ruleOfExercise(exercise), Date.now()];
   changePractice((record) => ({
@@ -71,7 +71,7 @@ export function saveFinishedRound(): void {
   changePractice((record) => ({ ...record, practisedAt: Date.now() }));
 }
 
-/** @param kind of exercise */
+/** Deletes the attempts at every exercise of one kind. */
 export function forgetAttempts(kind: string): void {
   changePractice((record) => ({
     ...record,
@@ -79,7 +79,7 @@ export function forgetAttempts(kind: string): void {
   }));
 }
 
-/** The last step of a part marks it as read. Call this before the reading position moves, which the migration trusts. */
+/** Marks a part as read at its last step. Call this before saving the reading position, which `migrated` reads. */
 export function saveTourStep(tour: string, stepId: string): void {
   const part = BOOK.find((one) => one.tour === tour && one.steps.findLast((id) => !one.asides.includes(id)) === stepId);
   changePractice((record) => (part ? { ...record, read: { [part.key]: Date.now(), ...record.read } } : record));
@@ -91,7 +91,7 @@ export const saveExplanation = (part: string, explanation: Omit<Explanation, 'at
     explanations: { ...record.explanations, [part]: { ...explanation, at: Date.now() } },
   }));
 
-/** The record of a reader who came before there was one. Her progress has no dates, so all of it is due. */
+/** Builds a record from progress saved before practice existed. That progress has no dates, so all of it is due. */
 function migrated({ places }: ReadingProgress, missedTurns: unknown): PracticeRecord {
   const read = TOUR_OUTLINE.filter(({ tour, steps }) => {
     const all = TOUR_OUTLINE.flatMap((part) => (part.tour === tour ? part.steps : []));

@@ -1,4 +1,4 @@
-/** Students over several days. */
+/** Simulates students practicing over several days. */
 import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { BOOK } from '../../content/book';
@@ -16,14 +16,14 @@ giveEachTestADevice();
 
 const rulesIn = (round: readonly BookExercise[]) => round.map(({ key }) => ruleOfExercise(key)?.id);
 
-/** Reads the whole book, and decides rightly in all its turns but these. */
+/** Reads the whole book and answers its questions correctly, except for those in `missed`. */
 function readAll(missed: readonly string[] = []) {
   readParts(...BOOK.map(({ key }) => key));
   for (const { kind, key, id, isAside } of BOOK_EXERCISES)
     if (kind === 'turn' && !isAside && id.startsWith('tour')) saveAttempt(key, missed.includes(id) ? 'wrong' : 'right');
 }
 
-/** Does the round of a day, all of it rightly. */
+/** Completes the given day's round with every answer correct. */
 function practise(day: number) {
   goToDay(day);
   const round = todaysRound(loadProgress());
@@ -50,7 +50,7 @@ test('a rule is due on the day after a part that teaches it was read', () => {
   expect(rulesIn(todaysRound(loadProgress()))).toEqual(['conflict']);
 });
 
-test('whoever misses Figure 8 meets it first until she was right on two later days', () => {
+test('a missed Figure 8 question comes first until it’s answered correctly on two later days', () => {
   readAll(['tour-2/turn-count']);
   goToDay(2);
   expect(dueRules(loadProgress())).toHaveLength(15);
@@ -96,7 +96,7 @@ test('a round takes five minutes, and there is one a day', () => {
   expect(BOOK_EXERCISES.filter(({ key, isAside }) => isAside && met.includes(key))).toEqual([]);
 });
 
-test('a puzzle that she has solved never returns, unless the hints dictated its moves', () => {
+test('a solved puzzle never comes back, unless the hints gave away its moves', () => {
   const [oneVote] = PRACTICE_RULES;
   readParts('tour/raft');
   saveAttempt('written/tour/raft', 'right');

@@ -1,4 +1,4 @@
-/** Which rules are due, and which exercise asks for each of them. */
+/** Decides which rules are due for practice and which exercise tests each one. */
 
 import { latestAnswerOf } from '../../content/challenges/challenge-progress';
 import { caseKeysOf, exerciseKeysOf, PRACTICE_RULES, type PracticeRule } from '../../content/practice-rules';
@@ -8,11 +8,11 @@ import { attemptsOfRule } from './practice-record';
 import type { Progress } from './progress';
 import { type Attempts, daysAfter, daysUntil, isMissed, withAttempt } from './schedule';
 
-/** Whether her latest answer was wrong, if it is older than the practice record. */
+/** Whether the latest answer to a challenge was wrong and predates the practice record. */
 const wasMissedEarlier = ({ kind, id, key }: BookExercise, { practice, answers }: Progress): boolean =>
   kind === 'challenge' && !(key in practice.attempts) && latestAnswerOf(id, answers)?.right === false;
 
-/** The rule's exercises that she has tried, or whose part she has read. A puzzle that she knows never returns. */
+/** A rule's exercises that the reader has tried or read the part for, except for puzzles that are already solved. */
 function exercisesFor(rule: PracticeRule, progress: Progress): readonly BookExercise[] {
   const { attempts, read } = progress.practice;
   const all = exerciseKeysOf(rule).flatMap((key) => findExercise(key) ?? []);
@@ -20,7 +20,7 @@ function exercisesFor(rule: PracticeRule, progress: Progress): readonly BookExer
     kind === 'puzzle' && id in progress.puzzles && attempts[key]?.result !== 'skipped';
   const hasMet = (one: BookExercise) =>
     one.key in attempts || wasMissedEarlier(one, progress) || (!one.isAside && one.part.key in read);
-  // Whoever has decided in one of a part's turns can decide in the others.
+  // Trying one of a part's questions unlocks the rule's other cases in that part.
   const begun = all.filter((one) => one.kind === 'turn' && !one.isAside && hasMet(one)).map(({ part }) => part);
   const isCase = (one: BookExercise) => caseKeysOf(rule).includes(one.key);
   return all.filter((one) => !isKnown(one) && (hasMet(one) || (isCase(one) && begun.includes(one.part))));
@@ -33,7 +33,7 @@ function attemptsOf(rule: PracticeRule, progress: Progress): Attempts | undefine
   return isOldMiss ? withAttempt(undefined, 'wrong', 0) : attemptsOfRule(rule, progress.practice);
 }
 
-/** Null: never. A rule that she has not tried is due on the day after she read a part that teaches it. */
+/** When a rule is due, or null for never. An untried rule is due the day after a part that teaches it was read. */
 function dueTimeOf(rule: PracticeRule, progress: Progress): number | null {
   const exercises = exercisesFor(rule, progress);
   if (exercises.length === 0) return null;
@@ -48,7 +48,7 @@ const scheduleOf = (progress: Progress) =>
     return due === null ? [] : { rule, due, isMissed: isMissed(attemptsOf(rule, progress)) };
   });
 
-/** The rules that she has missed first, and then what has waited longest. */
+/** The rules that are due, with missed rules first and then the most overdue. */
 export const dueRules = (progress: Progress, now = Date.now()): readonly PracticeRule[] =>
   scheduleOf(progress)
     .filter(({ due }) => due <= now)
@@ -77,7 +77,7 @@ export function drawExercise(rule: PracticeRule, progress: Progress): BookExerci
   const seed = (own?.at ?? Math.max(0, ...Object.values(read))) >>> 0;
   if (pool.every(({ key }) => caseKeysOf(rule).includes(key)))
     return pool.at(seededRandomBetween(seed, number, own?.count ?? 0, 0, pool.length - 1));
-  // Of those that she has never met, each rule begins with another, so that a round is not all challenges.
+  // Rotate the pool by rule to vary which untried exercise comes first, so that a round isn't all challenges.
   const shift = number % pool.length;
   const metAt = ({ key }: BookExercise) => attempts[key]?.at ?? -1;
   return [...pool.slice(shift), ...pool.slice(0, shift)].sort((a, b) => metAt(a) - metAt(b)).at(0);

@@ -10,7 +10,7 @@ import { changePractice, loadPractice, PRACTICE_VERSION, type PracticeRecord, pr
 import { loadReadingProgress, readingProgressOf, saveReadingStep } from './reading-progress';
 import { saveSolvedPuzzle, solvedPuzzles, solvedPuzzlesOf } from './solved-puzzles';
 
-/** The progress in challenges, which is all that older files hold, with the rest as further fields. */
+/** Challenge progress stays at the top level, as in older files. All other progress goes in additional fields. */
 export const progressFileText = (): string =>
   JSON.stringify({
     ...JSON.parse(serializeChallengeProgress(getChallengeProgressStore().getState())),
@@ -30,7 +30,7 @@ export function openProgressFile(text: string): OpeningResult {
   if (!changePractice((own) => merged(own, practiceOf(practice)))) return 'notSaved';
   const { places, last } = readingProgressOf(file.reading);
   const here = loadReadingProgress().places;
-  // The one that she read last is saved last.
+  // Save the most recently read story last, because each save marks its story as the latest.
   for (const [id, place] of Object.entries(places).sort(([a], [b]) => Number(a === last) - Number(b === last)))
     if (place.step > (here[id]?.step ?? 0)) saveReadingStep(id, place);
   for (const [id, moves] of Object.entries(solvedPuzzlesOf(file.puzzles))) saveSolvedPuzzle(id, moves);

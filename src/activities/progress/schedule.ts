@@ -1,23 +1,23 @@
-/** When a rule comes back. Times are milliseconds since 1970, and days are those of the reader's calendar. */
+/** Schedules when a rule is practiced again. Times are milliseconds since 1970, and days are local calendar days. */
 
 export const RESULTS = ['right', 'wrong', 'skipped'] as const;
 export type AttemptResult = (typeof RESULTS)[number];
 
-/** How a reader has fared with one rule, or one exercise. */
+/** A summary of the reader's attempts at one rule or exercise. */
 export interface Attempts {
   readonly count: number;
-  /** Of the latest one. */
+  /** The time of the latest attempt. */
   readonly at: number;
   readonly result: AttemptResult;
-  /** Right answers since her last miss. One that came before the exercise was due does not count. */
+  /** Correct answers since the last miss, not counting early reviews or answers on the day of the miss. */
   readonly rights: number;
-  /** Null: she knows it, and it does not come back. */
+  /** When it's next due; null once the reader has mastered it. */
   readonly due: number | null;
-  /** Of her last miss, if a later attempt followed it. */
+  /** The time of the last miss, if another attempt followed it. */
   readonly missedAt?: number;
 }
 
-/** The days until it returns, after each right answer. */
+/** The number of days until the next review, after each successive correct answer. */
 const INTERVALS = [1, 3, 7, 14];
 
 /** The midnight that begins a later day. */
@@ -33,7 +33,7 @@ export const daysUntil = (time: number, now: number): number =>
 const lastMissOf = (attempts: Attempts | undefined) =>
   attempts?.result === 'wrong' ? attempts.at : attempts?.missedAt;
 
-/** She has missed it, and has not been right on two later days. */
+/** Whether the reader got it wrong and hasn't yet answered correctly on two later days. */
 export const isMissed = (attempts: Attempts | undefined): boolean =>
   lastMissOf(attempts) !== undefined && (attempts?.rights ?? 0) < 2;
 

@@ -1,4 +1,4 @@
-/** The puzzles that the reader has solved, each with her fewest moves. Kept in localStorage if available. */
+/** The puzzles that the reader has solved, each with its best move count. Kept in localStorage if available. */
 
 import { isRecord } from '../../engine/utils';
 import { loadFromStorage, saveToStorage } from '../../store/browser-storage';

@@ -22,7 +22,7 @@ function leavingTo(label: string, address: string): WayOnLink {
   return { label, address, go, onClick };
 }
 
-/** For an exercise that was opened from the book: where it leads when it is done, and when she skips it. */
+/** The links for finishing or skipping an exercise; null unless it was opened from the book. */
 export function useWayOn(key: string, from: string | undefined): Readonly<Record<'end' | 'skip', WayOnLink>> | null {
   const { language, pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS).next;

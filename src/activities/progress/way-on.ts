@@ -1,10 +1,10 @@
-/** The way from a part's end through its exercises, and on into the book. An exercise's address names it in `from`. */
+/** Navigation from the end of a part through its exercises and back to the book, at the place in the URL's `from`. */
 import { BOOK, findPart, partWithStep, placeAfter } from '../../content/book';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
 import { variantToPractise } from '../../content/challenges/self-test';
 import { challengeAddress, explainAddress, placeAddress, puzzleAddress } from '../../store/route';
 
-/** @param from where she goes on after it: `STORY/STEP`, or `summary` */
+/** @param from where the reader continues after the exercise: `STORY/STEP` or `summary` */
 export function exerciseAddress(key: string, from: string, answers: SavedAnswers = {}): string {
   const id = key.slice(key.indexOf('/') + 1);
   if (key.startsWith('written/')) return explainAddress(id, from);
@@ -20,7 +20,7 @@ export function wayOnAfter(key: string, from: string) {
   return {
     address: next === undefined ? placeAddress(from) : exerciseAddress(next, from),
     isExercise: next !== undefined,
-    /** She has been at that place, and does not go on to it. */
+    /** Whether `from` is a step to return to, rather than the start of a part or the summary. */
     isBack: from !== 'summary' && findPart(from) === undefined,
     part: partWithStep(story, stepId),
   };

@@ -1,4 +1,4 @@
-/** Readers who hold a wrong rule, or who only guess, must not get through the turns. */
+/** Checks that the tours' questions catch readers who believe a wrong rule or are only guessing. */
 import { greatestIndex, leastIndex, max, range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import type { DecisionAnswer } from '../../engine/raft';
@@ -29,7 +29,7 @@ function situationOf({ run, time, picture }: Step) {
 
 type Belief = (situation: ReturnType<typeof situationOf>) => DecisionAnswer | null;
 
-/** What a reader decides who does without a rule. For the other rules, her option switches the rule off itself. */
+/** How a reader who ignores each rule would answer. For unlisted rules, the wrong option itself turns the rule off. */
 const BELIEFS: Readonly<Record<string, Belief | undefined>> = {
   noConsistencyCheck: () => ({ type: 'acceptEntries', answer: true }),
   overTruncate: ({ message }) =>
@@ -76,13 +76,13 @@ test('a wrong rule is caught only where it decides otherwise than Raft', () => {
 interface Asked {
   readonly options: readonly string[];
   readonly right: number;
-  /** The turn before it in its part. */
+  /** The previous question in the same part. */
   readonly before?: Asked;
 }
 
 const isYesOrNo = (turn?: Asked): turn is Asked => turn?.options.join() === 'Yes,No';
 
-/** Each picks an option, or has nothing to go by. */
+/** Guessing strategies. Each returns an option's index, or null if it doesn't apply to the question. */
 const PATTERNS: Readonly<Record<string, (turn: Asked) => number | null>> = {
   'the first': () => 0,
   'the second': () => 1,
@@ -97,7 +97,7 @@ const PATTERNS: Readonly<Record<string, (turn: Asked) => number | null>> = {
   'the last answer again': ({ before }) => before?.right ?? null,
 };
 
-/** Each tour as embeds and lectures have it, and as the book does. */
+/** Each tour with its asides (as in embeds and lectures) and without them (as in the book). */
 const readings = tours.flatMap(({ id, parts }) => [
   { id, parts },
   {

@@ -44,7 +44,7 @@ const stateOf = ({ hosts }: Position) =>
     wordsOf(host),
   ]);
 
-/** The harm of the known solution, the first move that goes differently with the rule on, and how Raft stops it. */
+/** What each known solution breaks, the first move that goes differently with the rule on, and how Raft stops it. */
 const ENDINGS: Readonly<Record<string, readonly [harm: string, move?: number, instead?: string]>> = {
   'two-votes': [
     'S1 and S3 have both won term 1.',
@@ -165,7 +165,7 @@ test('another solution counts, and the rule stops it for its own reason', () => 
   expect(told(byRaftsRules(puzzle, game)?.game ?? []).at(-1)).toMatch(/commits an entry from its own term/);
 });
 
-test('a win names the word that she saw go, and the word with which the board plays on', () => {
+test('a win names the entry that the player saw deleted, and any entry appended to show the loss', () => {
   const puzzle = puzzleIn(en['old-leader']);
   const [seen, unseen] = ['32-w3-32-w1-12', 'w1-23-13'].map((moves) => endOf(puzzle, play(puzzle, moves)));
   expect(seen).toEqual({ harm: { type: 'deleted', word: 'tea', server: 2 } });
@@ -212,7 +212,7 @@ function noteCommits(before: Position | null, { hosts }: Position, committed: Se
   }
 }
 
-/** Holds what a sentence would say against the cluster before and after its move. */
+/** Checks a move's reported outcome against the cluster's state before and after the move. */
 function expectTrue({ outcome, hosts }: PlayedMove, before: Position, committed: ReadonlySet<string>): void {
   if (!('from' in outcome)) {
     const host = hosts[outcome.server - 1];
@@ -264,7 +264,7 @@ const refuses = ({ outcome }: PlayedMove, ...reasons: string[]) =>
 const waits = ({ outcome }: PlayedMove) => ('waits' in outcome ? outcome.waits?.type : undefined);
 const commitsWhatIsConfirmed: Banner = (played) => waits(played) !== 'oldTerm';
 
-/** What the line above each puzzle promises of every move. */
+/** The claim in each puzzle's banner, as a condition that every move must satisfy. */
 const BANNERS: Readonly<Record<string, Banner>> = {
   'two-votes': (played) => !refuses(played, 'voted'),
   'anybody-leads': (played) => !refuses(played, 'lastTerm', 'length'),
@@ -274,7 +274,7 @@ const BANNERS: Readonly<Record<string, Banner>> = {
     outcome.type !== 'notTaken' || outcome.refusal.type !== 'laterTerm' || outcome.refusal.mismatch,
   'last-term-only': (played) => !refuses(played, 'length'),
   'stale-read': ({ outcome }) => outcome.type !== 'unanswered',
-  // The table's term 1 is on the disks.
+  // The starting state already has term 1 on disk.
   'forgotten-term': ({ outcome }) => outcome.type !== 'restart' || outcome.term <= 1,
   'just-append': (played) => played.outcome.type !== 'notTaken' || refuses(played, 'laterTerm', 'silent'),
   longest: (played) => !refuses(played, 'lastTerm'),

@@ -1,4 +1,4 @@
-/** What a win means for those who rely on the cluster. The safety checks fire early, so this may play on. */
+/** The damage that a win causes. The safety checks can fire before it's visible, so this may play extra moves. */
 import { type Entry, entriesBetween, entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
 import type { PropertyId, Violation } from '../invariants';
 import { linesOfMove, type Spelling, serverNameIn } from './board-move';
@@ -9,7 +9,7 @@ export type Harm =
   | { readonly type: 'twoLeaders'; readonly servers: readonly ServerId[]; readonly term: Term }
   /** `lacks`: the leader lacks a committed word, but some server still has it. */
   | { readonly type: 'lost' | 'lacks'; readonly word: Word; readonly leader: ServerId }
-  /** Her last move has made a server delete a committed word, which another still has. */
+  /** The winning move made a server delete a committed entry that another server still has. */
   | { readonly type: 'deleted'; readonly word: Word; readonly server: ServerId }
   | {
       readonly type: 'applied';
@@ -19,11 +19,11 @@ export type Harm =
   | { readonly type: 'staleRead'; readonly value: Word }
   | { readonly type: 'other'; readonly property: PropertyId };
 
-/** What the board has done by itself, to show the harm: the leader has taken these words, and sent its log. */
+/** The extra moves played to show the damage: the leader appended `words` and sent its log. */
 export interface PlayedOn {
   readonly leader: ServerId;
   readonly words: readonly Word[];
-  /** Where the harm can be seen. */
+  /** The position in which the damage is visible. */
   readonly position: Position;
 }
 
@@ -70,7 +70,7 @@ const deletedBetween = (before: Position, end: Position) =>
 
 const holdersOf = (entry: Entry, { hosts }: Position) => hosts.filter(({ server }) => holdsEntry(server.log, entry));
 
-/** The leader that lacks the entry takes words until its log is as long, and sends them to all who hold the entry. */
+/** Shows the loss: the leader appends up to the missing entry's index, then overwrites the entry on other servers. */
 function lossOf(
   { proof, servers: [, leader] }: Violation,
   before: Position,
@@ -80,7 +80,7 @@ function lossOf(
   const commit = proof.find(({ role }) => role === 'committed');
   const entry = commit && entryOf(commit, end);
   if (!entry) return null;
-  // The checks may object to another word than the one that she has just seen go.
+  // The safety checks may flag a different entry from the one the player just saw deleted. Report the deleted one.
   const deleted = deletedBetween(before, end);
   if (deleted.length > 0 && !deleted.some((one) => holdsEntry(one.entry, entry))) {
     const [{ server, entry: gone }] = deleted;

@@ -16,17 +16,17 @@ export interface Puzzle {
   readonly goal: PuzzleGoal;
   readonly spelling: Spelling;
   readonly start: Position;
-  /** The author's; null if the text has none that wins by the moves of the board. */
+  /** The author's solution; null if the scenario has none that wins using the board's moves. */
   readonly solution: readonly BoardMove[] | null;
-  /** The text goes on after the task, but those lines do not win by the moves of the board. */
+  /** The scenario continues after the task, but those lines don't win using the board's moves. */
   readonly hasFailedSolution: boolean;
-  /** What the solution's last step says: the rule that prevents the harm. */
+  /** The solution's last caption, which states the rule that prevents the violation. */
   readonly moral: Sentence | null;
   /** The story and step that teach that rule, as `STORY/STEP`. */
   readonly chapter: string | null;
-  /** Its solution is the shortest that we know. */
+  /** A built-in puzzle's solution is already the shortest one known. */
   readonly isBuiltIn?: boolean;
-  /** It cannot be won, and ends when she gives up. */
+  /** The puzzle can't be won and ends when the player gives up. */
   readonly isDare?: boolean;
   /** The text without the solution. */
   readonly head: string;
@@ -50,7 +50,7 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
     task,
     goal: task.goal as PuzzleGoal,
     spelling: spellingOf(lesson.language ?? language),
-    // Without the text, whose solution a link to the game would give away.
+    // Drop the scenario's source, or a link to the game would give away the solution.
     start: positionAt({ ...run, text: undefined, actions: run.actions.filter(({ at }) => at <= task.at) }, task.at),
     solution: null,
     hasFailedSolution: false,
@@ -69,7 +69,7 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
   return { ...unsolved, hasFailedSolution: later.some(({ instructions }) => instructions.length > 0) };
 }
 
-/** Null if the text has a fault, or no goal. */
+/** Null if the scenario has an error or no goal. */
 export function puzzleOfText(text: string, language: string): Puzzle | null {
   const lesson = compilePuzzle(text);
   return lesson.ok ? puzzleOf(lesson.value, language) : null;
@@ -106,7 +106,7 @@ export function replay(puzzle: Puzzle, moves: readonly (BoardMove | null)[], fro
   return win === null ? game : game.slice(0, game.findIndex(({ time }) => time >= win.at) + 1);
 }
 
-/** The violation that reaches the goal. The safety checks judge, so any way to it counts. */
+/** The safety violation that meets the puzzle's goal, if any. It counts no matter which moves caused it. */
 export function winOf(puzzle: Puzzle, game: Game): Violation | null {
   const { run, time } = positionOf(puzzle, game);
   const { goal, start } = puzzle;

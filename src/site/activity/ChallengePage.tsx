@@ -64,7 +64,7 @@ function usePlayed({ challenge, variant }: ChallengeProps): Played | null {
 function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidence }: Prediction): void {
   const store = getChallengeProgressStore();
   const name = `${challenge.id}.${variant}`;
-  // A second answer to the same variant says nothing: she has seen the right one.
+  // Only the first answer to a variant counts for practice, because after that the reader has seen the solution.
   if (!(name in store.getState().answers)) saveAttempt(`challenge/${challenge.id}`, isRight ? 'right' : 'wrong');
   store.change((progress) => progressWithAnswer(progress, name, isRight, confidence));
 }
@@ -86,7 +86,7 @@ function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
 export interface ChallengePageProps extends ChallengeProps {
   /** The address names an unknown variant. */
   readonly lost: boolean;
-  /** The step of the book or of a chapter to which it leads back. */
+  /** The book or chapter step to return to after the challenge. */
   readonly from?: string | undefined;
 }
 
@@ -132,7 +132,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
 }
 
 export interface InlineChallengeProps extends ChallengeProps {
-  /** The button after the result; by default those of the challenge's own page. */
+  /** The button shown after the result. Defaults to the buttons on the challenge's own page. */
   readonly end?: ExerciseAction;
   /** Called once, when the outcome is known and the answer is saved. */
   readonly onAnswered?: (isRight: boolean) => void;
@@ -157,7 +157,7 @@ function PlayedBlock({ end, asked, onAnswered, layOut, ...props }: InlineChallen
     poll: asked,
     onPredict: ({ answers }) => asked?.onAnswer(answers),
     onResult: (prediction) => {
-      // The answers of a class are the lecturer's poll, not the reader's practice.
+      // Answers to a class poll don't count toward the reader's own progress.
       if (asked === undefined) saveAnswer(props, prediction);
       onAnswered?.(prediction.isRight);
     },

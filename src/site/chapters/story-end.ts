@@ -1,4 +1,4 @@
-/** Where the dark button leads where a part or a story ends. */
+/** Where the primary button leads at the end of a part or story. */
 
 import { type BookPart, findPart, partEndingAt, placeAfter } from '../../content/book';
 import type { ChapterListTexts, Texts } from '../../i18n';
@@ -25,7 +25,7 @@ function titleAt(place: string, { language, pages, contents }: Words): string | 
   return place === 'summary' ? pages.summary : Object.hasOwn(contents, story) ? contents[story].title : undefined;
 }
 
-/** To the part's exercise, which she may skip, or else on through the book. */
+/** Links to the part's first exercise, with an option to skip it. Without an exercise, continues through the book. */
 export function waysAfterPart(part: BookPart, words: Words): { readonly end: WayOn; readonly skip?: WayOn } {
   const { texts } = words;
   const from = placeAfter(part);
@@ -39,13 +39,13 @@ export function waysAfterPart(part: BookPart, words: Words): { readonly end: Way
   return { end, skip: { label: texts.skipTo(title), address } };
 }
 
-/** To the step from which she came; undefined if there is none. */
+/** Links back to the step that the reader came from; undefined if there isn't one. */
 export function wayBackTo(from: string | undefined, words: Words): WayOn | undefined {
   const title = from && titleAt(from, words);
   return title ? { label: words.texts.backTo(title), address: placeAddress(from) } : undefined;
 }
 
-/** To the next chapter of the reference, or to the part that has replaced this one. */
+/** Links to the next reference chapter, or to the part of the book that replaced this chapter. */
 export function wayAfterChapter(id: string, words: Words): WayOn {
   const inOrder: readonly string[] = [...CHAPTER_SUBJECTS.running, ...CHAPTER_SUBJECTS.protocols];
   const next = REPLACED_CHAPTERS[id] ?? (inOrder.includes(id) ? inOrder.at(inOrder.indexOf(id) + 1) : undefined);

@@ -1,10 +1,10 @@
-/** What has happened up to a step of a scenario that gives times. */
+/** A table of the events in a scenario up to the current step. */
 import { useMemo } from 'react';
 import { happeningsOf } from '../../engine/log-questions';
 import { ANSWER_TEXTS, useTexts } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 
-/** Of a longer table only the end is shown. */
+/** A longer table shows only its last rows. */
 const MOST_ROWS = 200;
 
 export function Happenings({ step: { run, time } }: { readonly step: TextStep }) {

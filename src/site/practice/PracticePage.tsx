@@ -1,4 +1,4 @@
-/** Five minutes of the rules that are due, one exercise a screen. */
+/** A five-minute practice round on the rules that are due, with one exercise per screen. */
 import { useEffect, useState } from 'react';
 import { type BookExercise, findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
@@ -16,10 +16,10 @@ import { PractisedExercise } from './PractisedExercise';
 
 interface Round {
   readonly queue: readonly BookExercise[];
-  /** Of the exercises so far, by their places in the queue. */
+  /** The results so far, in queue order. */
   readonly results: readonly AttemptResult[];
   readonly place: number;
-  /** The link has named its exercises, so it is not the round of the day. */
+  /** The link specified the exercises, so this doesn't count as the daily round. */
   readonly isNamed: boolean;
 }
 
@@ -27,7 +27,7 @@ interface Round {
 const withResult = (round: Round, result: AttemptResult): Round =>
   round.place < round.results.length ? round : { ...round, results: [...round.results, result] };
 
-/** Each link begins a round. If it names no exercise that exists, the round has what is due. */
+/** Each link starts a new round. If it names no valid exercise, the round covers the rules that are due. */
 export function PracticePage({ link }: { readonly link: PracticeLink }) {
   const [opened, setOpened] = useState({ link, count: 0 });
   if (opened.link !== link) setOpened({ link, count: opened.count + 1 });
@@ -73,7 +73,7 @@ function PracticeRound({ exercises }: PracticeLink) {
             key={place}
             exercise={exercise}
             onResult={onResult}
-            // A written question gives its result and goes on with one press.
+            // One click both grades a written question and advances, so `skip` would wrongly record it as skipped.
             end={{ label: next, go: exercise.kind === 'written' ? goOn : skip }}
           />
         )}
@@ -82,7 +82,7 @@ function PracticeRound({ exercises }: PracticeLink) {
   );
 }
 
-/** When to come back, and where to read up on what she missed. */
+/** Tells the reader when to come back and which parts to reread for the missed exercises. */
 function RoundEnd({ round: { queue, results, isNamed } }: { readonly round: Round }) {
   const { language } = useTexts();
   const texts = useTexts(PROGRESS_TEXTS).practice;

@@ -1,4 +1,4 @@
-/** The written question of a part. The reader answers in her own words, and then marks her answer herself. */
+/** A part's written question. Readers answer in their own words, then grade themselves against a rubric. */
 import { type ReactNode, useMemo, useState } from 'react';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
 import { loadPractice, saveExplanation } from '../../activities/progress/practice-record';
@@ -14,11 +14,11 @@ import { Buttons } from '../activity/PracticeFrame';
 
 interface WrittenQuestionProps {
   readonly part: BookPart;
-  /** She does not see an earlier answer, and this one does not replace it. */
+  /** Hides any earlier answer and doesn't overwrite it. */
   readonly isFromMemory?: boolean;
-  /** The button after marking. It gets the share of the points that she has made. */
+  /** The button shown with the rubric. `go` receives the fraction of the points that the reader checked. */
   readonly end: { readonly label: string; go(share: number): void };
-  /** Beside the main button, until she compares. */
+  /** Shown next to the Compare button while the reader is writing. */
   readonly children?: ReactNode;
 }
 
@@ -107,7 +107,7 @@ function Answer({ part, steps, isFromMemory = false, end, children }: WithSteps)
 
 const focusOnMount = (element: HTMLElement | null) => element?.focus({ preventScroll: true });
 
-/** The key step before the part's conclusion. It shows the problem, and gives less away. */
+/** Draws the part's second-to-last key step, which shows the problem but gives away less than the conclusion. */
 function PartPicture({ part, steps }: Pick<WithSteps, 'part' | 'steps'>) {
   const { stage, app } = useTexts();
   const still = useMemo(() => {

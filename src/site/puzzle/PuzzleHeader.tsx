@@ -1,4 +1,4 @@
-/** The header of a puzzle: its name, which opens the list of all, and one menu for taking the game elsewhere. */
+/** A puzzle's header: its title, which opens the puzzle list, and a menu to save the game or open it elsewhere. */
 
 import type { PuzzleState } from '../../activities/board/puzzle-state';
 import { puzzleTitleOf } from '../../activities/progress/PuzzleRow';
@@ -21,7 +21,7 @@ interface PuzzleHeaderProps {
   readonly link: PuzzleLink;
   readonly state: PuzzleState;
   readonly title: string;
-  /** Leads back into the book, if she came from there. */
+  /** A link back to the book, if the puzzle was opened from there. */
   readonly skip?: WayOnLink | undefined;
   readonly onStartOver: () => void;
 }

@@ -1,4 +1,4 @@
-/** The page of a puzzle. Its address holds the moves, so a game is a link. */
+/** A puzzle's page. The URL holds the moves, so any game can be shared as a link. */
 import { useEffect, useMemo, useReducer, useState } from 'react';
 import { Board } from '../../activities/board/Board';
 import { builtInPuzzle } from '../../activities/board/load-puzzle';
@@ -27,7 +27,7 @@ export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
     const run = decodeRun(link.run);
     return run.ok ? puzzleOfText(run.value.text ?? '', language) : null;
   }, [link, texts, language]);
-  // Another language keeps the game, and another link begins its own.
+  // Switching languages keeps the current game, but opening a different link starts a new one.
   const [played, setPlayed] = useState({ link, opened: 0, moves: link.moves ?? '' });
   if (played.link !== link) setPlayed({ link, opened: played.opened + 1, moves: link.moves ?? '' });
   if (puzzle === null) return <NoPuzzle />;
@@ -59,7 +59,7 @@ function NoPuzzle() {
 interface PlayedPuzzleProps {
   readonly link: PuzzleLink;
   readonly puzzle: Puzzle;
-  /** As in an address. Only the first value is used. */
+  /** The initial moves, in URL format. Later changes to this prop are ignored. */
   readonly firstMoves: string;
   readonly onMoves: (moves: string) => void;
 }
@@ -82,7 +82,7 @@ function PlayedPuzzle({ link, puzzle, firstMoves, onMoves }: PlayedPuzzleProps) 
     onMoves(moves);
     replaceAddressUnlessNavigated(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);
-  // A won game that somebody has sent her is not her solution.
+  // A winning game loaded from a link doesn't count as the player's own solution.
   const ownId = isFromLink || link.run !== undefined ? null : link.puzzle;
   usePuzzleResult(ownId, state);
   useEffect(() => {

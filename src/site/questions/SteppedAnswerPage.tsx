@@ -27,7 +27,7 @@ export function SteppedAnswerPage({ found, safeWay, ...answered }: AnswerPagePro
     const harm = { label: withBug, steps: found.steps };
     if (safeWay === undefined) return [harm];
     const safe = { label: byRaft, steps: safeWay.steps };
-    // A reader who may decide does so before she has seen the outcome.
+    // If the safe run asks the reader to decide, show it first so that the buggy run doesn't give away the answer.
     return safe.steps.some(({ question }) => question?.turn) ? [safe, harm] : [harm, safe];
   }, [found, safeWay, withBug, byRaft]);
   const player = usePlayer(() => createStepPlayer(storePlayback(store), joined(ways)));

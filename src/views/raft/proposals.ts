@@ -1,4 +1,4 @@
-/** What free play proposes to try. Each is rehearsed first, so its finding is told only if the run bears it out. */
+/** Experiments that the sandbox suggests. Each is simulated first, and its finding is shown only if it holds. */
 import { isMember, type Operation, type ServerId } from '../../engine/cluster-model';
 import {
   type Action,
@@ -28,7 +28,7 @@ type Begin = (action: Action) => Trace;
 class Rehearsal {
   trace: Trace;
   time: Microseconds;
-  /** Something that it waited for did not happen. */
+  /** Whether a call to `until` timed out. */
   hasFailed = false;
   private begin: Begin | null;
 
@@ -74,7 +74,7 @@ class Rehearsal {
     return ableLeaderOf(this.frame)?.id ?? 1;
   }
 
-  /** Returns whether it has been answered. */
+  /** Sends a client request and returns a predicate for whether it has succeeded. */
   ask(to: ServerId, operation: Operation): (frame: Frame) => boolean {
     this.act({ type: 'clientRequest', client: 1, operation, to, once: true });
     const { serial } = this.frame.clients[0];
@@ -93,7 +93,7 @@ interface Cast {
 }
 
 interface Proposal {
-  /** A reader who has seen this has tried it herself. */
+  /** The situation that this experiment demonstrates. A reader who has already seen it counts as having tried it. */
   readonly shows: Situation['type'] | null;
   /** Returns the server that the finding names. */
   play(run: Rehearsal, cast: Cast): ServerId;
@@ -196,7 +196,7 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
   },
 };
 
-/** Undoes the faults that are left, so that only one thing is tried. */
+/** Repairs any remaining failures so that the experiment starts from a healthy cluster. */
 function mend(run: Rehearsal): void {
   const { servers, network } = run.frame;
   if (servers.some((a) => servers.some((b) => !talksTo(run.frame, a.id, b.id)))) run.act({ type: 'heal' });
@@ -214,7 +214,7 @@ function mend(run: Rehearsal): void {
   });
 }
 
-/** The run with the proposal's actions, and when it is over. `server` is null if it went otherwise than meant. */
+/** Returns the run with the proposal's actions and its end time. `server` is null if it didn't go as planned. */
 export function rehearse(id: ProposalId, trace: Trace, time: Microseconds, begin: Begin) {
   const run = new Rehearsal(trace, time, begin);
   mend(run);

@@ -1,4 +1,4 @@
-/** The end of the last puzzle: her own wins against real Raft, and then a search through every short game. */
+/** The last puzzle's ending: replays the player's earlier wins against real Raft, then searches every short game. */
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { PUZZLES, type PuzzleId } from '../../../content/puzzles';
 import { type Puzzle, parseMoves } from '../../../engine/board';
@@ -14,7 +14,7 @@ import { useEveryGame } from './useEveryGame';
 
 interface DareEndingProps {
   readonly dare: Puzzle;
-  /** The puzzles that she has solved, each with its moves as in an address. They are empty if they were not kept. */
+  /** The winning moves for each solved puzzle, in URL format. The string is empty if the moves weren't saved. */
   readonly wins: Readonly<Record<string, string>>;
   readonly proofAddress?: string;
   readonly onKeepTrying: () => void;
@@ -28,7 +28,7 @@ export function DareEnding({ dare, wins, proofAddress, onKeepTrying, children, l
   const solved = PUZZLES.flatMap(({ id }) => (id in wins ? id : []));
   const [index, setIndex] = useState(0);
   const search = useEveryGame(dare, proofAddress, onKeepTrying);
-  // The button that led here is gone.
+  // The "I give up" button is gone, so move the focus to the primary button.
   useEffect(focusNext, []);
   const id = solved.at(index);
   const { scene, others, main } =

@@ -44,10 +44,10 @@ function Game({ embed, challenge, puzzle }: EmbedPuzzleProps & { readonly puzzle
   }));
   const [state, dispatch] = useReducer(puzzleReducer, first.state);
   const { game, win } = state;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only a move is news for the host.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the host only needs an update when the moves change.
   useEffect(() => {
     if (game === first.state.game) return;
-    // The full page opens with her game.
+    // Keep the moves in the full-page link so that it opens the current game.
     const link = { ...challenge.puzzle, moves: formatMoves(game.map(({ move }) => move)) };
     const address = puzzleAddress(link);
     embed.set({ content: { ...embed.state().content, challenge: { ...challenge, puzzle: link, address } } });

@@ -16,7 +16,7 @@ interface AnsweredPart {
 export interface ReportedPrediction {
   readonly id: string;
   readonly variant: number;
-  /** On the full page, from `#` on. By default that of the challenge's variant. */
+  /** The URL fragment on the full page, including `#`. Defaults to the fragment for the challenge's variant. */
   readonly address?: string;
   readonly title: string;
   /** The whole question. */
@@ -66,11 +66,11 @@ export function challengeAnswerEventPayload(predicted: ReportedPrediction): obje
 
 interface WonPuzzle extends Omit<ReportedPrediction, 'variant' | 'question' | 'confidence' | 'parts'> {
   readonly task: string;
-  /** In words. */
+  /** A sentence describing each move. */
   readonly moves: readonly string[];
   /** The length of the author's solution; null if there is none. */
   readonly fewest: number | null;
-  /** Of her game. */
+  /** A link to the winning game. */
   readonly link: string;
 }
 

@@ -1,4 +1,4 @@
-/** What the board asks of a worker. Every way that these tasks return has won on the board itself. */
+/** The board's worker tasks. Every winning sequence they return has been verified by replaying it on the board. */
 import type { BoardMove } from '../board-move';
 import { formatMoves } from '../move-list-format';
 import {
@@ -21,15 +21,15 @@ export type Advice =
   | { readonly type: 'way'; readonly moves: readonly BoardMove[] }
   | {
       readonly type: 'none';
-      /** No game of up to so many more moves wins; 0 if nothing can be said. */
+      /** There's no win within this many more moves; 0 if the search can't rule anything out. */
       readonly covered: number;
-      /** A way is known after the first so many moves; null if none is. */
+      /** How many moves to keep to get back to a winnable position; null if none is known. */
       readonly back: number | null;
     };
 
 /** How many positions a hint looks at. That is enough for Figure 8 with three servers, from its start. */
 const HINT_POSITIONS = 30_000;
-/** For the author's solution, and for each earlier position that she might go back to. */
+/** Position limits for adapting the author's solution and for searching from each earlier position in the game. */
 const SIDE_POSITIONS = { known: 8000, earlier: 1500 };
 
 function puzzleIn(text: string): Puzzle {
@@ -38,7 +38,7 @@ function puzzleIn(text: string): Puzzle {
   return puzzle;
 }
 
-/** The way as far as the board needs it to win; null if it does not win there. */
+/** Replays `way` on the board and returns its moves up to the win; null if it doesn't win. */
 function confirmed(puzzle: Puzzle, game: Game, way: readonly BoardMove[] | null): BoardMove[] | null {
   const whole = way && replay(puzzle, way, game);
   return whole && winOf(puzzle, whole) && movesOf(whole.slice(game.length));
@@ -74,7 +74,7 @@ function* plannedWay(puzzle: Puzzle, game: Game): Generator<unknown, BoardMove[]
   return confirmed(puzzle, game, way);
 }
 
-/** A way to win from where the player is, or else a late position of her game that has one. */
+/** Finds a win from the current position or, failing that, a recent winnable position to go back to. */
 export function* adviseOnPuzzle(input: {
   readonly text: string;
   readonly moves: readonly BoardMove[];

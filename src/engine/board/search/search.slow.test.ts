@@ -14,7 +14,7 @@ import { everyMove } from './shortest-win';
 const advise = ({ lesson }: Puzzle, game: Game) =>
   runGeneratorToEnd(adviseOnPuzzle, { text: lesson.text, moves: movesOf(game) });
 
-/** Tries every game, with no key that could take two positions for one. */
+/** Tries every game without deduplicating positions, so that a key collision can't hide a win. */
 function winsWithin(puzzle: Puzzle, game: Game, moves: number): boolean {
   const start = quickPositionAt(positionOf(puzzle, game), puzzle.goal);
   const all = everyMove(start, puzzle.task.allows ?? []);
@@ -48,7 +48,7 @@ test('from 100 random positions, the hints win in as many moves as they say, and
       game = game.slice(0, advice.back ?? 0);
       advice = advise(puzzle, game);
     } else won++;
-    // She asks anew after each move.
+    // Ask for a new hint after each move.
     for (let left = advice.type === 'way' ? advice.moves.length : 0; left > 0 && advice.type === 'way'; left--) {
       expect(advice.moves.length, told).toBeLessThanOrEqual(left);
       game = withMove(puzzle, game, advice.moves[0]) ?? game;

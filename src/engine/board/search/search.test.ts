@@ -19,7 +19,7 @@ const search = (text: string, moves: number, positions = 50_000) =>
 const advise = (text: string, moves: string) =>
   runGeneratorToEnd(adviseOnPuzzle, { text, moves: movesOf(play(puzzleIn(text), moves)) });
 
-/** The search has words of its own, so they are numbered as they appear. */
+/** The search writes different values than the board does, so values are compared by order of first appearance. */
 function stateOf(hosts: readonly ServerHost[]) {
   const words: string[] = [];
   const numberOf = (word: string) => (words.includes(word) ? words.indexOf(word) : words.push(word) - 1);
@@ -58,7 +58,7 @@ describe('search and board agree move by move, with each rule off and on', () =>
         let state = quickPositionAt(puzzle.start, puzzle.goal);
         expect(isMirrored(state.origin)).toBe(true);
         for (const number of numbers) {
-          // A hint begins in the middle of a game.
+          // Restart the search state in the middle of the game, as a hint does.
           if (game.length === begun) state = quickPositionAt(positionOf(puzzle, game), puzzle.goal);
           const moves = movesIn(puzzle, game);
           const move = moves[number % moves.length];
@@ -138,7 +138,7 @@ describe('a hint', () => {
     ['old-leader', '32-13', 2],
     ['anybody-leads', 'w1-12-13', 3],
     ['forgotten-vote', '12-32-c2-32', 3],
-  ] as const)('in %s after %s starts from her position', (id, moves, fewest) => {
+  ] as const)('in %s after %s starts from the player’s position', (id, moves, fewest) => {
     const puzzle = puzzleIn(en[id]);
     const advice = advise(puzzle.head, moves);
     const way = advice.type === 'way' ? advice.moves : [];

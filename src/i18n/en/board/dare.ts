@@ -1,4 +1,4 @@
-/** The end of the last puzzle: her wins against Raft, and the search through every game. */
+/** Text for the last puzzle's ending: the player's wins replayed against real Raft, and the exhaustive search. */
 import type { ServerAction } from '../../../engine/scenario-text';
 import { commonPhrases } from '../core/common-phrases';
 
@@ -27,7 +27,7 @@ function scope({ servers, words, reads, actions }: Scope): string {
 export const dareTexts = {
   giveUp: 'I give up',
   keepTrying: 'Keep trying',
-  /** @param isOwn false if her moves were not kept, so that ours are played */
+  /** @param isOwn false if the player's moves weren't saved and the built-in solution is replayed instead */
   replay: (title: string, isOwn: boolean, place: number, count: number): string =>
     `${isOwn ? 'Your' : 'A'} solution to “${title}”, replayed against real Raft (${place} of ${count})`,
   stopped: (move: number): string => `Raft stops it at move ${move}.`,

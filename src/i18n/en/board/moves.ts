@@ -1,4 +1,4 @@
-/** What a move is about to do, what came of it, and the harm of a win. */
+/** Text for a move's preview, its outcome, and the damage that a win causes. */
 import type { Harm, MoveOutcome, Refusal, Replication, TalkKind, Word } from '../../../engine/board';
 import { commonPhrases } from '../core/common-phrases';
 import { propertyNames } from '../core/property-names';
@@ -120,20 +120,20 @@ function harm(what: Harm): string {
 }
 
 export const moveTexts = {
-  /** Before she lets go. */
+  /** Previews a move before the player completes the gesture. */
   talk: (kind: TalkKind, from: number, to: number, term: number): string =>
     ({
       send: `${server(from)}, the leader in term ${term}, sends its log to ${server(to)}`,
       stand: `${server(from)} starts term ${term} and asks ${server(to)} for its vote`,
       ask: `${server(from)} also asks ${server(to)} for its vote in term ${term}`,
     })[kind],
-  /** When she has chosen the first server. */
+  /** Prompts for a target once the player has chosen the sender. */
   whom: {
     send: (from: number, term: number): string =>
       `${server(from)} is the leader in term ${term}. Which server should it send its log to?`,
     stand: (from: number, term: number): string =>
       `${server(from)} starts term ${term}. Which server should it ask for a vote?`,
-    /** @param only those who have not answered yet; null if nobody has */
+    /** @param only the servers that haven't answered yet; null if no server has answered */
     ask: (from: number, term: number, only: readonly number[] | null): string =>
       only === null
         ? `${server(from)} needs more votes in term ${term}. Which server should it ask?`
@@ -151,7 +151,7 @@ export const moveTexts = {
   /** After a leader has stepped down, which looks like a wasted move. */
   mayStand: (id: number): string => `Now ${server(id)} can start a new election.`,
   harm,
-  /** What the board has done by itself, to show the harm. */
+  /** Describes the extra moves that the board played to show the damage. */
   playedOn: (leader: number, words: readonly Word[]): string =>
     `To show the damage, we had ${server(leader)} ${words.length > 0 ? `append ${entries(words)} and ` : ''}send its log.`,
 };

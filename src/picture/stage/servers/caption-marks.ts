@@ -1,4 +1,4 @@
-/** The words at a server: its caption, in a ring its strip, and its stored values. */
+/** The text next to a server: its caption, its tally strip (in the ring layout), and its stored values. */
 
 import type { ServerId } from '../../../engine/cluster-model';
 import { MILLISECOND } from '../../../engine/sim';
@@ -40,7 +40,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     const values = layout.machines ? [] : valueStatements(scene, server, RANK.value);
     const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
-    // Its new role is news, too.
+    // A new candidate keeps its role label next to the event label, because the role just changed too.
     const isNewCandidate = server.role === 'candidate' && server.status === 'up' && layout.arrangement === 'ring';
     const draw = () => {
       const standing = standingStatements(scene, server, beat !== null && !isNewCandidate);
@@ -64,14 +64,14 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
   return [...captions, textMark(words, x - layout.r - 4, y, layout.sizes.note, 'end')];
 }
 
-/** Low rows have their labels at the far end, but "You" belongs at her server. */
+/** Compact rows have their labels at the far end, but "You" has to stay next to the reader's server. */
 const isYouAtLeft = ({ layout }: StageScene, id: ServerId): boolean =>
   layout.arrangement === 'rows' && layout.seats[id - 1].label?.grows !== 'down';
 
-/** How much larger the label of a server is drawn if its count is the subject, and the lines that it must keep. */
+/** The scale for a server's label when the step is about its tally, and the number of lines that must still fit. */
 const MAGNIFIED = { factor: 1.4, lines: 2 };
 
-/** Where the hub is taken, a step's count makes its server's label larger, if that has room. */
+/** Enlarges a server's label if it shows a tally that the step ends with and there's enough room. */
 function sizeOfLabel(scene: StageScene, id: ServerId, tally: Count | undefined) {
   const { sizes, seats } = scene.layout;
   const { label } = seats[id - 1];
@@ -94,7 +94,7 @@ const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
   y: place.y + dy,
 });
 
-/** Its role, or what it does in another protocol; and its vote, or whatever else is special about it. */
+/** Labels for a server's role (or its state in another protocol) and for its vote or other special status. */
 function standingStatements(scene: StageScene, server: ServerView, hasBeat: boolean): Statement[] {
   const { texts, view, kit, frame, layout } = scene;
   const { id, role, status, votedFor, leader, term } = server;
@@ -102,7 +102,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
     parts: [{ key: `${name} ${id}`, text, look, font }],
     rank,
   });
-  // Beside the beat that a step ends with, "You" would read as a part of it: "refuses You".
+  // Hide "You" if the step ends with an event label here, or the two would read as one phrase: "refuses You".
   const own = [
     say(
       'you',
@@ -122,7 +122,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
     leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
   const isNews = () =>
     scene.shows('tallies') &&
-    // Beside a later election, a vote of an earlier term would be taken for one of that election.
+    // Hide a vote from an earlier term, which could be mistaken for a vote in the newer election.
     scene.atEnd().frame.servers.every((one) => one.term <= term || one.status === 'crashed') &&
     (isOpen || !scene.shows('logs'));
   const tellsVote =
