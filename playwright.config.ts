@@ -3,11 +3,11 @@ import { defineConfig } from '@playwright/test';
 
 if (process.env.npm_lifecycle_event === 'test:full') process.env.RAFTARIUM_SEED ??= String(randomInt(2, 1e9));
 
-// Set by the global setup. Workers read this file again, and then have them.
+// The global setup sets these before the workers load this file.
 const { RAFTARIUM_BROWSER: executablePath, RAFTARIUM_BROWSER_ARGS: args = '[]' } = process.env;
 const baseURL = process.env.RAFTARIUM_URL ?? 'http://127.0.0.1/';
 
-/** The journeys of `npm test`: they touch every page. Those tagged `@slow` repeat a journey with other details. */
+/** The files that `npm test` runs, which together visit every page. It skips the variations tagged `@slow`. */
 const QUICK = [
   'smoke',
   'pages',
@@ -35,7 +35,7 @@ export default defineConfig({
   timeout: 180_000,
   expect: { timeout: 40_000 },
   retries: 0,
-  // The third works while the others wait, on two cores, too.
+  // Tests spend a lot of time waiting, so a third worker helps even on two cores.
   workers: 3,
   forbidOnly: Boolean(process.env.CI),
   projects: [
@@ -48,7 +48,7 @@ export default defineConfig({
     browserName: 'chromium',
     actionTimeout: 40_000,
     viewport: { width: 1280, height: 800 },
-    // It would download the whole page for every journey.
+    // The service worker would download the whole site for every test.
     serviceWorkers: 'block',
     // Recording takes a quarter of the time. Enable it with `RAFTARIUM_TRACE=1`.
     trace: process.env.RAFTARIUM_TRACE ? 'retain-on-failure' : 'off',

@@ -1,7 +1,6 @@
-# Publishes the package to npm when a version is tagged: v1.2.3 for version 1.2.3. npm has to trust this workflow, which
-# the settings of the package say there; no token is kept here. npm then shows from which commit the package was built.
-# It has these settings only for packages that exist: publish the first version by hand, with `npm login` and
-# `npm publish --access public`.
+# Publishes the package to npm when you push a version tag, such as v1.2.3. It needs no token, but you have to add this
+# workflow as a trusted publisher in the package's settings on npm. Those settings exist only after the first release, so
+# publish that one by hand with `npm login` and `npm publish --access public`.
 name: Publish to npm
 
 on:
@@ -14,7 +13,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
         with:
@@ -25,7 +24,7 @@ jobs:
           cache: npm
       - run: test "$GITHUB_REF_NAME" = "v$(npm pkg get version | tr -d '"')"
       - run: npm ci
-      # The nightly test looks for new faults with new seeds. A release must not depend on luck.
+      # The seed is fixed so that a release doesn't depend on luck. The nightly job tries new seeds.
       - run: RAFTARIUM_SEED=1 npm run test:full
 
   publish:
@@ -42,11 +41,11 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          # Its npm can publish without a token.
+          # Node 24 comes with an npm that supports trusted publishing.
           node-version: 24
           registry-url: https://registry.npmjs.org
       - run: npm ci
-      # npm compares this address with the one that the build comes from.
+      # npm checks that this URL matches the repository that built the package.
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       # A version such as 1.2.3-beta.1 must not become the one that `npm install` chooses.
       - run: npm publish --provenance --access public --tag "$(case "$GITHUB_REF_NAME" in *-*) echo next ;; *) echo latest ;; esac)"

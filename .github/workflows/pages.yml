@@ -1,4 +1,4 @@
-# Tests every change; what reaches main is built and published to GitHub Pages, under the path of the repository.
+# Tests every change and publishes main to GitHub Pages.
 name: Test and publish
 
 on:
@@ -12,12 +12,12 @@ permissions:
 
 concurrency:
   group: pages-${{ github.ref }}
-  # A newer push makes an older test needless; a publication that has begun goes on to its end.
+  # A new push cancels a pull request's running tests, but never a deployment.
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
-    # A fork that only publishes need not wait for tests. Its pull requests are still tested.
+    # A fork that only publishes skips the tests. Its pull requests are still tested.
     if: github.event_name == 'pull_request' || !github.event.repository.fork
     strategy:
       fail-fast: false
@@ -40,7 +40,7 @@ jobs:
       - run: npm ci
       - run: npm test
 
-  # Types, lint and unit tests on the systems of most lecturers.
+  # Most instructors use Windows or macOS.
   check:
     if: github.event_name == 'pull_request' || !github.event.repository.fork
     strategy:
@@ -83,7 +83,7 @@ jobs:
       - run: npm ci
       - run: npm run build:pages
         env:
-          # Link previews need addresses that begin with that of the site.
+          # Link previews need absolute URLs.
           RAFTARIUM_SITE: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
