@@ -8,9 +8,9 @@ import { runRenderer } from './run-renderer.ts';
 
 const figuresScript = () => bundleScript('src/site/article/figures-script.ts', undefined, [ON_PREACT]);
 
-async function articlePages() {
+async function articlePages(...paths: string[]) {
   const [pages, script] = await Promise.all([
-    runRenderer<BuildOutputFile[]>('src/build/article-child-process.ts'),
+    runRenderer<BuildOutputFile[]>('src/build/article-child-process.ts', ...paths),
     bundleScript('src/site/article/page-script.ts'),
   ]);
   return pages.map(({ path, text }) => ({
@@ -30,9 +30,7 @@ export const articlePlugin = (): Plugin => ({
       if (name === undefined) return next();
       const isScript = name.endsWith('.js');
       response.setHeader('Content-Type', isScript ? 'text/javascript' : 'text/html');
-      const file = isScript
-        ? figuresScript()
-        : articlePages().then((pages) => pages.find(({ path }) => path === name)?.text);
+      const file = isScript ? figuresScript() : articlePages(name).then((pages) => pages.at(0)?.text);
       file.then((text) => (text === undefined ? next() : response.end(text)), next);
     });
   },
