@@ -115,14 +115,14 @@ function marksOf(
   // Entries drawn above their row seem to have fallen out of the previous row, so the label names their server.
   const isAmbiguous = lost === undefined && outward < 0 && logs.table !== null && logs.table.rows[0] !== id;
   const wordings = isAmbiguous ? [verdicts.deletedBy(scene.nameOf(id)), word] : [word];
-  const beside = wordings.map((text) => wordBeside(scene, fallen, text, y, outward));
-  const place = hasRoom
-    ? (beside.find(({ text }) => text !== '') ?? beside[0])
-    : wordAfterLog(scene, id, [named, brief]);
-  const said = place.text === '' ? [] : [textMark({ ...words, text: place.text }, place.x, place.y, place.font)];
+  const places = hasRoom
+    ? wordings.flatMap((text) => placesBeside(scene, fallen, text, y, outward))
+    : [wordAfterLog(scene, id, [named, brief])];
+  const place = places.find(({ text }) => text !== '');
+  const said = place ? [textMark({ ...words, text: place.text }, place.x, place.y, place.font)] : [];
   // Left of the deleted entries, the word is next to an entry that stays, and could be taken for its label.
   const edge = fallen[0].x - fallen[0].width / 2;
-  if (said.length > 0 && hasRoom && place.x < edge)
+  if (place && hasRoom && place.x < edge)
     said.push(
       textMark({ key: `arrow deleted ${id}`, text: '→', says: '', look: 'plain' }, edge - 1.3 * MARGIN, y, MIN_FONT),
     );
@@ -167,8 +167,8 @@ function placeBesideRow(
   return greatest(places, ({ worth }) => worth) ?? places[0];
 }
 
-/** Right of the deleted entries, or else left of them, in the largest size that has room. */
-function wordBeside(
+/** Where a label fits next to the deleted entries. Larger fonts come first, then right before left. */
+function placesBeside(
   { layout, viewBox, view, slack, servers }: StageScene,
   cells: readonly Pick<EntryMark, 'x' | 'width'>[],
   text: string,
@@ -179,7 +179,7 @@ function wordBeside(
   const strips = logs?.table?.strips;
   const limit = Math.min(viewBox.x + viewBox.width, strips?.width ? strips.left - slack + sizes.strip / 4 : Infinity);
   const [first, last] = [cells[0], cells[cells.length - 1]];
-  const places = (view.subject === undefined ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
+  return (view.subject === undefined ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
     const half = estimateTextWidth(text, font) / 2;
     const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2.6 * MARGIN - half];
     const isFree = (x: number) =>
@@ -193,7 +193,6 @@ function wordBeside(
     const beyond = { text, font, x: clamp(last.x, viewBox.x + half, limit - half), y: y + outward };
     return logs?.table === null ? [...beside, beyond] : beside;
   });
-  return places[0] ?? { text: '', font: sizes.note, x: 0, y };
 }
 
 /** Rows that lie close together have no room for a deleted entry, so words tell of it. */
