@@ -76,6 +76,7 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
   await expect(page.getByText(/can’t win/)).toHaveCount(0);
   await button(page, 'No').click();
   await expect(page.getByText('You were right.')).toBeVisible();
+  await expect(page.getByText(/stored only in this browser/)).toBeVisible();
   const download = page.waitForEvent('download');
   await button(page, 'Save').click();
   expect(readFileSync(await (await download).path(), 'utf8')).toBe(QUESTION);
