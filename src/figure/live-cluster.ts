@@ -1,7 +1,7 @@
 /** `figure live`: how the cluster starts, how fast it runs, and what its readers write. */
 import type { ServerId } from '../engine/cluster-model';
 import type { Action, Microseconds } from '../engine/sim';
-import { type AutoSpeedLookahead, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from '../engine/trace/auto-speed';
+import { virtualTimeAtAutoSpeed } from '../engine/trace/auto-speed';
 import type { Frame } from '../engine/trace/frame-types';
 import { leadersOf, reachesMajority } from '../engine/trace/reach';
 import type { Trace } from '../engine/trace/trace-types';
@@ -46,14 +46,10 @@ export const liveViewOf = ({ picture }: TextStep): StageView => ({
 /** Someone skimming a post won't wait as long for an election as someone who opened the sandbox. */
 const SPEEDUP = 1.5;
 
-const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
-
 /** How much simulated time passes in `elapsed` real milliseconds. */
 export function livePace(trace: Trace, time: Microseconds, elapsed: number): Microseconds {
-  const lookahead = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
-  lookaheads.set(trace, lookahead);
   const awaitsFirstElection = trace.spans.every((spans) => spans[spans.length - 1].term === 0);
-  return virtualTimeAtAutoSpeed(trace, time, elapsed * SPEEDUP * (awaitsFirstElection ? 3 : 1), lookahead);
+  return virtualTimeAtAutoSpeed(trace, time, elapsed * SPEEDUP * (awaitsFirstElection ? 3 : 1));
 }
 
 /** Writes the next of these words. The second client writes to a leader that can't reach a majority. */

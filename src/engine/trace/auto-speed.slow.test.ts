@@ -9,7 +9,7 @@ import { SCENARIOS } from '../../content/scenarios';
 import { elapsedAt, planAnimation } from '../../steps/step-animation';
 import { protocolKitOf } from '../protocols/kit-registry';
 import { type AnyRun, type AnyTransition, isServerToServerPacket, type Microseconds, runOfRaftGroup } from '../sim';
-import { autoSpeedSlowdownWeight, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from './auto-speed';
+import { autoSpeedSlowdownWeight, virtualTimeAtAutoSpeed } from './auto-speed';
 import { wonElection } from './explain/detect-server-changes';
 import { roundStartAt } from './explain/protocol-rounds';
 import { keyMomentOf } from './record-key-moments';
@@ -94,9 +94,8 @@ test.each(SCENARIOS)('scenario $id', (scenario) => {
   const { until } = scenario;
   const trace = createTrace(run);
   extendTrace(trace, until);
-  const lookout = createAutoSpeedLookahead(trace);
-  const clock = clockOf(0, until, (time) => virtualTimeAtAutoSpeed(trace, time, FRAME, lookout));
-  const hurried = clockOf(0, until, (time) => virtualTimeAtAutoSpeed(trace, time, FRAME, lookout, true));
+  const clock = clockOf(0, until, (time) => virtualTimeAtAutoSpeed(trace, time, FRAME));
+  const hurried = clockOf(0, until, (time) => virtualTimeAtAutoSpeed(trace, time, FRAME, true));
   const { busy, elections } = whatHappens(run, until);
   expect(longestSilence(busy, 0, hurried)).toBeLessThanOrEqual(SILENCE_MOST);
   for (const { from, to } of elections) expect(clock(to) - clock(from)).toBeGreaterThanOrEqual(ELECTION_LEAST);
@@ -106,11 +105,10 @@ test.each(Object.entries(SCENARIO_PLANS))('%s is told in rounds that can be read
   for (const { id } of plans) {
     const { run, climax, start } = nonRaftScenarioById(protocol as keyof typeof SCENARIO_PLANS, id);
     const trace = createTrace(run);
-    const lookout = createAutoSpeedLookahead(trace);
     const told: { readonly round: AnyTransition | null; frames: number }[] = [];
     for (let exact = start; exact < climax; ) {
       const time = Math.floor(exact);
-      exact += virtualTimeAtAutoSpeed(trace, time, FRAME, lookout);
+      exact += virtualTimeAtAutoSpeed(trace, time, FRAME);
       extendTrace(trace, time);
       const round = roundStartAt(trace, time);
       if (told.length === 0 || told[told.length - 1].round?.seq !== round?.seq) told.push({ round, frames: 0 });

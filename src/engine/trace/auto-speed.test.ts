@@ -32,9 +32,8 @@ function seen(until: number, of = run) {
 
 /** How long one watches a part of a run, in real milliseconds. */
 function watched(trace: Trace, from: number, to: number): number {
-  const lookout = createAutoSpeedLookahead(trace);
   let real = 0;
-  for (let time = from; time < to; time += virtualTimeAtAutoSpeed(trace, time, 4, lookout)) real += 4;
+  for (let time = from; time < to; time += virtualTimeAtAutoSpeed(trace, time, 4)) real += 4;
   return real;
 }
 
@@ -101,7 +100,7 @@ describe('automatic speed', () => {
   test('brakes over several frames', () => {
     const lookout = createAutoSpeedLookahead(whole);
     let pace = autoSpeedAt(whole, 0, lookout);
-    for (let time = 0; time < 2000 * MS; time += virtualTimeAtAutoSpeed(whole, time, 16, lookout)) {
+    for (let time = 0; time < 2000 * MS; time += virtualTimeAtAutoSpeed(whole, time, 16)) {
       const next = autoSpeedAt(whole, Math.round(time), lookout);
       expect(Math.max(next / pace, pace / next)).toBeLessThan(4);
       pace = next;
@@ -158,9 +157,8 @@ describe('automatic speed', () => {
   });
 
   test('advances a frame by an amount between the speeds at its ends', () => {
-    const lookout = createAutoSpeedLookahead(whole);
     for (let time = 0; time < 2000 * MS; time += 61 * MS) {
-      const length = virtualTimeAtAutoSpeed(whole, time, 16, lookout);
+      const length = virtualTimeAtAutoSpeed(whole, time, 16);
       const end = autoSpeedAt(whole, time + Math.round(length));
       const [least, most] = [autoSpeedAt(whole, time), end].sort((a, b) => a - b);
       expect(length / MS / 16).toBeGreaterThan(least * 0.8);

@@ -323,7 +323,7 @@ function falloff(distance: number, near: number, far: number): number {
 }
 
 /** Finds the decisive moments around an instant, including those not simulated yet. */
-export interface AutoSpeedLookahead {
+interface AutoSpeedLookahead {
   /** The moments with after < at <= upTo, in order. */
   between(after: Microseconds, upTo: Microseconds): readonly DecisiveMoment[];
 }
@@ -393,18 +393,16 @@ export function autoSpeedAt(
 const STEP = 4;
 const STRIDE: Microseconds = 4 * MILLISECOND;
 
+const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
+
 /**
  * The virtual time that passes during `elapsed` real milliseconds, starting at `time`.
  *
  * @param hurries from one decisive moment to the next
  */
-export function virtualTimeAtAutoSpeed(
-  trace: Trace,
-  time: Microseconds,
-  elapsed: number,
-  lookout: AutoSpeedLookahead,
-  hurries = false,
-): number {
+export function virtualTimeAtAutoSpeed(trace: Trace, time: Microseconds, elapsed: number, hurries = false): number {
+  const lookout = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
+  lookaheads.set(trace, lookout);
   const pacing = pacingAt(trace, time, hurries);
   const { before, after } = reachOf(trace, pacing);
   const most = elapsed * MILLISECOND * pacing.fast;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createRaftRun, defaultRunConfig, MILLISECOND, withRecordedAction } from '../sim';
-import { createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from './auto-speed';
+import { virtualTimeAtAutoSpeed } from './auto-speed';
 import { isCommitOfAutomaticRequests, latestNotableEventAt } from './automatic-request-narration';
 import { commitIndexAdvance } from './explain/detect-server-changes';
 import { concernsManualRequest } from './explain/transition-topics';
@@ -46,10 +46,8 @@ test('a request that somebody sends stands out, and takes time until it is commi
   );
   if (done === undefined) throw new Error('nothing was committed');
   expect(latestNotableEventAt(trace, done.at + 300 * MS)).toBe(done);
-  const lookout = createAutoSpeedLookahead(trace);
   let frames = 0;
-  for (let time = 2000 * MS; time < done.at; frames++)
-    time += virtualTimeAtAutoSpeed(trace, Math.floor(time), 16, lookout);
+  for (let time = 2000 * MS; time < done.at; frames++) time += virtualTimeAtAutoSpeed(trace, Math.floor(time), 16);
   expect(frames * 16).toBeGreaterThan(1500);
 });
 

@@ -1,16 +1,11 @@
 /** Playing, pausing, seeking and stepping. */
 
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
-import {
-  type AutoSpeedLookahead,
-  createAutoSpeedLookahead,
-  virtualTimeAtAutoSpeed,
-} from '../../engine/trace/auto-speed';
+import { virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
 import { firstBreakpointHit } from '../../engine/trace/breakpoints';
 import { keyMomentAfter, keyMomentBefore } from '../../engine/trace/find-transitions';
 import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
 import { isImportedRecording, transitionAfter, transitionBefore } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { hasArrived, isAtEnd, type PlayRequest } from '../../steps/play-request';
 import { violationBetween } from '../../steps/safety-status';
@@ -60,13 +55,9 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
   else tick();
 }
 
-const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
-
 /** How far a frame advances at automatic speed, in virtual microseconds. */
 function lengthAtAutoSpeed({ playhead: { trace, time }, playRequest }: StoreInternals, elapsed: number): number {
-  const lookahead = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
-  lookaheads.set(trace, lookahead);
-  return virtualTimeAtAutoSpeed(trace, time, elapsed, lookahead, playRequest?.hurries);
+  return virtualTimeAtAutoSpeed(trace, time, elapsed, playRequest?.hurries);
 }
 
 /** Advances playback by one frame, and stops early at a breakpoint or at the end of its request. */
@@ -187,7 +178,7 @@ export function pause(core: StoreInternals): void {
   syncAfterSeek(core);
 }
 
-/** A pause by the reader herself. Unlike other pauses, it does not end when she acts. */
+/** The reader pressed Pause, so playback stays paused even after their next action. */
 export function hold(core: StoreInternals): void {
   pause(core);
   core.isHeld = true;

@@ -1,6 +1,6 @@
 /** Chooses the instants of a video. */
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
-import { createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
+import { virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { PlaybackState } from '../../store';
 
@@ -38,11 +38,10 @@ function timesBetween(
   { auto, rate }: Pace,
   most: number,
 ): Microseconds[] {
-  const lookout = createAutoSpeedLookahead(trace);
   const times: Microseconds[] = [];
   for (let at = from; at <= to && times.length < most; ) {
     times.push(Math.round(at));
-    at += auto ? virtualTimeAtAutoSpeed(trace, at, VIDEO_FRAME_MS, lookout) : VIDEO_FRAME_MS * MILLISECOND * rate;
+    at += auto ? virtualTimeAtAutoSpeed(trace, at, VIDEO_FRAME_MS) : VIDEO_FRAME_MS * MILLISECOND * rate;
   }
   return times;
 }
