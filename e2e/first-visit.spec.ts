@@ -103,7 +103,9 @@ test('the home page replaces its leader by itself, and then the visitor partitio
 /** Keeps the page's scripts away until the returned function is called. */
 const holdScripts = (page: Page) => delayRequests(page, /(assets|embed)\/.*\.js/);
 
-const HAS_DEEP_LINKS = existsSync('dist/first/story-log-replication.en.html');
+// The full suite always builds them, so a missing page must fail there instead of skipping these tests.
+const HAS_DEEP_LINKS =
+  process.env.npm_lifecycle_event === 'test:full' || existsSync('dist/first/story-leader-crashes.en.html');
 const needsDeepLinks = () => test.skip(!HAS_DEEP_LINKS, 'Only `npm run build:pages` prerenders deep links.');
 
 test('a link that is not prerendered shows the page’s frame until the page is there', async ({ page }) => {
@@ -159,7 +161,7 @@ test.describe('on a phone', () => {
   for (const [what, address, sentence] of [
     ['the sandbox', '#play', '.head__name'],
     ['a part', '#story=tour-2&cue=completeness', '.tour__sentence'],
-    ['a chapter', '#story=log-replication', '.tour__sentence'],
+    ['a chapter', '#story=leader-crashes', '.tour__sentence'],
     ['a question', '#question=two-leaders', '.question__answer'],
     ['a scenario', '#scenario=figure-8', '.head__run'],
     ['another protocol', '#scenario=paxos/duel', '.head__run'],
