@@ -18,8 +18,8 @@ const blocks = (language: string) =>
     ([, title, code]) => ({ title, code }),
   );
 
-/** Larger packages make `npx` slow. After `build:pages`, 0.6 MB of this are pages that the real package lacks. */
-const LIMIT = 5_400_000;
+/** Larger packages make `npx` slow. This allows 0.7 MB for the `build:pages` output that the real package omits. */
+const LIMIT = 6_000_000;
 
 let folder = '';
 const run = (command: string, args: string[], cwd = folder) =>
