@@ -132,10 +132,10 @@ const VERDICTS = [
     'its length doesn’t matter.',
     voteIf('request.lastLogTerm >= me.lastLogTerm && request.lastLogIndex >= me.lastLogIndex'),
   ],
-  ['grantVote', 'An equal log is enough.', voteIf('request.lastLogIndex > me.lastLogIndex')],
+  ['grantVote', 'An equally up-to-date log is enough.', voteIf('request.lastLogIndex > me.lastLogIndex')],
   ['grantVote', 'is shorter, so it is behind.', voteIf('request.lastLogTerm >= me.lastLogTerm')],
   ['countVotes', 'Exactly half is not enough.', 'return me.votes.length >= me.servers.length / 2;'],
-  ['commitEntries', 'take the highest.', commitFirst],
+  ['commitEntries', 'return the highest index.', commitFirst],
   ['commitEntries', 'more than half of all servers store it.', 'return me.lastLogIndex;'],
   ['takeSnapshot', 'replace all of them.', 'return me.commitIndex - 1;'],
 ] as const;
