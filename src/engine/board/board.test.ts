@@ -6,6 +6,7 @@ import { puzzleTexts as en } from '../../i18n/en/board/puzzles';
 import { moveTexts as chinese } from '../../i18n/zh/board/moves';
 import { puzzleTexts as zh } from '../../i18n/zh/board/puzzles';
 import { movesIn, play, puzzleIn } from '../../testing/board-games';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { runsOf, TEST_SEED } from '../../testing/seeded-sample';
 import { entriesBetween } from '../cluster-model';
 import { findViolations } from '../invariants';
@@ -281,6 +282,14 @@ const BANNERS: Readonly<Record<string, Banner>> = {
   'figure-8': commitsWhatIsConfirmed,
   'figure-8-five': commitsWhatIsConfirmed,
 };
+
+test('a restart has the same effect on the board and in the game’s text', () => {
+  const puzzle = puzzleIn(en['forgotten-term']);
+  const game = play(puzzle, 'c2');
+  const [{ run, end }] = lessonOrThrow(textOfGame(puzzle, game)).scenes;
+  const terms = [positionOf(puzzle, game), positionAt(run, end)].map(({ hosts }) => hosts[1].server.currentTerm);
+  expect(terms).toEqual([1, 1]);
+});
 
 test('random moves can be made, are told truly, can be undone, and never break Raft itself', () => {
   const puzzles = [...PUZZLES.map(({ id }) => en[id]), en.raft, en.raft.replace('servers 3', 'servers 5')].map((text) =>

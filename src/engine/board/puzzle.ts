@@ -1,7 +1,7 @@
 /** A puzzle is a scenario's step with a goal. The steps after it in its scene are a solution. */
 import { findViolations, type Violation } from '../invariants';
 import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
-import { compilePuzzle } from '../scenario-text/compile/compile-scenario';
+import { compileLesson } from '../scenario-text/compile/compile-scenario';
 import { linesOf, parseLesson } from '../scenario-text/parse/parse-lesson';
 import type { Lesson, PuzzleGoal, ScenarioStep, Sentence, ServerAction } from '../scenario-text/scenario-types';
 import { type BoardMove, moveOfInstruction, type Spelling, serversOf, spellingOf } from './board-move';
@@ -71,7 +71,7 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
 
 /** Null if the scenario has an error or no goal. */
 export function puzzleOfText(text: string, language: string): Puzzle | null {
-  const lesson = compilePuzzle(text);
+  const lesson = compileLesson(text);
   return lesson.ok ? puzzleOf(lesson.value, language) : null;
 }
 

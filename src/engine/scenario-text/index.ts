@@ -1,7 +1,6 @@
 export {
   type ContinuedRun,
   compileLesson,
-  compilePuzzle,
   compileScenario,
   continueRun,
   lessonOfRun,

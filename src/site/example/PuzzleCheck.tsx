@@ -1,7 +1,7 @@
 /** Tells the author of a puzzle whether it can be won, and in how few moves. */
 import { useMemo } from 'react';
 import { useBoardTask } from '../../activities/board/useBoardTask';
-import { formatMoves, MAX_MOVES, puzzleOfText } from '../../engine/board';
+import { formatMoves, MAX_MOVES, puzzleOf } from '../../engine/board';
 import type { Lesson } from '../../engine/scenario-text';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { checkInWords } from './puzzle-check-words';
@@ -14,7 +14,7 @@ const WAIT_MS = 300;
 
 export function PuzzleCheck({ lesson }: { readonly lesson: Lesson }) {
   const texts = useTexts(BOARD_TEXTS);
-  const puzzle = useMemo(() => puzzleOfText(lesson.text, 'en'), [lesson]);
+  const puzzle = useMemo(() => puzzleOf(lesson, 'en'), [lesson]);
   // The search needs only the task, so that writing the solution does not start it again.
   const { output, hasFailed } = useBoardTask('searchPuzzle', puzzle && { text: puzzle.head, bounds: BOUNDS }, WAIT_MS);
   if (puzzle === null) return null;

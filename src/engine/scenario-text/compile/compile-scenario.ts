@@ -2,7 +2,7 @@
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
-import { readLesson } from '../parse/parse-lesson';
+import { hasPuzzle, readLesson } from '../parse/parse-lesson';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
 import type {
   CompiledScenario,
@@ -41,9 +41,6 @@ const EXACT: readonly Instruction['type'][] = [
 export const compileLesson = (text: string): ScenarioResult<Lesson> =>
   attempt(() => lessonOf(text, COMPILER_VERSIONS[0]));
 
-/** A game's link holds only its moves, so a puzzle has to start the way it did when games were released. */
-export const compilePuzzle = (text: string): ScenarioResult<Lesson> => attempt(() => lessonOf(text, 3));
-
 /** The first scene of a text. Never throws. */
 export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
   attempt(() => lessonOf(text, COMPILER_VERSIONS[0]).scenes[0]);
@@ -65,9 +62,11 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
   return null;
 }
 
-function lessonOf(typed: string, version: CompilerVersion): Lesson {
+function lessonOf(typed: string, requested: CompilerVersion): Lesson {
   // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
+  // A game's link holds only its moves, so a puzzle has to start the way it did when games were released.
+  const version = requested >= 5 && hasPuzzle(lesson) ? 3 : requested;
   let events = 0;
   const scenes = lesson.scenes.map((scene) =>
     withTurns(scene, (steps) => {

@@ -37,11 +37,10 @@ export interface Watch {
 }
 
 /**
- * How lines are carried out, the latest first. Released links hold runs of the older versions, bugs included, and finding
- * their steps needs the same behaviour. Version 1 lasted up to 536c8a58, version 2 up to 9b781bf4, and version 3
- * up to c71ab2ec.
+ * The compiler's versions, newest first. Released links hold runs from older versions, bugs included, and recovering
+ * their steps needs the same behavior. Versions 1 to 4 were last used in 536c8a58, 9b781bf4, c71ab2ec, and 3a2c1ca2.
  */
-export const COMPILER_VERSIONS = [4, 3, 2, 1] as const;
+export const COMPILER_VERSIONS = [5, 4, 3, 2, 1] as const;
 export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 
 export class RunRecorder {
