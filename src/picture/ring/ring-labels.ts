@@ -57,23 +57,25 @@ export function beside({ x }: Point, direction: number, r: number, width: number
  * Left or right of a server. It grows away from the ring's middle line, up to the next server. On a narrow stage it
  * moves above or below the disc, if there is enough room there.
  */
-function labelAtSide(
-  place: number,
-  ring: Ring,
-  { room, top, width }: Surroundings,
-  { line, label }: Sizes,
-): LabelPlace {
+function labelAtSide(place: number, ring: Ring, around: Surroundings, sizes: Sizes): LabelPlace {
+  const { room, top, width } = around;
+  const { line, label } = sizes;
   const count = ring.seating.length;
   const seat = pointOnRing(ring, place);
   const direction = directionOf(place, count);
   const away = direction.y < 0 ? -1 : 1;
   const outward = place + away * Math.sign(direction.x);
-  const hasNeighbour = count > 2 && directionOf(outward, count).x * Math.sign(direction.x) >= SIDEWAYS;
+  const nextSideways = directionOf(outward, count).x * Math.sign(direction.x);
+  const hasNeighbour = count > 2 && nextSideways >= SIDEWAYS;
+  // With two servers at the bottom, their labels extend outward, underneath this one.
+  const below = away > 0 && nextSideways > 0 ? labelAtEnd(outward, ring, around, sizes) : null;
   const edge = away < 0 ? top : room.y + room.height;
-  const end = hasNeighbour ? pointOnRing(ring, outward).y : edge + (away * line) / 2;
+  const end = hasNeighbour ? pointOnRing(ring, outward).y : (below?.y ?? edge + (away * line) / 2);
   const lacking = label * AT_SIDE.least - width;
-  const isMoved = !hasNeighbour && lacking > 0 && lacking <= ring.r + MARGIN_OF_DISC;
-  const y = seat.y + (isMoved ? away * (ring.r + crownHeight(ring.r) + line / 2) : 0);
+  const movedY = seat.y + away * (ring.r + crownHeight(ring.r) + line / 2);
+  const isBelowClients = away > 0 || movedY - line / 4 >= top;
+  const isMoved = !hasNeighbour && isBelowClients && lacking > 0 && lacking <= ring.r + MARGIN_OF_DISC;
+  const y = isMoved ? movedY : seat.y;
   const inset = isMoved ? ring.r + MARGIN_OF_DISC : 0;
   const lines = clamp(Math.floor((away * (end - y)) / line), 1, AT_SIDE.lines);
   return { ...beside(seat, direction.x, ring.r - inset, width + inset), y, lines, grows: away < 0 ? 'up' : 'down' };

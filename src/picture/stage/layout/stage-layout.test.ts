@@ -87,6 +87,17 @@ test('the cut around one of nine servers keeps clear of its crown', () => {
   expect(findCoveredMarks(picture)).toEqual([]);
 });
 
+test.each([
+  ['a client’s label', 700, 'servers 8\nS1: 1:x←1\nelect S1\nwrite x←1 at S1, until sent\nS8 times out, until sent'],
+  [
+    'the leader’s label',
+    340,
+    'S1: / S2: / S3: / S4: 1 / S5: 1 / S6: 1 / S7: 1 / S8: / S9: 1\nelect S6\ncut S1 S3 S4 S6 | S8 S9\nS2 times out, until sent',
+  ],
+])('in a small ring, a candidate’s tally stays clear of %s', (_, width, text) => {
+  expect(findCoveredMarks(pictureOf(text, {}, { arrangement: 'ring' }, { width, height: 380 }, 'en'))).toEqual([]);
+});
+
 test('in a ring of up to seven, the way of a client passes between the servers', () => {
   const counts = fc.record({ servers: fc.integer({ min: 3, max: 7 }), clients: fc.integer({ min: 1, max: 2 }) });
   fc.assert(
