@@ -79,7 +79,8 @@ export class StageScene extends StageInstant {
     const reserved = range(firstIndex, firstIndex + (needs.entries ?? 0));
     const fitting = reserved.findLast((column) => this.columns.left(column + 1) <= width + 1) ?? firstIndex;
     const end = this.atEnd();
-    this.lastSlot = end === this ? fitting : Math.max(fitting, end.lastSlot);
+    // Dropping a slot in the middle of an animation would make the end of each row jump.
+    this.lastSlot = end === this ? fitting : end.lastSlot;
     const used = Math.max(this.lastSlot, ...servers.map((server) => this.reachOf(server)));
     const slack = layout.machines ? 0 : Math.max(0, width - spare - this.columns.left(used + 1));
     // Room for the entries of an animation is made before it begins, so that nothing shifts when they come.
