@@ -303,8 +303,10 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
     [1, 2, 5, 10, 20, 50].find((step) => step * (columns.left(last) / (last - frame.firstIndex || 1)) >= font) ?? 100;
   const candidates = [
     ...columns.shown.filter(isNamed),
-    ...columns.shown.filter((index) => columns.isWide(index)).reverse(),
+    // The last column is empty, so its index mustn't displace an entry's.
+    ...columns.shown.filter((index) => columns.isWide(index) && (index < last || view.showsNext)).reverse(),
     ...columns.shown.filter((index) => index % (columns.width(index) >= font ? 1 : Math.max(5, every)) === 0).reverse(),
+    last,
     ...range(last + 1, scene.lastSlot + 1),
   ];
   const y = Math.min(...scene.servers.map(({ id }) => layout.seats[id - 1].log.y)) - head;
