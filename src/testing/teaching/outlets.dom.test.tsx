@@ -48,10 +48,10 @@ servers 3
 as ring
 > Niemand **führt**.
 note Geheim
-predict Wer gewinnt?
+predict Wer schafft's & "gewinnt"?
 - [x] S1
 - [ ] S2
-> S1 gewinnt.
+> S1 hat's geschafft & ist "oben".
 name Gewählt
 S1 times out
 scene
@@ -127,9 +127,11 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
     );
     expect(slides).toHaveLength(page.length);
     for (const [i, slide] of slides.entries()) {
-      expect(slide).toContain(renderToStaticMarkup(<SentenceText sentence={page[i].sentence} />));
-      expect(slide).toContain(page[i].question?.sentence?.text ?? '');
-      if (page[i].question) continue;
+      const { sentence, question } = page[i];
+      // React escapes apostrophes, and the deck doesn't need to.
+      for (const said of [sentence, question?.sentence ?? sentence])
+        expect(slide).toContain(renderToStaticMarkup(<SentenceText sentence={said} />).replaceAll('&#x27;', "'"));
+      if (question) continue;
       const { steps, position } = await embedded(slide.split(/embed\.html.|"><img/)[1].replaceAll('&amp;', '&'));
       const step = steps[position().index];
       expect(sightOf(step, stillOfStep(step, steps))).toEqual(page[i]);
