@@ -39,6 +39,8 @@ export function pointOnRing({ seating, hub, rx, ry }: Ring, place: number, beyon
 
 /** How far a cut reaches out of the ring, in radii of a server. */
 const OVERHANG = 0.35;
+/** A cut's end moves up by at least this many pixels, so that it clears the crown below it in the tightest ring. */
+const MIN_LIFT = 4.2;
 
 /** How far the control point of a way moves towards the hub, which is at 1: usually, and at most. More would cross cuts. */
 const PULL = { usual: 0.6, most: 1.3, ofThree: -0.35 };
@@ -79,9 +81,10 @@ export function ringPaths(
     const isAtLog = underLog > 0 && outside.x > hub.x && outside.y < hub.y;
     const highest = ry - underLog - crownHeight(r) / 2;
     const { x, y } = isAtLog ? interpolatePoint(hub, outside, Math.min(1, highest / (hub.y - outside.y))) : outside;
+    const lift = Math.max(MIN_LIFT, crownHeight(r) / 2);
     return {
       x,
-      y: Math.min(count > 2 ? bottom : y, y - (crownHeight(r) / 2) * Math.abs(directionOf(place - 0.5, count).x)),
+      y: Math.min(count > 2 ? bottom : y, y - lift * Math.abs(directionOf(place - 0.5, count).x)),
     };
   };
   /** The pull that keeps a message inside the discs when it is halfway between two seats. */

@@ -87,6 +87,11 @@ test('the cut around one of nine servers keeps clear of its crown', () => {
   expect(findCoveredMarks(picture)).toEqual([]);
 });
 
+test('on a phone, a cut fits between a candidate’s crown and the server above it', () => {
+  const text = 'servers 9\nS1: 1\nelect S1\ncut S3 S6 | S2\nS2 times out, until sent';
+  expect(findCoveredMarks(pictureOf(text, {}, { arrangement: 'ring' }, { width: 340, height: 380 }, 'en'))).toEqual([]);
+});
+
 test.each([
   ['a client’s label', 700, 'servers 8\nS1: 1:x←1\nelect S1\nwrite x←1 at S1, until sent\nS8 times out, until sent'],
   [
