@@ -138,9 +138,9 @@ function isNamedAbove(scene: StageScene, { rows }: TableLayout, id: number, colu
   return same === term && before !== term;
 }
 
-/** From a cell to the middle of the words above it. Where there is room, they keep clear of an outline. */
+/** The distance from a cell to its term label, which should clear an outline but stay below the indexes. */
 const liftOfTerm = ({ layout: { logs, sizes } }: StageScene): number =>
-  clamp((logs?.table?.gap ?? 0) / 2, sizes.note * 0.7, sizes.note * 0.5 + 7);
+  clamp((logs?.table?.gap ?? 0) / 2, sizes.note * 0.7, Math.min(sizes.note, sizes.note * 0.5 + 7));
 
 const landedAt = (scene: StageScene, id: number, { index }: Entry) =>
   scene.events('append', id).findLast(({ from, to }) => from <= index && index <= to)?.at ?? -1;
