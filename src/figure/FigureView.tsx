@@ -1,4 +1,4 @@
-/** A scenario's text as a figure: the content of the shadow root. */
+/** Renders a scenario as a figure, inside a shadow root. */
 import {
   Component,
   type CSSProperties,
@@ -35,7 +35,7 @@ export interface FigureViewProps extends SiteProps {
   readonly texts: FigureWords;
 }
 
-/** Holds the player of a text beyond the life of its view. */
+/** Keeps a scenario's player alive after its view unmounts. */
 export interface KeptPlayer {
   text?: string;
   player?: FigurePlayer;
@@ -57,7 +57,7 @@ interface BoundaryProps {
   readonly children: ReactNode;
 }
 
-/** No fault of a figure may take its page down. Readers then get its text, as they do without scripts. */
+/** An error in a figure must not break the host page. Falls back to the source text, as shown without scripts. */
 export class FigureBoundary extends Component<BoundaryProps, { readonly text: string; readonly hasFailed: boolean }> {
   override state = { text: this.props.text, hasFailed: false };
 
@@ -179,7 +179,7 @@ function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords
 interface FigureStageProps {
   readonly player: FigurePlayer;
   readonly texts: FigureWords;
-  /** Until it has been measured. */
+  /** The height to use until the stage has been measured. */
   readonly height: number;
   readonly isOnSlide: boolean;
   readonly selected?: ServerId;
@@ -190,8 +190,8 @@ interface FigureStageProps {
 const LEAST_WIDTH = 320;
 
 /**
- * On a slide, the stage is magnified until its layout has only this size left: most of its usual height, and the width
- * that its logs need.
+ * On a slide, the stage is laid out at no less than this size and scaled to fit: most of its usual height, and the
+ * width that its logs need.
  */
 const SLIDE_ROOM = {
   height: (usual: number) => Math.min(usual, Math.max(250, 0.85 * usual)),

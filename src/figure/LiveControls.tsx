@@ -17,7 +17,7 @@ interface LiveControlsProps {
 
 /** The narration and the buttons of `figure live`. */
 export function LiveControls({ player, texts }: LiveControlsProps) {
-  // Between two transitions, only the picture moves.
+  // Render once per transition, since the controls don't change in between.
   const transitions = () => player.frame().transitions;
   useSyncExternalStore(player.subscribe, transitions, transitions);
   const frame = player.frame();

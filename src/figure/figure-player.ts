@@ -19,10 +19,10 @@ export interface FigureState {
   readonly index: number;
   /** The step on stage: the author's, or the one that the reader has made. */
   readonly step: TextStep;
-  /** Of the turn on stage: the options that were played, and what Next shows in place of the next step. */
+  /** For the current question: the options already tried, and what Next shows instead of the next step. */
   readonly tried?: readonly number[];
   readonly sequel?: ReturnType<typeof sequelOf>;
-  /** It plays by itself, as a loop or as a live cluster. */
+  /** Whether the figure is playing automatically, as a loop or as a live cluster. */
   readonly isLooping: boolean;
   /** Why the reader's last action was impossible. */
   readonly refusal: ScenarioError | null;
@@ -118,19 +118,19 @@ export class FigurePlayer {
     else if (loops && !this.playback.isMotionReduced()) this.setLooping(true);
   }
 
-  /** Out of sight, a figure asks for no frames. */
+  /** A figure requests no animation frames while it's off screen. */
   setSeen(isSeen: boolean): void {
     this.isSeen = isSeen;
     this.onVisibility();
   }
 
-  /** After the last step comes the first. */
+  /** Wraps around to the first step after the last. */
   next(): void {
     if (this.reset()) return;
     if (!this.player.next()) this.player.goTo(0);
   }
 
-  /** Plays an option of the turn that is asked. */
+  /** Plays the outcome of one option of the current question. */
   choose(option: number): void {
     this.setLooping(false, false);
     this.player.finish();
@@ -146,7 +146,7 @@ export class FigurePlayer {
     this.player.again();
   }
 
-  /** Plays a step from its beginning, or rewinds to it from the one after. Out of sight, it is there at once. */
+  /** Plays a step from its beginning, or rewinds to it from the next one. An off-screen figure jumps straight there. */
   playStep(index: number): void {
     this.reset();
     if (this.isLive) return;
@@ -172,7 +172,7 @@ export class FigurePlayer {
     this.update({ isLooping });
   }
 
-  /** Carries out a line of a scenario now. */
+  /** Runs one scenario line at the current time. */
   act(line: string): void {
     const { step } = this.currentState;
     const time = this.playback.time();
@@ -190,7 +190,7 @@ export class FigurePlayer {
     this.player.next();
   }
 
-  /** Does something to a live cluster now. */
+  /** Applies an action to a live cluster at the current time. */
   perform(action: Action): void {
     const { step } = this.currentState;
     const time = this.playback.time() + 1;
@@ -258,9 +258,9 @@ export class FigurePlayer {
     this.redraw();
   }
 
-  /** Counts in frames, so that it waits while the figure is out of sight. */
+  /** Advances after a delay. The delay counts animation frames, so it pauses while the figure is off screen. */
   private hold(duration: number): void {
-    // The clock runs at the figure's speed, but nobody reads faster.
+    // The clock runs at the figure's speed, so compensate to keep the reading time constant.
     let left = duration * this.speed;
     this.stopHolding = this.playback.animate((elapsed) => {
       left -= elapsed;

@@ -102,7 +102,7 @@ export function QuestionOptions(props: QuestionOptionsProps) {
 
 interface StepQuestionProps {
   readonly player: StepPlayer;
-  /** The options are about to be disabled, and lose the focus. */
+  /** Called when the options are about to be disabled, so that the caller can move the focus. */
   readonly onAnswered?: () => void;
   /** The caption already asks the question, so only the options are rendered. */
   readonly isAsked?: boolean;

@@ -94,7 +94,7 @@ function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   return isFinale || step.isSequel ? undefined : 'newExample';
 }
 
-/** The instant of the step before, if the run goes on from there. */
+/** The previous step's time, if this step continues its run. */
 function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefined {
   const before = steps[steps.findIndex(({ id, run }) => id === step.id && run === step.run) - 1];
   const goesOn = before !== undefined && before.time < step.time && sharedUntil(before.run, step.run) >= before.time;
@@ -159,7 +159,7 @@ export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => 
   groups: groupTracesOf(step),
 });
 
-/** @param trace that of the step which is being played to */
+/** @param trace the trace of the destination step */
 export function stageAnimationOf(
   { to, lead, settle, hold, ...motion }: StepMotion,
   steps: readonly Step[],

@@ -11,7 +11,7 @@ import type { AnimationClock } from './animation-clock';
 import type { PlayRequest } from './play-request';
 
 export interface StepPicture extends Omit<StageView, 'subject' | 'entries' | 'playedFrom' | 'room'> {
-  /** The step itself has chosen its marks, so no embed adds logs to them. */
+  /** The step hides parts explicitly, so an embed must not add the logs or values back. */
   readonly isChosen?: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface StepQuestion {
   /** Asked below the step's sentence. Without it, that sentence is the question. */
   readonly sentence?: Sentence;
   readonly options: readonly QuestionOption[];
-  /** The reader's choice is played. Without a reader, this is a prediction like any other. */
+  /** Set if the outcome of the reader's choice is played. Without a reader, the question is an ordinary prediction. */
   readonly turn?: StepTurn;
 }
 
@@ -27,7 +27,7 @@ export type StepPair = readonly [question: Step, answer: Step];
 
 /** What a player can show in place of a question and its answer. */
 export interface StepTurn {
-  /** What comes of each wrong option, by its index. Up to the question, its run is that of the question. */
+  /** The outcome of each wrong option, by option index. Each run matches the question's run up to the question. */
   readonly detours: Readonly<Record<number, Step>>;
   /** A second, similar question for a reader who answered wrongly. */
   readonly secondCase?: StepPair;
@@ -37,7 +37,7 @@ export interface StepTurn {
 
 /** What a reader has done in a turn. */
 export interface TurnState {
-  /** Of the step that asks. */
+  /** The index of the step that asks the question. */
   readonly index: number;
   readonly phase: 'first' | 'second' | 'recap';
   /** The options of this case that were chosen, the latest last. */
@@ -48,7 +48,7 @@ export interface TurnState {
   readonly detour: number | null;
 }
 
-/** The language of a lesson, and its author's words for ours. */
+/** A lesson's language, and its author's replacements for the built-in labels. */
 export interface Voice {
   readonly language?: string;
   readonly labels: Lesson['labels'];
@@ -74,7 +74,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly sentence: Sentence;
   /** The next step answers it. */
   readonly question?: StepQuestion;
-  /** Set on the opening and on the rule of a part: the id of the step that it stands next to. */
+  /** Set on a part's opening and rule screens: the ID of the adjacent step. */
   readonly standsAt?: string;
   /** The step continues the story in a new run, so it isn't announced as a new example. */
   readonly isSequel?: boolean;
@@ -85,9 +85,9 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly hidesRules?: boolean;
   /** The reader may type a word in place of this one. */
   readonly usualWord?: string;
-  /** Where the paper says it, and the id of the answer that has the details. */
+  /** The supporting passage in the paper, and the ID of the answer that has the details. */
   readonly source?: { readonly section: string; readonly text: string; readonly details?: string };
-  /** What to try after taking over, and the id of the step that is taken over for it, if it is another. */
+  /** What to try after taking over the cluster. `tryAt` is the ID of the step to start from, if not this one. */
   readonly tryIt?: string;
   readonly tryAt?: string;
   /** What the sentence is about. */
@@ -100,7 +100,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly scenario?: string | null;
   /** What to select at this step. */
   readonly point?: () => StageSelectionTarget | null;
-  /** The step has only words: this title, which may be empty, and its sentence. */
+  /** Makes this a text-only step, with this title (which may be empty) and its sentence. */
   readonly heading?: string;
   /** Shown in place of the cluster. Nothing is played to or from it. */
   readonly figure?: StepFigure;
@@ -132,7 +132,7 @@ export interface Story {
     /** Empty if the lesson is assembled from other lessons. */
     readonly text: string;
     stepsWith(word: string): readonly Step[];
-    /** Frees a run of what only its story needs, for a reader who takes it over. */
+    /** Removes the story's remaining actions and special settings from a run, so that the reader can take over. */
     release(run: AnyRun, time: Microseconds): Pick<Step, 'run' | 'time'>;
   };
 }
@@ -141,11 +141,11 @@ export const plainSentence = (text: string): Sentence => ({ text, spans: text ==
 
 export const SILENCE = plainSentence('');
 
-/** The steps with the reader's word. Empty: the usual one. */
+/** The steps with the reader's word substituted, or with the default word if it's blank. */
 export const stepsWithWord = ({ steps, lesson }: Story, word: string): readonly Step[] =>
   lesson === undefined || word.trim() === '' ? steps : lesson.stepsWith(word.trim());
 
-/** The step whose cluster a reader gets who takes over at `step`. */
+/** The step whose cluster the reader gets when taking over at `step`. */
 export const stepToTakeOver = (steps: readonly Step[], step: Step): Step =>
   steps.find(({ id }) => id === step.tryAt) ?? step;
 
@@ -174,7 +174,7 @@ export interface StepMotion<S extends Step = Step> {
 
 export interface StepProgress<S extends Step = Step> {
   readonly time: Microseconds;
-  /** Null while a step holds. */
+  /** Null when no animation is playing. */
   readonly motion: StepMotion<S> | null;
 }
 

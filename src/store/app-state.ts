@@ -200,7 +200,7 @@ export type NoticeContent =
   | { readonly type: 'opened'; readonly name: string | null }
   /** A file without any trace of Raft, with its detected format. */
   | { readonly type: 'noLog'; readonly name: string; readonly what: UnreadableFileCause }
-  /** A recording with its error; null: too long or unreadable. */
+  /** A recording that couldn't be opened, and why. */
   | {
       readonly type: 'notRecorded';
       readonly name: string | null;

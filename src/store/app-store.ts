@@ -121,7 +121,7 @@ const COMMANDS = {
     if (isImportedRecording(core.playhead.trace)) throw new Error('a recording has no link');
     return runAddressAt(core, core.playhead.time, await loadLinkCodec(core));
   },
-  /** The same synchronously; null before the codec is loaded and for recordings, which have no link. */
+  /** A synchronous `link`. Returns null before the codec is loaded, and for recordings, which have no link. */
   address: (core: StoreInternals) =>
     core.links === null || isImportedRecording(core.playhead.trace)
       ? null

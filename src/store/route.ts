@@ -6,7 +6,7 @@ export interface ChapterLink {
   readonly chapter: string;
   /** Null: the start of the chapter. */
   readonly stepId: string | null;
-  /** A run that holds a typed lesson, as in links. The chapter is then `own`. */
+  /** An encoded run that contains a custom lesson. `chapter` is then `own`. */
   readonly run?: string;
   /** The story and the step that the reader came from, as `STORY/STEP`, for the way back. */
   readonly from?: string;
@@ -23,14 +23,14 @@ export interface ChallengeLink {
   readonly from?: string | undefined;
 }
 
-/** A puzzle, and a game of it. */
+/** A link to a puzzle, optionally with the moves played so far. */
 export interface PuzzleLink {
   readonly puzzle: string;
-  /** A run that holds a typed puzzle, as in links. The puzzle is then `own`. */
+  /** An encoded run that contains a custom puzzle. `puzzle` is then `own`. */
   readonly run?: string | undefined;
   /** Read in engine/board/move-list-format.ts. */
   readonly moves?: string | undefined;
-  /** Where the reader goes on: `STORY/STEP`, or `summary`. */
+  /** Where the reader continues afterward: `STORY/STEP` or `summary`. */
   readonly from?: string | undefined;
 }
 
@@ -87,19 +87,22 @@ export type Route =
   | { readonly page: 'levels' }
   /** `level`: null for the first that is not passed. */
   | { readonly page: 'server'; readonly level: string | null }
-  /** `lecture`: the one to edit, of those on this device; null for all. */
+  /** `lecture` is the locally saved lecture to edit, or null for the list. */
   | { readonly page: 'teach'; readonly lecture: string | null }
   /** A syllabus for students: what to read, answer and try. */
   | { readonly page: 'course'; readonly course: string }
   /** A lecture to print. `lecture`: its address. `slides`: one page for each step. */
   | { readonly page: 'handout'; readonly lecture: string; readonly notes: boolean; readonly slides: boolean }
-  /** A worksheet to print. `items`: its exercises; null: a default selection. `show`: the parts to print. `lecture`: the address of one whose written questions it has, too. */
+  /**
+   * A printable worksheet. `items` lists its exercises (null for the default selection), `show` the parts to print, and
+   * `lecture` the URL of a lecture whose written questions are included.
+   */
   | { readonly page: 'sheet'; readonly items: string | null; readonly show: string | null; readonly lecture?: string }
   /** A worksheet's exercises as an online quiz. `review` is the id of a missed question, or `done`. */
   | { readonly page: 'quiz'; readonly items: string; readonly review?: string | undefined }
   /** A class. `desk`: the lecturer key, empty if saved in the browser; null on phones. `groups`: a class cluster. */
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
-  /** `id`: the function to write; null for the list. `code`: a text that the link holds, packed. */
+  /** `id` is the function to write, or null for the list. `code` is source code packed into the link. */
   | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
   | ({ readonly page: 'example' } & ExampleLink)
   /** `back`: the step, challenge or task from which the sandbox was opened. */
@@ -206,13 +209,13 @@ export const explainAddress = (part: string, from?: string): string => `#explain
 /** The same step in a lecture. */
 export const chapterLectureAddress = (link: ChapterLink): string => chapterAddress(link).replace('story=', 'lecture=');
 
-/** The handout of what this address presents. */
+/** The URL of a lecture's handout. */
 export const handoutAddress = (lecture: string): string => lecture.replace('lecture=', 'handout=');
 
-/** The same as slides, a page a step. */
+/** The URL of a lecture's printable slides, one page per step. */
 export const slidesAddress = (lecture: string): string => `${handoutAddress(lecture)}&slides=1`;
 
-/** The exercise sheet with the written questions of what this address presents. */
+/** The URL of a worksheet with a lecture's written questions. */
 export const sheetAddress = (lecture: string): string => `#sheet=none&${lecture.slice(1)}`;
 
 /** The printable version of this URL: a chapter's or lecture's handout, or null to print the page as it is. */
@@ -254,7 +257,7 @@ export function sandboxOriginAddress(back: SandboxOrigin): string {
   return 'challenge' in back ? challengeAddress(back) : '#challenges';
 }
 
-/** Adds the way back to the address of a run. */
+/** Adds the `back` parameter, which says where the sandbox was opened from. */
 export function withSandboxOrigin(address: string, back: SandboxOrigin | null): string {
   return back === null ? address : `${address}&back=${nameOf(back)}`;
 }
@@ -270,7 +273,7 @@ function nameOf(back: SandboxOrigin): string {
   return `${back.chapter}${back.stepId === null ? '' : `.${back.stepId}`}${group}`;
 }
 
-/** Removes the way back and keeps the group, which the store reads. */
+/** Removes the `back` parameter but keeps its Raft group, which the store reads. */
 export function withoutSandboxOrigin(hash: string): string {
   return hash.replace(/&back=([^&]*)/, (_, text: string) => {
     const back = backOf(text);
@@ -303,7 +306,7 @@ const variantOf = (text: string): number => (/^[1-9]\d?$/.test(text) ? Number(te
 /** A new cluster of Raft, or the first scenario of another protocol. */
 export const protocolAddress = (id: string): string => (id === DEFAULT_PROTOCOL ? '#servers=5' : `#protocol=${id}`);
 
-/** Scenarios of other protocols than Raft begin with its name, such as `paxos/duel`. */
+/** Except for Raft, a scenario's ID starts with its protocol, as in `paxos/duel`. */
 export function scenarioAddress(id: string): string {
   const [protocol, name] = id.split('/');
   return name === undefined ? `#scenario=${id}` : `#protocol=${protocol}&scenario=${name}`;

@@ -288,7 +288,7 @@ export function leaveRecording(core: StoreInternals): void {
   undo(core);
 }
 
-/** Replaces the run by one with the same past, while it goes on. */
+/** Swaps in a run with the same past, without interrupting playback. */
 export function replaceRunKeepingPast(core: StoreInternals, run: AnyRun): void {
   const { session } = core.state.getState();
   const { time, goal } = core.playhead;

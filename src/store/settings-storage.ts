@@ -44,7 +44,7 @@ function readSettings(saved: unknown): UserSettings {
   const fields = saved as Record<string, unknown>;
   const choose = <Name extends Choice>(name: Name): UserSettings[Name] =>
     CHOICES[name].find((choice) => choice === fields[name]) ?? DEFAULT_SETTINGS[name];
-  // Earlier versions had one switch for all drawers.
+  // Saved settings may have a single `allTools` flag instead of `drawers`.
   const { drawers, allTools } = fields;
   return {
     theme: choose('theme'),

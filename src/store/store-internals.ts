@@ -198,7 +198,7 @@ export function syncAfterSeek(core: StoreInternals): void {
 export const hasRunningLeader = ({ servers }: Frame): boolean =>
   servers.some(({ status, role }) => status === 'up' && role === 'leader');
 
-/** Syncs the state with the play head, and takes away what is no longer true. Does nothing when nothing changed. */
+/** Syncs the state with the playhead, and clears the "no leader" notice once there is a leader. */
 export function syncStateWithPlayhead(core: StoreInternals): void {
   const { playhead, state, publisher } = core;
   const { notice } = state.getState().view;

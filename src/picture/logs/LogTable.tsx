@@ -36,7 +36,7 @@ export interface LogTableProps extends Pick<LogTableScene, 'decision' | 'differi
   frame: Frame;
   /** Needed to find what is committed, even if no server knows it. */
   trace: Trace;
-  /** The selected server. If it leads, the triangles show its nextIndex and matchIndex. */
+  /** The selected server. If it's a leader, the triangles show its nextIndex and matchIndex. */
   selected: ServerId | null;
   onSelect?: (id: ServerId) => void;
   /** In CSS pixels. */
@@ -88,7 +88,7 @@ export function LogTable({
   );
   const widest = used < MAX_COLUMNS_FOR_WIDE_CELLS ? widestCell(frame, floor) : 0;
   const needs = { width, height: room, servers: count, hasLongNumbers, promiseHeading, nameWidth };
-  // The same object while its sizes stay, so that rows and cells need not render again.
+  // Keep the same object while the sizes are unchanged, so that rows and cells don't re-render.
   const layout = useShallow(logTableLayout)({ ...needs, widest, used });
   const scroll = useLogScroll(table, layout, last, floor);
   const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);

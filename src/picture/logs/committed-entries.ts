@@ -5,15 +5,15 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 import { entryAtIndex } from './log-lookup';
 
-/** Each leader commits all that came before, so only the last few matter. */
+/** Committing an entry also commits all earlier ones, so only the last few leaders need to be checked. */
 const EARLIER_LEADERS = 6;
 
 const lastCommitted = ({ log, commitIndex }: ServerView): Entry | null => entryAtIndex(log, commitIndex);
 
-/** By the span of a leadership that has ended. */
+/** Caches the last entry that each former leader knew to be committed, keyed by its period as leader. */
 const committedInSpan = new WeakMap<object, Entry | null>();
 
-/** What a run's table says is committed. A server that starts crashed has no commitIndex that would say so. */
+/** The entries that the initial state marks as committed. A server that starts crashed has no commitIndex to read. */
 function committedAtStart({ run, kit, keyframes: [start] }: Trace): (Entry | null)[] {
   const { initial, firstIndex = 1 } = run.config as Partial<RunConfig>;
   return (initial ?? []).flatMap(({ committed }, i) =>
@@ -68,8 +68,8 @@ export function isContradicted(earlier: readonly Entry[], { servers }: Frame, { 
 }
 
 /**
- * Whether more is gone than one server's copy of an entry: another entry has taken its place, the newest leader lacks
- * it, or nobody holds it any more.
+ * Whether the loss goes beyond one server's copy of an entry: another entry has replaced it, the newest leader is
+ * missing it, or no server has it anymore.
  */
 export function isBeyondRepair(servers: readonly ServerView[], loser: ServerView, { index, term }: Entry): boolean {
   const holds = ({ log, base }: ServerView) => index <= base || entryAtIndex(log, index)?.term === term;

@@ -82,7 +82,7 @@ const rectOf = ({ width, height }: Size, rx: number) => ({
 const dashesOf = ({ solid, isNeutral }: EntryMark) =>
   solid === 1 || isNeutral ? undefined : `${tenth(4.5 + 3 * solid)} ${tenth(3 - 3 * solid)}`;
 
-/** For a text whose middle is at `y`. Not every viewer of an SVG file knows `dominant-baseline`. */
+/** Centers text vertically at `y` by hand, because some SVG viewers don't support `dominant-baseline`. */
 const textAt = (x: number, y: number, font: number) => ({
   x: tenth(x) || undefined,
   y: tenth(y + font * 0.34),
@@ -120,7 +120,7 @@ function Server({ mark }: Of<ServerMark>) {
   const { name, look, status } = mark;
   const r = tenth(mark.r);
   const { term, termAt, nameAt } = linesInDisc(mark);
-  // Without a name, the middle is free for the sign of a fault.
+  // A disc without a name shows its crash or pause icon in the center.
   const [crown, corner] = name === '' ? [BADGE.crown, 0] : [crownHeight(r), tenth(r * 0.76)];
   const sign = tenth(Math.max(3.5, r * 0.17));
   return (

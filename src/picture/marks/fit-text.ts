@@ -15,7 +15,7 @@ export function fitName(name: string, width: number, font: number): string {
   return [...word][0] + number;
 }
 
-/** The first of some wordings that has room; empty if none has. */
+/** The first text that fits the width, or an empty string if none does. */
 export const firstThatFits = (texts: readonly string[], width: number, font: number): string =>
   texts.find((text) => text !== '' && estimateTextWidth(text, font) <= width) ?? '';
 

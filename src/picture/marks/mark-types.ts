@@ -9,20 +9,20 @@ import type { Point, Size } from '../primitives/geometry';
 /** From the back to the front. */
 export const LAYER = { ground: 0, ways: 1, bodies: 2, notes: 3, signs: 4, messages: 5 } as const;
 
-/** `x` and `y` are its centre. A text lies left of, around or right of `x`, as its anchor says. */
+/** `x` and `y` are the mark's center, except that text is aligned to `x` by its anchor. */
 interface MarkBase extends Point {
   readonly key: string;
   readonly layer: number;
   readonly opacity: number;
-  /** Sets its hue. Without a term, or with term 0, it is grey. */
+  /** Determines the mark's hue. With no term, or term 0, the mark is gray. */
   readonly term?: number;
-  /** It belongs to another Raft group than the one that the reader acts on. */
+  /** The mark isn't interactive, as in a legend, a badge, or a Raft group other than the selected one. */
   readonly isAside?: boolean;
-  /** What a screen reader says of it, where its own words would not do without its place. */
+  /** Text for screen readers, when the visible text only makes sense in its position. */
   readonly says?: string;
-  /** The key of the flight that it is a part of. */
+  /** The key of the in-flight message that this mark is part of. */
   readonly flight?: number;
-  /** The message that it stands for, so that the reader can choose it. */
+  /** The message that the reader selects by clicking this mark. */
   readonly message?: { readonly key: number; readonly description: string };
 }
 
@@ -32,15 +32,15 @@ export interface ServerMark extends MarkBase {
   readonly r: number;
   readonly name: string;
   readonly description: string;
-  /** What pointing at it tells: its vote and its commitIndex. */
+  /** Hover text with the server's vote and commitIndex. */
   readonly hint?: string;
-  /** `outsider`: it is no voter. */
+  /** `outsider` is a server that isn't a voting member. */
   readonly look: 'leader' | 'candidate' | 'precandidate' | 'follower' | 'outsider';
   readonly status: HostStatus;
   /** Its term in words and as a number; empty if terms are not shown. */
   readonly termText: string;
   readonly termNumber: string;
-  /** The one value that it remembers, if no table has a place for it. */
+  /** The server's only stored value, drawn in the disc when no table shows it. */
   readonly value?: string;
 }
 
@@ -68,7 +68,7 @@ export interface EntryMark extends MarkBase, Size {
   readonly font: number;
   /** Its term or serial number in words, which the picture writes only once for a run of entries. */
   readonly head?: string;
-  /** Its term, where that has no room above it. */
+  /** The entry's term, shown on a tab when there's no room above the cell. */
   readonly tab?: string;
   /** 0: pale and dashed, because it is uncommitted. 1: solid. */
   readonly solid: number;
@@ -97,26 +97,26 @@ export interface PillMark extends MarkBase, Size {
   readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain';
   readonly lines: readonly string[];
   readonly font: number;
-  /** It is about a vote. A pre-vote binds nobody, and is dashed. */
+  /** Set on vote requests and responses. A pre-vote isn't binding, so it's dashed. */
   readonly ballot?: 'vote' | 'preVote';
 }
 
 /** A voter's place in a strip, from the centre of the strip. */
 export interface StripSeat extends Point {
   readonly id: ServerId;
-  /** `twice`: it has voted for another winner, too. */
+  /** `twice` means that the server also voted for another winner of the same term. */
   readonly vote: 'open' | 'yes' | 'no' | 'twice';
-  /** The voter's name; empty if it has no room, or if the seat says nothing by it. */
+  /** The voter's name, or empty if it doesn't fit or isn't needed. */
   readonly name: string;
 }
 
-/** Counts a majority. */
+/** A tally with one seat per voter, which shows progress toward a majority. */
 export interface StripMark extends MarkBase, Size {
   readonly type: 'strip';
   readonly r: number;
   readonly seats: readonly StripSeat[];
   readonly isElection: boolean;
-  /** Where the line stands that the filled seats must reach, from the centre; absent if each seat is on a row. */
+  /** The offset of the majority line from the center. Absent if each seat is on its server's row. */
   readonly line?: number;
 }
 

@@ -1,4 +1,4 @@
-/** The picture in words, read from the marks that draw it. So it says all that they say, and nothing that they hide. */
+/** Describes the picture for screen readers. It's built from the marks, so it reveals only what the picture shows. */
 import { groups, sort } from 'd3';
 import type { EntryMark, Mark, ServerMark } from '../marks/mark-types';
 import type { StageOptions } from './scene/stage-instant';
@@ -24,9 +24,9 @@ export interface SpokenPicture {
   readonly rest: readonly string[];
 }
 
-/** Room for every word. */
+/** Large enough that no label is shortened or dropped. */
 const SIZE = { width: 2400, height: 1400 };
-/** Of a longer log, the table has only the end. */
+/** The table lists only this many entries from the end of each log. */
 const MAX_CELLS = 12;
 
 type SpokenOptions = Omit<StageOptions, 'size'>;
@@ -37,11 +37,11 @@ const wordsOn = (mark: Mark): readonly string[] => {
   return mark.type === 'pill' ? mark.lines : mark.type === 'entry' ? [mark.label] : [];
 };
 
-/** The words decide on the comma, because a lesson's labels may be in another language than the page. */
+/** Picks the comma from the text itself, because a lesson's labels may be in a different language from the page. */
 const sentenceOf = (words: readonly string[]) =>
   [...new Set(words.filter(Boolean))].join(/\p{sc=Han}/u.test(words.join()) ? '，' : ', ').replaceAll('\u00a0', ' ');
 
-/** A sentence for each thing whose marks a pattern finds. Its first group names the thing. */
+/** Groups the marks whose keys match by the pattern's first capture group, and returns one sentence per group. */
 function sentencesOf(marks: readonly Mark[], pattern: RegExp): string[] {
   const found = marks.filter(({ key }) => pattern.test(key));
   return groups(found, ({ key }) => pattern.exec(key)?.[1]).flatMap(
@@ -50,7 +50,7 @@ function sentencesOf(marks: readonly Mark[], pattern: RegExp): string[] {
 }
 
 function cellOf({ label, head = '', look, solid, isNeutral }: EntryMark, isUnaware: boolean): SpokenCell {
-  // The only struck-out entry that stands in a row is a transaction that was called off.
+  // A struck-out entry that's still in its row can only be an aborted transaction.
   if (look === 'deleted') return { label, head, state: 'aborted' };
   const state = solid < 1 ? 'open' : isUnaware ? 'unaware' : 'committed';
   return { label, head, state: look === 'snapshot' ? look : isNeutral ? null : state };
@@ -70,14 +70,14 @@ const subjectOf = (marks: readonly Mark[]): string[] =>
     (pattern) => sentencesOf(marks, pattern),
   );
 
-/** What is said of its disc, and what else stands at it. */
+/** A server's description, followed by any labels next to it that add something. */
 function serverOf(marks: readonly Mark[], { id }: ServerMark, said: string): string {
   const notes = sentencesOf(marks, new RegExp(`^(you|waits|standing|progress|commitIndex|skipped) ${id}\\b`));
   return sentenceOf([said, ...notes.filter((note) => !said.includes(note))]);
 }
 
 function restOf(marks: readonly Mark[]): string[] {
-  // A client that has asked nothing has only its name.
+  // Leave out clients that have sent no request, whose description would be just a name.
   const idle = sentencesOf(marks, /^client (\d+)/);
   const flights = groups(marks, ({ flight }) => flight).filter(([flight]) => flight !== undefined);
   return [

@@ -1,4 +1,4 @@
-/** Entries that were overwritten. They leave their row, since whatever stands in a row is in that log. */
+/** Draws overwritten entries. They move out of their row so that they don't look like part of the log. */
 
 import { greatest, sort } from 'd3';
 import type { Entry, ServerId } from '../../engine/cluster-model';
@@ -21,9 +21,9 @@ import { commitmentOf, entryMark, wordsOfEntry } from './entry-marks';
 
 /** The size of a deleted entry as a share of its cell, and its tilt in degrees. */
 const FALLEN = { width: 0.82, height: 0.6, degrees: 6 };
-/** A wider one tilts less, or its corners would touch the rows. */
+/** Wider entries tilt less, so that their corners don't touch the rows. */
 const MAX_WIDTH_AT_FULL_TILT = 70;
-/** A lower one could not be read. */
+/** A deleted entry shorter than this would be unreadable. */
 const MIN_HEIGHT = MIN_FONT + 4;
 /** Between a deleted entry and its row, or its word. */
 const MARGIN = 6;
@@ -35,7 +35,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
     const deletion = scene.deletionAt(server.id);
     return deletion === null ? [] : { ...deletion, server };
   });
-  // Two rows cannot use the gap between them both. The earlier deletion keeps it.
+  // Only one row can use each gap, and the earlier deletion gets it.
   const taken: number[] = [];
   return sort(
     deletions,
@@ -43,7 +43,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
     ({ server }) => seats[server.id - 1].log.y,
   ).flatMap((deletion, i, all) => {
     const { server, at, entries } = deletion;
-    // In a step, harm is the subject, so it is drawn even where it touches the rows.
+    // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows.
     const isLoss = scene.view.subject !== undefined && entries.some((entry) => isHarm(scene, server, entry, at));
     const place = placeBesideRow(scene, server.id, at, logs, taken, scene.view.isHarm || isLoss ? MIN_HEIGHT : 0);
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
@@ -57,7 +57,10 @@ export function deletedMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** A lost disk is an accident. A committed entry that a message deletes is harm, even if others still hold it. */
+/**
+ * Whether to flag the deletion of a committed entry. Deletion by a message counts even if other servers still have the
+ * entry, but a lost disk counts only if the entry can't be recovered.
+ */
 function isHarm(scene: StageScene, server: ServerView, entry: Entry, at: Microseconds): boolean {
   if (!scene.shows('commit') || !scene.kit.hasRoles || commitmentOf(scene, server, entry) !== 1) return false;
   const wasTold = senderAt(scene, server.id, at) !== undefined;
@@ -105,7 +108,7 @@ function marksOf(
   const named = verdicts.withReason(lost ? scene.labelOf(lost) : labels, word);
   const all = verdicts.withReason(labels, verdicts.beats.deleted);
   const says = `${scene.nameOf(id)}, ${named}${lost && gone.length > 1 ? `; ${all}` : ''}`;
-  // A new leader's repair of logs is an aside to its win.
+  // When the step also shows an election win, routine log repair is secondary.
   const isAside = lost === undefined && scene.beats.some(({ kind }) => kind === 'leads');
   const words = {
     key: `deleted ${id}`,
@@ -136,7 +139,7 @@ function marksOf(
   return faded([...cells, ...said.map((mark) => ({ ...mark, layer: LAYER.messages, opacity: pushed }))], opacity);
 }
 
-/** Whose message reached a server at an instant. */
+/** The sender of the message that reached a server at the given time. */
 const senderAt = ({ history }: StageScene, id: ServerId, at: Microseconds) =>
   history.journeys.find(({ end, flight }) => end?.at === at && flight.packet.to === id)?.flight.packet.from;
 
@@ -155,12 +158,12 @@ function placeBesideRow(
   if (table === null) return { y: y + free * ((cellHeight + usual) / 2 + 2 * MARGIN), height: usual };
   const { line } = layout.sizes;
   const sender = senderAt(scene, id, at);
-  // Harm goes below its row if it can, because above, it seems to have fallen out of the previous row.
+  // Prefer to draw a lost entry below its row. Above, it would seem to have fallen out of the previous row.
   const away = leastHeight === 0 && (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
   const places = [away, -away].map((side) => {
     const edge = y + (side * cellHeight) / 2;
     const isOuter = table.rows.filter((row) => scene.isSeated(row)).at(side < 0 ? 0 : -1) === id;
-    // Above a row stand its terms, and above the first one the indexes, too.
+    // Skip the term labels above a row, and the index labels above the first row.
     const terms = table.hasTermsAbove && table.gap >= usual + line + 2 * MARGIN ? line : 0;
     const heads = isOuter && scene.shows('indexes') ? table.head + (line - cellHeight) / 2 : terms;
     const skipped = side < 0 ? heads : 0;
@@ -198,13 +201,13 @@ function placesBeside(
     const beside = xs.flatMap((x) =>
       x - half >= viewBox.x && x + half <= limit && isFree(x) ? { text, font, x, y } : [],
     );
-    // A log at its server has room beyond the entries, too.
+    // Outside a table, the label can also go above or below the deleted entries.
     const beyond = { text, font, x: clamp(last.x, viewBox.x + half, limit - half), y: y + outward };
     return logs?.table === null ? [...beside, beyond] : beside;
   });
 }
 
-/** Rows that lie close together have no room for a deleted entry, so words tell of it. */
+/** When the rows are too close together to draw a deleted entry, a label after the log reports it instead. */
 function wordAfterLog(scene: StageScene, id: ServerId, wordings: readonly string[]) {
   const { note: font } = scene.layout.sizes;
   const { x, y } = scene.endOf(id);

@@ -67,7 +67,7 @@ export function entryMark(
   };
 }
 
-/** In a narrower cell, a shortened command could not be understood. In ems. */
+/** The minimum cell width, in ems, at which a truncated command is still understandable. */
 const MIN_WIDTH_FOR_ELLIPSIS = 4.5;
 
 /** The first wording of a command that fits a cell, in the largest size; null if the cell is too narrow for any. */

@@ -1,4 +1,4 @@
-/** Where the columns of the logs stand. All logs have the same. */
+/** The positions of the log columns, which all logs share. */
 import { max, range, sum } from 'd3';
 import type { Log } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
@@ -20,7 +20,7 @@ const SAMPLES = 20;
 /** How many of the newest entries the sandbox tries to keep readable. */
 const RECENT_ENTRIES = 6;
 
-/** Nobody counts more entries than this, and a phone couldn't show them one by one. */
+/** Beyond this many entries, individual cells are hard to count and don't fit on a phone. */
 const MAX_COUNTABLE = 20;
 
 /** Captions and questions refer to entries by position, so a step gives each entry its own cell. */
@@ -122,7 +122,7 @@ export class LogColumns {
   /** The first column of each piece that is drawn, ascending. The last is the empty one after the longest log. */
   readonly shown: readonly number[];
   private readonly states: readonly { readonly spans: readonly Span[]; readonly weight: number }[];
-  /** Every row asks for the same columns. */
+  /** Caches `left`, since every row asks for the same columns. */
   private readonly lefts = new Map<number, number>();
 
   constructor(scene: StageInstant, layout: StageLayout) {
@@ -139,7 +139,7 @@ export class LogColumns {
     this.shown = [...new Set(spans.flatMap(({ from, to }) => range(from, to + 1, step)))].sort((a, b) => a - b);
   }
 
-  /** Whether it has room for its words, or is getting or losing that room. */
+  /** Whether a column is wide enough for its label, either before or after the current animation. */
   isWide(column: number): boolean {
     return this.states.some(({ spans }) => spans.some(({ from, isWide }) => isWide && from === column));
   }
@@ -149,7 +149,7 @@ export class LogColumns {
     const known = this.lefts.get(column);
     if (known !== undefined) return known;
     const exact = sum(this.states, ({ spans, weight }) => weight * leftAmong(spans, column));
-    // Rounded, so that what stands still is not drawn again.
+    // Round so that floating-point noise doesn't redraw stationary cells.
     const left = Math.round(exact * 1000) / 1000;
     this.lefts.set(column, left);
     return left;

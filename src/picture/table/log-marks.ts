@@ -168,7 +168,7 @@ const liftOfTerm = ({ layout: { logs, sizes }, view }: StageScene): number =>
 const landedAt = (scene: StageScene, id: number, { index }: Entry) =>
   scene.events('append', id).findLast(({ from, to }) => from <= index && index <= to)?.at ?? -1;
 
-/** In rows, an entry comes out of the gap in which it has waited. In a ring it grows as its message enters the disc. */
+/** Animates a new entry. In rows, it slides in from the gap where its message stopped. In a ring, it grows in place. */
 function landing(scene: StageScene, id: number, entry: Entry, mark: EntryMark): EntryMark {
   const at = landedAt(scene, id, entry);
   const landed = scene.effect(at);

@@ -114,7 +114,7 @@ function refusalMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** What the leader notes about each follower. The pointers have its hue, since they are not the follower's. */
+/** The leader's nextIndex and matchIndex for each follower. They're the leader's state, so they use its term's hue. */
 function progressMarks(scene: StageScene): Mark[] {
   const { view, frame, subject, texts, layout } = scene;
   const isShown =
@@ -180,8 +180,8 @@ function commitMarks(scene: StageScene, server: ServerView): Mark[] {
 }
 
 /**
- * Says below an applied entry whose command its client had sent before that it was skipped, or else applied twice.
- * After a wrong choice, that includes the same write under a new number.
+ * Labels an applied duplicate command as skipped or applied twice. In a step that shows what goes wrong, the same write
+ * under a new serial number also counts as applied twice.
  */
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
   const isHarmful = scene.view.subject !== undefined && scene.frame.options.off.includes('noDedup');

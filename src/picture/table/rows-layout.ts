@@ -24,11 +24,14 @@ const MARGIN = 2;
 const MAX_ENTRIES_WITH_WORDS = 8;
 /** A disc is not made smaller than this for the sake of a caption below it. */
 const MIN_RADIUS_WITH_CAPTION = { usual: 19, cramped: 14.5 };
-/** A wide story of short logs has its captions between discs and logs, if discs would be smaller than this. */
+/**
+ * On a wide stage with short logs, captions go beside the discs if putting them below would shrink the discs past this
+ * radius.
+ */
 const BESIDE = { radius: 30, width: 960, entries: 4 };
 /**
- * The most that a disc's radius, the lane, values and captions take of the width, and the least that the logs get. The
- * spare room after them is a share of a wide column.
+ * Fractions of the stage's width: maximums for the disc radius, lane, values, and captions, and a minimum for the logs.
+ * `spare`, the space after the logs, is a fraction of a wide column.
  */
 const SHARE = { radius: 0.12, lane: 0.1, values: 0.15, captions: 0.24, logs: 0.36, spare: 0.75 };
 
@@ -57,7 +60,7 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
   return { ...heights, gap: pitch - cellHeight, pitch, r, cellHeight, hasLineBelow, hasWordsBeside, above, below };
 }
 
-/** As high as the room allows, with the indexes above them and the words of strips above and below. */
+/** Makes the rows as tall as possible, leaving room for the indexes above and for tally labels above and below. */
 function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   const count = needs.seating.length;
   // Stories always reserve the room for tallies, so that no row moves when one appears.
@@ -83,7 +86,7 @@ function widthOfMachine({ entries, strips, value }: LayoutNeeds, sizes: Sizes, r
 export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const { seating, borders, entries, clients } = needs;
   const sizes = sizesFor(needs);
-  // A story leaves as much free at its right as the lane does at its left.
+  // A story gets a right margin to balance the message lane on the left.
   const width = needs.width - (entries === null ? 0 : needs.width >= BESIDE.width ? sizes.lane / 2 : 2 * MARGIN);
   const { line, note: font } = sizes;
   const { note, height } = noteAndHeight(needs, sizes);
@@ -104,7 +107,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const machine = needs.hasMachines ? widthOfMachine(needs, sizes, width - before) : 0;
   const widthOfValues = needs.hasMachines ? 0 : values.width;
   const widthOfMachines = needs.hasMachines ? sizes.arrow + machine + font / 2 : 0;
-  // A caption stands below its disc. In low rows it shares the end of the row with the values.
+  // A caption normally goes by its disc. If the rows are too short, it shares the end of the row with the values.
   const captions =
     hasLineBelow || hasWordsBeside || needs.caption === 0
       ? 0
@@ -125,7 +128,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     entries === null
       ? sizes.column
       : Math.min(widthOfColumn(needs, sizes, sizes.wideColumn), free / (entries + reserve || 1));
-  // After the longest log there is room for what is pushed out, and for a pointer.
+  // Leave room after the longest log for deleted entries and a pointer.
   const spare =
     entries === null
       ? Math.min(column, free / 7)

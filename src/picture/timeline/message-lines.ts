@@ -16,7 +16,7 @@ export interface MessageLine {
   readonly from: ServerId;
   readonly to: ServerId;
   readonly kind: ServerMessageKind;
-  /** That of its sender. */
+  /** The sender's term when it sent the message. */
   readonly term: number;
   readonly response: boolean;
   /** Whether a response grants the vote or reports success; null for requests. */

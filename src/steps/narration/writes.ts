@@ -1,4 +1,4 @@
-/** What becomes of writes: those that the reader sends, and those that were committed. */
+/** Finds what to narrate about writes: the progress of the reader's requests, and entries that were lost. */
 import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
 import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
@@ -35,10 +35,10 @@ export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entr
   return entry === undefined ? null : { entry, leader: leader.id };
 }
 
-/** Actions that only help a request along. */
+/** Actions that only advance an existing request. */
 const HELPING: readonly string[] = ['retryRequest', 'deliver'];
 
-/** The latest request by hand. `write` is null if it is a read. */
+/** The latest manually sent request. `write` is null for a read. */
 export function latestRequest(trace: Trace, { time, clients }: Frame) {
   const past = trace.run.actions.filter(({ at }) => at <= time);
   const request = past.findLast(({ action }) => action.type === 'clientRequest');
@@ -60,7 +60,7 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
 
 const isRead = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
-/** The reader's latest write, while it is on its way or has just come to its end. */
+/** The reader's latest write, while it's in progress or has just finished. */
 export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const latest = latestRequest(trace, frame);
   if (latest?.write == null) return null;
@@ -101,7 +101,7 @@ export function openRequest(trace: Trace, frame: Frame): Situation | null {
   return { type: 'unanswered', write, server: open.target, isDown, remedy };
 }
 
-/** A write that was sent before another to the same key, and has come after it in the log since an instant. */
+/** Finds a write that was ordered in the log after a newer one to the same key, if either finished since `since`. */
 export function lateWrite({ clients }: Frame, since: Microseconds): Situation | null {
   for (const { recent } of clients) {
     const writes = recent
@@ -118,7 +118,7 @@ export function lateWrite({ clients }: Frame, since: Microseconds): Situation | 
   return null;
 }
 
-/** Those whose log has this very entry. */
+/** The servers whose log has an entry with this index and term. */
 export const holdersOf = ({ servers }: Frame, { index, term }: Entry): ServerView[] =>
   servers.filter(({ log }) => entryAtIndex(log, index)?.term === term);
 
@@ -206,7 +206,7 @@ function sendAgain(
 /** How many entries are searched for a request that its client has sent again. */
 const LOOK_BACK = 200;
 
-/** Where a log has a request in a later term than `lost`; 0 if it has not. */
+/** The index of a request's entry from a later term than `lost`, or 0 if the log has none. */
 function indexOfRequest(log: Entry, client: number, serial: number, lost: Entry): number {
   let entry = entryAtIndex(log, Math.min(log.index, lost.index + LOOK_BACK));
   for (; entry !== null && entry.term > lost.term; entry = entry.previous) {

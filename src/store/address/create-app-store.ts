@@ -13,7 +13,7 @@ import { openNewCluster, replaceRun } from '../session-actions';
 import { patchAppState, type StoreInternals, showNotice, syncAddressBar, syncAfterSeek } from '../store-internals';
 import { parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
 
-/** A store that opens the address, and each that follows it. Without one, a new cluster starts to play. */
+/** Creates a store that opens the current URL and follows hash changes. An empty hash starts a new cluster. */
 export const createAppStore = (environment: StoreEnvironment): AppStore =>
   createAppStoreWithEnvironment(environment, openAddress);
 

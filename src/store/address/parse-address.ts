@@ -58,7 +58,7 @@ const SEEDS = 2 ** 32;
 
 /** Parses the address from `#` on. */
 export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decodeRun'>): Address {
-  // Mail programs take the punctuation after a link for a part of it.
+  // Email clients often include trailing punctuation in a link.
   const text = hash.replace(/^#/, '').replace(/[>)\].,;:!?]{1,4}$/, '');
   if (text === '') return { type: 'none' };
   if (text.length > LENGTH_MAX) return fresh({ part: 'link', error: null });
@@ -77,7 +77,7 @@ export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decod
     return { type: 'run', run: run.value, time: time ?? 0, group, scenario, fault: timeFault };
   }
   const scenario = fields.get('scenario');
-  // A protocol that is named begins with its first scenario.
+  // A link that names only a protocol other than Raft opens that protocol's first scenario.
   const isNamed = scenario !== null || (named !== DEFAULT_PROTOCOL && !fields.has('servers') && !fields.has('seed'));
   const id = qualifiedScenarioName(named, scenario);
   if (isNamed) return { type: 'scenario', id, time: fields.has('t') ? (time ?? 0) : null, fault: timeFault };
@@ -109,7 +109,7 @@ function readFresh(
     protocol,
     servers: servers ?? SERVER_COUNT_RANGE.usual,
     seed,
-    // Without a seed the cluster is random, so an instant of it means nothing.
+    // Without a seed the run is random, so the link's time is meaningless.
     time: seed === null ? 0 : time,
     fault: fault(servers, 'servers') ?? fault(seed, 'seed') ?? timeFault,
   };

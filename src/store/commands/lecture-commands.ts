@@ -46,7 +46,7 @@ const OTHERS = UI_COMMAND_REGISTRY.filter(
 
 const WITHOUT_CLUSTER: readonly UiCommandId[] = ['play', 'slower', 'faster', 'fullScreen', 'close'];
 
-/** What has no meaning while several clusters are shown. */
+/** Commands that don't apply while several clusters are shown. */
 export const SINGLE_CLUSTER_ONLY_COMMAND_IDS: ReadonlySet<string> = new Set([
   ...OTHERS.map(({ id }) => id).filter((id) => !WITHOUT_CLUSTER.includes(id)),
   'focusServer',

@@ -147,7 +147,7 @@ function zoom({ store, diagram }: UiCommandContext, direction: TimeDirection): v
   store.setSettings({ scale: next ?? scale });
 }
 
-/** Closes the topmost item: a panel, else a notice, else the selection. */
+/** Closes the topmost item: the log report, a panel, a notice, the diagram, or else the selection. */
 function close({ store, lecture }: UiCommandContext): void {
   const { panel, notice, sideView, report } = store.getState().view;
   if (lecture !== undefined && panel === null) lecture.close();

@@ -11,7 +11,7 @@ export interface UiCommandContext {
   readonly store: AppStore;
   /** The target of an open menu; without one, the selection is used. */
   readonly target?: StageSelection | null;
-  /** Absent where the browser has none. */
+  /** Absent if the browser doesn't support full screen. */
   toggleFullScreen?(): void;
   /** The space-time diagram, if shown. */
   readonly diagram?: DiagramKeyboardActions | null;
@@ -31,7 +31,7 @@ export interface LectureControls {
   undoEdit?(): void;
   next(): void;
   back(): void;
-  /** Plays the way to the current step once more. */
+  /** Replays the current step's animation. */
   again(): void;
   first(): void;
   last(): void;
@@ -77,7 +77,7 @@ export interface UiCommand<Id extends string = string> {
   readonly keys: readonly string[];
   /** The simulator actions that this command can run. */
   readonly acts: readonly AnyAction['type'][];
-  /** What it opens. */
+  /** The panel that the command opens. */
   readonly panel?: PanelId;
   /** Where it works besides the sandbox. Commands on the cluster work in lectures without being listed here. */
   readonly also?: readonly ('embed' | 'lecture')[];

@@ -37,7 +37,7 @@ function hold(event: KeyboardEvent): void {
   if (event === replayed || event.repeat) return;
   // The search shortcut is buffered too, or the query typed after it would run as shortcuts.
   if ((event.ctrlKey || event.metaKey || event.altKey) && !isSearchShortcut(event)) return;
-  // Tab must not overtake what was typed for the field before.
+  // Buffer Tab behind earlier keys, so that they reach their field before the focus moves.
   if (!RECORDED.test(event.key) && !(event.key === 'Tab' && held.length > 0)) return;
   event.preventDefault();
   event.stopImmediatePropagation();
@@ -71,7 +71,7 @@ const isTyped = (event?: KeyboardEvent): boolean =>
 async function afterEffects(): Promise<void> {
   const timer = (delay = 0) => new Promise((done) => setTimeout(done, delay));
   await timer();
-  // A covered window gets no frames; there the effects do not wait that long.
+  // A hidden window gets no animation frames, so fall back to a timeout, as effects do.
   await Promise.race([new Promise(browserAnimationFrames().requestFrame), timer(100)]);
   await timer();
 }

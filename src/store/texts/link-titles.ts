@@ -51,7 +51,7 @@ export interface TitledLink {
   readonly title: string;
 }
 
-/** A chapter that is no longer listed gives way to its part. Rejects if a title cannot be fetched. */
+/** A link to an unlisted chapter points to its replacement instead. Rejects if a title can't be fetched. */
 export function loadLinkTitles(language: Language, addresses: readonly string[]): Promise<readonly TitledLink[]> {
   const listed = addresses.map((address) =>
     address.replace(/^story=(.*)/, (_, id) => `story=${REPLACED_CHAPTERS[id] ?? id}`),

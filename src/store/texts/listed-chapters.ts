@@ -1,4 +1,4 @@
-/** The chapters that the site lists, and what stands for those that it does not. */
+/** The chapters that the site lists, and the replacements for the unlisted ones. */
 
 import { CHAPTERS, type ChapterCatalogueEntry } from '../../content/chapters/catalogue';
 import { COURSE, type PartKey } from '../../content/course';
@@ -47,7 +47,7 @@ const isListed = ({ id }: ListedChapter) => REPLACED_CHAPTERS[id] === undefined;
 
 export const LISTED_CHAPTERS: readonly ListedChapter[] = CHAPTERS.filter(isListed);
 
-/** All that is offered to present or to embed. */
+/** The tours and chapters that can be presented or embedded. */
 export const TOUR_AND_CHAPTERS: readonly ListedChapter[] = [...TOURS, ...LISTED_CHAPTERS];
 
 /** What comes before and after this tour or chapter in a lecture. */

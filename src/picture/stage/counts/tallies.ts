@@ -1,4 +1,4 @@
-/** What each server is counting. A tally stays for as long as its count is open, and a while after. */
+/** Each server's tally of votes or acknowledgments. It's visible while undecided, and briefly afterward. */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
 import {
@@ -85,13 +85,13 @@ export function talliesOf(scene: StageScene): Count[] {
   });
 }
 
-/** An earlier leader may have committed the counted entry without this one knowing. Then its term holds nothing up. */
+/** Whether the counted entry is still uncommitted. An earlier leader may have committed it without this one knowing. */
 function isWaiting(scene: StageScene, leader: ServerView, question: ProtocolDecision['question']): boolean {
   const entry = question.type === 'commit' ? entryAtIndex(leader.log, question.index) : null;
   return entry !== null && commitmentOf(scene, leader, entry) === 0;
 }
 
-/** What a tally counts. Where indexes are hidden, an entry is named by its word. */
+/** A tally's title. When indexes are hidden, an entry is named by its command. */
 function titleOf(
   scene: StageScene,
   { log }: ServerView,
@@ -163,7 +163,7 @@ function raftCount(
   if (won !== undefined && entryAtIndex(log, server.configurationIndex)?.term !== term) {
     const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
     const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
-    // Beside refused entries, the ticks and crosses of the votes would be taken for the answers to those.
+    // Hide the votes once an append is rejected, or their checks and crosses would look like responses to it.
     const refused = scene.history.decisions.find(
       ({ asker, question, answer, at }) => asker === id && question.type === 'append' && answer === 'no' && at > won.at,
     );
@@ -171,7 +171,7 @@ function raftCount(
     if (!hasAcks && !isOver && opacity > 0) return { decision: election, opacity };
   }
   if (!countsCopies || index <= server.base || (scene.view.isQuestion && configuration.next === null)) return null;
-  // A leader that a run begins with has not asked anybody yet.
+  // A server that starts the run as leader shows no tally until a follower has responded.
   const hasAsked =
     won !== undefined ||
     counts.length + acks.length > 0 ||
@@ -186,7 +186,7 @@ function raftCount(
   return { decision: commitDecisionOf(index, server), opacity };
 }
 
-/** Who has said that a leader still leads, while a read waits for that and a while after. */
+/** The servers that have confirmed the leader's authority, shown while a read waits for them and briefly afterward. */
 function readCount(scene: StageScene, { id, leaderActivity, configuration }: ServerView): Counted | null {
   if (leaderActivity === null || scene.view.isQuestion || scene.subject.cells !== undefined) return null;
   const reads = scene.history.decisions.filter(({ server, question }) => server === id && question.type === 'read');
@@ -203,7 +203,7 @@ function readCount(scene: StageScene, { id, leaderActivity, configuration }: Ser
     : null;
 }
 
-/** The entry that the sentence is about, or that of the next answer, or else the leader's last. */
+/** The index to tally: the one the caption is about, else the next to be acknowledged, else the leader's last. */
 function countedIndex(scene: StageScene, { log, commitIndex }: ServerView, acks: readonly Journey[]): LogIndex {
   const named = Math.max(0, ...(scene.subject.cells ?? []).map(({ to }) => to));
   if (named > 0 && named >= commitIndex) return Math.min(named, log.index);
@@ -213,7 +213,7 @@ function countedIndex(scene: StageScene, { log, commitIndex }: ServerView, acks:
   return answered > commitIndex ? Math.min(answered, log.index) : log.index;
 }
 
-/** Up to where a follower's log equalled the leader's after it took entries. */
+/** The index up to which a follower's log matched the leader's after it accepted a request. */
 function copiedUpTo(scene: StageScene, { question, at }: DecisionView, follower: ServerId): LogIndex {
   const appended = scene.events('append', follower).find((event) => event.at === at);
   return appended?.to ?? ('to' in question ? question.to : 0);

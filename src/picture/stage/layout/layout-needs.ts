@@ -19,7 +19,7 @@ import { bordersIn, seatingOf, serversOfClient, sidesAmong } from './sides';
 import type { LayoutNeeds } from './stage-layout';
 
 interface Cast {
-  /** Those that have a place in the layout, and those of them that are in focus. */
+  /** `present` lists the servers that have a place in the layout, and `servers` those that are in focus. */
   readonly present: readonly ServerView[];
   readonly servers: readonly ServerView[];
   readonly clients: readonly number[];
@@ -29,7 +29,7 @@ interface Cast {
 /** On a narrower stage, or beside longer logs, the strips of two candidates or leaders share the room of one. */
 const RIVALS = { width: 600, entries: 5 };
 
-/** Between more servers, messages cross the hub. */
+/** With more servers than this, messages cross the middle of the ring, where a large tally would go. */
 export const MAX_SERVERS_AROUND_COUNT = 3;
 
 const actionsOf = ({ trace }: StageInstant) => trace.run.actions.map(({ action }) => action);
@@ -149,14 +149,17 @@ export function layoutNeedsOf(scene: StageInstant, { present: servers, clients }
   };
 }
 
-/** A story keeps room for the cuts of its run, so that no row moves when one is made or healed. */
+/** A story reserves space for every partition in its run, so that no row moves when one starts or heals. */
 function bordersOfRows(scene: StageInstant, seating: readonly ServerId[], sides: readonly ServerId[][]): number[] {
   const partitions = scene.view.subject ? actionsOf(scene).filter((action) => action.type === 'partition') : [];
   const all = [sides, ...partitions.map(({ groups }) => groups)].map((some) => bordersIn(seating, some, 'rows'));
   return sort(new Set(all.flat()));
 }
 
-/** In a ring, a word without a key gets a verb. */
+/**
+ * The width of the widest stored value. Without keys, this includes the `holds` wording, except for a single value in
+ * rows.
+ */
 function widthOfValues(scene: StageInstant, labels: readonly string[], values: number, hasLoad: boolean): number {
   const { view, texts } = scene;
   if (scene.shows('keys')) return widest([...labels, hasLoad ? 'x = 99' : `${view.keyPrefix ?? ''}x = 9`]);
@@ -178,7 +181,7 @@ function countsHalves({ subject: { claim }, frame }: StageInstant): boolean {
   return (command?.type === 'configuration' ? command.configuration : configuration).next !== null;
 }
 
-/** All that a server's caption may say, but for its role, which the disc shows. */
+/** The texts that a server's caption needs room for. Raft roles aren't included, since the disc shows them. */
 function captionsOf(scene: StageInstant, changesMembers: boolean): string[] {
   const { texts, view, kit, frame } = scene;
   const roles = [

@@ -1,4 +1,4 @@
-/** Where everything stands. It follows by rules from what needs room, and never from what the servers are doing. */
+/** The positions of everything on the stage. They depend only on `LayoutNeeds`, not on what the servers are doing. */
 import type { ServerId } from '../../../engine/cluster-model';
 import type { LabelPlace } from '../../marks/label';
 import { boxOfLabel } from '../../marks/mark-box';
@@ -13,18 +13,18 @@ export interface LayoutNeeds extends Size {
   readonly arrangement: Arrangement;
   /** Clockwise, or from the top. It includes the servers that a story will add. */
   readonly seating: readonly ServerId[];
-  /** The rows above which a cut runs. */
+  /** The rows that have space for a partition line above them. */
   readonly borders: readonly number[];
   /** For each client, the servers that it should stand near; empty if that does not matter. */
   readonly clients: readonly (readonly ServerId[])[];
-  /** The length of the longest log; null if nobody knows, and 0 if logs are not shown. */
+  /** The length of the longest log: null if it isn't known in advance, and 0 if logs are hidden. */
   readonly entries: number | null;
   readonly hasIndexes: boolean;
-  /** For messages, and for the word "You". */
+  /** Reserves a lane left of the rows for messages and the "You" label. */
   readonly hasLane: boolean;
-  /** For a verdict, a claim or a notice. */
+  /** Reserves a line below the picture for a verdict, claim, or notice. */
   readonly hasNote: boolean;
-  /** Messages or cuts cross the hub of a story's ring, so the line of the note is high enough for a large count. */
+  /** Messages or partition lines cross the middle of the ring, so the note area must be tall enough for a tally. */
   readonly isCrowded?: boolean;
   /** How many strips stand beside the rows at once. */
   readonly strips: number;
@@ -37,39 +37,39 @@ export interface LayoutNeeds extends Size {
   /** The widest stored value, and how many there are. */
   readonly value: number;
   readonly values: number;
-  /** Each row ends in a state machine, which holds the one word of its run. */
+  /** Each row ends in a state machine, which shows the run's single stored value. */
   readonly hasMachines: boolean;
 }
 
 export interface Seat extends Point {
   /** The radius of its server, where that is not the layout's. */
   readonly r?: number;
-  /** Its server is on its way to another role, and passes over the others. */
+  /** The server is moving to another role in the state diagram, so it's drawn above the others. */
   readonly isMoving?: boolean;
   /** For its caption and, in a ring, its strip. */
   readonly label: LabelPlace | null;
-  /** Its label leaves room for a crown, and comes closer while there is none. */
+  /** The label leaves room for a crown, and moves closer to the disc when there isn't one. */
   readonly isOverCrown?: boolean;
-  /** Null: its values stand in its disc, or in its label. */
+  /** Null if the values are drawn in the disc or in the label. */
   readonly values: LabelPlace | null;
   /** A point on the middle line of its log: the left end if `align` is 0, the centre if 0.5, the right end if 1. */
   readonly log: Point & {
     readonly align: number;
-    /** For a log at its server, the side on which no label stands: -1 above, 1 below. */
+    /** For a log drawn next to its server, the side without a label: -1 above, 1 below. */
     readonly free?: number;
   };
 }
 
-/** The logs, whether they are rows of a table or stand at their servers. */
+/** The layout of the logs, either as table rows or next to their servers. */
 export interface LogsLayout {
-  /** Of all columns, with the spare room after the longest log. */
+  /** The total width of the columns, including the spare room after the longest log. */
   readonly width: number;
   readonly column: number;
   readonly spare: number;
   /** False: each cell shows only its term. */
   readonly hasCommands: boolean;
   readonly cellHeight: number;
-  /** Null: each log stands at its server. */
+  /** Null if each log is drawn next to its server. */
   readonly table: TableLayout | null;
 }
 
@@ -80,11 +80,11 @@ export interface TableLayout {
   readonly gap: number;
   /** Whether the term of consecutive entries is written above them, instead of on a tab. */
   readonly hasTermsAbove: boolean;
-  /** From the middle of the first row that is drawn up to that of the indexes. */
+  /** The vertical distance from the center of the first visible row to the center of the index labels. */
   readonly head: number;
-  /** The centre of the rows' names; null if discs stand there. */
+  /** The x coordinate of the row names, or null if the rows start with discs instead. */
   readonly names: number | null;
-  /** Where strips stand with a seat on each row; null if they stand at their servers. */
+  /** The area for tally strips with one seat per row, or null if strips are drawn next to their servers. */
   readonly strips: { readonly left: number; readonly width: number; readonly lines: number } | null;
 }
 
@@ -98,7 +98,7 @@ export interface StageLayout {
   readonly sizes: Sizes;
   /** The radius of a server. */
   readonly r: number;
-  /** Left of rows, for messages. */
+  /** The width of the message lane left of the rows. */
   readonly lane: number;
   readonly seating: readonly ServerId[];
   /** Index 0 is S1. A server that is not in `seating` has none. */
@@ -107,18 +107,18 @@ export interface StageLayout {
   readonly hub: (Point & { readonly r: number }) | null;
   readonly logs: LogsLayout | null;
   readonly clients: readonly ClientPlace[];
-  /** The one place of verdicts, claims and notices. */
+  /** Where verdicts, claims, and notices appear. */
   readonly note: LabelPlace | null;
   readonly roles?: RolesDiagram;
   /** The column of the state machines: where its arrows begin, and where its machines do. */
   readonly machines?: { readonly left: number; readonly start: number; readonly width: number };
-  /** The room that some servers take with all that belongs to them, for a step that is framed to them. */
+  /** The bounding boxes of these servers and their marks, for a step that zooms in on them. */
   roomOf(servers: readonly ServerId[], shown: Readonly<Record<'clients' | 'counts' | 'labels', boolean>>): Box[];
-  /** The way of a message of some size from one server to another. */
+  /** The path between two servers for a message of the given size. */
   wayBetween(from: ServerId, to: ServerId, message?: Size): QuadraticCurve;
-  /** The way between a client and a server. */
+  /** The path between a client and a server. */
   wayOfClient(client: ClientPlace, server: ServerId, isRequest: boolean): QuadraticCurve;
-  /** The lines between the sides of a cut. The servers of each side must be seated together. */
+  /** The lines between the sides of a partition. Each side's servers must be adjacent. */
   cutsBetween(sides: readonly (readonly ServerId[])[]): QuadraticCurve[];
 }
 
@@ -128,7 +128,7 @@ export const WIDTH_OF_VERDICT = 44;
 const MIN_LINES_FOR_NOTE = 10;
 const MIN_LINES_FOR_COUNT = 20;
 
-/** The lines at the bottom of the stage, and the height that they leave. */
+/** The note area at the bottom of the stage, and the height left above it. */
 export function noteAndHeight(
   { width, height, hasNote, isCrowded }: LayoutNeeds,
   { note: font, line, largeSeat }: Sizes,

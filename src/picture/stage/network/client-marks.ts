@@ -9,7 +9,7 @@ import type { StageScene } from '../scene/stage-scene';
 
 type Finished = Frame['clients'][number]['recent'][number];
 
-/** The value that a read had to return, if it returned another. Null also where the clients' history leaves a doubt. */
+/** The value that a stale read should have returned. Null if the read was correct or the history is ambiguous. */
 function missedValue({ clients }: Frame, read: Finished): string | null {
   if (read.status !== 'ok' || clients.some(({ serial, recent, pending }) => serial > recent.length + pending.length))
     return null;
@@ -85,7 +85,7 @@ export function clientMarks(scene: StageScene): Mark[] {
             ...say('result', status, isAnswered ? 'strong' : 'quiet', 2),
             brief: isAnswered ? (isRead ? undefined : '✓') : '',
           };
-    // A request and what became of it stay together, so that none stands beside the result of another.
+    // Keep each request with its status, so that it never appears next to another request's result.
     const lists = groups(open, waits).map(([state, requests], i): Statement => {
       const list = requests.map((one) => scene.requestLabel(one.operation as Operation, one.serial)).join(', ');
       const key = `open requests ${id} ${i}`;

@@ -1,4 +1,4 @@
-/** The messages that are drawn, each on its way. */
+/** Draws the messages in flight. */
 import {
   type AnyProtocolTypes,
   type ClientRequest,

@@ -39,12 +39,12 @@ const LOOKS: Readonly<Record<MessageSymbol, Pick<PillMark, 'look' | 'ballot'>>> 
 
 export const lookOfSymbol = (symbol: MessageSymbol) => LOOKS[symbol];
 
-/** A longer line ends in an ellipsis. In ems. */
+/** The maximum width of a label line, in ems. Longer lines end in an ellipsis. */
 const MAX_LINE = 16;
-/** Of more entries, a message in a ring shows the last. */
+/** In the ring layout, a message shows at most this many of its last entries. */
 const MAX_CELLS = 4;
 
-/** Without words it is a small sign. */
+/** A message as a labeled pill, or as a small symbol if `words` is empty. */
 export function pillMark(
   key: string,
   style: Pick<PillMark, 'look' | 'ballot' | 'term'>,
@@ -101,7 +101,7 @@ function hueOfMessage(scene: StageScene, { flight }: Journey, message: Message):
   return scene.hueOf(isOwn ? Number(message.term) : scene.history.termAt(message.from, flight.sentAt));
 }
 
-/** The entries that a message brings, unless they are on their way already or no log is shown. */
+/** The entries to draw in a message. Null if logs are hidden or the message repeats an earlier one. */
 export function entriesCarried(
   scene: StageScene,
   journey: Journey,
@@ -113,7 +113,7 @@ export function entriesCarried(
   return entries.length > 0 || isChecked(scene, journey, request) ? { request, entries } : null;
 }
 
-/** Whether the entry that a request asks about is shown: if the check will fail, or the sentence is about it. */
+/** Whether to show a request's consistency check: if it will fail, is selected, or is what the step is about. */
 export function isChecked(scene: StageScene, journey: Journey, { index, term, entries }: Append): boolean {
   const { to } = journey.flight.packet;
   const { view, subject } = scene;
@@ -190,11 +190,11 @@ export function partsInColumns(
   return [envelope, ...parts];
 }
 
-/** Whether so many lines have room between two rows, above the terms of the lower one. */
+/** Whether this many lines of text fit between two rows, above the lower row's term labels. */
 const fitsGap = ({ layout: { sizes, logs } }: StageScene, lines: number, font: number): boolean =>
   (logs?.table?.gap ?? 0) >= (lines * 1.15 + 0.5) * font + (lines > 1 ? 2 * sizes.line : sizes.note);
 
-/** In a step, a message's words are larger if they have room, and largest if the reader decides on them. */
+/** In a step, message labels are enlarged if there's room, and most of all when the reader plays a server. */
 function sizesOfMessage(scene: StageScene, lines: number): Sizes {
   const { sizes, arrangement, seating } = scene.layout;
   const hasRoom = arrangement === 'ring' ? seating.length <= 3 : fitsGap(scene, lines, sizes.word);
@@ -204,7 +204,7 @@ function sizesOfMessage(scene: StageScene, lines: number): Sizes {
     : sizes;
 }
 
-/** In a step, a question that is too high for the gap between rows has its words in one line, if the table is wide. */
+/** In a step, joins a question onto one line if it's too tall for the gap between rows and the table is wide enough. */
 function linesOfMessage(scene: StageScene, words: readonly string[]): readonly string[] {
   const { layout, view } = scene;
   const { note: font } = sizesOfMessage(scene, 1);
@@ -275,7 +275,7 @@ export function entriesInLine(
   );
 }
 
-/** A message that carries no entries of Raft's. */
+/** Draws a message that carries no Raft log entries. */
 export function partsOfMessage(scene: StageScene, journey: Journey, message: Message): Mark[] {
   const { kit, layout } = scene;
   const { key } = journey.flight;
@@ -330,7 +330,7 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
   const { verdicts } = texts;
   if (label !== null) {
     const values = [...(label.snapshot?.values ?? [])].map(([key, value]) => scene.valueLabel(key, value));
-    // For one frame after a change of protocol, the texts are still those of the other.
+    // For one frame after the protocol changes, the texts are still the previous protocol's.
     return [...(verdicts.messageLabels[label.says]?.(label.numbers) ?? []), values.join(', ')];
   }
   const request = kit.summarizeRequest?.(message);

@@ -1,4 +1,4 @@
-/** The one word of a beat, at the thing that changed. A deletion has its word in `deleted-marks.ts`. */
+/** Draws each beat's label next to what changed. Deletions are labeled in `deleted-marks.ts`. */
 import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
@@ -14,7 +14,10 @@ import type { StageScene } from '../scene/stage-scene';
 /** Between a word and its cell. */
 const MARGIN = 11;
 
-/** A word stays until its server has moved on, or until the next decisive change. A win outlasts those. */
+/**
+ * A beat's label stays until its server changes state or a later beat replaces it. Only another election win replaces a
+ * win.
+ */
 function opacityOf(scene: StageScene, beat: Beat): number {
   const { kind, server, at } = beat;
   const { role, status } = scene.frame.servers[server - 1];
@@ -111,11 +114,11 @@ function placeOf(
 ): (Point & { hasArrow?: boolean }) | null {
   const { layout, viewBox } = scene;
   const { logs, sizes } = layout;
-  // Where refusals have their crosses after the logs, those say it.
+  // A rejection needs no label when it's already marked by a cross in the log.
   if (logs === null || (kind === 'refuses' && (scene.view.showsNext || scene.shows('verdicts')))) return null;
-  // The arrow to the state machine says it.
+  // The arrow to the state machine already shows that the entry was applied.
   if (kind === 'learned' && layout.machines && scene.shows('values')) return null;
-  // The word that counts for a repeated command is "skipped".
+  // In a step about duplicate commands, "committed" would distract from "skipped".
   if (kind === 'committed' && scene.subject.serials) return null;
   const end = scene.atEnd();
   // The end of the row may be needed to say what was deleted.
@@ -132,7 +135,7 @@ function placeOf(
   const hasRoomAfter = start + 2 * half <= Math.min(right + half, end.limitOfRow(server));
   const inRow = isLast && hasRoomAfter && seat.log.align === 0 ? { x: start + half, y: after.y, hasArrow } : null;
   if (inRow && !hasArrow) return inRow;
-  // Only a decisive word may hide the terms of the next row.
+  // Only a decisive beat's label may cover the next row's terms.
   const lines = inRow || (logs.table?.hasTermsAbove && !isDecisive({ kind })) ? 2.4 : 1.25;
   const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
   if (

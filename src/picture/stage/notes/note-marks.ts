@@ -47,9 +47,8 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
 }
 
 /**
- * Harm has the line to itself. Otherwise it tells a claim or a verdict, or else a notice.
- *
- * @param isHarmMarked red words already stand in the picture
+ * Draws the line below the picture. A violation or stall takes priority, then claims and verdicts, then a notice.
+ * `isHarmMarked` means that the picture already has a red label for what went wrong.
  */
 export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Mark[] {
   const { frame, options, view, texts, time } = scene;
@@ -77,7 +76,7 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
 }
 
-/** Whether a step needs the line for harm or for a verdict when it has come to rest. */
+/** Whether the step's final picture needs the note line, for a verdict or for what went wrong. */
 export function endsWithNote(scene: StageScene): boolean {
   const { view, options } = scene;
   const hasVerdicts = scene.shows('verdicts') && !view.isQuestion;
@@ -88,7 +87,7 @@ export function endsWithNote(scene: StageScene): boolean {
 function networkNote(scene: StageScene): readonly Mark[] {
   const { view, history, frame, beats, texts, layout } = scene;
   const sides = sidesAmong(layout.seating, frame.network);
-  // No line can part the servers of the state diagram.
+  // The state diagram can't draw a partition line, so describe the partition in text.
   if (layout.roles && sides.length > 1)
     return lineMarks(scene, { key: 'cut', text: texts.partition(sides), look: 'fault' });
   const change = history.networkChange;
@@ -122,7 +121,7 @@ function verdictMarks(scene: StageScene): Mark[] {
       ...lineMarks(scene, { key, text: sign + texts.verdicts.decided(decision), look: 'strong' }, reason),
       ...compared.flatMap((cell) => outlineMarks(scene, `${key} outline`, cell, 'named')),
     ];
-    // One verdict has gone before the next comes, or their words would mix.
+    // Fade one verdict out before the next fades in, so that their text doesn't overlap.
     return faded(marks, Math.max(0, 2 * shown - 1));
   });
 }

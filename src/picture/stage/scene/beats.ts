@@ -1,6 +1,6 @@
 /**
- * The changes of an animation, each of which gets one word. A decisive one also gets a moment in which nothing else moves.
- * Lesser ones are named where nothing more important is, so that every animation ends with what has just happened.
+ * A beat is a state change that gets a short label during an animation. A decisive beat also gets a pause. Lesser beats
+ * are labeled only when nothing more important is, so that every animation ends by showing what just happened.
  */
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { type AnyTransition, MILLISECOND, type Microseconds } from '../../../engine/sim';
@@ -22,7 +22,7 @@ import type { StagePart, StageView } from '../stage-view';
 import { remember } from './remember';
 
 const DECISIVE = ['leads', 'committed', 'deleted', 'refuses', 'stepsDown'] as const;
-/** Of the lesser changes of logs, an animation names only the first of these kinds that it has. */
+/** Lesser log changes, in priority order. An animation labels only the highest-priority kind that occurs. */
 const LESSER_IN_LOG = ['compacted', 'copied', 'appended', 'learned'] as const;
 
 export type BeatKind = (typeof DECISIVE | typeof LESSER_IN_LOG)[number] | 'crashes' | 'restarts' | 'timesOut';
@@ -134,7 +134,7 @@ function decisiveChangesIn({ kit }: Trace, transition: AnyTransition, view: Serv
   if (wonElection(transition)) return [{ kind: 'leads' }];
   const changes: Change[] = [];
   const committed = after?.role === 'leader' || leaderSteppedDown(transition) ? commitIndexAdvance(transition) : null;
-  // A leader that steps down for another's term may learn of that one's commits, which are no news.
+  // A leader that steps down for a newer term may learn of the new leader's commits. Those don't count as beats.
   if (committed !== null && after?.log !== undefined && after.currentTerm === transition.before?.currentTerm) {
     const isEmpty = entryAtIndex(after.log, committed.to)?.command.type === 'noop';
     changes.push({ kind: 'committed', index: committed.to, isEmpty });

@@ -9,7 +9,7 @@ import type { StageInstant } from './stage-instant';
 /** The opacity of messages that change nothing, or that the sentence is not about. */
 export const ROUTINE = 0.45;
 
-/** Among more messages, words would cover each other. */
+/** With more messages in flight than this, their labels would overlap. */
 const MAX_WORDED = 6;
 
 /** Each number is an opacity; 0 leaves a mark out. */
@@ -17,9 +17,9 @@ export interface Emphasis {
   message(journey: Journey): number;
   /** What remains visible of a message at the end of its step. */
   atRest(journey: Journey): number;
-  /** Whether a message says what it is. Where they are many, only those of a step's own event do. */
+  /** Whether a message may have a label. Labels can be dropped when many messages are in flight. */
   hasWords(journey: Journey): boolean;
-  /** How many equal messages its label stands for. One of them has the label, and the others are drawn small. */
+  /** How many identical messages this one's label represents. 0 if another one has the label. */
   speaksFor(journey: Journey): number;
   /** The opacity of tallies and verdicts, which fade out as a claim fades in. */
   readonly counts: number;
@@ -138,7 +138,7 @@ function echoes(scene: StageInstant, { flight, origin }: Journey, isTold: (journ
   });
 }
 
-/** In free play, whether it left right behind a message of the same kind and sender, as quick writes do. */
+/** In free play, whether a message closely follows another of the same type and sender, as with rapid writes. */
 function follows({ view, history }: StageInstant, { flight: { packet, sentAt, arrivesAt } }: Journey): boolean {
   const isAhead = ({ flight: other }: Journey) =>
     other.packet.from === packet.from &&

@@ -26,9 +26,9 @@ export interface StageOptions {
   readonly reducedMotion?: boolean;
   /** The violation that the run has reached by now. */
   readonly broken?: Violation<string> | null;
-  /** What there is time to see at the speed of playback; all by default. */
+  /** The level of detail that can be followed at the current playback speed. Defaults to `all`. */
   readonly detail?: Detail;
-  /** The marks are read aloud, so none hides another, and a broken promise is always named. */
+  /** The marks are for a screen reader, so overlapping ones are kept and violations are named even without verdicts. */
   readonly isSpoken?: boolean;
 }
 
@@ -47,7 +47,7 @@ const NOT_AMONG_ROLES: readonly StagePart[] = ['logs', 'values', 'messages', 'ta
 
 let wordings = 0;
 
-/** Names a view in its size and wording, for what is remembered. */
+/** A cache key for a view at a given size and with given texts. */
 export const sceneId = (view: StageView, { size, texts, isSpoken }: StageOptions): string =>
   JSON.stringify([view, size, isSpoken, remember(texts, 'number', () => wordings++)]);
 
@@ -58,7 +58,7 @@ export class StageInstant {
   readonly trace: Trace;
   readonly groups: readonly Trace[];
   readonly time: Microseconds;
-  /** At the last transition. */
+  /** The cluster's state as of the last transition. */
   readonly frame: Frame;
   readonly network: Frame['network'];
   readonly kit: ProtocolKit;
@@ -71,7 +71,7 @@ export class StageInstant {
   readonly texts: StageTexts;
   readonly progress: SceneProgress;
 
-  /** @param network in place of that of the frame, while one turns into the other */
+  /** @param network overrides the frame's network, for blending across a network change */
   constructor(moment: StageMoment, progress: SceneProgress, options: StageOptions, network?: Frame['network']) {
     const { trace, time, view, groups = [] } = moment;
     this.id = `${sceneId(view, options)} ${network === undefined}`;
@@ -139,7 +139,7 @@ export class StageInstant {
     return history.decisions.filter((decision) => !untold.some(({ origin }) => origin === decision));
   }
 
-  /** How far the effect of something that happened at an instant has come, 0 to 1. */
+  /** The progress, from 0 to 1, of the animation for an event that happened at `at`. */
   effect(at: Microseconds): number {
     const isAtOnce = this.options.reducedMotion || this.detail !== 'all';
     return isAtOnce ? Number(Math.floor(at) <= this.time) : effectAt(at, this.time, this.progress);
@@ -188,7 +188,7 @@ export class StageInstant {
     return name === `S${id}` ? this.texts.server(id) : name;
   }
 
-  /** Its column, from 1; null if it is left out. */
+  /** An entry's 1-based column, or null if the entry is hidden. */
   columnOf(entry: Entry): number | null {
     return this.isLeftOut(entry) ? null : this.columnAt(entry, entry.index);
   }

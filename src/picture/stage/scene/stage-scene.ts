@@ -38,7 +38,7 @@ export class StageScene extends StageInstant {
   readonly viewBox: Box;
   /** The line below the picture. */
   readonly note: LabelPlace | null;
-  /** Those of the step's whole animation, also the ones that are still to come. */
+  /** The beats of the step's whole animation, including those still to come. */
   readonly beats: readonly Beat[];
   /** The servers and clients that are drawn. */
   readonly servers: readonly ServerView[];
@@ -106,7 +106,7 @@ export class StageScene extends StageInstant {
     return remember(trace, `end ${until} ${this.id}`, () => new StageScene(moment, atRest(until), options));
   }
 
-  /** How far right words may reach that follow a server's log. */
+  /** The rightmost x coordinate available to a label after a server's log. */
   limitOfRow(id: ServerId): number {
     const { logs, seats } = this.layout;
     const { values, label } = seats[id - 1];

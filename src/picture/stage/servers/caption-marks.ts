@@ -164,7 +164,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasBeat: bool
   ];
 }
 
-/** @param first what is left of the timer that will run out first */
+/** @param first the time remaining on the election timer that will expire first */
 function waitingStatements(scene: StageScene, clock: ServerClocks, first: number): Statement[] {
   const { server, timer } = clock;
   const words = [...(gaugeOf(scene, clock)?.words ?? [])];

@@ -63,7 +63,7 @@ export function jointConfigurationHalfOf({ voters, next }: ShownConfiguration, i
 /** How long a new leader still shows the votes that elected it, in virtual time. */
 const WINNING_VOTES_SHOWN_US = 20_000;
 
-/** The votes that a server collects. For a leader in a joint configuration, the copies of the entry that joins them. */
+/** A server's vote tally. For a leader in joint consensus, it counts the replicas of the joint configuration entry. */
 export function voteTallyRowsOf(view: ServerView, { servers, eventHighlights }: Frame): readonly VoteTallyRow[] | null {
   const { id, votes, configuration, status, role, term } = view;
   // Other protocols than Raft have leaders without votes.

@@ -16,7 +16,7 @@ export interface StageServerState {
   readonly term: Term;
   readonly votedFor: ServerId | null;
   readonly membership: MembershipStatus;
-  /** The halves of a joint configuration in which the leader has it. */
+  /** Which halves of the leader's joint configuration include this server. */
   readonly half: JointConfigurationHalf;
   /** The votes that it collects, a row for each deciding configuration; null if none. */
   readonly ballots: readonly VoteTallyRow[] | null;
@@ -25,7 +25,6 @@ export interface StageServerState {
   readonly isolated: boolean;
   /** Messages that a paused server has not handled yet. */
   readonly waiting: number;
-  /** The label for its current state. */
   readonly stateLabel: ServerStateLabel;
 }
 

@@ -58,7 +58,7 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
   const { note: font } = layout.sizes;
   const { x, y, width: across } = scene.viewBox;
   const text = texts.verdicts.clock(Math.floor(scene.time / MILLISECOND));
-  // On a wide stage, it stays near the ring.
+  // On a wide stage, keep the clock near the ring.
   const right = Math.min(
     x + across - font / 2,
     layout.logs === null && layout.clients.length === 0 ? x + across / 2 + 22 * font : Infinity,
