@@ -126,7 +126,7 @@ export function App({ stores, texts, isReadable }: AppProps) {
   );
 }
 
-/** The page's own downloads and its first animation come first. */
+/** Delays prefetching so that it doesn't compete with the page's own downloads and first animation. */
 const PREFETCH_AFTER_MS = 2000;
 
 /** Prefetches the first tour on pages that link to it, unless the reader has turned on data saving. */
@@ -167,7 +167,7 @@ function useRoute(language: Language, isReadable: boolean): [Route | null, () =>
     window.addEventListener('hashchange', onHashChange);
     return () => window.removeEventListener('hashchange', onHashChange);
   }, [language]);
-  // Pages write their step into the address without an event.
+  // Pages update their step in the URL without firing `hashchange`, so the stored route can be stale.
   return [route, () => setRoute(route && (parseRoute(window.location.hash) ?? route))];
 }
 

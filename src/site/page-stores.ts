@@ -69,7 +69,7 @@ function environmentOf(id: StoreId, mounted: Promise<void>): StoreEnvironment {
   const browser = browserEnvironment(loadedScenario, loadedLinkCodec());
   const base = { ...browser, loadMonitor: (kit: ProtocolKit) => mounted.then(() => browser.loadMonitor(kit)) };
   if (id.startsWith('play')) return withAddress(base, id);
-  // Most readers of the first page or of a story never make a link there.
+  // Most readers of the home page or a story never create a link, so load the codec on first input.
   const isNeeded = id === 'home' || id === 'story' ? firstInput() : mounted;
   return withoutAddress({ ...base, loadLinks: () => isNeeded.then(browser.loadLinks) });
 }

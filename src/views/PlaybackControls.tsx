@@ -87,7 +87,7 @@ function SpeedMenu() {
   );
 }
 
-/** Between ticks, the shortest gap between two texts of the clock, in real milliseconds. */
+/** The minimum time between clock updates outside of ticks, in real milliseconds. */
 const CLOCK_INTERVAL = 100;
 
 /**
@@ -108,7 +108,7 @@ function TimeReadout() {
       if (text === current.textContent) return;
       current.textContent = text;
       shownAt = store.now();
-      // A fixed size spares the browser the layout of the neighbours.
+      // A fixed width keeps the browser from laying out the neighboring controls on each update.
       if (text.length !== length) current.style.setProperty('--length', String(text.length));
       length = text.length;
     };

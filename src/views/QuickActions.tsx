@@ -29,7 +29,7 @@ export function QuickActions() {
     ),
   );
   const [last, beforeLast] = [...fallen].map(Number);
-  // After a crash its button offers the restart, and nobody else is offered until there is a new leader.
+  // After a crash, the button restarts that server. It doesn't target another one until there's a new leader.
   const first = useFrameSelector(
     useCallback(
       (frame: Frame) => {
@@ -135,7 +135,7 @@ function useLoseMessage(): () => void {
   useEffect(() => {
     if (!isLosing) return;
     let isOpen = true;
-    // In each frame, because a message may be under way for only two of them.
+    // Check on every frame, because a message may be in flight for only two frames.
     const lose = () => {
       const message = lastMessage(store.frame());
       if (message < 0 || !isOpen) return;

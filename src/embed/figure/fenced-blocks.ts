@@ -8,7 +8,7 @@ import { slideOf } from '../../figure/slides';
 const NAMED = '.raft, .language-raft, .lang-raft, [data-language="raft"], [data-lang="raft"]';
 const NAMED_AROUND = '.language-raft, [data-language="raft"], .highlight.raft, .highlight-raft';
 
-/** Marks a block where a tool drops the language. */
+/** A first-line comment that identifies a block when the Markdown tool drops its language. */
 const MARKED = /^\s*\/\/ *raft *(?:\n|$)/;
 
 /** What highlighters put around a block. It has a border or background of its own, so it is hidden with the block. */
@@ -30,7 +30,7 @@ const isElement = (node: Node): node is Element => node.nodeType === Node.ELEMEN
 /** The text as its author typed it. */
 function textOf(source: Element): string {
   let text = '';
-  /** An element that is a line has ended. A line break may follow it or not. */
+  /** Whether a line element just ended, so that a newline is needed unless the next text starts with one. */
   let hasEnded = false;
   const write = (part: string) => {
     if (part === '') return;
@@ -62,7 +62,7 @@ const codeIn = (block: Element) => [...block.children].find(({ localName }) => l
 export const sourceTextOf = (figure: Element): string =>
   figure.getAttribute('text') ?? textOf([...figure.querySelectorAll('pre')].at(-1) ?? figure);
 
-/** Null unless it is a block of ours. */
+/** A block's scenario text, or null if it isn't a `raft` block. */
 function scenarioIn(block: Element): string | null {
   const code = codeIn(block);
   const isNamed = block.matches(NAMED) || code.matches(NAMED) || block.closest(NAMED_AROUND) !== null;
@@ -83,7 +83,7 @@ function holdsOnly(block: Element, node: Node): boolean {
   return [...node.childNodes].every((child) => holdsOnly(block, child));
 }
 
-/** The block with the wrappers that are only its own. */
+/** The outermost wrapper that contains nothing but this block, or else the block itself. */
 function frameOf(block: Element): Element {
   const wrapper = (inner: Element) => inner.parentElement?.closest(WRAPPER);
   let frame = block;

@@ -1,10 +1,10 @@
-/** `figure.js`: makes figures of `<raftarium-figure>` and of fenced blocks, also of those that come later. */
+/** `figure.js` renders `<raftarium-figure>` elements and fenced blocks as figures, including any added later. */
 import '../../ui/preact-tabindex';
 import { BLOCK_CSS, showFencedBlocks } from './fenced-blocks';
 import { defineFigureElement } from './figure-element';
 
 function showBlocks(): void {
-  // React renders a page anew if it finds an element of ours while it hydrates. Docusaurus says when that is over.
+  // React re-renders the page if it finds our elements during hydration. Docusaurus signals when that's done.
   if (document.documentElement.dataset.hasHydrated !== 'false') showFencedBlocks(document);
 }
 

@@ -1,4 +1,4 @@
-/** `book.js`, which brings a figure to life. `page-script.ts` loads it after the text has painted. */
+/** The entry point of `book.js`, which hydrates figures. `page-script.ts` loads it after the text has painted. */
 import '../../ui/preact-tabindex';
 import { hydrateRoot } from 'react-dom/client';
 import { loadFigure } from './load-figure';

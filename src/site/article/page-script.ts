@@ -67,7 +67,7 @@ document.addEventListener('click', ({ target }) => {
   figure?.querySelector<HTMLElement>('[data-play]')?.click();
 });
 
-// Figures are hydrated as they come into view, which also starts the live cluster. Save-Data waits for the reader.
+// Hydrate figures as they come into view, which also starts the live cluster. With Save-Data, wait for an interaction.
 window.addEventListener('load', () => {
   if ((navigator as { connection?: { saveData?: boolean } }).connection?.saveData) return;
   const observer = new IntersectionObserver((entries) => {

@@ -8,13 +8,13 @@ import { MenuButton, type MenuItem } from '../../ui';
 import { linkItem } from '../shell/site-menu';
 
 export interface ExerciseMenuProps {
-  /** Their keys. */
+  /** Exercise keys, as `KIND/ID`. */
   readonly exercises: readonly string[];
   /** The step to which they lead back, as `STORY/STEP`. */
   readonly from: string;
 }
 
-/** The exercises that a part or a chapter offers quietly. */
+/** A menu of the optional exercises for a part or chapter. */
 export function ExerciseMenu({ exercises, from }: ExerciseMenuProps) {
   const { language } = useTexts();
   const texts = useTexts(TOUR_TEXTS);

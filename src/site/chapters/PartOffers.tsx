@@ -10,7 +10,7 @@ export interface PartOffersProps {
   readonly contents: ChapterListTexts;
 }
 
-/** What the end of a part offers besides its dark button. Each of these leads back here. */
+/** The secondary links at the end of a part, next to its primary button. */
 export function PartOffers({ part, contents }: PartOffersProps) {
   const texts = useTexts(TOUR_TEXTS);
   const { tour, number, ending, deeper, asides, exercises, offered = [] } = part;

@@ -3,7 +3,7 @@ import { isInFigure2, SUMMARY_PARTS, type SummaryPartId } from '../../content/su
 import { SUMMARY_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { summaryAddress } from '../../store/route';
 
-/** How many of the lines before it show where a rule stands. */
+/** How many preceding summary lines are shown as context for a rule. */
 const NEIGHBOURS = 3;
 
 /** Above the rule of a part: its place in the summary. */

@@ -1,4 +1,4 @@
-/** The header of the reader: where the reader is, Take over, and one menu for all else. */
+/** A story's header: the current part, the button to take over the cluster, and a menu. */
 import { useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
 import { partsOfTour, partWithStep } from '../../content/course';
@@ -17,11 +17,11 @@ import { linkItem, useSiteMenuItems } from '../shell/site-menu';
 
 interface StoryHeaderProps {
   readonly story: Story;
-  /** With the current step. */
+  /** The link to the current step. */
   readonly link: ChapterLink;
   readonly player: StepPlayer;
   readonly autoplay: Autoplay;
-  /** The chapter that tells more of this part. */
+  /** The chapter that covers this part in more depth. */
   readonly more?: { readonly label: string; readonly address: string };
   readonly onTakeOver: (() => void) | null;
 }

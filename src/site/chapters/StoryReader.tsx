@@ -45,7 +45,7 @@ interface StoryReaderProps {
   readonly contents: ChapterListTexts;
 }
 
-/** Loads what a story begins with, if that is not the stage. If that fails, its place shows the error. */
+/** Preloads the side-by-side comparison if the story opens with one. A failure is reported when it renders. */
 export const preloadFirstPicture = ({ steps }: Story, language: Language) =>
   steps[0].together &&
   Promise.allSettled([LAZY_COMPARISONS.Runs.load(language), LAZY_PROTOCOL_TEXT_ADAPTER.load(language)]);
@@ -191,7 +191,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
 const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
   steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
 
-/** The challenges that the last step offers. Those of a deeper chapter stand at the end of its part. */
+/** The challenges offered at the last step. A deeper chapter's challenges appear at the end of its part instead. */
 function challengesAfter({ id }: Story, reading: Reading): readonly string[] {
   if (reading.type === 'asides') return reading.part.afterAsides ?? [];
   const ids = reading.type === 'chapter' ? findChapter(id ?? '')?.challenges : undefined;
@@ -217,7 +217,7 @@ function usePositionInAddress({ steps }: Story, link: ChapterLink, player: StepP
   return position;
 }
 
-/** Opens the sandbox with the cluster on stage, with that of the step's task, or with one of several side by side. */
+/** Opens the sandbox with the current cluster, the cluster for the step's task, or one of several side-by-side runs. */
 function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun) => void {
   const store = useAppStore();
   const { language } = useTexts();

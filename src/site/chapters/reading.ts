@@ -10,7 +10,7 @@ export type Reading =
   | { readonly type: 'own' | 'chapter' }
   /** A tour without its asides; or with them, for a link that names one. */
   | { readonly type: 'course' | 'whole-tour' }
-  /** What the end of a part offers. */
+  /** Optional reading opened from the end of a part: its asides or its deeper chapter. */
   | { readonly type: 'asides' | 'deeper'; readonly part: CoursePart };
 
 export function readingOf({ id }: Pick<Story, 'id'>, { stepId, from }: ChapterLink): Reading {
@@ -57,7 +57,10 @@ export function stepsToRead(
   }
 }
 
-/** Adds the rules of the parts that end with one. Beside its rule, a picture is nobody's turn, and has less room. */
+/**
+ * Adds a closing rule screen to each part that has one. That screen asks no question and has less room, so its picture
+ * drops the "You" label, the client, and verdicts.
+ */
 const withEndings = (tour: string, steps: readonly Step[]): readonly Step[] =>
   withRules(steps, (rule): Step => {
     const { picture, ...step } = stepSaying(rule);

@@ -48,7 +48,7 @@ interface ChoicesProps {
   readonly draft: EmbedDraft;
   readonly views: readonly EmbedView[];
   readonly faults: readonly (keyof EmbedDraft)[];
-  /** Of the embed, in pixels. */
+  /** The embed's height in pixels. */
   readonly height: number;
   /** The height that it needs, if the author's is too low. */
   readonly fitting: number | null;
@@ -209,7 +209,7 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
   const choices = TOUR_AND_CHAPTERS.flatMap(({ id, together }) =>
     together ? [] : { value: id, label: contents[id].title },
   );
-  // A link may name one that is no longer listed.
+  // A link may name a chapter that isn't in the list.
   const isListed = choices.some(({ value }) => value === story) || contents[story] === undefined;
   return (
     <SelectField
@@ -442,7 +442,6 @@ interface SeveralProps<Value extends string> {
   readonly onChange: (chosen: readonly Value[]) => void;
 }
 
-/** Any number of a few options. */
 export function CheckboxGroup<Value extends string>({
   label,
   all,

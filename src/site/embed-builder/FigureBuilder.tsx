@@ -57,7 +57,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
     kind: FIGURE_CODE_KINDS[0],
   }));
   const { source, partKey, edited } = draft;
-  // Older drafts have separate kinds for HTML and Markdown.
+  // A saved draft may have a kind that isn't offered.
   const kind = FIGURE_CODE_KINDS.includes(draft.kind) ? draft.kind : FIGURE_CODE_KINDS[0];
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
   const setText = (text: string) => change({ edited: { ...edited, [source]: text } });

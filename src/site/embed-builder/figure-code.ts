@@ -1,4 +1,4 @@
-/** A figure's text with other options, and the code that puts it into a page. */
+/** Rewrites a figure's options, and generates the code that embeds it in a page. */
 
 import { compileLesson } from '../../engine/scenario-text';
 import {
@@ -10,7 +10,7 @@ import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { forAudience } from '../../engine/share/for-audience';
 import { stageHeightOfSteps, stepsOfFigure, wordsOf } from '../../figure/figure-content';
 
-/** The text with one `figure` line that says these options, below its title; without one for the defaults. */
+/** Replaces the text's `figure` line with these options, below the title. Omits the line if they're all defaults. */
 export function withFigureLine(text: string, { arrangement, play, sandbox, speed, without }: FigureOptions): string {
   const words = [
     arrangement !== (play === 'live' ? 'ring' : DEFAULT_FIGURE_OPTIONS.arrangement) && arrangement,

@@ -42,7 +42,7 @@ import { useExampleBoard } from './useExampleBoard';
 
 interface ExamplePictureProps {
   readonly preview: ScenarioPreview;
-  /** The picture goes to the step of this line whenever it is a new object. */
+  /** Passing a new object moves the picture to this line's step, even if the line is the same. */
   readonly cursor: { readonly line: number };
   /** Null while the text cannot be read. */
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
@@ -53,11 +53,11 @@ interface ExamplePictureProps {
   /** Gets the line of a step. Null while the text has an error. */
   readonly onSkip: ((line: number) => void) | null;
   readonly onUndo: (() => void) | null;
-  /** Of the text as it is now. */
+  /** The problem in the current text, which may be newer than `preview`. */
   readonly fault: ScenarioError | null;
 }
 
-/** A proof, or what a button of the scenario does. It is played in place of the example, whose text stays. */
+/** A proof or a scenario button's action, played in place of the example without changing its text. */
 interface Detour extends ScenarioPreview {
   /** The preview that the detour started from. The detour ends when the preview changes. */
   readonly from: ScenarioPreview;
@@ -153,7 +153,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
   const ownSearch = useLogAnswers(typeof asked === 'string' || asked === typed ? null : asked);
   const search = asked === typed ? typedSearch : ownSearch;
-  // Answers about the last good picture would be taken for answers about the text.
+  // While the text has an error, hide the answers, since they describe the last valid version.
   const isOutdated = onTable === null && detour === null;
   const impossible = isOutdated ? null : impossibilityIn(typedSearch);
   /** What the reader has pointed at, or could not do, at a step. */

@@ -20,7 +20,7 @@ type Status = 'idle' | 'running' | 'paused' | 'done' | 'broken';
 
 export interface ExperimentRunnerState {
   readonly experiment: Experiment;
-  /** By series and trial. During a run there may be gaps (undefined). A new object on each change. */
+  /** The finished trials of each series, in order. A new array on each change. */
   readonly results: readonly (readonly TrialOutcome[])[];
   readonly status: Status;
   readonly done: number;
@@ -87,7 +87,6 @@ export function createExperimentRunner(
     saveExperimentResults(store, getState().experiment, results);
   };
 
-  /** Shows the latest results. */
   const show = (): void => {
     clearTimeout(timer);
     timer = undefined;
@@ -212,7 +211,6 @@ const countOf = (results: readonly (readonly TrialOutcome[])[]): number =>
 const copyOf = (results: readonly (readonly TrialOutcome[])[]): TrialOutcome[][] =>
   results.map((outcomes) => outcomes.filter((outcome) => outcome !== undefined));
 
-/** The workers load on first use. */
 async function loadPool(): Promise<WorkerPool> {
   return (await import('../../workers')).createBrowserWorkerPool();
 }

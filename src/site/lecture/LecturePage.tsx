@@ -199,7 +199,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   useLectureKeys(session, isEditing ? allowsNothing : allows, edit, undo);
   usePhoneMirroring(!isPresenter);
   usePollRemoteControl(session);
-  // Its texts load as soon as there is a class: during an outage they could not be fetched.
+  // Mount the warning as soon as a class starts, because its texts couldn't be fetched during an outage.
   const outage =
     useLecturerState() === null ? null : (
       <LoadBoundary>

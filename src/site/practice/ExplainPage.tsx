@@ -12,7 +12,7 @@ import { WrittenQuestion } from './WrittenQuestion';
 interface ExplainPageProps {
   /** As `TOUR/STEP`. */
   readonly part: string;
-  /** Where the reader goes on. */
+  /** Where the reader continues afterward. */
   readonly from: string | undefined;
 }
 

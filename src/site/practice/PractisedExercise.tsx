@@ -1,4 +1,4 @@
-/** An exercise, in a case that the reader has not just seen. */
+/** Shows a variant of an exercise that the reader hasn't just seen. */
 import { type ReactNode, useCallback, useReducer, useState } from 'react';
 import { Board } from '../../activities/board/Board';
 import { openPuzzle, puzzleReducer } from '../../activities/board/puzzle-state';

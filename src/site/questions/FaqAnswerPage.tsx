@@ -15,7 +15,7 @@ import { usePageShortcuts } from '../shell/usePageShortcuts';
 import type { AnswerPageProps } from './answer-props';
 import { FaqAnswer } from './FaqAnswer';
 
-/** A question that a run of Raft answers. It can be played from there. */
+/** An FAQ answer illustrated by a Raft run, which the reader can play. */
 export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) {
   const store = useAppStore();
   const moments = safeWay === undefined ? [found] : [found, safeWay];
@@ -37,7 +37,7 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
   };
   const onTakeOver = () => {
     store.pause();
-    // The task is for the moment of the question, however far it has been played.
+    // Take over at the moment that the question is about, even if playback has moved past it.
     const { run, time } = found.release();
     continueInSandbox({ run, time }, { question: answered.question.id }).catch(() => undefined);
   };

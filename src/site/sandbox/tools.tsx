@@ -32,12 +32,12 @@ export const useTools = (): Tools => useContext(ToolsContext);
 interface ToolsProviderProps {
   /** Starts with all drawers closed, so that a cluster taken over from a chapter does not move. */
   readonly startsClosed: boolean;
-  /** Until the reader chooses another. */
+  /** The arrangement to use until the reader picks one. */
   readonly usualArrangement: Arrangement;
   readonly children: ReactNode;
 }
 
-/** The state diagram is Raft's. */
+/** The state diagram is only available for protocols with Raft's roles. */
 const useHasRoles = (): boolean => useAppState(({ session }) => protocolKitOf(session.run).hasRoles);
 
 export function ToolsProvider({ startsClosed, usualArrangement, children }: ToolsProviderProps) {

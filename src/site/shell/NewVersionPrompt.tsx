@@ -43,7 +43,6 @@ export function NewVersionPrompt({ isPageUnknown }: { readonly isPageUnknown: bo
   );
 }
 
-/** Switches to the new version. */
 type SwitchVersion = () => void;
 
 /** After the page has loaded and the browser is idle. */

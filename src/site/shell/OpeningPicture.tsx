@@ -18,7 +18,7 @@ interface OpeningPictureProps {
   readonly children: ReactNode;
 }
 
-/** The top of a page: its words beside a still, which leads to where it is taught. */
+/** A page's introduction, next to a still picture that links to the lesson it comes from. */
 export function OpeningPicture({ page, children }: OpeningPictureProps) {
   const step = OPENING_STEPS[page];
   return (

@@ -20,7 +20,7 @@ export interface SummaryFigureProps {
   readonly isStill?: boolean;
 }
 
-/** Plays a line, or what breaks without it. */
+/** Animates a line of the summary, or shows what breaks without that rule. */
 export function SummaryFigure({
   line: { id, step, figure, without, puzzle, write },
   isStill = false,

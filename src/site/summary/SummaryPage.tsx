@@ -50,7 +50,7 @@ function Summary({ link }: SummaryPageProps) {
     setChosen(next);
     replaceAddressUnlessNavigated(summaryAddress(next?.id));
   };
-  // On phones the figure stands below its line, and moves what is around it.
+  // On phones, the figure opens below its line and shifts the layout, so keep the line in view.
   useEffect(() => {
     if (isNarrow) document.getElementById(`line-${chosen?.id}`)?.scrollIntoView({ block: 'nearest' });
   }, [isNarrow, chosen]);

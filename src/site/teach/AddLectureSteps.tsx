@@ -20,7 +20,7 @@ interface AddStepsProps {
   readonly onAdd: (steps: readonly LectureStep[]) => void;
 }
 
-/** Steps of a chapter, a question or text of one's own, a challenge, or whatever a link of this page shows. */
+/** Adds steps to a lecture: chapter steps, a custom question or text, a challenge, or a link to this site. */
 export function AddLectureSteps({ room, count, place, onPlace, onAdd }: AddStepsProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [said, say] = useState('');

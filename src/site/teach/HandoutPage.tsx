@@ -42,7 +42,7 @@ interface HandoutContent {
   readonly lecture: LectureTexts;
   readonly listing: ListingTexts;
   readonly source: LectureAddress['source'] | null;
-  /** Null if the address leads to none. */
+  /** Null if the URL doesn't name a valid lecture. */
   readonly plan: LecturePlan | null;
 }
 

@@ -226,7 +226,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
           setUndo(null);
           change((one) => ({ ...one, steps: one.steps.toSpliced(place ?? one.steps.length, 0, ...steps) }));
           if (place !== null) setPlace(place + steps.length);
-          // What the lecturer has yet to write opens at once.
+          // Open a new text or scenario step right away, since the instructor still has to write it.
           if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type))
             setOpen(place ?? lecture.steps.length);
           else if (place !== null && place <= open) setOpen(-1);
@@ -380,12 +380,12 @@ function MoveTo({ place, count, onMove, children }: MoveToProps) {
   );
 }
 
-/** Equal for steps that show the same, wherever they stand and whatever is noted. */
+/** Identifies a step by what it shows, ignoring its duration and notes. */
 const keyOf = ({ minutes: _, notes: __, ...shown }: LectureStep) => JSON.stringify(shown);
 
 type Slides = ReadonlyMap<string, SlideStep | null>;
 
-/** What each step shows; null for one that is not known here, nothing while it loads. */
+/** Each step's slide, or null for an unrecognized step. Returns undefined until the first load finishes. */
 function useSteps(steps: readonly LectureStep[]): Slides | undefined {
   const texts = useTexts();
   const [slides, setSteps] = useState<Slides>();
@@ -448,7 +448,7 @@ function StepRow({
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const number = place + 1;
   const missing = step.type === 'scenario' ? texts.faultyScenario : texts.unknownStep;
-  // What is typed stays until the field is left: "1." is no number yet.
+  // Keep the raw input until blur, because partial input such as "1." isn't a number yet.
   const [typed, setTyped] = useState<string | null>(null);
   return (
     <div className="editor__step">

@@ -8,14 +8,14 @@ interface LectureOutletsProps {
   readonly name: string;
   readonly isEmpty?: boolean;
   readonly hasOurNotes?: boolean;
-  /** Present is the page's dark button. */
+  /** Makes Present the page's primary button. */
   readonly isMain?: boolean;
   readonly isEmbeddable?: boolean;
   /** Called only when needed, because a text has to be compiled first. Null: it cannot be presented. */
   readonly open: () => { readonly address: string; embedAddress?(): string } | null;
   /** Called when a button is pressed but `open` returns null. */
   readonly onInvalid?: () => void;
-  /** What `raftarium class` is started with. */
+  /** The file to pass to `raftarium class`. */
   readonly file: { readonly text: string; readonly ending: 'lecture.json' | 'raft' };
   /** Returns the ID of the saved lecture to edit. */
   readonly edit?: () => string;
@@ -25,7 +25,7 @@ interface LectureOutletsProps {
   readonly more?: readonly MenuItem[];
 }
 
-/** All that can be done with a lecture. */
+/** The buttons and menu for presenting, editing, and exporting a lecture. */
 export function LectureOutlets(props: LectureOutletsProps) {
   const {
     name,

@@ -12,7 +12,7 @@ interface PartOutletsProps {
   readonly puzzles?: readonly PuzzleId[];
 }
 
-/** All that can be done with some parts of the tours, and puzzles. */
+/** The lecture actions for a selection of tour parts and puzzles. */
 export function PartOutlets({ name, parts, puzzles = [] }: PartOutletsProps) {
   const puzzleTexts = useTexts(PUZZLE_TEXTS);
   const lecture = lectureOfParts(name, parts, Object.fromEntries(puzzles.map((id) => [id, puzzleTexts[id]])));

@@ -1,4 +1,4 @@
-/** What some parts of the tours are as a lecture, and as an embed. */
+/** Builds a lecture or an embed from selected parts of the tours. */
 
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import type { TourPart } from '../../activities/chapter/tour-parts';
@@ -9,10 +9,10 @@ import { compileScenario } from '../../engine/scenario-text';
 import type { Lecture, LectureStep } from '../../engine/share/lecture-file';
 import { exampleAddress } from '../../store/route';
 
-/** About what a hall takes to find a solution. */
+/** Roughly how long a class needs to solve a puzzle. */
 export const PUZZLE_MINUTES = 5;
 
-/** @param puzzles their texts by id. Each stands where the course teaches its rule */
+/** @param puzzles puzzle texts by ID. Each puzzle is placed where the course teaches its rule */
 export function lectureOfParts(
   name: string,
   parts: readonly TourPart[],

@@ -21,7 +21,7 @@ export interface CodeExercisePageProps {
   readonly code: string | null;
 }
 
-/** A function that looks at entries gets the logs in rows. None looks at clients or at the state machine. */
+/** Shows the logs in rows if the function reads entries. No exercise involves clients or the state machine. */
 const viewOf = ({ given }: UserFunctionExercise): Partial<StageView> => ({
   arrangement: given.some((name) => /entries|\.log\b|matchIndex|commitIndex/i.test(name)) ? 'rows' : 'ring',
   without: [
@@ -32,7 +32,7 @@ const viewOf = ({ given }: UserFunctionExercise): Partial<StageView> => ({
   ],
 });
 
-/** One function: what it gets, an editor, and a cluster that decides by it. */
+/** A coding exercise: the function's inputs, an editor, and a cluster that runs the reader's code. */
 export function CodeExercisePage({ className, exercise, code }: CodeExercisePageProps) {
   const { id } = exercise;
   const texts = useTexts(USER_FUNCTION_TEXTS);
@@ -92,7 +92,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
   );
 }
 
-/** In a network without https there is no clipboard: then the address bar has the link. */
+/** The clipboard API needs HTTPS, so fall back to putting the link in the address bar. */
 function copyAddress(address: string, onCopied: () => void): void {
   const url = new URL(address, window.location.href).href;
   (navigator.clipboard?.writeText(url) ?? Promise.reject()).then(onCopied, () => window.location.assign(url));

@@ -126,7 +126,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
     store.play();
   };
   const openNew = (code: string) => open(createUserProtocolRun({ source, code }, SEED, SERVERS), 0);
-  // On phones it is below the code.
+  // On phones, the stage is below the code.
   const show = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
   const play = () => {
     setResult({ type: 'playing' });
@@ -181,7 +181,7 @@ function Outcome({ result, onWatch }: { readonly result: Result | null; readonly
   const texts = useTexts(USER_PROTOCOL_TEXTS);
   const words = useTexts(PROTOCOL_TEXTS);
   const store = useAppStore();
-  // The notice on the stage would say the same.
+  // Dismiss the stage's violation notice, which would duplicate this result.
   const isTwice = useAppState(({ view }) => view.notice?.type === 'broken') && result?.type === 'broken';
   useEffect(() => {
     if (isTwice) store.dismissNotice();
@@ -250,7 +250,7 @@ function Files({ source, onOpen }: FilesProps) {
   const [isShared, setShared] = useState(false);
   const share = () => {
     const address = new URL(`#write=own&code=${compressUserCode(source)}`, window.location.href).href;
-    // In a network without https there is no clipboard: then the address bar has the link.
+    // The clipboard API needs HTTPS, so fall back to putting the link in the address bar.
     const copying = navigator.clipboard?.writeText(address) ?? Promise.reject();
     copying.then(
       () => setShared(true),

@@ -8,7 +8,7 @@ const KEY = 'raftarium.written';
 
 export interface CodeDraft {
   readonly source: string;
-  /** It decided like Raft in every cluster. */
+  /** Whether the code made the same decisions as Raft in every test cluster. */
   readonly isRight: boolean;
 }
 

@@ -29,7 +29,7 @@ export function AlgorithmListing({ listing, step, isPlaying }: AlgorithmListingP
   const blocks = useMemo(() => listingBlocks(texts, listing), [texts, listing]);
   const paused = isPlaying ? null : step;
   const [selected, select] = useState<string | null>(null);
-  // The reader's own folding lasts until the next step, which has to fit again.
+  // Manual folding resets at the next step, so that there's room for that step's lines.
   const [folding, setFolding] = useState({ paused, open: {} as Record<string, boolean> });
   const opened = folding.paused === paused ? folding.open : {};
   const ran = listing.map(({ id }) => id).filter((id) => step?.lines.some((line) => line.id === id));

@@ -18,7 +18,7 @@ const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 175, 200, 225, 250, 300, 400
 const LOSSES = [...range(0, 50, 5), ...range(50, 101, 10)].map((percent) => percent * 10_000);
 /** Requests per second. A client waits for each reply, so higher values make little difference. */
 const LOADS = [0, 1, 2, 3, 5, 7, 10, 20];
-/** From the client to the leader, on to the followers, and all the way back. */
+/** A request takes four hops: client to leader, leader to followers, and both replies. */
 const FLIGHTS_PER_REQUEST = 4;
 
 const settingsOf = (frame: Frame) => ({

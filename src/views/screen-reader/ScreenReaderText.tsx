@@ -26,7 +26,7 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   const protocol = useAppState(({ session }) => session.trace.kit.id);
   return (
     <>
-      {/* Pages open their run while they are rendered. The texts above may still be those of the run before. */}
+      {/* Pages open their run while rendering, so the inherited texts may still be the previous protocol's. */}
       <ProtocolTextsProvider protocol={protocol}>
         <Description key={protocol} />
       </ProtocolTextsProvider>
@@ -60,7 +60,6 @@ function useTimeAtReadingPace(): number {
 /** A timer is used because playback would keep interrupting a deferred render. */
 const AFTER_PAINT_MS = 50;
 
-/** The description of the cluster. */
 function Description() {
   const store = useAppStore();
   const time = useTimeAtReadingPace();

@@ -24,7 +24,7 @@ const LazyRecordingFinding = lazyComponent<{ readonly at: number }>(
   ({ children }) => <section className="why why--brief why--wrong">{children}</section>,
 );
 
-/** The present instant, if something went wrong at it in a recording. */
+/** The current time if a recording has a mistake or violation at exactly that time, or else null. */
 function useWrongInstant(): number | null {
   const store = useAppStore();
   const snapshot = useMemo(
@@ -84,7 +84,7 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
   );
 }
 
-/** What follows from the situation. The latest event stands below it. */
+/** Explains the current situation and its consequences, above the latest event. */
 function SituationDetails() {
   const situation = useSituation();
   if (situation?.more === undefined) return null;

@@ -117,7 +117,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
   const allows = (id: string) => {
     const entry = UI_COMMAND_REGISTRY.find((one) => one.id === id);
     if (id === 'editSlide' || (hotkeys === 'off' && !REMOTE.includes(id))) return false;
-    // What only moves the play head needs no permission.
+    // Commands that only move the playhead need no permission.
     const isHarmless = entry === undefined || (entry.acts.length === 0 && entry.panel === undefined && id !== 'undo');
     return isHarmless || isCommandPermitted(entry.id, allow);
   };

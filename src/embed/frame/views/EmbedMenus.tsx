@@ -22,7 +22,7 @@ import { useEmbedModel, useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
 import { useShortcutNames } from '../playback/useShortcutNames';
 
-/** In frames with room for them: the speed, and what the reader may do without choosing a server or a message. */
+/** The speed menu and the menu of actions that need no selection, shown if the frame has room. */
 export function EmbedMenus() {
   const allow = useEmbedState(({ options }) => options.allow);
   return (

@@ -15,8 +15,8 @@ export function GlossaryText({ children }: { readonly children: string }) {
 }
 
 /**
- * The same for the pieces of one text. Plain until the words have loaded. Empty texts are left out: Preact would write
- * them anew each time, and a screen reader would repeat the sentence.
+ * Like `GlossaryText`, for a text in several pieces. Returns plain text until the glossary loads. Empty strings become
+ * null, because Preact would rewrite them on each render and screen readers would repeat the sentence.
  */
 export function useGlossaryTerms(pieces: readonly string[]): readonly ReactNode[] {
   const terms = useLocalizedResource(GLOSSARY_TEXTS).data;

@@ -39,7 +39,7 @@ export function Search({ page }: { readonly page: PageId }) {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (!isSearchShortcut(event)) return;
-      // Browsers have a search of their own under this key.
+      // Override the browser's own search shortcut.
       event.preventDefault();
       store.showPanel('palette');
     };

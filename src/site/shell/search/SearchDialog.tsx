@@ -71,7 +71,7 @@ export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
     uiCommandById(chosen.id as UiCommandId).run(uiCommandContextOf(store));
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    // Safari ends a composition before the key that confirms it, which then has only this code.
+    // Safari ends IME composition before the confirming keydown, which can then only be recognized by keyCode 229.
     if (event.nativeEvent.isComposing || event.keyCode === 229) return;
     if (event.key === 'ArrowDown') setAt(Math.min(found.length - 1, at + 1));
     else if (event.key === 'ArrowUp') setAt(Math.max(0, at - 1));
@@ -159,13 +159,13 @@ export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
 
 interface ResultProps {
   readonly document: SearchDocument;
-  /** What the document is. */
+  /** The label for the document's kind. */
   readonly kind: string;
-  /** For what a command would do now; null outside the sandbox. */
+  /** Used to label a command with what it would do now. Null outside the sandbox. */
   readonly context: UiCommandContext | null;
 }
 
-/** Answers are long enough to be read in the list. */
+/** A result includes enough of its text that an answer can be read right in the list. */
 function Result({ document: { id, kind: type, title, text }, kind, context }: ResultProps) {
   const texts = useTexts();
   const command = type === 'command' ? uiCommandById(id as UiCommandId) : null;
