@@ -74,7 +74,7 @@ function isSameMessage({ to, fields }: Extract<Effect, { type: 'send' }>, packet
   });
 }
 
-/** A trace simulates parts of a run again, so equal commands need not be one object. */
+/** A trace re-simulates parts of a run, so equal commands may be different objects. */
 const isSameEntry = (a: Entry, b: Entry): boolean =>
   a.index === b.index &&
   a.term === b.term &&

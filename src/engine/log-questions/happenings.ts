@@ -21,13 +21,13 @@ export type Deed =
   | { readonly what: 'commits' | 'takesSnapshot' | 'installsSnapshot'; readonly index: LogIndex }
   /** The entries from `index` to `last`. */
   | { readonly what: 'deletes'; readonly index: LogIndex; readonly last: LogIndex }
-  /** Their term is over, or the log lacks the entry before them. */
+  /** The server rejects AppendEntries because the leader's term is stale or the consistency check fails. */
   | { readonly what: 'refusesOldLeader' | 'refusesEntries'; readonly leader: string }
-  /** `next` is the second list of a joint consensus. */
+  /** `next` is the new configuration during joint consensus. */
   | { readonly what: 'hasMembers'; readonly members: readonly string[]; readonly next: readonly string[] | null }
-  /** Whom it cannot reach from now on. Without others, it reaches all again. */
+  /** `others` lists the servers that this one can no longer reach. An empty list means that it's fully reconnected. */
   | { readonly what: 'isCutOff'; readonly others: readonly string[] }
-  /** For a majority to confirm that it leads, or for the commit of an entry of its own term. */
+  /** A read waits for a majority to confirm the leader, or for the leader to commit an entry from its own term. */
   | { readonly what: 'readAwaitsMajority' | 'readAwaitsOwnTerm' }
   /** When the client sends its request. The command of a read is its key. */
   | { readonly what: 'isAskedToWrite' | 'isAskedToRead'; readonly client: number; readonly command: string }
@@ -118,7 +118,9 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   }
 }
 
-/** Beyond the old log, if nothing is deleted. What a snapshot replaces has no term, and is not deleted. */
+/**
+ * Returns an index past the old log if nothing was deleted. Entries compacted into a snapshot don't count as deleted.
+ */
 function firstDeletedIndex(before: Log, after: Log): LogIndex {
   const isDeleted = (index: LogIndex) =>
     index > after.index ||

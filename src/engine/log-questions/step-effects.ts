@@ -80,7 +80,7 @@ function* effectsIn(transition: Transition, nameOf: (id: ServerId) => string): G
   for (const [id, deed] of clientDeedsIn(transition)) yield [id, { type: 'deed', deed }];
 }
 
-/** Tells each changed link once, from the side of the server that has more of them. */
+/** Reports each changed link once, from the point of view of the server with more changed links. */
 function* linkEffects(before: Cuts, after: Cuts, nameOf: (id: ServerId) => string): Generator<[ServerId, Effect]> {
   const all = [...after.keys()];
   const changeOf = (i: number, j: number): LinkChange | null => {

@@ -133,7 +133,7 @@ function stepBack(server: RaftServer, response: AppendEntriesResponse, out: Effe
   const { from, prevLogIndex, conflict } = response;
   const next = server.nextIndex[from];
   if (prevLogIndex >= next && server.options.pipeline) {
-    // An earlier message was lost, so the entries sent ahead of it cannot be appended.
+    // An earlier message was lost, so the follower can't append the entries that were pipelined after it.
     out.rule('ignoreStaleResponse');
     server.sentIndex[from] = 0;
     sendMissingEntries(server, from, out);
@@ -151,8 +151,8 @@ function stepBack(server: RaftServer, response: AppendEntriesResponse, out: Effe
 }
 
 /**
- * The index after the leader's own last entry of the conflicting term, or the first index of the follower's entries of
- * it.
+ * The index after the leader's last entry from the conflicting term. If it has none, the follower's first index in that
+ * term.
  */
 function nextIndexFromHint(server: RaftServer, prevLogIndex: LogIndex, term: number, index: LogIndex): LogIndex {
   if (term === 0) return index;

@@ -7,17 +7,17 @@ export const SCENARIO_LIMITS = {
   lines: 3000,
   scenes: 100,
   clients: 2,
-  /** In one log of the table, and in one `write`. */
+  /** Entries per log in the table, and per `write`. */
   entries: 100,
   term: 9999,
   firstIndex: 1_000_000,
   name: RUN_LIMITS.name,
   /** Characters in a key, a value or free text. */
   command: RUN_LIMITS.text,
-  /** Of one `wait`, in seconds. */
+  /** Seconds per `wait`. */
   wait: 60,
   priority: RUN_LIMITS.priority,
-  /** Of messages that are lost or duplicated. */
+  /** The rate of message loss or duplication. */
   percent: 100,
   /** Transitions of all scenes together. */
   events: 50_000,
@@ -26,8 +26,8 @@ export const SCENARIO_LIMITS = {
 export type ScenarioLimit = keyof typeof SCENARIO_LIMITS;
 
 /**
- * Why some servers give a candidate no vote. `theirs` and `own` are last terms, or last indexes: of equal terms, or
- * (`beyondStart`) where the candidate's log ends before the table's first column.
+ * Why some servers don't vote for a candidate. `theirs` and `own` are last terms for `laterTerm` and last indexes
+ * otherwise. `beyondStart` means that the candidate's log ends before the table's first column.
  */
 export type VoteObstacle =
   | {
@@ -38,7 +38,7 @@ export type VoteObstacle =
     }
   | { readonly type: 'down' | 'paused' | 'cutOff' | 'notAsked'; readonly servers: readonly string[] };
 
-/** What people ask for, and no line can say. */
+/** Things that authors ask for but the scenario language can't express. */
 export type UnsayableTopic = 'backup' | 'corruption' | 'fullDisk' | 'learner' | 'groups' | 'load';
 
 export type ScenarioProblem =
@@ -160,7 +160,7 @@ export type ScenarioProblem =
   | { readonly type: 'oldTermEntry'; readonly server: string; readonly index: LogIndex; readonly term: Term }
   | { readonly type: 'neverCommits'; readonly index: LogIndex };
 
-/** `line` is from 1. */
+/** `line` is 1-based. */
 export type ScenarioError = ScenarioProblem & { readonly line: number };
 
 /** Whether the row's syntax is valid, but its state is impossible in Raft. That answers "Can this happen?". */
@@ -181,7 +181,9 @@ class Refusal extends Error {
   }
 }
 
-/** Ends parsing or compiling. `atLine` adds the line, and `attempt` makes it a result. */
+/**
+ * Aborts parsing or compiling by throwing. `atLine` adds the line number, and `attempt` turns the error into a result.
+ */
 export function refuse(problem: ScenarioProblem): never {
   throw new Refusal(problem);
 }

@@ -69,7 +69,7 @@ export interface ReadingNote {
     | 'unknownChapter'
     | 'unknownStep';
   readonly line: number;
-  /** What is read in that way. */
+  /** The text that the note is about. */
   readonly text: string;
   /** What may have been meant. */
   readonly hint?: string | undefined;
@@ -78,7 +78,7 @@ export interface ReadingNote {
 /** `leader`: whichever server leads when the line is carried out. */
 export type ServerRef = ServerId | 'leader';
 
-/** What ends a line early, or a wait. A server of null is anybody. */
+/** The condition that ends a wait or stops an instruction early. A null `server` matches any server. */
 export type Until =
   | { readonly type: 'answers' | 'hears' | 'leads' | 'timesOut'; readonly server: ServerRef | null }
   | { readonly type: 'commits'; readonly index: LogIndex }
@@ -87,16 +87,16 @@ export type Until =
 
 /** How far the consequences of a line go. */
 export interface Reach {
-  /** Null: everybody hears of it. */
+  /** The servers that receive the messages, or null for all of them. */
   readonly only: readonly ServerRef[] | null;
   readonly until: Until | null;
-  /** The replies of servers to each other, and the answer to the client. */
+  /** Which messages to drop: `replies` between servers, or the `answer` to the client. */
   readonly lost: readonly ('replies' | 'answer')[];
-  /** Who asks, if it is not the first client. */
+  /** The client that sends the request. Defaults to the first. */
   readonly client?: number;
 }
 
-/** A line that sets messages going. */
+/** An instruction that starts or continues an exchange of messages. */
 export type Exchange = Reach &
   (
     | { readonly type: 'timeout' | 'add' | 'remove'; readonly servers: readonly ServerRef[] }
@@ -108,7 +108,7 @@ export type Exchange = Reach &
 /** Directed links; null: all. */
 export type Links = readonly (readonly [from: ServerRef, to: ServerRef])[] | null;
 
-/** A line that says how long things take, or sets another number of a link or server. Servers of null are all. */
+/** An instruction that sets a duration or another numeric setting. A null `servers` means every server. */
 export type TimingInstruction =
   | { readonly type: 'delay'; readonly links: Links; readonly duration: DurationRange }
   | { readonly type: 'loss' | 'duplication'; readonly links: Links; readonly rate: ProbabilityPpm }
@@ -154,7 +154,7 @@ export type Instruction =
       readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot' | 'wipe';
       /** For a restart: the line is “S1 crashes and restarts”. */
       readonly crashesFirst?: true;
-      /** Null: all that can. */
+      /** Null means every server that the action can apply to. */
       readonly servers: readonly ServerRef[] | null;
     }
   | { readonly type: 'cut'; readonly groups: readonly (readonly ServerRef[])[] }
@@ -173,11 +173,11 @@ export type InstructionOf<T extends Instruction['type']> = Instruction & { reado
 
 /** The view set by the view lines up to a step. It overrides the line `figure` and the options of the host page. */
 export interface ScenarioView<Server = ServerId> {
-  /** Who is drawn; null: all. */
+  /** The servers to draw, and whether to draw the client. Null draws everything. */
   readonly focus: { readonly servers: readonly Server[]; readonly client: boolean } | null;
   readonly hidden: readonly ViewMark[];
   readonly shown: readonly ViewMark[];
-  /** Null until a line says it. */
+  /** Null until a view line sets it. */
   readonly arrangement: (typeof ARRANGEMENTS)[number] | null;
 }
 
@@ -187,7 +187,7 @@ export interface NumberedInstruction {
   readonly instruction: Instruction;
 }
 
-/** A piece of a sentence. Its text is text, never markup. */
+/** A span of a sentence with uniform formatting. `text` is never interpreted as markup. */
 export interface SentenceSpan {
   readonly text: string;
   readonly bold?: true;
@@ -198,7 +198,7 @@ export interface SentenceSpan {
 }
 
 export interface Sentence {
-  /** Without its marks. */
+  /** The plain text, without markup. */
   readonly text: string;
   readonly spans: readonly SentenceSpan[];
 }
@@ -207,13 +207,13 @@ export interface QuestionOption extends Sentence {
   readonly correct: boolean;
 }
 
-/** What a lecturer needs to know of a part. Its first step has it. */
+/** Teaching notes for a part, which are stored on its first step. */
 export interface PartTeaching {
   /** Where the paper says it, such as `§5.3, Figure 7`. */
   readonly section?: string;
   /** How long the part takes in a lecture. */
   readonly minutes?: number;
-  /** Sentences for where the part stands alone: one that needs nothing before it, and what the part has shown. */
+  /** Used when the part is shown on its own: a self-contained introduction, and the rule that the part teaches. */
   readonly opening?: string;
   readonly rule?: string;
   /** A question to answer in writing, and the points that an answer should make. */
@@ -221,9 +221,9 @@ export interface PartTeaching {
   readonly marking?: readonly string[];
 }
 
-/** A prediction whose options the reader carries out. The next step of its scene shows the right one. */
+/** A question in which the reader acts as a server or the client. The scene's next step shows the correct option. */
 export interface ScenarioTurn<Detour> {
-  /** Who the reader is; null: the client. */
+  /** The server that the reader acts as, or null for the client. */
   readonly server: ServerId | null;
   /** The outcome of each wrong option. */
   readonly detours: readonly (Detour & { readonly option: number })[];
@@ -232,20 +232,20 @@ export interface ScenarioTurn<Detour> {
 /** The safety property that the player of a puzzle must break. */
 export type PuzzleGoal = PropertyId | 'anything';
 
-/** What a puzzle may allow besides talking and writing. */
+/** The moves that a puzzle can allow in addition to messages and writes. */
 export type ServerAction = 'restart' | 'read' | 'wipe';
 
-/** What a lesson may say of a step. */
+/** The optional annotations on a lesson's step. */
 export interface StepDetails {
-  /** Identifies it in addresses. */
+  /** Identifies the step in URLs. */
   readonly name?: string;
-  /** It is not shown, but what happens in it still happens. */
+  /** The step is hidden, but its instructions still run. */
   readonly isSkipped?: true;
-  /** A short handout or deck shows it. */
+  /** The step is included in short handouts and decks. */
   readonly isKey?: true;
-  /** The title of the part that it begins. */
+  /** The title of the part that starts at this step. */
   readonly part?: string;
-  /** For the lecturer. */
+  /** A speaker note for the instructor. */
   readonly note?: string;
   readonly teaching?: PartTeaching;
   /** What to highlight instead of the servers and entries that its sentence names. */
@@ -256,7 +256,7 @@ export interface StepDetails {
   readonly next?: string;
   /** The id of the chapter that tells more. */
   readonly chapter?: string;
-  /** It sets a puzzle, which the later steps of its scene solve. */
+  /** Makes the step a puzzle. The scene's later steps are the solution. */
   readonly goal?: PuzzleGoal;
   readonly allows?: readonly ServerAction[];
   readonly hints?: readonly string[];
@@ -265,24 +265,24 @@ export interface StepDetails {
 }
 
 export interface ParsedStep extends StepDetails {
-  /** Of its `>` or `?`, from 1. */
+  /** The 1-based number of the step's `>` or `?` line. */
   readonly line: number;
   /** The line number of each detail. */
   readonly detailLines: Readonly<Partial<Record<keyof StepDetails, number>>>;
   /** The sentence or the question; may be empty. */
   readonly sentence: Sentence;
-  /** Null unless the step asks. Then nothing happens in it. */
+  /** Null unless the step is a question. A question has no instructions. */
   readonly options: readonly QuestionOption[] | null;
   readonly instructions: readonly NumberedInstruction[];
   readonly view: ScenarioView<ServerRef>;
   readonly turn?: ScenarioTurn<ParsedStep>;
 }
 
-/** Something that the reader may do. */
+/** A button that lets the reader run an instruction. */
 export interface ScenarioButton {
   readonly line: number;
   readonly label: string;
-  /** The line that it carries out, for `continueRun`. */
+  /** The instruction to pass to `continueRun`. */
   readonly action: string;
 }
 
@@ -290,20 +290,23 @@ export interface ParsedScenario {
   /** Where the scene begins, from 1. */
   readonly line: number;
   readonly title: string | null;
-  /** A second try at the turn before it, for a reader who got that wrong. It is not in the sequence of steps. */
+  /**
+   * The scene is a second try for a reader who got the previous question wrong. It's outside the main sequence of
+   * steps.
+   */
   readonly isSecondCase?: true;
   readonly table: LogTable;
   readonly notes: readonly ReadingNote[];
   /** The lines that make the table, from 1. */
   readonly tableLines: readonly number[];
-  /** Of the table's servers, and then of those that lines add. */
+  /** The names of the table's servers, followed by those of servers that instructions add. */
   readonly names: readonly string[];
   readonly options: RaftOptions;
-  /** The delays and timeouts that stand before anything happens. */
+  /** The timing instructions that come before the first action. */
   readonly timing: readonly NumberedInstruction[];
   /** The view at the start. */
   readonly view: ScenarioView<ServerRef>;
-  /** What happens before the picture begins. */
+  /** The instructions that run before the first frame is shown. */
   readonly setup: readonly NumberedInstruction[];
   readonly steps: readonly ParsedStep[];
   readonly buttons: readonly ScenarioButton[];
@@ -317,7 +320,7 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
   /** The servers and entries that its sentence names. */
   readonly subject: StepSubject;
   readonly view: ScenarioView;
-  /** If it ends with `until sent` or `until S2 answers`: since when those messages are on their way. */
+  /** If the step ends with `until sent` or `until S2 answers`, the time at which those messages were sent. */
   readonly sentSince: Microseconds | null;
   /** Each detour is the outcome of a wrong option: the scene up to this step, followed by that option's step. */
   readonly turn?: ScenarioTurn<CompiledScenario>;
@@ -328,15 +331,15 @@ export interface CompiledScenario
   readonly run: Run;
   /** Whether the text gives times or waits for something. Then the clock and the timers' milliseconds matter. */
   readonly isTimed: boolean;
-  /** The keys of the flights that `elect` and `copy` lose in order to stop. The text has not asked for that. */
+  /** The keys of the messages that `elect` and `copy` drop to stop at their goal, without the author asking for it. */
   readonly unaskedLosses: readonly number[];
   /** The view at the start. */
   readonly view: ScenarioView;
-  /** As in a step, for the lines above the first one. */
+  /** Like `ScenarioStep.sentSince`, but for the setup instructions. */
   readonly sentSince: Microseconds | null;
-  /** When the cluster is as the table says. */
+  /** The time at which the cluster matches the table. */
   readonly tableAt: Microseconds;
-  /** Where the picture begins. */
+  /** The time of the first frame shown. */
   readonly start: Microseconds;
   /** The end of the last line. Timers run from then on. */
   readonly end: Microseconds;

@@ -26,8 +26,7 @@ export type EmbedSnippetKind = (typeof EMBED_SNIPPET_KINDS)[number];
 export const THEME_AWARE_SNIPPETS: readonly EmbedSnippetKind[] = ['element', 'reveal', 'quarto', 'slidev'];
 
 /**
- * The frames in slides, in pixels of the deck. With this scale, the smallest text has 24 pixels on a projector with
- * 1920 × 1080.
+ * Iframe sizes in each deck's own pixels. At these scales, the smallest text is 24 pixels on a 1920 × 1080 projector.
  */
 export const SLIDE_IFRAME_SIZES: Partial<
   Record<EmbedSnippetKind, { readonly width: number; readonly height: number; readonly scale: number }>
@@ -182,7 +181,7 @@ function slidev(parts: SnippetParts): string {
   const { options, ...rest } = inDeck(parts, 'slidev');
   const source = escapeHtml(address({ ...rest, options: { ...options, autoplay: options.challenge == null } }));
   return [
-    // A comment below the frame would be the speaker's notes.
+    // This comment goes first, because Slidev treats a comment at the end of a slide as speaker notes.
     `<!-- once, in the head of index.html: <script src="${parts.base}embed-deck.js"></script> -->`,
     `<iframe src="${source}" title="${escapeHtml(parts.title)}"`,
     `  width="100%" height="${SLIDE_IFRAME_SIZES.slidev?.height}" style="border:0" allow="fullscreen; screen-wake-lock"></iframe>`,

@@ -40,7 +40,7 @@ import { RUN_LIMITS } from './run-limits';
 
 export const LINK_FORMAT_VERSION = 1;
 
-/** The keys in order, which is their number. The type requires all of them. */
+/** A key's position is its code in links. Taking a record makes the compiler check that no key is missing. */
 const names = <T extends string>(table: Readonly<Record<T, true>>): readonly T[] => Object.keys(table) as T[];
 
 const RULES = names<RuleSwitch>({
@@ -355,7 +355,7 @@ export const actionBitCodec = withFlags<Action>(actions);
 const SERVER_COUNTS = [3, 4, 5, 6, 7, 8, 9, 2];
 const serverCountIndex = smallNumberCodec(3);
 
-/** Two servers came later, and took the next free code. */
+/** Released links depend on the order of `SERVER_COUNTS`, so don't sort it. */
 export const serverCountCodec: typeof serverCountIndex = {
   write: (out, count) => serverCountIndex.write(out, SERVER_COUNTS.indexOf(count)),
   read: (from) => SERVER_COUNTS[serverCountIndex.read(from)],

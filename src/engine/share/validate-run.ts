@@ -66,7 +66,7 @@ function countServers(run: unknown): number {
   return typeof servers === 'number' ? servers : RUN_LIMITS.serversMost;
 }
 
-/** The number of servers including those added later. */
+/** The number of servers that the run's actions add. */
 function countAdded(run: unknown): number {
   const actions = isObject(run) && Array.isArray(run.actions) ? run.actions : [];
   return actions.filter((recorded) => isObject(recorded?.action) && recorded.action.type === 'addServer').length;

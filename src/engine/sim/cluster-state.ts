@@ -139,16 +139,19 @@ export interface Flight<P extends ProtocolTypes = RaftTypes> {
 
 export interface NetworkState {
   quality: LinkQuality;
-  /** Links with their own quality, at [link(from, to)]. Replaced as a whole. */
+  /** Links with their own quality, keyed by `directedLinkIndex`. Replaced as a whole. */
   links: Readonly<Record<number, LinkQuality>>;
   /** The partition group of each server; all equal without a partition. Index 0 is S1. */
   groups: readonly number[];
   isolated: readonly boolean[];
-  /** One-way cuts, at [link(from, to)]. */
+  /** One-way cuts, indexed by `directedLinkIndex`. */
   cuts: readonly boolean[];
-  /** Held links, at [link(from, to)]. */
+  /** Held links, indexed by `directedLinkIndex`. */
   holds: readonly boolean[];
-  /** Number of messages sent on each link, at [link(from, to)]. Used as the counter of its random draws. */
+  /**
+   * The number of messages sent on each link, by `directedLinkIndex`. It's also the counter for the link's random
+   * draws.
+   */
   sent: number[];
 }
 
@@ -210,7 +213,7 @@ export interface FinishedOperation<P extends ProtocolTypes = RaftTypes> {
 /** Greater than any ServerId. */
 export const DIRECTED_LINK_INDEX_STRIDE = 10;
 
-/** The index of a directed link in the arrays of Network, and in its random streams. */
+/** The index of a directed link in the arrays of `NetworkState`, and in the network's random streams. */
 export function directedLinkIndex(from: ServerId, to: ServerId): number {
   return from * DIRECTED_LINK_INDEX_STRIDE + to;
 }
@@ -234,9 +237,7 @@ export function isServerToServerPacket<P extends ProtocolTypes>(packet: Packet<P
   return packet.type !== 'ClientRequest' && packet.type !== 'ClientResponse';
 }
 
-// The time on a server's own clock. Raft uses it only to measure durations; the offset is for display.
-
-/** The host's clock without its offset. It never goes back, even when its rate changes. */
+/** The host's clock without its offset, which is only for display. It never goes back, even when its rate changes. */
 export function hostClockTime(
   { clockRate, clockSetAt, clockThen }: Pick<ServerHost, 'clockRate' | 'clockSetAt' | 'clockThen'>,
   now: Microseconds,

@@ -299,7 +299,7 @@ function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, tra
 /** When the election or request that starts at this moment ends, and the speed until then. */
 function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], grain: number, gear: Gear) {
   if (mark === 'request') {
-    // An earlier answer is that of another request.
+    // A reply that arrives sooner than the network allows belongs to a different request.
     const isOwn = (other: DecisiveMoment) => other.at > at + LATENCY * grain && other.at <= at + MAX_REQUEST * grain;
     const done = moments.find((other) => (other.mark === 'answer' || other.mark === 'commitAlone') && isOwn(other));
     // A leader that commits alone sends no messages, so there is nothing to slow down for after this moment.
@@ -405,7 +405,7 @@ const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
 /**
  * The virtual time that passes during `elapsed` real milliseconds, starting at `time`.
  *
- * @param hurries from one decisive moment to the next
+ * @param hurries whether to fast-forward between decisive moments
  */
 export function virtualTimeAtAutoSpeed(trace: Trace, time: Microseconds, elapsed: number, hurries = false): number {
   const lookout = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);

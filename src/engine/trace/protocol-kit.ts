@@ -41,7 +41,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   deletedIn?(transition: Transition<P>): readonly Entry[] | undefined;
   /** The indexes by which a server's log grew, for the same protocols. */
   appendedIn?(transition: Transition<P>): { readonly from: number; readonly to: number } | undefined;
-  /** Whether clients write by themselves in a new cluster. Otherwise it rests until somebody writes. */
+  /** Whether clients write automatically in a new cluster. Otherwise, the cluster is idle until the user writes. */
   readonly clientsWrite?: boolean;
   /** Whether a new cluster starts in a way that is easy to follow. Default: always. */
   hasCleanStart?(run: P['run']): boolean;
@@ -54,7 +54,10 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   confirmsRead?(transition: Transition<P>): boolean;
   /** Lets a picture label a request, and show where its entries will land. */
   summarizeRequest?(message: P['message']): RequestSummary | undefined;
-  /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */
+  /**
+   * The servers that `host` must hear from before it times out. Defaults to the sender of the message that set its
+   * timer.
+   */
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
   /** The fields of a message, for the inspector. */
   fieldsOf(message: P['message']): readonly MessageField[];
@@ -84,7 +87,6 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly numbers: readonly string[];
   /** Whether nothing works before its servers have found a leader. */
   readonly needsLeader: boolean;
-  /** What a server can become. */
   readonly roles: readonly Role[];
   /** Whether servers are labeled with Raft's role names. */
   readonly hasRoles: boolean;

@@ -1,4 +1,4 @@
-/** Who leads, and who can talk with whom. */
+/** Finds a frame's leaders, and which servers can reach each other. */
 import { isQuorum, membersOf, type ServerId } from '../cluster-model';
 import { isLinkCut } from '../sim';
 import type { Frame, ServerView } from './frame-types';
@@ -12,14 +12,14 @@ export const leadersOf = ({ servers }: Frame): ServerView[] =>
 export const talksTo = ({ network }: Frame, one: ServerId, other: ServerId): boolean =>
   one === other || !(isLinkCut(network, one, other) || isLinkCut(network, other, one));
 
-/** Whether those that `counts` are a majority of the members that a server knows. */
+/** Whether the servers that satisfy `counts` form a majority of the given server's configuration. */
 export const hasMajority = ({ servers }: Frame, { configuration }: ServerView, counts: (one: ServerView) => boolean) =>
   isQuorum(
     configuration,
     membersOf(configuration).filter((id) => id <= servers.length && counts(servers[id - 1])),
   );
 
-/** Whether a server can talk with a majority of those that `counts`. */
+/** Whether the servers that `from` can reach, and that satisfy `counts`, form a majority. */
 export const reachesMajority = (frame: Frame, from: ServerView, counts = isUp): boolean =>
   isUp(from) && hasMajority(frame, from, (other) => counts(other) && talksTo(frame, from.id, other.id));
 

@@ -22,16 +22,16 @@ export interface VoteRefusalGroup {
   readonly servers: readonly string[];
   readonly isMajority: boolean;
   readonly reason: VoteRefusalReason | null;
-  /** Whether the program logs a request that failed with the same words. */
+  /** Whether these may be failed requests, because the program logs failures and denied votes the same way. */
   readonly mayHaveFailed: boolean;
 }
 
 export interface FailedElections extends LogFilePosition {
   readonly server: string;
   readonly lasted: number | null;
-  /** Whether its own log shows when it found a leader. If not, `lasted` only reaches to its last request. */
+  /** Whether the server's own log shows when it found a leader. If not, `lasted` ends at its last request. */
   readonly isEndExact: boolean;
-  /** Whether it goes on until its log ends. */
+  /** Whether the server is still asking for votes when its log ends. */
   readonly isOpen: boolean;
   readonly isWon: boolean;
   /** Whether it had been removed from the cluster. */
@@ -45,9 +45,9 @@ export interface FailedElections extends LogFilePosition {
   readonly returned: readonly string[];
   /** Learners, which it did not ask. */
   readonly learners: readonly string[];
-  /** Servers that it asked, and of which no answer is logged. */
+  /** Servers that were asked for a vote but have no logged response. */
   readonly silent: readonly string[];
-  /** Itself and all that it is known to have asked; null if the program does not log that. */
+  /** The number of servers that the candidate asked, plus itself. Null if the logs don't show that. */
   readonly voters: number | null;
   readonly proof: EvidenceLines;
 }
@@ -162,7 +162,7 @@ function dropLastRound(search: Search, loss: LoggedEvent): void {
 
 const startOf = ({ requests }: Search): number => requests[0].at ?? 0;
 
-/** Of several logs' views of one search, keeps the server's own, or else the longest. */
+/** When several logs show the same search, keeps the candidate's own version, or else the longest. */
 function withoutOverlaps(searches: readonly Search[]): Search[] {
   const lengthOf = (search: Search) => (search.last.at ?? 0) - startOf(search);
   const kept: Search[] = [];
@@ -181,7 +181,9 @@ function withoutOverlaps(searches: readonly Search[]): Search[] {
   return kept;
 }
 
-/** Finds the events from the first request of a search until the answers to its last. Call it in order of time. */
+/**
+ * Returns a function that finds a search's events, from first request to last response. Pass it searches in time order.
+ */
 function eventsDuringSearch(events: readonly LoggedEvent[]): (search: Search) => LoggedEvent[] {
   /** Lines that began earlier and are still repeated. */
   let repeated: LoggedEvent[] = [];
@@ -207,7 +209,7 @@ function eventsDuringSearch(events: readonly LoggedEvent[]): (search: Search) =>
 /** hashicorp/raft counts a request that failed as a refusal, and logs an error beside it. */
 const mayBeFailure = ({ program, reason }: LoggedEvent): boolean => program === 'hashicorp' && reason === null;
 
-/** What became of the requests: for each outcome the other servers, each with a line that shows it. */
+/** Groups the other servers by the outcome of the vote request, each with a log line as evidence. */
 function outcomesOf(seeker: string, events: readonly LoggedEvent[]) {
   const sent = (...kinds: LogFactKind[]) =>
     new Map(
@@ -261,7 +263,7 @@ function summaryOf(
     found?.server === first.server &&
     (found.at ?? 0) - lastRequestAt <= (found.kind === 'led' ? NEXT_ROUND_MS : REQUEST_RETRY_WINDOW_MS);
   const last = isEndExact ? found : search.last;
-  // Whole seconds are rounded down.
+  // Timestamps in whole seconds are rounded down, so subtract a second to avoid overstating the duration.
   const length = (last.at ?? 0) - start - (first.isCoarse && !isEndExact ? 1000 : 0);
   const { asked, answers, refused, outnumbered, unreachable, late, silent } = outcomesOf(first.server, events);
   const listsVoters =

@@ -27,7 +27,7 @@ export function inferTerms(events: readonly LoggedEvent[]): LoggedEvent[] {
 
 const isRoleChange = ({ kind, isOwn }: LoggedEvent): boolean => isOwn && ROLE_FACTS.has(kind);
 
-/** The term in which the writer was when it gave up whatever leader it had. */
+/** The term that the writer was in when it gave up on its leader. */
 function termLeftBy({ kind, term, formerTerm, isOwn }: LoggedEvent): number | null {
   if (formerTerm !== null || term === null || !isOwn) return formerTerm;
   if (kind === 'stood' || kind === 'requestedVote') return term - 1;
@@ -45,7 +45,7 @@ function inferTermsInLog(log: readonly LoggedEvent[]): LoggedEvent[] {
 
   let min = 0;
   let candidacy: LoggedEvent | null = null;
-  /** The lines by which the writer left a term since it last named a leader. */
+  /** The lines that show the writer leaving a term since it last named a leader. */
   let departures: LoggedEvent[] = [];
   return log.map((logged, i) => {
     const { kind, term, formerTerm, isOwn } = logged;
@@ -60,7 +60,7 @@ function inferTermsInLog(log: readonly LoggedEvent[]): LoggedEvent[] {
     else if (kind === 'led' && term === null && candidacy?.term) event = winAfter(candidacy, logged, max);
     else if (kind === 'lostQuorum' && step?.kind === 'follows' && step.term !== null && logged.program !== 'kafka')
       event = { ...logged, term: termLeftBy(step) ?? step.term };
-    // A lower term ahead belongs to a server that has lost its state.
+    // A lower term later in the log means that the server lost its state, so that term isn't an upper bound.
     else if (term === null) event = { ...logged, termRange: { min, max: max < min ? Number.POSITIVE_INFINITY : max } };
 
     if (kind === 'lostLeader' || kind === 'led' || kind === 'heard' || kind === 'began') departures = [];

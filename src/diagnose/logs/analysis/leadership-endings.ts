@@ -45,7 +45,7 @@ export type LeadershipEndReason =
   | 'outvoted'
   /** Another server led later. What happened in between is not known. */
   | 'replaced'
-  /** A server that did not lead showed the leader a newer term. */
+  /** The leader learned of a newer term from a server that wasn't a leader. */
   | 'newerTerm'
   /** Another server led the same term. */
   | 'shared'
@@ -74,15 +74,15 @@ export interface LeadershipEnding {
   readonly end: LeadershipEndReason;
   /** The other server involved in the end: a successor, a candidate, or one with a newer term. */
   readonly next: string | null;
-  /** The line that tells this. */
+  /** The log line that shows why the leadership ended. */
   readonly reason: LoggedEvent | null;
-  /** The line by which the leadership was over, or its leader began to leave. */
+  /** The line that shows that the leadership was over, or that the leader had started to step down. */
   readonly moment: LoggedEvent | null;
   /** Whether no other term can lie between the leadership and its reason. */
   readonly isDirect: boolean;
-  /** Whether it is shown to have led until that moment. */
+  /** Whether the logs prove that the server was still the leader up to `moment`. */
   readonly isExact: boolean;
-  /** Whether only the times of two servers link a transfer to the election. */
+  /** Whether the only evidence linking a transfer to the election is timestamps from two different servers. */
   readonly comparesClocks: boolean;
   /** The first line in which another server reports losing this leader, after the last sign that it led. */
   readonly doubt: LoggedEvent | null;
@@ -95,7 +95,7 @@ export interface LeadershipEnding {
 
 /** The target of a leadership transfer starts its election within this time. */
 const MAX_TRANSFER_MS = 2500;
-/** A leader that steps down logs all of that within this time. */
+/** The lines that a leader logs as it steps down all fall within this time. */
 const SAME_EXIT_MS = 1000;
 
 /** The reasons for stepping down that a leader logs itself. */
@@ -235,7 +235,7 @@ const isAfter = (one: LoggedEvent, other: LoggedEvent, slack: number): boolean =
 const isNear = (a: LoggedEvent, b: LoggedEvent): boolean =>
   !isAfter(a, b, SAME_EXIT_MS) && !isAfter(b, a, SAME_EXIT_MS);
 
-/** The first line by which the server no longer leads, or begins to leave. */
+/** The first line that shows that the server is no longer the leader or is stepping down. */
 function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): LoggedEvent | null {
   const { min, max } = possibleTermsOf(leader);
   const index = aboutLeader.findIndex((event) => {
@@ -244,7 +244,7 @@ function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): Logge
     // A successor may remove a leader that has long been down.
     if (kind === 'removed') return isOwn || place < (successor?.place ?? Number.POSITIVE_INFINITY);
     if (!isOwn || kind === 'lostLeader') return false;
-    // By the times of another log, what preceded the election may seem to follow it.
+    // With clock skew between logs, a startup that came before the election can appear to follow it.
     if (kind === 'began')
       return (
         (leader.section === event.section && leader.writer === event.writer) ||

@@ -19,7 +19,7 @@ import { logStreamKey, type ServerIdentities } from './server-identities';
 interface WrongClock {
   readonly server: string;
   readonly other: string;
-  /** How far it is ahead of the other one at least, in milliseconds. */
+  /** A lower bound on how far the clock of `server` is ahead of that of `other`, in milliseconds. */
   readonly by: number;
   /** Whether they seem to be in different time zones. Then `by` is the difference of the zones. */
   readonly isZone: boolean;
@@ -117,7 +117,9 @@ function sortByTime(happenings: readonly LoggedEvent[]): LoggedEvent[] {
 const moved = (one: LoggedEvent, by: number): LoggedEvent =>
   by === 0 || one.at === null ? one : { ...one, at: one.at + by, until: (one.until ?? one.at) + by };
 
-/** 1 if later lines are newer. A section too short to tell is like the rest of its file. */
+/**
+ * Each section's order: 1 for oldest first, -1 for newest first. A section that's too short to tell follows its file.
+ */
 function directionsOf({ sections, facts }: LogFactCollector): ReadonlyMap<LogFileSection, 1 | -1> {
   const directions = new Map<LogFileSection, 1 | -1>();
   for (const file of groupBy(sections, (section) => section.file).values()) {
@@ -146,7 +148,7 @@ function termTrend(facts: readonly ParsedLogFact[]): number {
   }, 0);
 }
 
-/** Moves sections without a year or a date next to those that have one. */
+/** Time offsets for sections whose timestamps have no year or date, chosen to put them near a fully dated section. */
 function shiftsOf(sections: readonly LogFileSection[]): Map<LogFileSection, number> {
   const shifts = new Map<LogFileSection, number>();
   const whole = sections.find(({ lacks, first }) => lacks === 'nothing' && first !== null)?.first ?? null;
@@ -183,7 +185,7 @@ const IMPLIED_PEER_FACTS: Partial<Record<LogFactKind, LogFactKind>> = {
   learner: 'learner',
 };
 
-/** Without another server, these are about the writer. */
+/** These facts are about the writer unless the line names another server. */
 const REFLEXIVE: ReadonlySet<LogFactKind> = new Set(['leads', 'lostLeader', 'removed', 'learner']);
 
 /** Facts that also imply the writer's reply. */
@@ -290,13 +292,15 @@ function zoneDifferenceOf(gap: number): number | null {
   return fits ? zones : null;
 }
 
-/** Two servers that log all their common elections the same whole or half hours apart are taken to be in two zones. */
+/**
+ * Assumes that two servers are in different time zones if all their shared elections differ by the same zone offset.
+ */
 function timeZoneGaps(happenings: readonly LoggedEvent[], proven: readonly CauseEffectGap[]): CauseEffectGap[] {
   const startedAt = new Map<string, number>();
   const news = happenings.filter(({ kind, isOwn, writer, term, at }) => {
     if (!isOwn || at === null) return false;
     if (kind === 'began') startedAt.set(writer, at);
-    // A server that starts, perhaps on the hour, learns of elections long past.
+    // A server learns of old elections at startup, and that delay could be mistaken for a time zone offset.
     const isStarting = Math.abs(at - (startedAt.get(writer) ?? Number.NEGATIVE_INFINITY)) <= REQUEST_RETRY_WINDOW_MS;
     return term !== null && (kind === 'led' || (kind === 'heard' && !isStarting));
   });
@@ -321,7 +325,7 @@ function timeZoneGaps(happenings: readonly LoggedEvent[], proven: readonly Cause
 
 const MAX_AGREEING_GAP_MS = 100;
 
-/** Two clocks agree if a message in each direction took hardly any time by them. */
+/** Two clocks agree if their timestamps show almost no delay for a message in each direction. */
 function agreeingClocks(gaps: readonly CauseEffectGap[]): (writer: string) => string {
   const prompt = gaps.filter(({ by }) => Math.abs(by) <= MAX_AGREEING_GAP_MS);
   const directions = new Set(prompt.map(({ from, to }) => `${from} ${to}`));
@@ -386,7 +390,7 @@ interface Clocks {
   readonly clocks: readonly WrongClock[];
   /** The correction for each server. */
   readonly ahead: ReadonlyMap<string, number>;
-  /** How far the clock behind each section is ahead. */
+  /** How far ahead each section's timestamps are. */
   readonly sections: ReadonlyMap<LogFileSection, number>;
 }
 

@@ -12,7 +12,7 @@ export interface LoggedRaftGroup {
   readonly program: LoggingProgram;
   /** Null if the program has only one group. */
   readonly name: string | null;
-  /** Runs in order of time. Each counts its own terms. */
+  /** The group's lifetimes, oldest first. Recreating the cluster starts a new run, whose terms start over. */
   readonly runs: readonly (readonly LoggedEvent[])[];
   /** Whether the lines have no terms, so that elections are numbered instead. */
   readonly isCounted: boolean;
@@ -31,7 +31,7 @@ export function splitIntoRaftGroups(
     ({ program, group }) => `${program} ${group ?? ''}`,
   );
   const links = [...together].map(([a, b]) => [servers.root(a), servers.root(b)] as const);
-  // The log of a server names its own cluster.
+  // The servers mentioned in a single server's log belong to that server's cluster.
   for (const section of sections) {
     const [writer, another] = new Set(
       [...section.writers.values()].flatMap((ids) => [...ids].map((id) => servers.root(id))),
@@ -69,7 +69,7 @@ export function splitIntoRaftGroups(
 
 const byPlace = (a: LoggedEvent, b: LoggedEvent): number => a.place - b.place;
 
-/** A process starts and stops for all groups of its program. */
+/** Starting or stopping a process affects every Raft group that it hosts. */
 const isOfProcess = ({ kind, group, term }: LoggedEvent): boolean =>
   group === null && term === null && (kind === 'began' || kind === 'stopped');
 
@@ -93,7 +93,7 @@ const SAYS_RAFT: ReadonlySet<string> = new Set([
 const FACTS_WITH_TERM: ReadonlySet<string> = new Set(['stood', 'led', 'heard', 'rumoured']);
 const tellsTerm = ({ kind, term }: LoggedEvent): boolean => FACTS_WITH_TERM.has(kind) && term !== null;
 
-/** Numbers the elections in order of time if the lines tell no terms. */
+/** Numbers the elections chronologically if the log lines don't include terms. */
 function numberElections(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
   if (all.some(tellsTerm) || !all.some(({ kind }) => kind === 'stood' || kind === 'led')) return all;
   const stood = new Map<string, number>();
@@ -155,7 +155,9 @@ function withoutAliases(all: readonly LoggedEvent[], ids: ReadonlySet<string>, s
   return [...ids].filter((id) => ![...ids].some((other) => isAliasOf(id, other)));
 }
 
-/** Clusters whose servers never mention each other. A single server that never leads is no cluster. */
+/**
+ * Splits servers into clusters that never mention each other. A lone server that's never a leader doesn't count as one.
+ */
 function clustersOf(
   all: readonly LoggedEvent[],
   members: readonly string[],
@@ -200,7 +202,7 @@ interface TermRegression {
   readonly at: number;
   /** The term before. */
   readonly former: number;
-  /** It takes part in elections of terms that it had already passed. */
+  /** Whether the server takes part in elections for terms that it had already passed. */
   isNew: boolean;
 }
 

@@ -11,11 +11,11 @@ import type { LogFactKind } from '../parse/log-facts';
 import { isSameStep, type LoggedEvent, possibleTermsOf, UNKNOWN_LOG_WRITER } from './logged-event';
 import { isUnknownWriterId } from './server-identities';
 
-/** The first line about a leadership, with the leader as its server. It has no time if the leader was long in office. */
+/** The first line about a leadership, with the leader as `server`. `at` is null if the election may be much earlier. */
 export interface LoggedLeader extends LoggedEvent {
-  /** A fraction if the term is unknown: then it only gives the order. */
+  /** If the term is unknown, this is a fractional placeholder that's only useful for sorting. */
   readonly term: number;
-  /** That line, with its own time. */
+  /** The original line, with its timestamp intact. */
   readonly mention: LoggedEvent;
 }
 
@@ -37,7 +37,7 @@ export const LEADER_ONLY_LOG_FACTS: ReadonlySet<LogFactKind> = new Set([
   'transferBegan',
 ]);
 
-/** A leader may log as one, and be taken for one, this long after it was replaced. */
+/** For this long after it's replaced, a leader may still log as the leader, and others may still name it as theirs. */
 const DEPOSED_MS = 60_000;
 const MAX_NEIGHBOURS = 50;
 const UNKNOWN_TERM_STEP = 2 ** -16;
@@ -77,7 +77,9 @@ const aboutOthers = (events: readonly LoggedEvent[], ...kinds: LogFactKind[]): L
 const isInOffice = ({ kind, server }: LoggedEvent): boolean =>
   LEADER_ONLY_LOG_FACTS.has(kind) && server !== UNKNOWN_LOG_WRITER;
 
-/** A line about a leader in office may also tell why that ended, so the leadership begins just before it. */
+/**
+ * A line about an established leader may also say why it stepped down, so start the leadership just before that line.
+ */
 function leaderOf(mention: LoggedEvent, term: number): LoggedLeader {
   const statesItsTerm = mention.kind === 'leads' && mention.isOwn && mention.term !== null;
   return isInOffice(mention) && !statesItsTerm
@@ -156,7 +158,7 @@ const mayBeLoggedLate = ({ isOwn, kind }: LoggedEvent): boolean => isOwn && kind
 
 const lineOf = (event: LoggedEvent | LoggedLeader): LoggedEvent => ('mention' in event ? event.mention : event);
 
-/** Whether one line is about an earlier leadership than another, whatever the clocks say. Their leaders differ. */
+/** Whether `a` is about an earlier leadership than `b`, regardless of clocks. Assumes that their leaders differ. */
 export function isProvenEarlier(a: LoggedEvent, b: LoggedEvent): boolean {
   if (possibleTermsOf(a).max <= possibleTermsOf(b).min) return true;
   if (possibleTermsOf(b).max <= possibleTermsOf(a).min) return false;
@@ -164,14 +166,14 @@ export function isProvenEarlier(a: LoggedEvent, b: LoggedEvent): boolean {
   return a.writer === b.writer && a.writer !== UNKNOWN_LOG_WRITER && a.place <= b.place;
 }
 
-/** A log that does not name its writer may be that of a server that other lines name. */
+/** A log with an unidentified writer may belong to a server that other lines mention by name. */
 export function mayBeSameServer(a: LoggedEvent, b: LoggedEvent): boolean {
   const mayName = (unnamed: LoggedEvent, { isOwn, writer, kind }: LoggedEvent) =>
     isUnknownWriterId(unnamed.server) && !isOwn && (writer !== unnamed.server || kind === 'leads');
   return a.server === b.server || mayName(a, b) || mayName(b, a);
 }
 
-/** The leadership that a line may mean: the server's latest, unless that of another server is proven to lie between. */
+/** The leadership that a line may refer to: the server's latest, unless another leader provably came in between. */
 function knownLeadership(mention: LoggedEvent, leaders: readonly LoggedLeader[]): LoggedLeader | undefined {
   const isLaterWin = (known: LoggedLeader) =>
     known.kind === 'led' &&

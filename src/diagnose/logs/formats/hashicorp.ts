@@ -60,7 +60,7 @@ const AS_LEADER =
   /emoved ourself|emoved peer|RemoveServer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down|cluster leadership lost/;
 
 const REJECTS = '{r|R}ejecting {vote|pre-vote} request';
-/** The sentence since version 1.1, and before. */
+/** Patterns for the message's wording from version 1.1 on, and for its older wording. */
 const rejects = (since: string, rest = ''): string[] => [
   `${REJECTS} since ${since}…{from|candidate}=$other${rest}`,
   `${REJECTS} from $other since ${since}`,
@@ -109,7 +109,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
     ],
     ['added', 'added peer, starting replication…peer=$other', 'Added peer $other, starting replication'],
     ['removed', 'removed peer, stopping replication…peer=$other', 'Removed peer $other, stopping', 'emoved ourself, '],
-    // The first vote is mostly the candidate's own.
+    // The first vote is usually the candidate's own.
     ['names', 'vote granted…tally=1', 'Vote granted from $id in term $term. Tally: 1'],
     ['gotPreVote', 'pre-vote granted…from=$other'],
     ['gotPreVoteDenial', 'pre-vote denied…from=$other'],

@@ -78,7 +78,7 @@ export const kafkaLogFormat: ServerLogFormat = {
     if (text.includes('sufficient vote responses')) evidence.tell('probed', { server: me });
     readVotes(text.includes(TO) ? old : text.includes('sufficient') ? text : '', me, evidence);
     const isStart = old.startsWith('null');
-    // A server that led when it went down starts as resigned.
+    // A server that was the leader when it went down restarts in the Resigned state.
     const state = change.slice(change.indexOf(TO) + TO.length);
     const leader = leaderIn(isStart && state.startsWith('Resigned') ? state : old);
     const remembered = `remembered ${me}`;

@@ -25,10 +25,10 @@ export const rabbitmqLogFormat: ServerLogFormat = {
     ['deniedVote', '^declining vote {for|to} …$other… for term $term'],
     ['deniedKeepingTerm', '^declining pre-vote {for|to} …$other'],
     ['heard', 'saw append_entries_rpc from …$other… for term $term'],
-    // This may still name the previous leader, so it is only a rumour.
+    // This may still name the previous leader, so it's only a rumor.
     ['rumoured', 'detected a new leader …$other… in term $term'],
     ['leaderDown', '^Leader monitor down with'],
-    // No change of role, although it reads like one of hashicorp/raft.
+    // This looks like a role change in hashicorp/raft, but here the role stays the same.
     ['names', 'Re-entering follower state'],
     ['stopped', '^terminating with … in state'],
   ]),

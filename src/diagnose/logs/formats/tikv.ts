@@ -1,4 +1,7 @@
-/** raft-rs: ids are in fields of the line. In TiKV each region is a group, and its peers have ids of their own. Qdrant has one. */
+/**
+ * raft-rs, which logs IDs as fields. In TiKV, each region is a Raft group with its own peer IDs. Qdrant has a single
+ * group.
+ */
 import { parseLogField } from '../parse/parse-line-fields';
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 

@@ -11,7 +11,7 @@ export type LogFactKind =
   /** A starting process printed its banner, perhaps after its first election. */
   | 'banner'
   | 'stopped'
-  /** The process ends on a fault. */
+  /** The process exited with a fatal error. */
   | 'crashed'
   /** The writer deleted its copy of a group, with its term and its log. */
   | 'deleted'
@@ -44,18 +44,20 @@ export type LogFactKind =
   | 'answeredLate'
   /** The server says that it was elected. */
   | 'led'
-  /** The program around Raft says that its server now leads, or no longer does. Raft may have logged that already. */
+  /** The application says that its server gained or lost leadership. Its Raft library may have logged that already. */
   | 'tookOffice'
   | 'leftOffice'
   /** The writer names the leader of a term. */
   | 'heard'
   /** The writer names a leader that may belong to the previous term. */
   | 'rumoured'
-  /** The writer could not ask this server. */
+  /** The writer couldn't send its vote request to this server. */
   | 'unreachable'
-  /** The writer leads, or names who does; since when is unknown. */
+  /** The writer, or the server that it names, is the leader. The line doesn't say since when. */
   | 'leads'
-  /** The writer lost this leader: in the given term or before; without a term, just before it stands for election. */
+  /**
+   * The writer lost this leader in or before the given term. With no term, it did so just before starting an election.
+   */
   | 'lostLeader'
   /** The writer lost its connection to its leader, and does not name it. */
   | 'leaderDown'
@@ -72,7 +74,7 @@ export type LogFactKind =
   | 'added'
   /** This server, or else the writer, is a member without a vote. */
   | 'learner'
-  /** The writer ended, because it lacks entries that it had stored. */
+  /** The writer exited because entries that it had persisted are missing. */
   | 'lostData';
 
 /** Why a vote was not given. With `lease`, the voter has a leader and does not even answer. */
@@ -179,7 +181,7 @@ export interface LogFileSection {
   readonly from: string | null;
   /** 1: oldest line first; -1: newest line first; 0: unknown. */
   direction: 1 | -1 | 0;
-  /** How many more lines are newer than the line before than older. */
+  /** The number of times that the timestamp goes up from one line to the next, minus the times that it goes down. */
   trend: number;
   /** The directions in which time moves from line to line, ignoring steps small enough to come from threads. */
   readonly steps: Set<number>;
@@ -199,7 +201,7 @@ export interface LogFileSection {
   namedRange: LogLineRange | null;
   /** Names that the writer uses for itself, each with its last line. */
   readonly names: Map<string, number>;
-  /** Servers that the writer mentions as others, and all that it mentions. */
+  /** `others` has the servers that are known not to be the writer, and `mentioned` has every member that it names. */
   readonly others: Set<string>;
   readonly mentioned: Set<string>;
   /** The servers in its lists of all members. */
@@ -207,7 +209,7 @@ export interface LogFileSection {
   readonly totals: Map<TroubleKind, Total>;
   /** The latest pre-votes and their answers, or the latest leader. Servers repeat them endlessly. */
   readonly repeated: Map<string, ParsedLogFact>;
-  /** What a format has to remember, where it takes two lines to state a fact. */
+  /** State that a format's parser keeps between lines, for facts that span two lines. */
   readonly notes: Map<string, string>;
 }
 
@@ -350,7 +352,7 @@ export class LogFactCollector {
     this.isCoarse = stamp?.isCoarse ?? false;
   }
 
-  /** Gives a line without a time that of the record which it continues. */
+  /** Gives a continuation line, which has no timestamp, the time of its record. */
   continueRecord(): void {
     this.at ??= this.section?.last ?? null;
   }
@@ -493,7 +495,7 @@ export class LogFactCollector {
     this.section?.names.set(name, this.line);
   }
 
-  /** Notes that the writer mentions a server as another one. */
+  /** Records that this server isn't the writer. */
   isOther(id: string): void {
     this.section?.others.add(id);
   }
@@ -504,7 +506,6 @@ export class LogFactCollector {
     this.join(id);
   }
 
-  /** Notes a list of all members. */
   listsMembers(ids: readonly string[]): void {
     for (const id of ids) this.section?.listed.add(id);
   }
@@ -552,7 +553,7 @@ function advance(section: LogFileSection, at: number, isCoarse: boolean): void {
     section.direction = at > section.first ? 1 : -1;
   const precision = isCoarse ? 'coarse' : 'precise';
   const step = at - (section.lastByPrecision[precision] ?? at);
-  // A jump back may lead to the log of another server.
+  // A large jump back may be the start of another server's log, so it doesn't count toward the trend.
   if (step >= -CLOCK_JITTER_MS) section.trend += Math.sign(step);
   if (Math.abs(step) > (isCoarse ? 1000 : THREAD_JITTER_MS)) section.steps.add(Math.sign(step));
   section.lastByPrecision[precision] = at;

@@ -60,7 +60,7 @@ export function recordingAroundLine(
   const header = { v: 'raft-trace/1', kind: 'header', t: zero, nodes, initial: writer.stateAt(zero) };
   const index = shown.findLastIndex((one) => (one.at ?? 0) <= instant) + 1;
   const lines: TraceLine[] = [header, ...writer.write(shown.slice(0, index))];
-  // The recording reaches the instant, even if nothing happened there.
+  // Extend the recording to the requested time, even if nothing happened then.
   if (writer.latest < instant) lines.push({ t: writer.at(instant), node: nodes[0], kind: 'told' });
   const mark = writer.latest;
   lines.push(...writer.write(shown.slice(index)));

@@ -1,4 +1,4 @@
-/** Carries out the lines about single links, and about the messages that are under way on them. */
+/** Runs the instructions that affect individual links or the messages in flight on them. */
 import type { ServerId } from '../../cluster-model';
 import { isServerToServerPacket } from '../../sim';
 import { allMessagesInFlight } from '../../sim/apply-action';

@@ -26,7 +26,7 @@ const STATUS_BEFORE: Readonly<Record<StatusChange, readonly ServerHost['status']
   wipe: ['up', 'paused', 'crashed'],
 };
 
-/** Whether the lines after `until sent` count their time from the sending. Other lines find the messages half way. */
+/** Whether the lines after `until sent` start at the moment of sending, instead of with the messages halfway there. */
 export function startsFromSending(later: readonly Instruction[], isExact: boolean): boolean {
   const next = later.find((line) => 'lost' in line || /^(?:wait|elect|copy)/.test(line.type));
   return next !== undefined && (isExact ? !['goOn', 'elect', 'copy'].includes(next.type) : next.type === 'wait');

@@ -1,4 +1,4 @@
-/** Compiles a scenario's text to a run, and steps at instants of it. */
+/** Compiles a scenario's text into a run and a list of steps, each at a point in that run. */
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
@@ -39,7 +39,7 @@ const EXACT: readonly Instruction['type'][] = [
   'waitUntilTime',
 ];
 
-/** The same text always gives the same runs. Each of them holds the whole text. Never throws. */
+/** Compilation is deterministic, and each scene's run stores the lesson's full text. Never throws. */
 export const compileLesson = (text: string): ScenarioResult<Lesson> =>
   attempt(() => lessonOf(text, COMPILER_VERSIONS[0]));
 
@@ -47,7 +47,7 @@ export const compileLesson = (text: string): ScenarioResult<Lesson> =>
 export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
   attempt(() => lessonOf(text, COMPILER_VERSIONS[0]).scenes[0]);
 
-/** The lesson of which a run is a scene; null if it has no text, or if somebody has changed it since. */
+/** The lesson that a run was compiled from. Null if the run has no source text or has been changed since. */
 export function lessonOfRun(run: AnyRun): Lesson | null {
   const { text, bookmarks } = run;
   if (text === undefined || bookmarks !== undefined) return null;
@@ -67,7 +67,8 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
 function lessonOf(typed: string, requested: CompilerVersion): Lesson {
   // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
-  // A game's link holds only its moves, so a puzzle has to start the way it did when games were released.
+  // A game's link stores only its moves, so puzzles use a pinned compiler version to keep their starting state the
+  // same.
   const version = requested >= 5 && hasPuzzle(lesson) ? 3 : requested;
   let events = 0;
   const scenes = lesson.scenes.map((scene) =>
@@ -205,7 +206,7 @@ export interface ContinuedRun {
   readonly end: Microseconds;
 }
 
-/** Carries out one more line at an instant of a run of Raft, in place of all that was to happen later. Never throws. */
+/** Runs one more instruction at `time` in a Raft run, discarding everything after that time. Never throws. */
 export function continueRun(run: Run, time: Microseconds, line: string): ScenarioResult<ContinuedRun> {
   return attempt(() => {
     withinLimit('characters', line.length);
@@ -234,10 +235,10 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   const { rows, firstIndex } = table;
   // A single server gets two spare hosts.
   const servers = rows.length === 1 ? RUN_LIMITS.serversLeast : rows.length;
-  // With a rule off, any server can lead the highest term.
+  // With a rule off, any server could have won the highest term, so a leader defaults to that term.
   const term = highestTermOf(table);
   const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
-  // Without `lasting-vote`, a follower lost the vote that we'd otherwise assume as soon as it heard from the leader.
+  // Without `lasting-vote`, a follower clears its vote when it hears from the leader, so don't assume that it has one.
   const clearsVotes = version >= 4 && options.off.includes('sameTermClearsVote');
   const forgets = version >= 4 && options.off.some((rule) => rule === 'noPersistTerm' || rule === 'noPersistVote');
   const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) => ({

@@ -1,4 +1,7 @@
-/** A line such as `S2 refuses the vote` decides what comes next. Authors often take it for a report of what has been. */
+/**
+ * Warns about misplaced lines such as `S2 refuses the vote`. They override the server's next decision, but authors
+ * often use them to describe what just happened.
+ */
 import type { DecisionId } from '../../raft';
 import { MILLISECOND, type Microseconds, type Run, simulateRaftRun } from '../../sim';
 import type { Instruction, InstructionOf, NumberedInstruction, ReadingNote } from '../scenario-types';
@@ -6,7 +9,7 @@ import type { RunRecorder } from './run-recorder';
 
 const SENDS_ENTRIES = ['request', 'retry', 'heartbeats', 'copy'] as const;
 
-/** The lines that lead to a decision. */
+/** The instructions that can trigger each kind of decision. */
 const OCCASIONS: Partial<Record<DecisionId, readonly Instruction['type'][]>> = {
   grantVote: ['timeout', 'askVote', 'elect'],
   acceptEntries: SENDS_ENTRIES,
@@ -14,14 +17,14 @@ const OCCASIONS: Partial<Record<DecisionId, readonly Instruction['type'][]>> = {
   commitEntries: SENDS_ENTRIES,
 };
 
-/** Messages that are under way when a scene ends have arrived by then. */
+/** Long enough for the messages that are in flight at the end of a scene to arrive. */
 const AFTER_THE_END = 100 * MILLISECOND;
 
 interface Dictated {
   readonly line: number;
   readonly decision: InstructionOf<'decide'>['decision'];
   readonly server: string;
-  /** It follows a line that would have led to it, and that is over. */
+  /** The override comes after the exchange that it was probably meant for has already finished. */
   readonly isLate: boolean;
   isReplaced: boolean;
 }
@@ -38,7 +41,7 @@ export class DecisionNotes {
     this.names = names;
   }
 
-  /** Carries out one of the lines of a step, and remembers it if it decides. */
+  /** Runs one of a step's lines, and records it if it overrides a decision. */
   watch(lines: readonly NumberedInstruction[], i: number, carryOut: () => void): void {
     const { line, instruction } = lines[i];
     const { cluster, isQuiet } = this.recorder;
@@ -66,7 +69,7 @@ export class DecisionNotes {
     this.dictated.push({ line, decision, server: this.names[id - 1] ?? `S${id}`, isLate, isReplaced: false });
   }
 
-  /** @param goesOn the reader moves on from the end of the scene, and may yet bring a decision about */
+  /** @param goesOn whether the reader can keep playing after the scene ends, and so may still trigger a decision */
   notesAt(run: Run, end: Microseconds, goesOn: boolean): ReadingNote[] {
     const isOpen = this.recorder.cluster.decided !== undefined && !goesOn;
     const atEnd = isOpen ? simulateRaftRun(run, end) : null;

@@ -1,4 +1,4 @@
-/** Reads a line that makes something happen. */
+/** Parses an instruction, which is a line that acts on the cluster. */
 import type { Operation } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
@@ -60,7 +60,7 @@ function isOrdinaryWord(word: string, line: string, names: readonly string[]): b
   return isUnlikeNames && isWord && names.some((name) => line.includes(name));
 }
 
-/** The names, and those that a normalized line adds to them. */
+/** Returns `names` plus any new servers that the line adds. The line must be normalized. */
 export function namesAfter(line: string, names: readonly string[]): readonly string[] {
   const list = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line), CLAUSE_START)[0])?.[1];
   const all = [...names];

@@ -178,14 +178,14 @@ export class SceneReader {
     } else if (text !== '') {
       const [above] = this.tableLines.length === 0 ? this.setup : [];
       this.addSetting({ line, text });
-      // A heading such as "Before the crash" reads like a line that makes something happen.
+      // A heading such as "Before the crash" can be mistaken for an instruction.
       if (above && this.tableLines.length > 0)
         atLine(above.line, () => refuse({ type: 'aboveTable', text: excerpt(above.text) }));
       if (this.hasBegun) refuse({ type: 'lateSetup' });
     }
   }
 
-  /** `丙 1 1 宕机` is a row. `节点 3 宕机` is one unless that server has a row already. */
+  /** `丙 1 1 宕机` is a crashed server's row. So is `节点 3 宕机`, unless that server already has a row. */
   private isRowThatIsDown(text: string): boolean {
     if (this.hasBegun || !/(?:宕机|崩溃)$/.test(text) || text.includes('秒') || !isTableLine(text)) return false;
     const name = `${text.slice(0, -2).trim()}:`;
@@ -213,7 +213,7 @@ export class SceneReader {
     }
   }
 
-  /** Whether a part with these lines is about another cluster than this scene. */
+  /** Whether `part` describes a different cluster, and therefore starts a new scene. */
   isEndedBy(part: SceneReader): boolean {
     const hasTable = part.tableLines.length >= RUN_LIMITS.serversLeast || attempt(() => part.readTable()).ok;
     if (this.tableLines.length === 0 || part.tableLines.length === 0 || !hasTable) return false;
@@ -280,7 +280,7 @@ export class SceneReader {
       return { ...parsed, turn: { server: atLine(turn.who.line, () => serverOfTurn(turn.who.text, names)), detours } };
     };
     const steps = this.steps.map(stepOf);
-    // A server that only a button adds is no part of the run yet.
+    // Save the names before parsing buttons, because a server that only a button adds isn't part of the run.
     const ofRun = names;
     const buttons = this.buttons.map((button) => ({
       line: read(button).line,

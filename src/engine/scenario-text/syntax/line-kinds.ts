@@ -1,6 +1,6 @@
 /**
- * Tells what a line is from how it begins. The parser and `withoutNoteLines` both ask here, so whatever the parser takes
- * for a note is kept from the audience. Links are made without the parser, so this file must not import it.
+ * Classifies a line by how it starts. The parser and `withoutNoteLines` share this code, so everything that's parsed as
+ * a note is also hidden from the audience. Links are built without loading the parser, so this file must not import it.
  */
 import { WORD_PLACEHOLDER } from './lesson-words';
 
@@ -70,7 +70,7 @@ export interface StepLine {
   readonly rest: string;
 }
 
-/** It may be an item of a list. Null for any other line, and for the row of a server with such a name. */
+/** Parses a step annotation, which may be a list item. Null for other lines, including a row named like a keyword. */
 export function stepLineOf(typed: string): StepLine | null {
   const [, word = '', rest = ''] = STEP_LINE.exec(typed.replace(LIST_MARK, '')) ?? [];
   const keyword = keyOf(KEYWORDS, word);

@@ -75,7 +75,7 @@ class TableReader {
     this.notes.push(...notes);
     if (first !== null) this.setFirstIndex(notes[0].line, [first]);
     const ruled = typed.find((_, i) => isRule(typed[i + 1]?.text ?? '') && !isRule(typed[i].text));
-    // A Markdown table of two columns may have a single bar in each line, which is then no bar of a log.
+    // A two-column Markdown table may have just one `|` per line, which must not be read as a log's commit marker.
     const isMarkdown = typed.some(({ text }) => isRule(text) && /^[^|]+\|[^|]+$/.test(text));
     const plain = typed
       .filter(({ text }) => !isRule(text))
@@ -113,7 +113,7 @@ class TableReader {
     return rest;
   }
 
-  /** Removes the lines of indexes. One that is labelled as such may stand anywhere, any other only first or last. */
+  /** Removes header rows of indexes. A row labeled as indexes can be anywhere, but others must be first or last. */
   private withoutHeaders(lines: readonly SourceLine[], ruled: number | undefined): readonly SourceLine[] {
     const rows = lines.flatMap(({ text }) => splitOutsideQuotes(text, /[/;]/)).length;
     return lines.filter(({ line, text }, i) => {
@@ -206,8 +206,8 @@ class TableReader {
 }
 
 /**
- * Status commands print one index for each server, often beside a term. Those numbers are no entries, and they do not
- * say which entries a log has. So such a table is refused, where "log index" above the logs is only a heading.
+ * Rejects the output of a status command, which prints one index per server, often with a term. Those numbers don't say
+ * which entries a log has. A heading such as "log index" above actual logs is still accepted.
  */
 function refuseStatusTable(lines: readonly SourceLine[]): void {
   for (const [i, { line, text }] of lines.entries()) {
