@@ -53,7 +53,6 @@ export const EMBED_TEXTS = lazyTextBundle(
   import.meta.glob<typeof embedTexts>('./*/embed/embed.ts', { import: 'embedTexts' }),
 );
 
-/** User protocols. */
 export const USER_PROTOCOL_TEXTS = lazyTextBundle(
   import.meta.glob<typeof userProtocolTexts>('./*/user-code/user-protocol.ts', { import: 'userProtocolTexts' }),
 );
@@ -97,7 +96,6 @@ export const NOTICE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof noticeTextBundle>('./*/sandbox/notice-bundle.ts', { import: 'noticeTextBundle' }),
 );
 
-/** User functions. */
 export type UserFunctionTexts = typeof userFunctionTexts;
 export const USER_FUNCTION_TEXTS = lazyTextBundle(
   import.meta.glob<typeof userFunctionTexts>('./*/user-code/user-function.ts', { import: 'userFunctionTexts' }),
@@ -139,7 +137,6 @@ export const ALGORITHM_TEXTS = lazyTextBundle(
   import.meta.glob<AlgorithmTexts>('./*/sandbox/algorithm.ts', { import: 'algorithmTexts' }),
 );
 
-/** Raft as pseudocode. */
 export type ListingTexts = typeof listingTexts;
 export const LISTING_TEXTS = lazyTextBundle(
   import.meta.glob<ListingTexts>('./*/sandbox/listing.ts', { import: 'listingTexts' }),
@@ -157,7 +154,6 @@ export const DOWNLOAD_TEXTS = lazyTextBundle(
   import.meta.glob<typeof downloadTexts>('./*/teaching/download.ts', { import: 'downloadTexts' }),
 );
 
-/** The lecture editor. */
 export type LectureEditorTexts = typeof lectureEditorTexts;
 export const LECTURE_EDITOR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof lectureEditorTexts>('./*/teaching/lecture-editor.ts', { import: 'lectureEditorTexts' }),
@@ -174,13 +170,12 @@ export const NEW_VERSION_TEXTS = lazyTextBundle(
   import.meta.glob<typeof newVersionTexts>('./*/site/new-version.ts', { import: 'newVersionTexts' }),
 );
 
-/** Texts of link previews. */
 export type LinkPreviewTexts = typeof linkPreviewTexts;
 export const LINK_PREVIEW_TEXTS = lazyTextBundle(
   import.meta.glob<typeof linkPreviewTexts>('./*/site/link-previews.ts', { import: 'linkPreviewTexts' }),
 );
 
-/** Recordings of other Rafts, and why a file was not opened. */
+/** Importing recordings from other Raft implementations, including the errors. */
 export type RecordingTexts = typeof recordingImportTexts;
 export const RECORDING_TEXTS = lazyTextBundle(
   import.meta.glob<typeof recordingImportTexts>('./*/diagnose/import-errors.ts', { import: 'recordingImportTexts' }),
@@ -207,7 +202,6 @@ export const TEACH_PAGE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof teachPageTexts>('./*/teaching/teach.ts', { import: 'teachPageTexts' }),
 );
 
-/** Worksheets. */
 export type WorksheetTexts = typeof worksheetTexts;
 export const WORKSHEET_TEXTS = lazyTextBundle(
   import.meta.glob<typeof worksheetTexts>('./*/teaching/worksheet.ts', { import: 'worksheetTexts' }),
@@ -233,7 +227,6 @@ export const INSPECTOR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof inspectorTexts>('./*/sandbox/inspector.ts', { import: 'inspectorTexts' }),
 );
 
-/** Class polls. */
 export type ClassPollTexts = typeof classPollTexts;
 export const CLASS_POLL_TEXTS = lazyTextBundle(
   import.meta.glob<typeof classPollTexts>('./*/teaching/class-poll.ts', { import: 'classPollTexts' }),
@@ -271,7 +264,6 @@ export const PUZZLE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof puzzleTexts>('./*/board/puzzles.ts', { import: 'puzzleTexts' }),
 );
 
-/** A step that asks. */
 export const STEP_QUESTION_TEXTS = lazyTextBundle(
   import.meta.glob<typeof stepQuestionTexts>('./*/scenario-text/step-question.ts', { import: 'stepQuestionTexts' }),
 );
@@ -292,7 +284,7 @@ export const CHALLENGE_LIST_TEXTS = lazyTextBundle(
   import.meta.glob<ChallengeListTexts>('./*/challenges/contents.ts', { import: 'challengeListTexts' }),
 );
 
-/** The way through the core: Practise, the test and its result. */
+/** The course's contents, practice, and the test's result. */
 export const PROGRESS_TEXTS = lazyTextBundle(
   import.meta.glob<typeof progressTexts>('./*/site/progress.ts', { import: 'progressTexts' }),
 );

@@ -20,7 +20,7 @@ interface AddToLectureProps {
   readonly onClose: () => void;
 }
 
-/** The step that the page shows, or its whole chapter. */
+/** Offers to add the current step or its whole chapter. */
 export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps & { readonly chapter: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [stepId] = useState(stepOfPage);
@@ -70,7 +70,7 @@ export function AddScenarioToLecture({ text, onClose }: AddToLectureProps & { re
   );
 }
 
-/** The instant of the sandbox, or all of its bookmarks. */
+/** Offers to add the sandbox's current moment or all of its bookmarks. */
 export function AddRunToLecture({ onClose }: AddToLectureProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const store = useAppStore();

@@ -31,18 +31,18 @@ import { WhatIfAnswers, WhatIfStage } from './WhatIf';
 import { useWhatIf } from './what-if/useWhatIf';
 import { takesMoves } from './what-if/what-if';
 
-/** Loaded before a lecture starts, so that its first slide is whole and takes every click. */
+/** Load these before a lecture starts, so that the first slide is complete and interactive right away. */
 export const loadSlideTexts = (language: Language) =>
   Promise.all([LECTURE_TEXTS.load(language), BOARD_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]);
 
 /** The slide is laid out at this size and then scaled to the screen. */
 const WIDTH = 1090;
 const HEIGHT = 613;
-/** A screen of 4:3 gets a higher slide. */
+/** The slide can grow this tall to fill a 4:3 screen. */
 const HEIGHT_MOST = 818;
-/** Narrower windows use the phone layout: a single column. */
+/** Only windows narrower than this can use the single-column phone layout. */
 const NARROW = 640;
-/** The smallest readable scale. Low but wide frames use their own size instead. */
+/** The smallest readable scale. Below it, a narrow window switches to the phone layout. */
 const ZOOM_LEAST = 0.47;
 
 /** The audience's view: stage, caption, logs and steps. The presenter view contains a smaller copy. */
@@ -155,7 +155,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
   const move = useMoveCaption();
   const whatIf = useWhatIf();
   const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
-  // Our explanations are whole sentences, which the labels of a lesson in another language cannot translate.
+  // A lesson in another language can translate labels but not our generated explanations, so hide those.
   if (isWhy && voice?.isForeign) return null;
   const whyLength = lengthOf(whatIf?.caption ?? '') === 'longest' ? 'longest' : 'long';
   const choices =
@@ -245,7 +245,7 @@ function SlideStage() {
   );
 }
 
-// Zooms in on one server.
+// The magnification when zooming in on one server.
 
 const SCALE = 2.3;
 

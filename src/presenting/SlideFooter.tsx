@@ -90,7 +90,7 @@ function KeyList({ keys }: { readonly keys: readonly (readonly string[])[] }) {
 /** With more steps than this, only the parts and the current step get a mark. */
 const MARKS_MOST = 32;
 
-/** How far the lecture has come. Each mark is a link. */
+/** The lecture's progress bar. Each mark jumps to its step. */
 function Line() {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS);

@@ -2,7 +2,7 @@ import './text-slide.css';
 import { SentenceText } from '../steps/SentenceText';
 import type { SlideStep } from './plan/lecture-plan';
 
-/** A slide without a cluster. It takes the size of its letters from its place. */
+/** A slide without a cluster. Its font size comes from its container. */
 export function TextSlide({ step: { heading, sentence, isList, isCode } }: { readonly step: SlideStep }) {
   const lines = sentence.text.split('\n');
   return (

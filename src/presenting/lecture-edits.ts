@@ -2,9 +2,9 @@
 import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../engine/share/lecture-file';
 
 export interface StepWords {
-  /** Of a text step. */
+  /** Only for text steps. */
   readonly title?: string;
-  /** Of a scenario. */
+  /** The source of a scenario step. */
   readonly text?: string;
   readonly minutes?: number;
   readonly caption?: string;
@@ -83,19 +83,19 @@ export function moveLectureStep(lecture: Lecture, from: number, to: number): Lec
   return { ...lecture, steps: lecture.steps.toSpliced(from, 1).toSpliced(to, 0, step) };
 }
 
-/** A step that was moved by the button of the row where it was. */
+/** The last move made with a row's up or down button. `row` is the row of that button. */
 export interface LectureStepMove {
   readonly row: number;
   readonly by: -1 | 1;
-  /** Where it is now. */
+  /** The step's index after the move. */
   readonly at: number;
-  /** The steps since then. */
+  /** The lecture's steps right after the move, for detecting later edits. */
   readonly steps: Lecture['steps'];
 }
 
 /**
- * The step that a button moves. Rows change places under a resting pointer: pressed again, the same button still means
- * the step that it moved last.
+ * The index of the step that an up or down button should move. Rows swap places while the pointer stays put, so
+ * clicking the same button again keeps moving the same step.
  */
 export function lectureStepToMove(
   { steps }: Lecture,

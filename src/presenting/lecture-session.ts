@@ -69,13 +69,13 @@ export interface LectureEnvironment {
   readonly drivesPlayback?: () => boolean;
   /** Called when there is no further step in that direction. */
   readonly onEnd?: (direction: -1 | 1) => void;
-  /** Opens the next chapter in this window, with the history state that goes on there. */
+  /** Opens another chapter in this window, passing along the history state. */
   readonly openChapter?: (address: string, state: unknown) => void;
   /** Adds a listener for leaving or reloading the page; returns a function that removes it. */
   readonly onLeave: (listener: () => void) => () => void;
 }
 
-/** What the page and an embed have in common. */
+/** The services that are the same on the lecture page and in an embed. */
 export const BROWSER_SERVICES: Pick<LectureEnvironment, 'hidden' | 'clock' | 'token' | 'onLeave'> = {
   hidden: () => document.hidden,
   clock: () => Date.now(),
@@ -95,7 +95,7 @@ export const announcedIndex = (steps: readonly SlideStep[], { index, goal }: Ste
 
 export class LectureSession {
   readonly source: LectureAddress['source'];
-  /** Pictures read its progress. Move it through `controls`. */
+  /** Exposed so that pictures can read the playback progress. Use `controls` to navigate. */
   readonly player: StepPlayer<SlideStep>;
   private readonly store: AppStore;
   private readonly address: LectureAddress;
@@ -214,7 +214,7 @@ export class LectureSession {
     });
   }
 
-  /** For a reload. */
+  /** Saves the position, overlays, and timer in the URL and history state, so that a reload can restore them. */
   private save(): void {
     const { show, timer } = this.current;
     this.addressedAt = this.store.now();
@@ -355,7 +355,7 @@ export class LectureSession {
   /** Opens the window for the presenter, or for the audience. */
   private openOther(): void {
     const { address, environment } = this;
-    // The other window opens at an instant, and cannot join a move.
+    // Finish playing the current step, because the new window opens at a fixed time and can't join midway.
     if (this.current.place.goal !== null) this.store.finishPlayRequest();
     if (this.sync === null) {
       this.channel ??= environment.token();
@@ -366,7 +366,7 @@ export class LectureSession {
     environment.openWindow(this.addressNow(role), `raftarium-${role}-${this.channel?.split('-next')[0]}`);
   }
 
-  /** Enlarges the selected server, or else the leader; again: none. */
+  /** Toggles zooming in on the selected server, or on the leader if none is selected. */
   private enlarge(): void {
     const { selection } = this.store.getState().view;
     const { focus } = this.current.show;

@@ -17,7 +17,7 @@ import { randomWindowId } from './sync/window-id';
 export interface SavedLecture {
   readonly id: string;
   readonly lecture: Lecture;
-  /** When it was last changed, in milliseconds since 1970. Earlier versions didn't record this. */
+  /** When the lecture was last changed, in milliseconds since 1970. Older records don't have this. */
   readonly changed?: number;
 }
 
@@ -30,7 +30,7 @@ interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'get
   /** Appends steps, and puts the lecture first, because the next step goes there too. Returns false if it is full. */
   append(id: string, steps: readonly LectureStep[]): boolean;
   remove(id: string): void;
-  /** Takes back the latest removal. */
+  /** Undoes the latest removal. */
   restore(): void;
   /** Whether the last change was saved. */
   isSaved(): boolean;
@@ -38,7 +38,7 @@ interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'get
 
 const changedNow = (id: string, lecture: Lecture): SavedLecture => ({ id, lecture, changed: Date.now() });
 
-/** @param storage null where it is blocked; methods may throw */
+/** @param storage null if the browser blocks storage. Its methods may throw. */
 export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setItem'> | null): SavedLectureStore {
   const load = (): StoredLectures | null => {
     try {
@@ -117,7 +117,7 @@ export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setI
 
 interface StoredLectures {
   readonly lectures: readonly SavedLecture[];
-  /** What only a newer version can read, as it was saved. */
+  /** Records that this version can't parse. They're kept unchanged, since a newer version may have saved them. */
   readonly others: readonly unknown[];
 }
 
@@ -127,14 +127,14 @@ const writeShelf = ({ lectures, others }: StoredLectures): string =>
     ...others,
   ]);
 
-/** Throws if the text is no list. */
+/** Throws if the text isn't a JSON array. */
 function readShelf(text: string | null): StoredLectures {
   const all: unknown = JSON.parse(text ?? '[]');
   if (!Array.isArray(all)) throw new Error('not a list');
   const read = all.map((item: unknown) => readKept(item) ?? { other: item });
   const lectures = read.filter((one) => 'lecture' in one);
   return {
-    // Older versions could not read runs of all protocols, and left an outdated copy behind with each change.
+    // Storage may hold outdated duplicates of a lecture, so keep only the first with each ID.
     lectures: lectures.filter(({ id }, i) => lectures.findIndex((one) => one.id === id) === i),
     others: read.flatMap((one) => ('other' in one ? [one.other] : [])),
   };
@@ -147,7 +147,7 @@ function readKept(item: unknown): SavedLecture | null {
   return found.ok ? { id: item.id, lecture: found.value, changed } : null;
 }
 
-/** The id of the lecture in a link, which is saved unless it already is. Null if it cannot be parsed. */
+/** Saves the lecture in a link, unless it's already saved, and returns its ID. Null if the link can't be parsed. */
 export function saveLectureFromLink(steps: string, shelf = getSavedLectureStore()): string | null {
   const same = shelf.refresh().find(({ lecture }) => encodeLecture(lecture) === steps);
   if (same !== undefined) return same.id;
@@ -186,6 +186,6 @@ export function getSavedLectureStore(): SavedLectureStore {
   return shared;
 }
 
-/** The lecture view of a lecture, from `#` on. */
+/** The URL fragment that presents a lecture, including the `#`. */
 export const lectureAddress = (lecture: Lecture, step = 0): string =>
   `#lecture=named&steps=${encodeLecture(lecture)}${step === 0 ? '' : `&cue=${step + 1}`}`;

@@ -36,7 +36,7 @@ const FILM_SCALE = 2;
 /** A bare picture is 1760 pixels wide, and fills about half of a slide. */
 const BARE_SCALE = 4;
 
-/** Diagrams measure their place before they draw themselves. In milliseconds. */
+/** How long to wait before capturing a diagram, in milliseconds. Diagrams measure their container before they draw. */
 const SETTLED = 40;
 
 interface SlideDownloadsProps {

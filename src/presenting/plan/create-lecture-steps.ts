@@ -1,4 +1,4 @@
-/** Steps from what a lecturer points at: a run, a link of this page, or a file. */
+/** Creates lecture steps from a run, a Raftarium link, or a file. */
 
 import { loadStory } from '../../activities/chapter/load-story';
 import { findChallenge } from '../../content/challenges/catalogue';
@@ -35,7 +35,7 @@ type StepsFound =
 const found = (steps: readonly LectureStep[], name: string | null = null): StepsFound => ({ ok: true, name, steps });
 const fault = (code: StepsFault['code']): StepsFound => ({ ok: false, fault: { code, detail: '' } });
 
-/** A run at an instant, with the words of its bookmark there. */
+/** A step that shows a run at `at`. It takes its caption and notes from the bookmark at that time, if there is one. */
 export function lectureStepOfRun(run: AnyRun, at: Microseconds, group = 1): LectureRunStep {
   const { name = '', caption = '', notes = '' } = run.bookmarks?.find((bookmark) => bookmark.at === at) ?? {};
   return {
@@ -58,7 +58,7 @@ export async function lectureStepsOfChapter(id: string): Promise<readonly Lectur
   return (await loadStory('en', id))?.steps.map(stepOf) ?? [];
 }
 
-/** The step of a scenario, faulty or not; null for any other text. */
+/** Wraps a scenario's text in a step, even if it has errors. Null if the text isn't a scenario. */
 async function stepsOfScenarioText(text: string): Promise<StepsFound | null> {
   const scenarios = await import('../../engine/scenario-text').catch(() => null);
   if (!scenarios?.beginsAsScenario(text)) return null;

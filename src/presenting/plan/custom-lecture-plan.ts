@@ -55,7 +55,7 @@ export async function loadLinkedLecturePlan(link: string, context: PlanContext):
   return kept === undefined ? plan : { ...plan, home: `#teach=${kept.id}` };
 }
 
-/** Steps that are not known here are left out. Rejects when loading fails. */
+/** Skips steps that this version doesn't recognize. Rejects when loading fails. */
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
   const load = createLectureStepLoader(context);
   const all = await Promise.all(steps.map(load));
@@ -116,7 +116,7 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   }
 
   async function slidesOfStory(chapter: string, stepId: string): Promise<readonly SlideStep[]> {
-    // Steps of one run share it, so that the cluster plays from one to the next.
+    // Load each story once, so that its steps share a run object and playback continues from one to the next.
     const key = storyKeyOf(chapter, stepId) || chapter;
     const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, stepId);
     chapters.set(key, known);
@@ -189,7 +189,7 @@ function withWords(slide: SlideStep, step: LectureStep, sentence: Sentence): Sli
   };
 }
 
-/** The question on a cluster that stands still, then what happened. */
+/** A challenge's slides: the question on a paused cluster, followed by the outcome. */
 async function slidesOfChallenge(
   { challenge: name, variant }: LectureChallengeStep,
   id: string,

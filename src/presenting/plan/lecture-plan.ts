@@ -11,7 +11,7 @@ import type { ClassPollQuestion } from '../poll';
 export interface SlideStep extends Step {
   /** Set on the slides before and after a part. */
   readonly frames?: 'opening' | 'rule';
-  /** On a slide of words: the lines of its sentence are a list. */
+  /** On a text slide, shows the lines of the sentence as a list. */
   readonly isList?: true;
   /** A text slide of the pseudocode, which is set in small type and keeps its indentation. */
   readonly isCode?: true;
@@ -19,7 +19,7 @@ export interface SlideStep extends Step {
   readonly notes: string;
   /** The part that it belongs to. */
   readonly inPart?: { readonly title: string; readonly notes: string };
-  /** It is not among the key steps of its part. */
+  /** The slide isn't a key step, so short handouts and decks omit it. */
   readonly isMinor?: boolean;
   /** The instructor can skip it if time is short. */
   readonly isOptional?: true;
@@ -33,7 +33,7 @@ export interface SlideStep extends Step {
   readonly explains?: boolean;
   /** The question that `lines` belong to, if it is not the sentence. */
   readonly asks?: Sentence;
-  /** The task of the puzzle that it belongs to, which stays in sight. */
+  /** The goal of the slide's puzzle, which stays visible. */
   readonly task?: Sentence;
   /** Below the caption: what there is to choose from, or the answer. */
   readonly lines?: readonly string[];
@@ -41,35 +41,42 @@ export interface SlideStep extends Step {
   readonly poll?: ClassPollQuestion;
   /** The step asks what will happen, and the next one answers. */
   readonly isQuestion?: true;
-  /** The step shows the harm of this wrong option. */
+  /** The index of the wrong option whose outcome this slide shows. */
   readonly played?: number;
   /** Counts as one step with the previous slide, as an answer does with its question. */
   readonly continues?: true;
-  /** The steps of released links that now mean this one. */
+  /** Steps that older links may name, which redirect to this one. */
   readonly replaces?: readonly StepAddress[];
   /** The planned time. */
   readonly minutes?: number;
-  /** The step of a story that an embed can show in its place. Without `story`, its run holds the text. */
+  /**
+   * The story step that an embed can show for this slide. If `story` is null, the lesson's text is in the slide's run.
+   */
   readonly origin?: { readonly story: string | null; readonly stepId: string; readonly word: string };
 }
 
 type StepAddress = Pick<LectureAddress, 'stepId' | 'time'>;
 
-/** On paper, a step without a sentence has its name. */
+/** In print, a step with no caption shows its name instead. */
 export const printedSentenceOf = ({ sentence, name }: SlideStep): Sentence =>
   sentence.text === '' ? plainSentence(name) : sentence;
 
-/** The question that a step answers, unless its own sentence repeats that. It stands above the answer. */
+/**
+ * The question to show above an answer. Null if the step isn't an answer or its caption already repeats the question.
+ */
 export function answeredQuestionOf({ isQuestion, poll, asks, sentence }: SlideStep): Sentence | null {
   if (isQuestion || poll?.text === undefined || poll.text === sentence.text) return null;
   return asks ?? plainSentence(poll.text);
 }
 
-/** The number of steps that the audience is told. An answer counts with its question. */
+/** The step count shown to the audience. A question and its answer count as one step. */
 export const countLectureSteps = (steps: readonly SlideStep[]): number =>
   steps.filter(({ continues }) => !continues).length;
 
-/** Leaves out each question's answer, and its notes, which may tell it, too. After a prediction the story goes on. */
+/**
+ * Removes answers, along with the notes that could give them away. The slide after a prediction continues the story, so
+ * it stays, without its answer.
+ */
 export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.flatMap((step, i) => {
     if (step.isQuestion || (opensPart(step) && steps[i + 1].isQuestion)) return { ...step, notes: '' };
@@ -77,7 +84,7 @@ export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideSte
     return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
   });
 
-/** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
+/** Turns a prediction or its answer into a plain slide if the instructor included one without the other. */
 export function withoutLonePrediction(step: SlideStep, i: number, steps: readonly SlideStep[]): SlideStep {
   const { asks, poll, lines: _, isQuestion, question: __, ...plain } = step;
   const isPaired = steps[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
@@ -87,7 +94,9 @@ export function withoutLonePrediction(step: SlideStep, i: number, steps: readonl
 /** Whether it is the slide with a part's title. */
 export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;
 
-/** Draw them among each other, so that a picture says when it shows another cluster than the one before. */
+/**
+ * Draw each key step relative to this list, so that a picture can say when its cluster differs from the previous one.
+ */
 export const keyStepsOf = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.filter(({ isMinor }) => !isMinor);
 
@@ -111,7 +120,6 @@ export interface LecturePlan {
   readonly home?: string;
 }
 
-/** A named instant. */
 export interface NamedInstant {
   readonly at: Microseconds;
   readonly name: string;
@@ -166,7 +174,7 @@ export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: rea
   return { title, steps: moments.map((moment, i) => createSlideStep(run, moment, i, moment.caption)) };
 }
 
-/** The limit of the messages between windows. */
+/** Keeps step indexes within the range that sync messages between windows accept. */
 const MOMENTS_MOST = 1000;
 
 /** The start, followed by the named instants after it. Of several at the same time, only the first is kept. */
@@ -184,7 +192,7 @@ export function automaticStepsEndTime(run: AnyRun, begun: Microseconds | null): 
   return Math.max(run.actions.at(-1)?.at ?? 0, begun ?? 0) + AFTER;
 }
 
-/** What an address names today: itself, or the step that has replaced a released one. Time null: at that step. */
+/** Redirects a link to a retired step to the step that replaced it. A null `time` means the step's own time. */
 export function upgradeStepAddress(steps: readonly SlideStep[], address: StepAddress): StepAddress {
   const { stepId, time } = address;
   for (const { id, replaces = [] } of steps) {

@@ -1,4 +1,4 @@
-/** A post as a file for places without scripts. It is dark on light, as most of them are. */
+/** Exports a post as a file for sites that don't allow scripts. It uses the light theme, as most of those sites do. */
 import { escapeXml } from '../../figure/svg-markup';
 import { renderGif } from '../../tools/export/render-gif';
 import { renderVideo, type VideoJob } from '../../tools/export/render-video';
@@ -9,13 +9,13 @@ import { framesOfPost, type Post } from './post-stills';
 
 export type PostFormat = 'picture' | 'gif' | 'video';
 
-/** A GIF is large for what it shows, so it has fewer frames and pixels. */
+/** GIFs compress poorly, so they get a lower frame rate and resolution. */
 const FILMS = { gif: { frameMs: 100, scale: 1.5 }, video: { frameMs: 40, scale: 2 } };
 
 export const secondsOfPost = (post: Post): number =>
   Math.round((framesOfPost(post, FILMS.gif.frameMs).length * FILMS.gif.frameMs) / 1000);
 
-/** Safari draws no larger canvas. */
+/** Stays within Safari's limit on canvas size. */
 const MAX_PIXELS = 16_000_000;
 
 const FONT_LOAD_MS = 200;

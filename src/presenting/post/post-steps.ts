@@ -1,4 +1,4 @@
-/** What a post shows of a part. */
+/** Chooses which of a part's steps go into a post, which is an exported image, GIF, or video. */
 import { CENTRAL_MOMENTS } from '../../content/central-moments';
 import { isReadyLecture } from '../../content/tours/catalogue';
 import { partsOf } from '../../steps/parts';
@@ -12,7 +12,7 @@ export interface PostPart {
   /** What a reader needs to know first, and the rule to remember. Each may be empty. */
   readonly opening: string;
   readonly rule: string;
-  /** All that show a cluster. */
+  /** The part's steps that show a cluster. */
   readonly steps: readonly SlideStep[];
 }
 

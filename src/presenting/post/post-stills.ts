@@ -1,4 +1,4 @@
-/** The steps of a post as stills with their words, as the frames of a film, and as alt text. */
+/** Turns a post's steps into captioned stills, video frames, and alt text. */
 import type { SentenceSpan } from '../../engine/scenario-text';
 import type { Still } from '../../figure/draw-stills';
 import { describeInLines } from '../../picture/stage/describe-marks';
@@ -13,7 +13,7 @@ import { keyStepsOfPost, type PostPart, violationOf } from './post-steps';
 
 export interface Post {
   readonly part: PostPart;
-  /** Those of its steps that are shown. */
+  /** The steps of `part` to include. */
   readonly steps: readonly SlideStep[];
   readonly texts: StageTexts;
   /** A short loop, which has no opening and spends more of its time moving. */
@@ -26,7 +26,7 @@ export interface PostStill extends Still {
   readonly spans: readonly SentenceSpan[];
 }
 
-/** A prediction only interrupts the story, so it is asked only where all steps are shown. */
+/** A prediction interrupts the story, so its question is included only if the post has all of the part's steps. */
 function spansOf({ sentence, asks, lines = [], isQuestion }: SlideStep, { part, steps }: Post) {
   const isAsked = asks === undefined || steps.length === part.steps.length;
   const more = isAsked ? [(isQuestion && asks?.text) || [], lines].flat() : [];
@@ -53,20 +53,20 @@ export function openingOf({ part, steps, isClip }: Post): string {
 
 const rulesOffIn = (step: SlideStep | undefined) => step?.run.config.options.off.join();
 
-/** A rule that is off is named once. The steps after that only say that one is. */
+/** Only the first still with a disabled rule names that rule. The following ones just say that a rule is off. */
 export function stillsOfPost(post: Post): PostStill[] {
   const { part, steps } = post;
   const among = steps.length === 1 ? part.steps : steps;
   return steps.map((step, i) => stillOf(step, among, post, rulesOffIn(step) === rulesOffIn(steps[i - 1])));
 }
 
-/** How long a step's result stays at least, and the last one before the film begins again. In milliseconds. */
+/** The minimum pause after each step, and the pause before the video loops, in milliseconds. */
 const HOLD_MS = { least: 1000, last: 3000 };
 
 /** A clip repeats, so it allows less time for reading. It slows its motion down to fill that time. */
 const CLIP = { readingShare: 0.7, slowest: 0.5 };
 
-/** A sentence is read while its step plays. While a step holds, its frames are the same object. */
+/** A step's playing time counts toward its caption's reading time. The frames of a pause are all the same object. */
 export function framesOfPost(post: Post, frameMs: number): PostStill[] {
   const { part, steps, isClip } = post;
   const lead = part.steps[part.steps.indexOf(steps[0]) - 1];

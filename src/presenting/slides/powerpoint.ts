@@ -6,9 +6,9 @@ import { withValidXml } from './valid-pptx';
 
 export interface DeckSlide {
   readonly step: SlideStep;
-  /** Null on a slide of words. */
+  /** Null for a text slide. */
   readonly picture: { readonly png: Uint8Array; readonly description: string } | null;
-  /** The public address at which it plays, if it has one. */
+  /** The public URL of the slide's interactive version, if there is one. */
   readonly url: string | null;
 }
 
@@ -34,7 +34,7 @@ const PART_NAME = { fontSize: 24, color: COLOURS.quiet, valign: 'bottom' } as co
 /** XML cannot hold control characters. */
 const printable = (text: string) => text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '');
 
-/** pptxgenjs takes each line break for the end of a paragraph. */
+/** pptxgenjs treats every line break as the end of a paragraph. */
 function paragraphOf({ spans }: Sentence, style: PptxGenJS.TextPropsOptions): PptxGenJS.TextProps[] {
   return spans.map(({ text, bold, italic }, i) => ({
     text: printable(text),
@@ -101,7 +101,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
     const slide = deck.addSlide({ masterName: layout });
     slide.addText(printable(step.heading ?? step.inPart?.title ?? options.title), { placeholder: 'title', lang });
     slide.addText(wordsOf(step, lang), { placeholder: 'body' });
-    // The title of a rule does not name its part.
+    // A heading such as "The rule" doesn't say which part it belongs to, so add the part's title above it.
     if (step.inPart && step.heading !== undefined && step.heading !== step.inPart.title)
       slide.addText(printable(step.inPart.title), { ...TITLE, ...PART_NAME, x: LAYOUTS.words.title.x, lang });
     if (picture !== null)

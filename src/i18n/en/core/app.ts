@@ -58,7 +58,7 @@ export const appTexts = {
     now: 'Current simulated time',
   },
 
-  /** The row of buttons of free play. */
+  /** The sandbox's row of action buttons. */
   few: {
     label: 'Actions',
     crash: (id: number) => `Crash ${server(id)}`,
@@ -81,7 +81,7 @@ export const appTexts = {
     wait: 'Waiting for the cluster to elect a leader.',
   },
 
-  /** What opens beside the stage. */
+  /** The panes that open beside the stage. */
   tools: {
     label: 'Views',
     names: {

@@ -40,7 +40,7 @@ export const pageTexts = {
   backToClass: 'Back to the class',
   backToChallenges: 'Back to the challenges',
 
-  /** Below the picture that a page opens with. */
+  /** The caption of the picture at the top of each of these pages. */
   openings: {
     lab: 'This election is a tie. How often does that happen?',
     questions: 'Can there really be two leaders at once?',
@@ -85,7 +85,7 @@ export const pageTexts = {
 export const formatPaperCitation = (section: string): string => {
   const places = section.split('; ').flatMap((place) => {
     const [first, ...rest] = place.split(', ');
-    // What follows a figure is a part of it, unless it names another place.
+    // Text after a figure's name is a section of that figure, unless it's another citation.
     return rest.every((part) => /^(§|D§|Figure)/.test(part)) ? [first, ...rest] : [`${first} (${rest.join(', ')})`];
   });
   const others = places.filter((place) => YEAR.test(place));

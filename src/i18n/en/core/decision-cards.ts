@@ -1,4 +1,4 @@
-/** What pictures say of a decision: a few words for what was decided, and a few for why. */
+/** Short labels for the stage, including what a server decided and why. */
 import type {
   DecisionEvidence,
   DecisionView,
@@ -209,25 +209,25 @@ export const decisionCardTexts = {
   you: 'You',
   /** Shown while the stage fades from one cluster to another, which may be one that the reader has seen before. */
   notices: { newExample: 'A change of scene', byTheRules: 'Again, with the rule on' },
-  /** While the reader decides: the line below the picture, and the words for what they can't know. */
+  /** Shown while the reader acts as a server or client: a note below the picture, and labels for hidden state. */
   veil: {
     note: (id?: number): string => `You see only what ${id === undefined ? 'the client' : server(id)} knows`,
     unknown: 'unknown',
     restUnknown: 'the rest is unknown',
   },
-  /** At a client whose write was overwritten. */
+  /** Labels a client whose acknowledged write was overwritten. */
   doneYetLost: '✕ done but lost',
-  /** At an entry that was overwritten. */
+  /** Labels a committed entry that was overwritten. */
   lost: 'committed but lost',
-  /** The same while the leader still holds it. */
+  /** Replaces `lost` while the leader still has the entry. */
   deletedCopy: 'committed but deleted',
-  /** After a wrong turn. */
+  /** Shown when the reader's wrong answer stalls the cluster. */
   stalls: {
     noLeader: 'There’s no leader',
     clientWaits: 'The client is still waiting',
     noCommit: 'Nothing gets committed',
   },
-  /** The one word at what has just changed. */
+  /** Short labels next to whatever has just changed. */
   beats: {
     leads: 'elected',
     committed: 'committed',
@@ -244,7 +244,7 @@ export const decisionCardTexts = {
     timesOut: 'times out',
   },
   network: { splits: 'The network is partitioned', heals: 'The network heals' },
-  /** At the arrows of the state diagram. */
+  /** Labels for the arrows of the state diagram. */
   causes: {
     timesOut: 'times out',
     again: 'times out again',
@@ -259,10 +259,9 @@ export const decisionCardTexts = {
   logHeading: 'log',
   stateMachine: 'state machine',
   applies: 'applies',
-  /** What a leader notes about a follower. */
   progress: (follower: number, next: number, match: number): string =>
     `nextIndex for ${server(follower)} = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,
-  /** The texts of a strip, which counts toward a majority: what is counted, how many so far, and what that means. */
+  /** Labels for the strip that tallies progress toward a majority. */
   counts: {
     votes: 'votes',
     prevotes: 'pre-votes',
@@ -301,7 +300,7 @@ export const decisionCardTexts = {
   newerTerm: (term: number): string => `no: term ${term}`,
   again: (request: string): string => `${request} again`,
   snapshot: ({ index, term }: IndexAndTerm): string => `snapshot up to index ${index}, term ${term}`,
-  /** At an entry whose command was applied before. */
+  /** Labels an entry whose command was already applied. */
   skipped: 'skipped',
   appliedTwice: 'applied twice',
   lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left}`),
@@ -338,10 +337,10 @@ export const decisionCardTexts = {
   mustOverlap: (ids: readonly number[]): string => `The majorities must overlap, for example at ${servers(ids)}`,
   commitsHidden: 'This picture doesn’t show which entries are committed',
   disagree: 'The servers disagree',
-  /** Of two majorities that share as few servers as possible. */
+  /** Describes two majorities that share as few servers as possible. */
   atLeastInBoth: (ids: readonly number[]): string =>
     ids.length === 0 ? 'These majorities don’t overlap' : `The majorities always overlap, here at ${servers(ids)}`,
-  /** The end of a server's log against that of another: "S5 vs. S2: last term 3 > 2". */
+  /** Compares the last entries of two logs: "S5 vs. S2: last term 3 > 2". */
   comparison: (id: number, other: number, unit: 'term' | 'entry', relation: string): string =>
     `${server(id)} vs. ${server(other)}: last ${unit === 'term' ? unit : 'index'} ${relation}`,
   clientReads: 'read',

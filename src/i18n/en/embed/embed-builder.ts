@@ -139,7 +139,7 @@ button "Crash the leader": crash leader`,
   numberFault: (min: number, max: number) => `Enter a number from ${min} to ${max}.`,
   preview: 'Preview',
   previewSize: (width: number, height: number) => `${width} × ${height} px`,
-  /** The height was typed, and is too low for what the embed shows. */
+  /** Offered when the height that the user entered is too small for the embed. */
   fit: (height: number) => `Make it ${height} px tall so everything fits`,
   length: (count: number) => `${count} characters`,
   addressTitle: 'URL',

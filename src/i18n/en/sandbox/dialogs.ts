@@ -25,7 +25,7 @@ export const legendTexts = {
   uncommitted: 'Dashed: not committed',
   unaware: 'The bar under a log ends at that server’s commitIndex',
   committed: 'Solid: committed',
-  /** What the cells of the legend hold, and what that means. */
+  /** The sample term shown in the legend's log cell, which `numbered` explains. */
   cell: '4',
   numbered: 'A cell that’s too small for its command shows its term',
   older: 'Older entries shrink to a bar',
@@ -64,7 +64,7 @@ export const legendTexts = {
 
 const count = (n: number, one: string, many: string): string => `${formatNumber(n)} ${n === 1 ? one : many}`;
 
-/** For the shortest run in which a promise breaks, with the rules as they are. */
+/** The search for the shortest run that violates a safety property under the current rules. */
 export const violationSearchTexts = {
   intro:
     'The search crashes servers, cuts links, and drops messages, then shows the shortest run it can find that violates a safety property.',

@@ -1,4 +1,4 @@
-/** "Your own example": the editor, the table to click, and what stands around the three questions. */
+/** The "Your own example" page: the editor, the clickable table, and the labels around the three questions. */
 import type { EntryId } from '../../../engine/log-questions';
 import { listOf } from './scenario-errors';
 import { stepReadingTexts } from './step-reading';

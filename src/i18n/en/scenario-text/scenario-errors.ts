@@ -323,9 +323,9 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
     `There’s no chapter named “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
 };
 
-/** Figures show no notes, so they load only these. */
+/** Just the errors. Figures don't show the parser's notes, so they load only these texts. */
 export const refusalTexts = {
-  /** Without the line, for an editor that marks it. */
+  /** Omits the line number, for an editor that highlights the line. */
   problem: describeProblem,
   error: (error: ScenarioError): string => `Line ${error.line}: ${describeProblem(error)}`,
 };

@@ -54,7 +54,7 @@ const cases: Readonly<Record<string, readonly [says: string, asks: string] | und
   ],
 };
 
-/** What the reference says below a title, where the title alone would not do. */
+/** Subtitles for the items on the Reference page whose titles aren't enough. */
 const notes: Readonly<Record<string, string | undefined>> = {
   summary: 'The paper’s Figure 2, plus a glossary',
   article: 'One illustrated page to read, search, or print',

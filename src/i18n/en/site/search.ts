@@ -21,7 +21,7 @@ export const siteSearchTexts = {
     page: 'Page',
     command: 'Command',
   },
-  /** What else people type for parts, chapters, scenarios and experiments. */
+  /** Extra search keywords for parts, chapters, scenarios, and experiments. */
   parts: {
     'tour/ready': 'write path, life of a write',
     'tour/raft': 'leader election, election, how a leader is chosen, terms and roles',
@@ -59,13 +59,13 @@ export const siteSearchTexts = {
     throughput: 'batching, pipelining, writes per second, qps, tps',
     availability: 'uptime, nines, probability of an outage',
   },
-  /** What else people type for lines of "Raft on one page". */
+  /** Extra search keywords for the lines of "Raft on one page". */
   lines: {
     'current-term': 'currentTerm not persisted, term lost on restart',
     'voted-for': 'votedFor not persisted, vote lost on restart',
     'on-disk': 'persistent state, stable storage, fsync',
   },
-  /** Pages without documents of their own, by their addresses. */
+  /** Search entries for pages that aren't otherwise indexed, keyed by URL fragment. */
   pages: {
     'story=tour': {
       title: 'Raft in 15 minutes',

@@ -1,4 +1,3 @@
-/** The dialog "Download". */
 export const downloadTexts = {
   title: 'Download',
   titleOf: (title: string) => `Download “${title}”`,

@@ -1,4 +1,4 @@
-/** Lectures with a name: the list, the editor, and adding steps from other pages. */
+/** Saved lectures: the list, the editor, and adding steps from other pages. */
 import { formatInstant } from '../../format-numbers';
 
 const minutes = (count: number) => `${count} min`;
@@ -130,7 +130,7 @@ S1 times out
   addLink: 'Add',
   elsewhere: 'You can also choose “Add to a lecture” in the sandbox, in a chapter, or in a challenge.',
 
-  /** On other pages. */
+  /** The "Add to a lecture" form, which other pages offer. */
   addTo: 'Add to a lecture',
   what: 'What to add',
   thisStep: 'This step',

@@ -21,7 +21,7 @@ export const lectureTexts = {
     crash: 'crash',
   },
   keyHelp: 'In a lecture',
-  /** Shown below a chapter on large screens. */
+  /** Labels and hints for the lecture's commands. */
   actions: {
     slideNext: { label: 'Next step', hint: 'Play the next step. Press again to skip ahead.' },
     slideAgain: { label: 'Replay', hint: 'Play this step again.' },
@@ -44,7 +44,7 @@ export const lectureTexts = {
   loading: 'Loading the lecture…',
   failed: 'Couldn’t load the lecture.',
   again: 'Try again',
-  /** Of a handout. */
+  /** Headings for the rules that a lecture's parts teach. */
   rule: 'The rule',
   rules: 'The rules',
   allSteps: 'Include all steps, not just the key ones',
@@ -59,7 +59,7 @@ export const lectureTexts = {
   black: 'The screen is black.',
   blackHint: 'Press B to show the slide again.',
   caption: 'Caption',
-  /** The caption of an instant without one. */
+  /** The generated caption for a moment that has no caption of its own. */
   happened: (question: string, why: string): string => `${question} ${why}`,
   qrTitle: 'Open this on your phone',
   qrRoom: 'Join the class',

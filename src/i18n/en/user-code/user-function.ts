@@ -61,7 +61,9 @@ export const userFunctionTexts = {
   pageTitle: 'Write a rule · Raftarium',
   about:
     'You write one function, and we supply the rest of the server. Try it in a live cluster, then test it on a thousand clusters with random failures. Your code is stored only in this browser, so save it to a file if you want to keep it.',
-  /** `reasons`: why Raft returns something else, by the rule that decided or the part of it that the call shows. */
+  /**
+   * `reasons` explains why Raft's result differs from the reader's. It's keyed by the deciding rule, or a case of it.
+   */
   exercises: {
     grantVote: {
       title: 'Grant a vote',

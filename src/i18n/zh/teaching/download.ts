@@ -1,6 +1,5 @@
 import type { downloadTexts as english } from '../../en/teaching/download';
 
-/** The dialog "Download". */
 export const downloadTexts: typeof english = {
   title: '下载',
   titleOf: (title) => `下载《${title}》`,

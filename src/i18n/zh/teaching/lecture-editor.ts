@@ -4,7 +4,7 @@ import { formatInstant } from '../core/format-times';
 const minutes = (count: number) => `${count} 分钟`;
 const steps = (count: number) => `${count} 步`;
 
-/** Lectures with a name: the list, the editor, and adding steps from other pages. */
+/** Saved lectures: the list, the editor, and adding steps from other pages. */
 export const lectureEditorTexts: typeof english = {
   title: '我的课',
   about: '你的课只保存在当前浏览器中，一周以上不访问就可能被浏览器清除。要长期保留，请存为文件。',

@@ -42,7 +42,7 @@ export const lectureTexts: typeof en = {
   loading: '正在加载讲稿…',
   failed: '讲稿无法加载。',
   again: '重试',
-  /** Of a handout. */
+  /** Headings for the rules that a lecture's parts teach. */
   rule: '规则',
   rules: '规则一览',
   allSteps: '全部步骤（默认只印关键步骤）',
@@ -57,7 +57,7 @@ export const lectureTexts: typeof en = {
   black: '屏幕已变黑。',
   blackHint: '按 B 恢复画面。',
   caption: '说明',
-  /** The caption of an instant without one. */
+  /** The generated caption for a moment that has no caption of its own. */
   happened: (question, why) => `${question}${why}`,
   qrTitle: '打开此刻',
   qrRoom: '加入课堂',

@@ -6,7 +6,7 @@ const { server } = commonPhrases;
 
 type Answered = Parameters<typeof en.because>[0];
 
-/** 节点按读者的函数做了什么。 */
+/** What the server did as a result of the reader's function. */
 const did = ({ server: id, decision: { type, answer }, about, term, voted }: Answered): string => {
   const other = about === null ? '领导者' : server(about);
   switch (type) {
